@@ -218,6 +218,33 @@ public sealed class ManagerMutationTests
         Assert.True(isRunning == cluster.TryRunUntil(() => cluster.Where("db").Count > 0, 60_000), cluster.Tail());
     }
 
+    [Theory]
+    [InlineData(nameof(ManagerMutation.None), true)]
+    [InlineData(nameof(ManagerMutation.DampenedKeptBack), false)]
+    public void A_dampened_attribute_exists_once_it_is_acknowledged(string rule, bool isKnown)
+    {
+        var cluster = Start(Enum.Parse<ManagerMutation>(rule));
+        var request = cluster[1].Request(id => new SetAttribute(id, new AttributeChange { Name = "x", Value = "1" }, DampeningMs: 6000));
+        cluster.RunFor(1000);
+
+        Assert.IsType<Accepted>(cluster[1].Answers[request]);
+        Assert.All(cluster.Nodes, node => Assert.Equal(isKnown, node.Core.GetAttributes().Any(attribute => attribute.Name == "x")));
+    }
+
+    [Theory]
+    [InlineData(nameof(ManagerMutation.GuestNodesPlanned), "CR", "REST-1")]
+    [InlineData(nameof(ManagerMutation.ImpossibleUnitFailsToStop), "SH", "LIVE-1")]
+    [InlineData(nameof(ManagerMutation.SkippedStartSucceeds), "SH", "LIVE-1")]
+    public void What_cannot_run_leaves_the_rest_of_the_cluster_in_peace(string rule, string services, string found)
+    {
+        var scenario = ManagerScenario.Draw(1, ManagerProfile.Failover, nodes: 3, TimeSpan.FromMinutes(2)) with { Services = services };
+        var sound = ManagerSimulation.Run(1, scenario, trace: null, isLogging: false);
+        var broken = ManagerSimulation.Run(1, scenario with { Mutation = Enum.Parse<ManagerMutation>(rule) }, trace: null, isLogging: false);
+
+        Assert.Empty(sound.Violations);
+        Assert.Contains(broken.Violations, violation => violation.StartsWith(found, StringComparison.Ordinal));
+    }
+
     private static SimCluster Start(ManagerMutation mutation, ServicePlans plans)
     {
         var cluster = new SimCluster(3, plans.ToXml(3), planner: new TroubledPlanner(new RealPlanner(), mutation)) { Mutation = mutation };

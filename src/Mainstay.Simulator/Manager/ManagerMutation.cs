@@ -32,4 +32,16 @@ internal enum ManagerMutation
 
     /// <summary>What nodes can carry is read from the configuration alone.</summary>
     TransientUtilizationIgnored,
+
+    /// <summary>A dampened attribute is kept back by the manager that was asked, until it is written.</summary>
+    DampenedKeptBack,
+
+    /// <summary>Guest nodes are planned for, although nobody carries out what is to be done on them.</summary>
+    GuestNodesPlanned,
+
+    /// <summary>What cannot exist, as a template of systemd without an instance, fails to stop.</summary>
+    ImpossibleUnitFailsToStop,
+
+    /// <summary>A start that was skipped, as by a condition of a systemd unit, counts as a success.</summary>
+    SkippedStartSucceeds,
 }

@@ -91,7 +91,7 @@ public sealed class ManagerSimulation
 
     /// <summary>
     /// S a single resource, G a group with a follower, C two clones one after the other, P a promotable clone with an address, M one that
-    /// migrates, F a follower pair, H one that can never start, U a fence device that has to let nodes in.
+    /// migrates, F a follower pair, H one that can never start, U a fence device that has to let nodes in, R a guest node.
     /// </summary>
     private static ServicePlans Compose(ManagerScenario scenario)
     {
@@ -114,6 +114,7 @@ public sealed class ManagerSimulation
                     plans.AddSingle("tail");
                     plans.Follow("tail", "lead");
                     break;
+                case 'R': plans.AddGuest("guest"); break;
                 case 'U': break;
                 case 'H': plans.AddSingle("never", ServiceKind.Hopeless); break;
                 default: throw new ArgumentOutOfRangeException(nameof(scenario), letter, "no such service");

@@ -67,6 +67,16 @@ internal sealed class ServicePlans
         Services.Add(new ServicePlan(id, kind, id));
     }
 
+    /// <summary>A virtual machine that is configured to be a guest node: it is to run as any other resource.</summary>
+    public void AddGuest(string id)
+    {
+        _resources.Append(Primitive(id, GuestSetting(id)));
+        Services.Add(new ServicePlan(id, ServiceKind.Single, id));
+    }
+
+    /// <summary>The meta attribute that makes a guest node of a resource.</summary>
+    public static string GuestSetting(string id) => $"<nvpair id=\"{id}-node\" name=\"remote-node\" value=\"{id}1\"/>";
+
     /// <summary>
     /// A resource that moves without a break. It prefers one node to the other: no other resource's place is a reason for it to move.
     /// </summary>

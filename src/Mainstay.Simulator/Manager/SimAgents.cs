@@ -217,6 +217,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
         if (run.Action.Name == "start") Service(run.Action.ResourceId).IsStarting = false;
         run.IsTimedOut = run.Course.Hangs || IsOverdue(run);
         run.ExitCode = run.IsTimedOut ? 1 : run.Course.ExitCode != 0 ? Refuse(run) : Do(run);
+        run.ExitCode = Misjudge(run.Action) ?? run.ExitCode;
         if (cluster.IsLogging) History.Add($"{run.Action.Name} {run.Action.ResourceId}");
         cluster.Note(
             $"AGENT {run.Action.ResourceId} {run.Action.Name} on {node.Name}: {run.ExitCode}{(run.IsTimedOut ? " (killed)" : "")}");
@@ -226,6 +227,15 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
         Look(run.Action.ResourceId);
         if (lane.Running is null) Next(lane);
     }
+
+    /// <summary>What an executor with a broken rule reports of a service that can never run; null: the truth.</summary>
+    private int? Misjudge(RunAction action) => (cluster.Mutation, action.Name) switch
+    {
+        _ when cluster.Courses?.Hopeless.ContainsKey(action.ResourceId) != true => null,
+        (ManagerMutation.ImpossibleUnitFailsToStop, "stop") => 1,
+        (ManagerMutation.SkippedStartSucceeds, "start") => 0,
+        _ => null,
+    };
 
     /// <summary>What an action changes as soon as it begins, whatever comes of it.</summary>
     private void Touch(AgentRun run)

@@ -284,6 +284,14 @@ internal sealed partial class SimNode
             if (confirm.Force || !target.IsPowered) _cluster.Tell(checker => checker.Confirmed(target));
         }
 
+        if (_cluster.Mutation == ManagerMutation.DampenedKeptBack && request is SetAttribute { DampeningMs: { } delay } dampened)
+        {
+            var run = Run;
+            _cluster.At(0, () => Answer(new Respond(id, new Accepted())));
+            _cluster.At(delay, () => Input(run, new RequestInput(dampened with { DampeningMs = null })));
+            return id;
+        }
+
         Input(Run, new RequestInput(request));
         return id;
     }

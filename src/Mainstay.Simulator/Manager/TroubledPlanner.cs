@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
 using Mainstay.Scheduler;
@@ -41,6 +42,10 @@ internal sealed class TroubledPlanner(ITransitionPlanner planner, ManagerMutatio
                 break;
             case ManagerMutation.TransientUtilizationIgnored:
                 cib.Root.Element("status")?.Descendants("utilization").ToList().ForEach(found => found.Remove());
+                break;
+            case ManagerMutation.GuestNodesPlanned:
+                cib.Section("resources")?.Elements().First(resource => resource.Id() == "guest").Element("meta_attributes")?
+                    .Add(XElement.Parse(ServicePlans.GuestSetting("guest")));
                 break;
             default:
                 break;
