@@ -26,13 +26,14 @@ public sealed class SelfFencingTests
     [Theory]
     [InlineData("host")]
     [InlineData("manager")]
+    [InlineData("ring")]
     public async Task What_hangs_is_reset_and_its_service_taken_over(string what)
     {
         using var cluster = await ServiceCluster.UpAsync("watchdog-" + what, stack: new MainstayStack(), hasFenceDevice: false);
         var lost = cluster.Owner!;
         var begin = Now();
         if (what == "host") cluster.Lab.Lab("freeze", lost);
-        else cluster.Lab.Shell(lost, "kill -STOP $(cat /run/mainstay/manager.pid)");
+        else cluster.Lab.Shell(lost, $"kill -STOP $(cat /run/mainstay/{what}.pid)");
 
         var reset = await cluster.UntilPowerEventAsync($"watchdog resets {lost}", begin, Takeover);
         var owner = await cluster.UntilServedAsync(Takeover, ServiceCluster.Nodes);

@@ -11,15 +11,18 @@ namespace Mainstay.Lab.Tests.Live;
 [Collection("lab")]
 public sealed class LiveScenarioTests
 {
-    /// <summary>One per kind of thing that may happen while the cluster works.</summary>
-    private static readonly string[] Scenarios =
-    [
-        "alert-resource", "attribute-dampened", "clone-notify", "fence-unfencing", "inflight-start", "manager-killed-in-start",
-        "migrate-disturbed", "promote-host-lost",
-    ];
-
-    [Fact]
-    public void A_running_cluster_does_what_the_reference_did()
+    [Theory]
+    [InlineData("alert-resource")]
+    [InlineData("attribute-dampened")]
+    [InlineData("clone-notify")]
+    [InlineData("fence-unfencing")]
+    [InlineData("inflight-start")]
+    [InlineData("manager-killed-in-start")]
+    [InlineData("migrate-disturbed")]
+    [InlineData("partition-minority-stops")]
+    [InlineData("promote-host-lost")]
+    [InlineData("remote-unreachable")]
+    public void A_running_cluster_does_what_the_reference_did(string scenario)
     {
         LabCluster.SkipWhereImpossible();
         var judge = Repository.SharedPath("cases", "live", "run_live.py");
@@ -28,17 +31,32 @@ public sealed class LiveScenarioTests
         var work = $"/srv/lab-live-{Environment.ProcessId}";
         try
         {
+            // One scenario to a lab, which is kept: the judge would wipe the hosts' recordings for the next.
             var bin = Path.Combine(Repository.Root, "artifacts", "bin");
-            string[] arguments = ["--stack", "mainstay", "--bin", bin, "--verbose", .. Scenarios.SelectMany(name => new[] { "--only", name })];
-            var result = Run(judge, arguments, TimeSpan.FromMinutes(10), work);
-            Assert.True(result.ExitCode == 0, result.Output + result.Error);
-            Assert.All(Scenarios, name => Assert.Contains($"pass {name}", result.Output, StringComparison.Ordinal));
+            var result = Run(judge, ["--stack", "mainstay", "--bin", bin, "--verbose", "--keep", "--only", scenario], TimeSpan.FromMinutes(5), work);
+            if (result.ExitCode != 0) Assert.Fail($"{result.Output}{result.Error}\nrecorded: mainstay replay {KeepRecordings(work, scenario)}");
+            Assert.Contains($"pass {scenario}", result.Output, StringComparison.Ordinal);
         }
         finally
         {
             _ = Run(Repository.SharedPath("lab", "lab"), ["down"], TimeSpan.FromMinutes(1), work);
             Directory.Delete(work, recursive: true);
         }
+    }
+
+    /// <summary>Takes the flight recordings off the hosts' disks, also of those without power.</summary>
+    private static string KeepRecordings(string work, string scenario)
+    {
+        var kept = Path.Combine(Repository.Root, "artifacts", "recordings", scenario);
+        if (Directory.Exists(kept)) Directory.Delete(kept, recursive: true);
+        foreach (var host in new DirectoryInfo(Path.Combine(work, "lab")).EnumerateDirectories("n?"))
+        {
+            var flight = new DirectoryInfo(Path.Combine(host.FullName, "cow/var/lib/mainstay/flight"));
+            var folder = Directory.CreateDirectory(Path.Combine(kept, host.Name));
+            foreach (var file in flight.Exists ? flight.GetFiles() : []) file.CopyTo(Path.Combine(folder.FullName, file.Name));
+        }
+
+        return kept;
     }
 
     private static CommandResult Run(string program, string[] arguments, TimeSpan limit, string? work = null)

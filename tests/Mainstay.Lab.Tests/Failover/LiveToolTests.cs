@@ -1,0 +1,56 @@
+using Mainstay.Lab.Tests.Harness;
+
+namespace Mainstay.Lab.Tests.Failover;
+
+/// <summary>The native tools at a running cluster, and what its log and an external agent are told of their work.</summary>
+[Collection("lab")]
+public sealed class LiveToolTests
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+
+    [Fact]
+    public async Task A_resource_is_asked_about_and_made_to_fail_by_hand()
+    {
+        using var cluster = await ServiceCluster.UpAsync("tools-resource", stack: new MainstayStack());
+        var (lab, owner) = (cluster.Lab, cluster.Owner!);
+        lab.Shell(owner, "crm_resource --wait");
+        Assert.Contains("Resource www is running", lab.Shell(owner, "crm_resource --why -r www"));
+        Assert.Matches("[0-9a-f]{32}", lab.Shell(owner, $"crm_resource --digests -r vip -N {owner}"));
+        Assert.Contains("returned 0", lab.Shell(owner, "crm_resource --force-check -r vip"));
+        var remote = lab.Try(owner, "cibadmin", "-C", "-o", "resources", "-X", """<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>""");
+        Assert.NotEqual(0, remote.ExitCode);
+        Assert.Contains("remote nodes are not supported", remote.Error);
+
+        lab.Write(owner, "/run/tell", "#!/bin/sh\necho $CRM_notify_rsc $CRM_notify_task $CRM_notify_rc >>/run/told\n", isExecutable: true);
+        lab.Start(owner, "crm_mon", "--output-as=none", "--external-agent", "/run/tell");
+
+        // Nothing tells when crm_mon has begun to listen.
+        await LabCluster.UntilAsync("the external agent hears of a recovery", Limit, () =>
+        {
+            var told = lab.Shell(owner, $"crm_resource --fail -r www -N {owner} && crm_resource --wait && touch /run/told && cat /run/told");
+            return (told.Contains("www start 0", StringComparison.Ordinal), told);
+        });
+        Assert.Matches("value=[1-9]", lab.Shell(owner, $"crm_failcount -G -r www -N {owner}"));
+    }
+
+    [Fact]
+    public async Task Fencing_by_hand_is_in_history_and_log_and_its_failure_is_no_mere_remark()
+    {
+        using var cluster = await ServiceCluster.UpAsync("tools-fencing", stack: new MainstayStack());
+        var (lab, owner) = (cluster.Lab, cluster.Owner!);
+        var target = ServiceCluster.Nodes.First(node => node != owner);
+        lab.Shell(owner, "stonith_admin -Q fence");
+        Assert.Contains(target, lab.Shell(owner, "stonith_admin -s fence"));
+
+        lab.Lab("fencemode", target, "fail");
+        Assert.NotEqual(0, lab.Try(owner, "stonith_admin", "--fence", target).ExitCode);
+        Assert.Matches($"(warn|fail): .*fencing: .*{target}", lab.Shell(owner, "cat /var/log/mainstay/manager.log"));
+        lab.Lab("fencemode", target, "ok");
+        lab.Exec(owner, "stonith_admin", "--fence", target);
+        await cluster.UntilOnlineAsync(owner, Limit, [.. ServiceCluster.Nodes.Where(node => node != target)]);
+
+        Assert.Contains(target, lab.Exec(owner, "stonith_admin", "--history", "*"));
+        lab.Exec(owner, "stonith_admin", "--history", "*", "--cleanup");
+        Assert.DoesNotContain(target, lab.Exec(owner, "stonith_admin", "--history", "*"));
+    }
+}
