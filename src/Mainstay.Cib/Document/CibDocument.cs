@@ -98,14 +98,7 @@ public sealed class CibDocument
     /// <param name="source">The name of the source for messages, e.g. a file name.</param>
     /// <param name="limits">Bounds of size and depth; the defaults if absent.</param>
     public static CibParseResult Parse(ReadOnlyMemory<byte> bytes, string? source = null, CibLimits? limits = null)
-    {
-        limits ??= CibLimits.Default;
-        if (AttributeBound.Check(bytes.Span, source, limits) is { } problem) return new CibParseResult(null, [problem]);
-        using var stream = System.Runtime.InteropServices.MemoryMarshal.TryGetArray(bytes, out var array)
-            ? new MemoryStream(array.Array!, array.Offset, array.Count, writable: false)
-            : new MemoryStream(bytes.ToArray(), writable: false);
-        return Parse(stream, source, limits);
-    }
+        => FromRead(CibReader.Read(bytes, source, limits));
 
     /// <summary>Reads a document from a stream.</summary>
     /// <param name="stream">The stream; it is read to its end or to the first error.</param>

@@ -26,6 +26,32 @@ public static class CibReader
         return Guard(source, () => XmlReader.Create(reader, Settings(limits)), limits);
     }
 
+    /// <summary>Reads any XML file, in the encoding that it has or declares.</summary>
+    /// <param name="bytes">The file's content.</param>
+    /// <param name="source">The name of the source for messages.</param>
+    /// <param name="limits">The bounds; the defaults if absent.</param>
+    public static XmlReadResult Read(ReadOnlyMemory<byte> bytes, string? source = null, CibLimits? limits = null)
+    {
+        limits ??= CibLimits.Default;
+        if (!XmlEncoding.IsPlain(bytes.Span))
+        {
+            if (bytes.Length / sizeof(char) > limits.CharactersMax)
+            {
+                return Failed(source, 0, $"more than {limits.CharactersMax} characters", "give a smaller document");
+            }
+
+            return XmlEncoding.Decode(bytes.Span, out var unreadable) is { } text
+                ? Read(text, source, limits)
+                : new XmlReadResult(null, [unreadable! with { Source = source }]);
+        }
+
+        if (AttributeBound.Check(bytes.Span, source, limits) is { } problem) return new XmlReadResult(null, [problem]);
+        using var stream = System.Runtime.InteropServices.MemoryMarshal.TryGetArray(bytes, out var array)
+            ? new MemoryStream(array.Array!, array.Offset, array.Count, writable: false)
+            : new MemoryStream(bytes.ToArray(), writable: false);
+        return Read(stream, source, limits);
+    }
+
     internal static XmlReadResult Read(Stream stream, string? source, CibLimits limits)
         => Guard(source, () => XmlReader.Create(stream, Settings(limits)), limits);
 

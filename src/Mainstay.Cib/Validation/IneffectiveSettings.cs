@@ -1,0 +1,154 @@
+using System.Text;
+using System.Xml.Linq;
+
+namespace Mainstay.Cib;
+
+/// <summary>
+/// Values that the schema allows and the cluster ignores, or that can never apply. They are told of, not refused: a stored configuration
+/// that has them keeps working as it did.
+/// </summary>
+public static class IneffectiveSettings
+{
+    /// <summary>Linux gives a program no variable that is longer, with its name and the zero at its end (MAX_ARG_STRLEN).</summary>
+    private const int VariableSizeMax = 131_072;
+
+    private static readonly Dictionary<string, ClusterOption> Meta = ByName(ResourceOptionTable.Meta, ResourceOptionTable.Collective);
+    private static readonly Dictionary<string, ClusterOption> Operation = ByName(ResourceOptionTable.Operation, []);
+    private static readonly Dictionary<string, ClusterOption> Fencing = ByName(ResourceOptionTable.Fencing(all: true), []);
+
+    /// <summary>Finds them, in document order.</summary>
+    /// <param name="cib">The root of a CIB.</param>
+    public static IReadOnlyList<CibProblem> Find(XElement? cib)
+    {
+        var found = new List<CibProblem>();
+        foreach (var element in cib?.Element("configuration")?.Descendants() ?? [])
+        {
+            found.AddRange(element.Name.LocalName switch
+            {
+                "meta_attributes" or "instance_attributes" => element.Elements("nvpair").Select(OfPair).OfType<CibProblem>(),
+                "operations" => OfTwins(element),
+                "op" => OfOperation(element),
+                "date_expression" => ImpossibleDates.Find(element),
+                _ => [],
+            });
+        }
+
+        return found;
+    }
+
+    /// <summary>Those that a change brings, without lines: the changed document is in no file.</summary>
+    /// <param name="before">The root of the CIB as it was.</param>
+    /// <param name="after">The root of the CIB as it is to be.</param>
+    public static IReadOnlyList<CibProblem> Added(XElement? before, XElement? after)
+    {
+        var found = Find(after);
+        if (found.Count == 0) return found;
+        var known = Find(before).Select(problem => (problem.Id, problem.Message)).ToHashSet();
+        return [.. found.Where(problem => !known.Contains((problem.Id, problem.Message))).Select(problem => problem with { Line = 0 })];
+    }
+
+    private static CibProblem? OfPair(XElement pair)
+    {
+        if (pair.Value("name") is not { } name || pair.Value("value") is not { } value || value == "#default") return null;
+        return (pair.Parent!.Parent!.Name.LocalName, pair.Parent.Is("meta_attributes")) switch
+        {
+            ("op" or "op_defaults", true) => OfOperationValue(pair, name, value),
+            ("primitive" or "template" or "group" or "clone" or "master" or "bundle" or "rsc_defaults", true) => OfMeta(pair, name, value),
+            ("primitive" or "template" or "group" or "clone" or "master", false) => OfParameter(pair, name, value),
+            _ => null,
+        };
+    }
+
+    private static CibProblem? OfMeta(XElement pair, string name, string value)
+    {
+        var word = value.ToLowerInvariant();
+        if (word == "default") return null;
+        var isOfPromotion = name == "target-role" && word is "promoted" or "unpromoted" or "master" or "slave";
+        if (!isOfPromotion) return OfValue(pair, Meta, name, value);
+        return MayBePromoted(pair)
+            ? null
+            : CibProblem.Error(pair, $"target-role '{value}' is ignored: only promotable clones have that role", "use Started or Stopped");
+    }
+
+    private static CibProblem? OfParameter(XElement pair, string name, string value)
+    {
+        if (value.Length == 0 && name is "password" or "passwd")
+        {
+            return CibProblem.Warning(pair, $"{name} is empty", "was a variable not set? Give a value, or remove the parameter");
+        }
+
+        if (pair.Parent!.Parent!.Value("class") == "stonith") return OfValue(pair, Fencing, name, value);
+        var size = Encoding.UTF8.GetByteCount(value);
+        return size + name.Length + "OCF_RESKEY_=".Length < VariableSizeMax ? null : CibProblem.Error(
+            pair,
+            $"{name} has {size} bytes: the agent cannot be run, since the system allows {VariableSizeMax} in a variable with its name",
+            "keep the content in a file, and give the agent its path");
+    }
+
+    private static CibProblem? OfOperationValue(XElement place, string name, string value) =>
+        name == "interval-origin" && !ImpossibleDates.TryRead(value, out _)
+            ? CibProblem.Error(place, $"interval-origin '{value}' is no date and is ignored", "use ISO 8601, as 02:00 or 2026-03-01 02:00")
+            : OfValue(place, Operation, name, value);
+
+    private static CibProblem? OfValue(XElement place, Dictionary<string, ClusterOption> options, string name, string value)
+    {
+        if (!options.TryGetValue(Spelling(name), out var option)) return null;
+        if (option.Name != name) return CibProblem.Warning(place, $"'{name}' means nothing to the cluster", $"write '{option.Name}'");
+        if (option.IsValid(value) || (option.Type == ClusterOptionType.Score && value is "red" or "yellow" or "green")) return null;
+        return CibProblem.Error(place, $"'{value}' is no valid value of {name}", $"use {option.Expected}");
+    }
+
+    private static IEnumerable<CibProblem> OfOperation(XElement op)
+    {
+        foreach (var attribute in op.Attributes())
+        {
+            if (OfOperationValue(op, attribute.Name.LocalName, attribute.Value) is { } problem) yield return problem;
+        }
+
+        var (name, onFail) = (op.Value("name"), op.Value("on-fail"));
+        var isRecurring = Interval.Parse(op.Value("interval")) > 0;
+        if (isRecurring && name is "start" or "stop" or "promote" or "demote" or "reload-agent" or "migrate_to" or "migrate_from")
+        {
+            yield return CibProblem.Error(op, $"{name} cannot recur: interval '{op.Value("interval")}' voids it", "use interval 0");
+        }
+
+        var mayDemote = name == "promote" || (name == "monitor" && isRecurring && op.Value("role") is "Promoted" or "Master");
+        if (name == "stop" && onFail is "standby" or "stop" or "demote")
+        {
+            yield return CibProblem.Error(op, $"on-fail '{onFail}' is ignored for a stop", "use fence or block");
+        }
+        else if (onFail == "demote" && !mayDemote)
+        {
+            yield return CibProblem.Error(op, "on-fail 'demote' is ignored here", "set it for promote or a monitor of role Promoted");
+        }
+    }
+
+    /// <summary>The cluster tells operations apart by name and interval, not by role, and runs neither of two that are alike.</summary>
+    private static IEnumerable<CibProblem> OfTwins(XElement operations)
+    {
+        var first = new Dictionary<(string?, long), XElement>();
+        foreach (var op in operations.Elements("op"))
+        {
+            var key = (Name: op.Value("name"), Ms: Interval.Parse(op.Value("interval")));
+            if (key.Ms == 0 || first.TryAdd(key, op)) continue;
+            yield return CibProblem.Error(
+                op,
+                $"is a duplicate of '{first[key].Id()}' ({key.Name} every {op.Value("interval")}): neither of them runs",
+                "give them different intervals, or remove one");
+        }
+    }
+
+    /// <summary>Of defaults, templates and sets that stand elsewhere that cannot be told here.</summary>
+    private static bool MayBePromoted(XElement element) => element.Ancestors().Any(owner => owner.Name.LocalName switch
+    {
+        "master" or "bundle" or "template" or "rsc_defaults" => true,
+        "clone" => owner.Elements("meta_attributes").DescendantsAndSelf().Any(
+            pair => pair.Value("id-ref") is not null || (pair.Value("name") == "promotable" && CibBoolean.IsTrue(pair.Value("value")))),
+        _ => false,
+    });
+
+    private static string Spelling(string name) => name.ToLowerInvariant().Replace('_', '-');
+
+    private static Dictionary<string, ClusterOption> ByName(IEnumerable<ClusterOption> some, IEnumerable<ClusterOption> more) =>
+        some.Concat(more).ToDictionary(option => Spelling(option.Name), StringComparer.Ordinal);
+}
