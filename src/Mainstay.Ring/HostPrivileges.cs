@@ -29,11 +29,25 @@ internal unsafe class HostPrivileges
     public virtual string? LockMemory() => Native.LockMemory(LockCurrentFutureOnFault) == 0 ? null : Native.LastErrorText;
 
     /// <summary>Life where memory runs out.</summary>
-    public virtual string? SpareFromMemoryKiller()
+    public virtual string? SpareFromMemoryKiller() => Write("/proc/self/oom_score_adj", NeverKilled);
+
+    /// <summary>A kernel with RT_GROUP_SCHED gives real time only to the root of the processor's control groups.</summary>
+    public virtual string? MoveToRootGroup()
+    {
+        var self = Environment.ProcessId.ToString(System.Globalization.CultureInfo.InvariantCulture);
+        if (File.Exists("/sys/fs/cgroup/cpu/cpu.rt_runtime_us")) return Write("/sys/fs/cgroup/cpu/cgroup.procs", self);
+
+        // Only the true root has no type. A container's gives no real time, and the move would take the daemon out of its unit for nothing.
+        return File.Exists("/sys/fs/cgroup/cgroup.procs") && !File.Exists("/sys/fs/cgroup/cgroup.type")
+            ? Write("/sys/fs/cgroup/cgroup.procs", self)
+            : "the root control group is out of reach";
+    }
+
+    private static string? Write(string file, string text)
     {
         try
         {
-            File.WriteAllText("/proc/self/oom_score_adj", NeverKilled);
+            File.WriteAllText(file, text);
             return null;
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)

@@ -7,6 +7,7 @@ using Mainstay.Ring.Core.Configuration;
 const int Usage = 1;
 const int Failed = 15;
 const int AlreadyRunning = 18;
+const int PauseMaxS = 16;
 
 if (RingArguments.TryParse(args, out var wrong) is not { } arguments)
 {
@@ -27,23 +28,46 @@ if (arguments.ShowsVersion)
     return 0;
 }
 
-var configuration = ConfigurationFile.Load(arguments, null, out var problems);
-foreach (var problem in problems) Console.Error.WriteLine(problem);
-if (configuration is null) return problems.First(p => p.Severity == ProblemSeverity.Error).ExitStatus;
-if (OptionProblems.TryCreate(configuration, 0, 0, out var refused) is null)
+// A start that fails for a reason outside the file is tried again, after pauses of 1, 2, 4 ... seconds.
+for (var pauseS = 1; ; pauseS = Math.Min(2 * pauseS, PauseMaxS))
 {
-    foreach (var problem in refused) Console.Error.WriteLine(problem);
-    return ConfigurationProblem.FileExitStatus;
+    var status = Attempt(arguments, out var mayPass);
+    if (!mayPass || !arguments.IsSupervised || arguments.ChecksOnly) return status;
+    Journal.WriteError(LogPriority.Warning, $"the host is not ready for the ring; the next attempt is in {pauseS} s");
+    await Task.Delay(TimeSpan.FromSeconds(pauseS));
 }
 
-if (arguments.ChecksOnly) return 0;
-
-using var log = new RingLog("mainstay-ring");
-log.Apply(configuration.Logging);
-return Start(arguments, configuration, log);
-
-static int Start(RingArguments arguments, RingConfiguration configuration, RingLog log)
+static int Attempt(RingArguments arguments, out bool mayPass)
 {
+    var configuration = ConfigurationFile.Load(arguments, null, out var problems);
+    Tell(problems);
+
+    // Other errors may follow from a name that is not known yet: they count once it is.
+    mayPass = problems.Any(p => p.MayPass);
+    if (configuration is null) return problems.First(p => p.Severity == ProblemSeverity.Error).ExitStatus;
+    if (OptionProblems.TryCreate(configuration, 0, 0, out var refused) is null)
+    {
+        Tell(refused);
+        return ConfigurationProblem.FileExitStatus;
+    }
+
+    if (arguments.ChecksOnly) return 0;
+    using var log = new RingLog("mainstay-ring");
+    log.Apply(configuration.Logging);
+    return Start(arguments, configuration, log, out mayPass);
+}
+
+static void Tell(IEnumerable<ConfigurationProblem> problems)
+{
+    foreach (var problem in problems)
+    {
+        Journal.WriteError(problem.Severity == ProblemSeverity.Error ? LogPriority.Error : LogPriority.Warning, problem.ToString());
+    }
+}
+
+static int Start(RingArguments arguments, RingConfiguration configuration, RingLog log, out bool mayPass)
+{
+    mayPass = false;
     try
     {
         Directory.CreateDirectory(arguments.RunDirectory);
@@ -54,7 +78,7 @@ static int Start(RingArguments arguments, RingConfiguration configuration, RingL
             return AlreadyRunning;
         }
 
-        var store = RingStore.Open(arguments.StateDirectory, configuration.LocalNode.NodeId);
+        using var store = RingStore.Open(arguments.StateDirectory, configuration.LocalNode.NodeId);
         if (store.WasTorn) log.Warning($"the ring id file in {arguments.StateDirectory} was too short and is taken as new");
         if (OptionProblems.TryCreate(configuration, store.Sequence, store.ExpectedVotes, out var refused) is not { } options)
         {
@@ -68,13 +92,16 @@ static int Start(RingArguments arguments, RingConfiguration configuration, RingL
     catch (SocketException problem)
     {
         var local = configuration.LocalNode;
+        mayPass = problem.SocketErrorCode != SocketError.AddressAlreadyInUse;
         log.Error($"node {local.NodeId} cannot use {local.ResolvedAddress} port {configuration.Totem.Port}: {problem.Message}"
-            + " (is another ring daemon, corosync or mainstay-ring, running on this address?)");
-        return problem.SocketErrorCode == SocketError.AddressAlreadyInUse ? AlreadyRunning : Failed;
+            + (mayPass ? " (does this host have the address of each link?)"
+                : " (is another ring daemon, corosync or mainstay-ring, running on this address?)"));
+        return mayPass ? Failed : AlreadyRunning;
     }
     catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
     {
         log.Error(problem.Message);
+        mayPass = true;
         return Failed;
     }
 }
@@ -93,7 +120,8 @@ static int RunOnItsThread(RingDaemon daemon, RingConfiguration configuration, Ri
     var thread = new Thread(() =>
     {
         var wantsRoundRobin = !configuration.Keys.TryGetValue("system.sched_rr", out var wanted) || wanted.Text != "no";
-        RealTime.Raise(wantsRoundRobin, HostPrivileges.Host, log.Warning);
+        var moves = configuration.Keys.TryGetValue("system.move_to_root_cgroup", out var move) ? move.Text : "auto";
+        RealTime.Raise(wantsRoundRobin, HostPrivileges.Host, log.Warning, moves);
         var local = configuration.LocalNode;
         log.Notice($"node {local.NodeId} ({local.Name}) of cluster \"{configuration.Totem.ClusterName}\" starts on"
             + $" {local.ResolvedAddress}:{configuration.Totem.Port}, {configuration.Nodes.Count} nodes configured");

@@ -9,9 +9,13 @@ internal static class RealTime
     /// <param name="wantsRoundRobin">Whether real-time priority is wanted (<c>system.sched_rr</c>).</param>
     /// <param name="host">Who grants it.</param>
     /// <param name="warn">Takes the warnings.</param>
-    public static void Raise(bool wantsRoundRobin, HostPrivileges host, Action<string> warn)
+    /// <param name="moveToRootGroup"><c>system.move_to_root_cgroup</c>: yes, no, or auto for where the priority is refused.</param>
+    public static void Raise(bool wantsRoundRobin, HostPrivileges host, Action<string> warn, string moveToRootGroup = "no")
     {
-        if (wantsRoundRobin && host.TakeRoundRobin() is { } reason)
+        if (moveToRootGroup == "yes" && host.MoveToRootGroup() is { } unmoved) warn($"move_to_root_cgroup has no effect: {unmoved}");
+        var reason = wantsRoundRobin ? host.TakeRoundRobin() : null;
+        if (reason is not null && moveToRootGroup == "auto" && host.MoveToRootGroup() is null) reason = host.TakeRoundRobin();
+        if (reason is not null)
         {
             var isNice = host.TakeBestNice() is null;
             warn($"real-time priority is not permitted ({reason}); running at {(isNice ? "nice -20" : "normal priority")}:"

@@ -11,6 +11,7 @@ internal sealed record RingArguments
 
     public const string Usage = """
         usage: mainstay-ring [--config FILE] [--state-dir DIR] [--run-dir DIR] [--node NAME | --nodeid N] [--foreground] [--check]
+                             [--supervised]
 
           --config FILE     configuration (default /etc/corosync/corosync.conf)
           --state-dir DIR   where ring ids are kept (default /var/lib/mainstay/ring)
@@ -19,6 +20,8 @@ internal sealed record RingArguments
           --nodeid N        likewise, by id
           --foreground      accepted for symmetry; the daemon never forks
           --check           read and check the configuration, print what is wrong, start nothing
+          --supervised      under a service manager: waits for names, addresses and a disk that are not ready instead of ending,
+                            and ends with 100 instead of 15 where the cluster wants this node to stay down
           --version         print the version
         signals: TERM and INT leave the ring and end; HUP reads the configuration again
         exit status: 0 ended on request; 7, 8, 20 refused configuration; 1 bad usage; 18 already running; 15 failed later
@@ -35,6 +38,8 @@ internal sealed record RingArguments
     public uint? NodeId { get; init; }
 
     public bool ChecksOnly { get; init; }
+
+    public bool IsSupervised { get; init; }
 
     public bool ShowsHelp { get; init; }
 
@@ -79,6 +84,7 @@ internal sealed record RingArguments
                     : null,
                 "--foreground" or "-f" => result,
                 "--check" => result with { ChecksOnly = true },
+                "--supervised" => result with { IsSupervised = true },
                 "--help" or "-h" => result with { ShowsHelp = true },
                 "--version" or "-v" => result with { ShowsVersion = true },
                 _ => null,

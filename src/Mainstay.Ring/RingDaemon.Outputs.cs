@@ -9,6 +9,7 @@ namespace Mainstay.Ring;
 internal sealed partial class RingDaemon
 {
     private const int FailedExitCode = 15;
+    private const int StayDownExitCode = 100;
 
     private ConfigurationLoad? _load;
     private bool _loadsAgain;
@@ -109,7 +110,7 @@ internal sealed partial class RingDaemon
                 (_link as KnetLinks)?.HandleCryptoPhase(Now(), output.Number);
                 break;
             case RingOutputKind.Terminate:
-                Stop(output.Text ?? "terminated", output.Number == 0 ? 0 : FailedExitCode);
+                Stop(output.Text ?? "terminated", output.Number == 0 ? 0 : _arguments.IsSupervised ? StayDownExitCode : FailedExitCode);
                 break;
             default:
                 _clients.Deliver(output);

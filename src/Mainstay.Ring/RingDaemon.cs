@@ -30,14 +30,14 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
     private readonly RingOutbox _outbox = new();
     private readonly ClientServer _clients;
     private readonly Loopback _loopback = new();
-    private readonly Wakeup _wakeup = new();
+    private readonly Wakeup _wakeup;
     private readonly ConcurrentQueue<Action> _posted = new();
     private readonly Action _carryOut;
     private PollDescriptor[] _polled = new PollDescriptor[16];
     private RingConfiguration _configuration;
     private readonly IRingLink _link;
     private readonly LoopMeter _meter = new();
-    private readonly InterfaceWatch _interfaces = new();
+    private readonly InterfaceWatch _interfaces;
     private bool _hasDatagrams;
     private string? _endReason;
     private int _exitCode;
@@ -51,7 +51,11 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _log = log;
         _carryOut = CarryOut;
         _statistics = new RingStatisticsMap(_meter);
+
+        // First: it fails as long as an address is missing, and nothing else is to be left open by each attempt.
         _link = OpenLink(configuration, log);
+        _wakeup = new Wakeup();
+        _interfaces = new InterfaceWatch();
 
         // Multicast has no probes: nobody is given up for want of an answer to one.
         _node = new RingNode(WithProcess(options), _link is MulticastLink ? null : _link);

@@ -86,16 +86,22 @@ internal sealed class RingLog : IDisposable
 
     private void WriteOthers(in Line line, LoggingSettings settings)
     {
+        var isForSyslog = settings.ToSyslog && line.Priority <= Limit(settings, settings.SyslogPriority);
         try
         {
-            if (settings.ToStderr) Console.Error.WriteLine(Format(line, settings));
+            // Under systemd both lead to the journal, which has time and name already.
+            var isTwice = Journal.IsStandardError && isForSyslog && File.Exists(SyslogSocket);
+            if (settings.ToStderr && !isTwice)
+            {
+                Journal.WriteError(line.Priority, Journal.IsStandardError ? line.Text : Format(line, settings));
+            }
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException or ObjectDisposedException)
         {
             Interlocked.Increment(ref _dropped);
         }
 
-        if (!settings.ToSyslog || line.Priority > Limit(settings, settings.SyslogPriority)) return;
+        if (!isForSyslog) return;
         try
         {
             WriteSyslog(line, settings);

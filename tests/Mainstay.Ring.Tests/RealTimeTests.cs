@@ -36,6 +36,18 @@ public sealed class RealTimeTests
     [Fact]
     public void A_refusal_of_everything_is_three_warnings() => Assert.Equal(3, Raise(new Host("rr", "nice", "lock", "spare")).Count);
 
+    [Theory]
+    [InlineData("auto", "", "rr lock spare")]
+    [InlineData("auto", "rr", "rr move rr nice lock spare")]
+    [InlineData("no", "rr", "rr nice lock spare")]
+    [InlineData("yes", "", "move rr lock spare")]
+    public void The_root_control_group_is_entered_as_configured(string setting, string refused, string asked)
+    {
+        var host = new Host(refused);
+        RealTime.Raise(wantsRoundRobin: true, host, _ => { }, setting);
+        Assert.Equal(asked, host.Asked);
+    }
+
     private static List<string> Raise(Host host, bool wantsRoundRobin = true)
     {
         var warnings = new List<string>();
@@ -56,6 +68,8 @@ public sealed class RealTimeTests
         public override string? LockMemory() => Ask("lock");
 
         public override string? SpareFromMemoryKiller() => Ask("spare");
+
+        public override string? MoveToRootGroup() => Ask("move");
 
         private string? Ask(string what)
         {

@@ -138,8 +138,10 @@ internal sealed partial class ConfigurationBuilder
             Refuse("crypto_cipher requires crypto_hash with value other than none", line);
         }
 
-        if (transport != RingTransport.Knet) Refuse("crypto_cipher and crypto_hash require transport knet", line);
-        return new CryptoSettings(cipher, hash, ReadKey());
+        if (transport == RingTransport.Knet) return new CryptoSettings(cipher, hash, ReadKey());
+        if (line > 0) Refuse("crypto_cipher and crypto_hash require transport knet", line);
+        else Refuse($"secauth: on requires transport knet, not {Text("totem.transport", "")}", LineOf("totem.secauth"));
+        return CryptoSettings.None;
     }
 
     private ReadOnlyMemory<byte> ReadKey()

@@ -94,7 +94,12 @@ internal sealed partial class ConfigurationBuilder
     private void CheckTimer(string key, uint value, uint minimum, string name)
     {
         if (value >= minimum) return;
-        Refuse($"The {name} parameter ({value} ms) may not be less than ({minimum} ms).", LineOf($"totem.{key}"));
+        var message = $"The {name} parameter ({value} ms) may not be less than ({minimum} ms).";
+
+        // A timer that the file does not set is computed from one that it does.
+        string[] sources = [key, key == "hold" ? "token_retransmit" : key, "token", "token_retransmits_before_loss_const"];
+        var source = sources.FirstOrDefault(one => Number($"totem.{one}", 0) > 0) ?? key;
+        Refuse(source == key ? message : $"{message} It follows from {source}: {Text($"totem.{source}", "")}.", LineOf($"totem.{source}"));
     }
 
     private void CheckInterfaces(RingTransport transport)
@@ -130,9 +135,9 @@ internal sealed partial class ConfigurationBuilder
                 Refuse($"Can only set ttl on multicast transport types for interface {link}", value.Line);
                 break;
             case "knet_transport" when value.Text is not ("udp" or "sctp"):
-                Refuse("Unrecognised knet_transport. expected 'udp' or 'sctp'", value.Line);
+                Refuse($"Unrecognised knet_transport. expected 'udp' or 'sctp', not \"{value.Text}\"", value.Line);
                 break;
-            case "bindnetaddr":
+            case "bindnetaddr" when _document.NodeCount > 0:
                 Warn("bindnetaddr is used together with nodelist; the nodelist is used", $"totem.interface.{link}.bindnetaddr");
                 break;
             default:

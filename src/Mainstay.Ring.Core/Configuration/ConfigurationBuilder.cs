@@ -65,6 +65,7 @@ internal sealed partial class ConfigurationBuilder
         var crypto = ReadCrypto(transport);
         var totem = ReadTotem(transport, nodes.Count);
         var local = nodes.Count > 0 ? FindLocal(nodes) : null;
+        if (local is not null) CheckLoopback(nodes, local);
         var quorum = ReadQuorum(nodes, local);
         var knet = transport == RingTransport.Knet && local is not null ? ReadKnet(totem, nodes, local, crypto) : null;
         var multicast = transport == RingTransport.Udp && local is not null ? ReadMulticast(totem, local) : null;
@@ -95,8 +96,8 @@ internal sealed partial class ConfigurationBuilder
                 return RingTransport.Udpu;
             case "udp":
                 return RingTransport.Udp;
-            default:
-                Refuse("Invalid transport type. Should be udpu, udp or knet", LineOf("totem.transport"));
+            case var other:
+                Refuse($"Invalid transport type. Should be udpu, udp or knet, not \"{other}\"", LineOf("totem.transport"));
                 return RingTransport.Knet;
         }
     }
@@ -153,8 +154,28 @@ internal sealed partial class ConfigurationBuilder
                 LineOf($"nodelist.node.{nodes[Limits.NodeCountMax].Position}.ring0_addr"));
         }
 
-        if (nodes.Count == 0) Refuse("No interfaces defined: the nodelist is empty or missing", 0);
+        if (nodes.Count == 0) Refuse("No interfaces defined: the nodelist is empty or missing" + NodelistAdvice(), 0);
         return nodes;
+    }
+
+    /// <summary>Files of Corosync 1 and 2 name members, or only a network, in the interface.</summary>
+    private string NodelistAdvice()
+    {
+        var address = _keys.ContainsKey("totem.interface.member.memberaddr") ? "its memberaddr"
+            : _keys.TryGetValue("totem.interface.0.bindnetaddr", out var network) ? $"its address in {network.Text}"
+            : "its address";
+        return $"; add a section nodelist, and in it for each host a section node with name, nodeid and {address} as ring0_addr";
+    }
+
+    /// <summary>Debian gives a host's own name the address 127.0.1.1: each node would listen where no other reaches it.</summary>
+    private void CheckLoopback(List<ConfiguredNode> nodes, ConfiguredNode local)
+    {
+        foreach (var (link, text, address) in local.Links.Where(link => IPAddress.IsLoopback(link.Address)))
+        {
+            var others = nodes.SelectMany(node => node.Links).Where(other => other.Link == link).Select(other => other.Address);
+            if (LoopbackAddress.Problem(text, address, others, _environment.LocalAddresses) is not { } problem) continue;
+            Warn(problem, $"nodelist.node.{local.Position}.ring{link}_addr");
+        }
     }
 
     private List<(int Link, string Text)> ReadAddresses(string prefix)
@@ -222,7 +243,7 @@ internal sealed partial class ConfigurationBuilder
         var found = _environment.Resolve(text);
         var preferred = found.FirstOrDefault(a => IsWanted(a, version, only: false))
             ?? found.FirstOrDefault(a => IsWanted(a, version, only: true));
-        if (preferred is null) Refuse($"the host name {text} does not resolve", line);
+        if (preferred is null) RefuseForNow($"the host name {text} does not resolve", line);
         return preferred;
     }
 
@@ -260,7 +281,8 @@ internal sealed partial class ConfigurationBuilder
             ?? nodes.Find(n => _environment.LocalAddresses.Contains(n.ResolvedAddress));
         if (found is null)
         {
-            Refuse($"No valid name found for local host: no node is named {_environment.HostName} or has an address of this host", 0);
+            RefuseForNow(
+                $"No valid name found for local host: no node is named {_environment.HostName} or has an address of this host", 0);
         }
 
         return found;
@@ -293,6 +315,9 @@ internal sealed partial class ConfigurationBuilder
     private int LineOf(string key) => _keys.TryGetValue(key, out var value) ? value.Line : 0;
 
     private void Refuse(string message, int line) => Add(ProblemSeverity.Error, message, line, ConfigurationProblem.FileExitStatus);
+
+    private void RefuseForNow(string message, int line) =>
+        _problems.Add(new(ProblemSeverity.Error, _file, line, message, ConfigurationProblem.FileExitStatus) { MayPass = true });
 
     private void Add(ProblemSeverity severity, string message, int line, int exitStatus) =>
         _problems.Add(new ConfigurationProblem(severity, _file, line, message, exitStatus));

@@ -28,6 +28,9 @@ public sealed record ConfigurationProblem(ProblemSeverity Severity, string File,
     /// <summary>Exit status for a service that refuses its settings (votequorum).</summary>
     public const int ServiceExitStatus = 20;
 
+    /// <summary>The file may be right: the host is not ready, as with a name that cannot be resolved yet.</summary>
+    public bool MayPass { get; init; }
+
     /// <inheritdoc/>
     public override string ToString()
     {

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 
 namespace Mainstay.Ring.Core.Configuration;
 
@@ -18,7 +17,6 @@ public sealed record CorosyncConfDocument(
 /// </summary>
 public sealed class CorosyncConfParser
 {
-    private const int LineSizeMax = 510;
     private const int KeySizeMax = 255;
     private const int KeySizeMin = 3;
 
@@ -53,65 +51,27 @@ public sealed class CorosyncConfParser
 
     private void Read(ReadOnlySpan<byte> content)
     {
-        while (!content.IsEmpty)
+        var lines = CorosyncConfSyntax.Read(content, out var lineCount);
+        foreach (var line in lines)
         {
-            _line++;
-            var end = content.IndexOf((byte)'\n');
-            var line = end < 0 ? content : content[..end];
-            content = end < 0 ? default : content[(end + 1)..];
-            if (line.Length > LineSizeMax)
+            _line = line.Number;
+            switch (line.Kind)
             {
-                Refuse("Line too long");
-                continue;
+                case ConfLineKind.Open: OpenSection(line.Text); break;
+                case ConfLineKind.Key: StoreKey(line.Text, line.Value); break;
+                case ConfLineKind.Close: CloseSection(); break;
+                case ConfLineKind.Warning: _problems.Add(new(ProblemSeverity.Warning, _file, _line, line.Text, ExitStatus: 0)); break;
+                default: Refuse(line.Text); break;
             }
-
-            if (line.Contains((byte)0))
-            {
-                Refuse("Line has a zero byte");
-                continue;
-            }
-
-            ReadLine(Trim(line));
         }
 
+        _line = lineCount;
         if (_open.Count > 0) Refuse($"Missing closing brace of section \"{_open.Peek().Path}\" opened in line {_open.Peek().Line}");
     }
 
-    private void ReadLine(ReadOnlySpan<byte> line)
+    private void OpenSection(string text)
     {
-        if (line.IsEmpty || line[0] == '#') return;
-        var brace = line.IndexOf((byte)'{');
-        if (brace >= 0)
-        {
-            OpenSection(Trim(line[..brace]), Trim(line[(brace + 1)..]));
-            return;
-        }
-
-        var colon = line.IndexOf((byte)':');
-        if (colon >= 0)
-        {
-            StoreKey(Text(Trim(line[..colon])), Text(Trim(line[(colon + 1)..])));
-            return;
-        }
-
-        if (line.IndexOf((byte)'}') < 0)
-        {
-            Refuse("Line is not opening or closing section or key value");
-        }
-        else
-        {
-            // Closed all the same, so that one mistake is one finding.
-            if (line.Length != 1) Refuse("Extra characters before or after closing bracket '}'");
-            CloseSection();
-        }
-    }
-
-    private void OpenSection(ReadOnlySpan<byte> name, ReadOnlySpan<byte> rest)
-    {
-        if (!rest.IsEmpty) Refuse("Extra characters after opening bracket '{'");
-        if (name.IsEmpty) Refuse("Missing section name before opening bracket '{'");
         var parent = _open.Count > 0 ? _open.Peek().Path : string.Empty;
-        var text = Text(name);
         if (parent is "uidgid" or "totem.interface.member") Refuse($"{parent}: no sections are allowed inside");
         var path = parent.Length == 0 ? text : $"{parent}.{text}";
         if (path.Length > KeySizeMax)
@@ -207,7 +167,7 @@ public sealed class CorosyncConfParser
             return;
         }
 
-        if (CheckWord(path, text) is { } problem) Refuse(problem);
+        if (CheckWord(path, text) is { } problem) Refuse($"{problem}, not \"{text}\"");
         var value = new CmapValue(type, text, _line);
         switch (section?.Path)
         {
@@ -291,11 +251,6 @@ public sealed class CorosyncConfParser
 
     private void Refuse(string message, int line = 0) =>
         _problems.Add(new(ProblemSeverity.Error, _file, line > 0 ? line : _line, message, ConfigurationProblem.FileExitStatus));
-
-    // Space, tab, carriage return and the byte 0xA0 (a no-break space pasted from a web page).
-    private static ReadOnlySpan<byte> Trim(ReadOnlySpan<byte> bytes) => bytes.Trim((ReadOnlySpan<byte>)[0x20, 0x09, 0x0d, 0xa0]);
-
-    private static string Text(ReadOnlySpan<byte> bytes) => Encoding.UTF8.GetString(bytes);
 
     /// <summary>A section that is open.</summary>
     private sealed class Section(string path, int line, int number)
