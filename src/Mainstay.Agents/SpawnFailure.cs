@@ -7,6 +7,7 @@ internal static class SpawnFailure
 {
     private const int EPERM = 1;
     private const int ENOENT = 2;
+    private const int E2BIG = 7;
     private const int ENOEXEC = 8;
     private const int EACCES = 13;
     private const int ENOTDIR = 20;
@@ -31,6 +32,7 @@ internal static class SpawnFailure
         EACCES => "permission denied (is it executable?)",
         EPERM => "operation not permitted",
         EISDIR or ENOTDIR => "not a file",
-        _ => $"error {errno}",
+        E2BIG => "its parameters are too long for the system (128 KiB each at most); 'crm_verify -L' names such a one",
+        _ => System.Runtime.InteropServices.Marshal.GetPInvokeErrorMessage(errno),
     };
 }

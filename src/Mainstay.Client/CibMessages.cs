@@ -68,7 +68,11 @@ public sealed record CibOperationRequest
 /// <summary>The result of an accepted operation.</summary>
 /// <param name="Version">New version, <c>admin_epoch.epoch.num_updates</c>.</param>
 /// <param name="Changed">False when the document was left as it is.</param>
-public sealed record CibOperationResult(string Version, bool Changed);
+public sealed record CibOperationResult(string Version, bool Changed)
+{
+    /// <summary>Values that the change has brought and that will have no effect; null where there are none.</summary>
+    public IReadOnlyList<ManagerProblem>? Warnings { get; init; }
+}
 
 /// <summary>A revision of the configuration in the history that every node keeps on disk.</summary>
 /// <param name="Number">Number of the file, ascending.</param>

@@ -21,7 +21,7 @@ internal sealed class HttpBodyReader(Socket socket)
     public async Task<int> ReadHeadAsync(CancellationToken cancellationToken)
     {
         var statusLine = await ReadRawLineAsync(cancellationToken).ConfigureAwait(false)
-            ?? throw new InvalidDataException("the connection ended before the answer");
+            ?? throw new EndOfStreamException("it ended before it answered; whether the request took effect is not known");
         var parts = statusLine.Split(' ', 3);
         if (parts.Length < 2
             || !parts[0].StartsWith("HTTP/1.", StringComparison.Ordinal)
@@ -101,7 +101,7 @@ internal sealed class HttpBodyReader(Socket socket)
         if (_isDone) return false;
         if (_isChunked && _remaining == 0 && !await StartChunkAsync(cancellationToken).ConfigureAwait(false)) return false;
         if (_start < _end || await ReceiveAsync(cancellationToken).ConfigureAwait(false)) return true;
-        if (_remaining != long.MaxValue) throw new InvalidDataException("the answer is cut off");
+        if (_remaining != long.MaxValue) throw new EndOfStreamException("it ended while it answered");
         _isDone = true;
         return false;
     }

@@ -29,7 +29,7 @@ internal sealed class UnixHttp(string socketPath, string headers)
         await SendRequestAsync(socket, "GET", path, [], cancellationToken).ConfigureAwait(false);
         var reader = new HttpBodyReader(socket);
         var status = await Guard(() => reader.ReadHeadAsync(cancellationToken)).ConfigureAwait(false);
-        if (status != 200) throw Refused(status, await reader.ReadToEndAsync(cancellationToken).ConfigureAwait(false));
+        if (status != 200) throw Refused(status, await Guard(() => reader.ReadToEndAsync(cancellationToken)).ConfigureAwait(false));
         while (await Guard(() => reader.ReadLineAsync(cancellationToken)).ConfigureAwait(false) is { } line) yield return line;
     }
 
@@ -66,13 +66,21 @@ internal sealed class UnixHttp(string socketPath, string headers)
         catch (Exception exception) when (exception is SocketException or ArgumentOutOfRangeException)
         {
             socket.Dispose();
-            var reason = exception is SocketException { SocketErrorCode: SocketError.AccessDenied }
-                ? "permission denied (root or group haclient may connect)"
-                : exception.Message;
+            var reason = (exception as SocketException)?.SocketErrorCode switch
+            {
+                SocketError.AccessDenied => "permission denied (root or group haclient may connect)",
+
+                // The framework's word for a socket file that is not there, and what a killed manager's file answers.
+                SocketError.AddressNotAvailable or SocketError.ConnectionRefused =>
+                    "mainstay-manager is not running on this node; 'mainstay cluster start' starts it",
+                SocketError.WouldBlock or SocketError.TryAgain => "it takes no connections: it hangs or is overloaded",
+                null => "the path is too long for a socket",
+                _ => exception.Message,
+            };
             throw new ManagerException(
                 new ManagerError(
                     ManagerExitCodes.Disconnected,
-                    $"Cannot connect to the cluster manager at {socketPath}: {reason}. Is mainstay-manager running on this node?",
+                    $"Cannot connect to the cluster manager at {socketPath}: {reason}.",
                     []),
                 exception);
         }
@@ -109,7 +117,7 @@ internal sealed class UnixHttp(string socketPath, string headers)
         {
             return await exchange().ConfigureAwait(false);
         }
-        catch (SocketException exception)
+        catch (Exception exception) when (exception is SocketException or EndOfStreamException)
         {
             throw new ManagerException(
                 new ManagerError(ManagerExitCodes.Disconnected, $"The connection to the cluster manager broke: {exception.Message}.", []),

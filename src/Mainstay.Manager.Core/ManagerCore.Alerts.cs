@@ -80,7 +80,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>An action this node was told to run, and the last exit code it gave.</summary>
-    private sealed record ObservedAction(InFlightAction Action, int ExitCode)
+    internal sealed record ObservedAction(InFlightAction Action, int ExitCode)
     {
         public bool IsSameAs(InFlightAction other) =>
             Action.ResourceId == other.ResourceId && Action.Task == other.Task && Action.IntervalMs == other.IntervalMs;

@@ -14,6 +14,18 @@ public sealed partial class ManagerCore
     private long NextAttributeWriteMs =>
         _isReceiving || _attributeWaits.Count == 0 ? long.MaxValue : _attributeWaits.Values.Min(wait => wait.DeadlineMs);
 
+    /// <summary>The attributes that this node joins with. A wish to leave was the last manager's own.</summary>
+    public void HandleInherited(CoreTime now, IReadOnlyList<AttributeView> attributes, Outbox outbox)
+    {
+        Advance(now);
+        foreach (var attribute in attributes.Where(attribute => attribute.Name != "shutdown"))
+        {
+            _ownAttributes[attribute.Name] = new NodeAttribute(attribute.Value, attribute.IsPrivate, attribute.IsUtilization);
+        }
+
+        outbox.Add(new Trace(TraceKind.Attribute, "The attributes of this node's last manager are taken over", _identity.NodeName));
+    }
+
     private void Request(SetAttribute request, Outbox outbox)
     {
         var change = request.Change;
@@ -55,5 +67,5 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>How long an attribute that changed at a position of the order still waits.</summary>
-    private readonly record struct AttributeWait(long ChangedAt, long DeadlineMs);
+    internal readonly record struct AttributeWait(long ChangedAt, long DeadlineMs);
 }

@@ -28,6 +28,7 @@ public sealed partial class ManagerCore
     private long _digestRound;
     private string _ownDigest = "";
     private long _planRetryMs;
+    private long? _delayedUntilMs;
     private ClusterOptionValues? _options;
     private CibDocument? _optionsOf;
     private CibDateTime _optionsAt;
@@ -110,6 +111,7 @@ public sealed partial class ManagerCore
         outbox.Add(new Trace(
             TraceKind.Coordinator, $"{state.NodeName(state.Coordinator)} coordinates the cluster", state.NodeName(state.Coordinator)));
         _engine.Reset();
+        _delayedUntilMs = null;
         _returned.Admit();
         _reportedQuorum = null;
         ResetFencing();
@@ -190,11 +192,12 @@ public sealed partial class ManagerCore
         var options = Options(state);
         var policy = PolicyNow(options);
         _engine.Returning = ReturningManagers(state, options);
-        foreach (var command in _engine.FireGivenUp(state, policy, _now.WallMs)) Send(command, outbox);
+        var isPlanDue = _engine.NeedsPlan(state, _now.MonotonicMs);
+        foreach (var command in _engine.FireGivenUp(state, policy, isPlanDue, _now.WallMs)) Send(command, outbox);
         if (_undelivered > 0) return;
-        if (_engine.NeedsPlan(state, _now.MonotonicMs) && !Plan(state, options, outbox)) return;
+        if (isPlanDue && !Plan(state, options, outbox)) return;
         foreach (var command in _engine.Fire(state, policy, _now.WallMs)) Send(command, outbox);
-        var isComplete = _engine.TryComplete(out var outcome);
+        var isComplete = _engine.TryComplete(state, out var outcome);
         if (isComplete) outbox.Add(new Trace(TraceKind.Transition, outcome, Subject: _engine.Id.ToString(CultureInfo.InvariantCulture)));
         if (_returned.IsWaiting && _engine.IsAtRest) AdmitReturned();
         else if (!isComplete) return;
@@ -217,7 +220,7 @@ public sealed partial class ManagerCore
     /// <summary>Makes a new plan; false where that failed or has to wait.</summary>
     private bool Plan(ReplicatedState state, ClusterOptionValues options, Outbox outbox)
     {
-        if (_planRetryMs > _now.MonotonicMs) return false;
+        if (_planRetryMs > _now.MonotonicMs || IsDelayed(state, options)) return false;
         var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: true);
         NodeEntries.Align(document.Section("nodes"), _directory);
         UnsupportedResources.Disable(document.Section("resources"));
@@ -246,6 +249,16 @@ public sealed partial class ManagerCore
         var isRunning = actions > 0 || _returned.IsWaiting;
         SendTransition(state, actions, isRunning, actions > 0 ? TransitionText.Of(graph) : null, outbox);
         return true;
+    }
+
+    /// <summary><c>transition-delay</c>: what happens within that time of an event gets the same plan.</summary>
+    private bool IsDelayed(ReplicatedState state, ClusterOptionValues options)
+    {
+        var delay = _engine.Base < state.Data.LastTrigger ? options.Milliseconds("transition-delay") : 0;
+        var until = Math.Min(_delayedUntilMs ?? long.MaxValue, _now.MonotonicMs + delay);
+        _delayedUntilMs = until > _now.MonotonicMs ? until : null;
+        if (_delayedUntilMs is not null) _timers.Set(CoreTimer.Recheck, until);
+        return _delayedUntilMs is not null;
     }
 
     /// <summary>Nodes whose managers have been gone for less than this.</summary>

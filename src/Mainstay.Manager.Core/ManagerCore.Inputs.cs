@@ -9,6 +9,7 @@ public sealed partial class ManagerCore
     /// <param name="outbox">Receives the outputs.</param>
     public void Handle(CoreTime now, CoreInput input, Outbox outbox)
     {
+        _inputCount++;
         switch (input)
         {
             case MessageInput message: HandleMessage(now, message.Sender, message.Payload.Span, outbox); break;
@@ -20,6 +21,7 @@ public sealed partial class ManagerCore
             case AdoptedInput adopted: HandleAdopted(now, adopted.Actions, outbox); break;
             case FenceOffersInput found: HandleFenceOffers(now, found.FenceId, found.Offers, outbox); break;
             case FenceResultInput fenced: HandleFenceResult(now, fenced.FenceId, fenced.Attempt, fenced.Outcome, outbox); break;
+            case InheritedInput inherited: HandleInherited(now, inherited.Attributes, outbox); break;
             case WatchdogInput watchdog: HandleWatchdog(now, watchdog.Facts, outbox); break;
             case RequestInput request: HandleRequest(now, request.Request, outbox); break;
             case TimeoutInput: HandleTimeout(now, outbox); break;

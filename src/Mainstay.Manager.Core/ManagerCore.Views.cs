@@ -83,6 +83,9 @@ public sealed partial class ManagerCore
             : CibDocument.Parse(_stored.Xml).Document ?? CibDocument.CreateEmpty();
 
     /// <inheritdoc/>
+    public CibDocument? GetConfiguration() => _state?.Configuration;
+
+    /// <inheritdoc/>
     public CibDocument GetCibWithPrivateAttributes() => _state?.ComposeWithPrivateAttributes() ?? GetCib();
 
     /// <inheritdoc/>

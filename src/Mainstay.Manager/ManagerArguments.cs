@@ -8,10 +8,9 @@ internal sealed record ManagerArguments
 {
     public const string Usage = """
         usage: mainstay-manager [--config FILE] [--state-dir DIR] [--run-dir DIR] [--ring KIND] [--node NAME] [--import FILE]
-                                [--recording MB] [--watchdog DEVICE] [--foreground]
+                                [--recording MB] [--watchdog DEVICE] [--foreground] [--hand-over]
 
-          --config FILE     corosync.conf of the ring; accepted for symmetry, the ring daemon has read it (
-              default /etc/corosync/corosync.conf)
+          --config FILE     corosync.conf of the ring; accepted for symmetry, the ring daemon has read it
           --state-dir DIR   where the configuration is kept (default /var/lib/mainstay)
           --run-dir DIR     where the socket manager.sock and the lock are made, and ring.sock is found (default /run/mainstay)
           --ring KIND       mainstay (the default): the ring daemon of mainstay-ring; corosync: a Corosync 3 that runs on this host,
@@ -23,12 +22,15 @@ internal sealed record ManagerArguments
           --watchdog DEVICE resets this host when the manager does not feed it; used where the cluster option
                             stonith-watchdog-timeout is set (default: SBD_WATCHDOG_DEV, else /dev/watchdog)
           --foreground      accepted for symmetry; the daemon never forks
+          --hand-over       start nothing: wait until the running manager is idle, and note its node attributes for a successor
+                            that starts within 10 s, as in an upgrade
           --version         print the version
         environment: MAINSTAY_RING_SOCKET names another socket of the ring daemon
         signals: TERM and INT move the resources away, leave the cluster and end; a second one ends at once
         exit status: 0 ended on request; 1 bad usage; 15 failed; 18 already running; 100 fenced or fatal: do not restart
         """;
 
+    private const int SocketPathSizeMax = 107;
     private const int RecordingMax = 1_000_000;
     private const string DefaultStateDirectory = "/var/lib/mainstay";
 
@@ -52,6 +54,11 @@ internal sealed record ManagerArguments
 
     /// <summary>The watchdog; null: as the host is configured.</summary>
     public string? WatchdogDevice { get; init; }
+
+    public bool HandsOver { get; init; }
+
+    /// <summary>The socket of the API.</summary>
+    public string SocketPath => Path.Combine(RunDirectory, "manager.sock");
 
     public bool ShowsHelp { get; init; }
 
@@ -78,11 +85,17 @@ internal sealed record ManagerArguments
                 value = args[i];
             }
 
+            if (name is "--state-dir" or "--run-dir" && value!.Length == 0)
+            {
+                problem = $"{name} needs a value that is not empty";
+                return null;
+            }
+
             ManagerArguments? next = name switch
             {
                 "--config" => result,
-                "--state-dir" => result with { StateDirectory = value ?? "" },
-                "--run-dir" => result with { RunDirectory = value ?? "" },
+                "--state-dir" => result with { StateDirectory = Path.GetFullPath(value!) },
+                "--run-dir" => result with { RunDirectory = Path.GetFullPath(value!) },
                 "--ring" => value is "mainstay" or "corosync" ? result with { UsesCorosync = value == "corosync" } : null,
                 "--node" => result with { NodeName = value },
                 "--import" => result with { ImportFile = value },
@@ -91,6 +104,7 @@ internal sealed record ManagerArguments
                     : null,
                 "--watchdog" => result with { WatchdogDevice = value },
                 "--foreground" or "-f" => result,
+                "--hand-over" => result with { HandsOver = true },
                 "--help" or "-h" => result with { ShowsHelp = true },
                 "--version" or "-v" => result with { ShowsVersion = true },
                 _ => null,
@@ -109,6 +123,8 @@ internal sealed record ManagerArguments
             result = next;
         }
 
-        return result;
+        if (System.Text.Encoding.UTF8.GetByteCount(result.SocketPath) <= SocketPathSizeMax) return result;
+        problem = $"--run-dir is too long: {result.SocketPath} may have {SocketPathSizeMax} bytes at most, as the path of a socket";
+        return null;
     }
 }

@@ -102,8 +102,9 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     public async Task<int> RunAsync(IRing ring)
     {
         await using var api = new ApiServer(this, PeerAccess.OfHost(), _logger);
-        await api.StartAsync(Path.Combine(Arguments.RunDirectory, "manager.sock")).ConfigureAwait(false);
+        await api.StartAsync(Arguments.SocketPath).ConfigureAwait(false);
         _watchdog?.Report(facts => Loop.Post(new WatchdogInput(facts)));
+        if (HandOver.Take(Arguments.RunDirectory, DateTime.UtcNow) is { } inherited) Loop.Post(inherited);
         var alerting = Task.Run(_alerts.RunAsync);
         await _agents.AdoptAsync().ConfigureAwait(false);
         Task[] essential =
@@ -189,7 +190,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         SecretsDirectory = arguments.SecretsDirectory,
         ExtraEnvironment = new Dictionary<string, string>(StringComparer.Ordinal)
         {
-            [ManagerClient.SocketVariable] = Path.Combine(arguments.RunDirectory, "manager.sock"),
+            [ManagerClient.SocketVariable] = arguments.SocketPath,
             [RingClient.SocketVariable] = Path.Combine(arguments.RunDirectory, "ring.sock"),
         },
         Log = entry =>

@@ -22,6 +22,8 @@ if (arguments.ShowsHelp || arguments.ShowsVersion)
     return ExitCodes.Done;
 }
 
+if (arguments.HandsOver) return await HandOver.PrepareAsync(arguments);
+
 using var factory = LoggerFactory.Create(ConsoleLog.Configure);
 var logger = factory.CreateLogger("mainstay-manager");
 
@@ -87,6 +89,16 @@ Func<CancellationToken, Task<IRing>> connect = arguments.UsesCorosync
 try
 {
     var ring = await RingStart.InsistAsync(connect, logger, starting.Token);
+    var nodeLockFile = arguments.UsesCorosync ? "/run/corosync.manager" : RunLock.OfRing(socket);
+    await using var nodeLock = RunLock.TryLock(nodeLockFile);
+    if (nodeLock is null)
+    {
+        await Console.Error.WriteLineAsync(
+            $"mainstay-manager: node {ring.Identity.LocalNodeId} has a manager already (its process id is in {nodeLockFile}); two would "
+            + $"run every action twice. Stop it, or check --run-dir and {RingClient.SocketVariable}.");
+        return ExitCodes.AlreadyRunning;
+    }
+
     var identity = RingStart.Identify(ring.Identity, arguments.NodeName, out var mismatch);
     if (identity is null)
     {
@@ -109,6 +121,11 @@ try
         watchdog);
     daemon = running;
     return await running.RunAsync(ring);
+}
+catch (UnauthorizedAccessException exception)
+{
+    await Console.Error.WriteLineAsync($"mainstay-manager: {exception.Message} Run it as the user of the ring daemon.");
+    return ExitCodes.Usage;
 }
 catch (OperationCanceledException) when (starting.IsCancellationRequested)
 {

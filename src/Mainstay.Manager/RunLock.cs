@@ -7,18 +7,25 @@ namespace Mainstay.Manager;
 internal static class RunLock
 {
     /// <summary>Takes the lock; null where another process has it.</summary>
-    public static FileStream? TryTake(string directory)
+    public static FileStream? TryTake(string directory) => TryLock(Path.Combine(directory, "manager.pid"));
+
+    /// <summary>The file that a ring daemon's one manager locks, whatever directories it was given: it lies beside the socket.</summary>
+    public static string OfRing(string socket) =>
+        (File.ResolveLinkTarget(socket, returnFinalTarget: true)?.FullName ?? socket) + ".manager";
+
+    /// <summary>Locks a file and writes this process's id into it; null where another process has it.</summary>
+    public static FileStream? TryLock(string path)
     {
         try
         {
             // FileShare.None is an advisory lock of the file.
-            var file = new FileStream(Path.Combine(directory, "manager.pid"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            var file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
             file.SetLength(0);
             file.Write(Encoding.ASCII.GetBytes(Environment.ProcessId.ToString(CultureInfo.InvariantCulture) + "\n"));
             file.Flush();
             return file;
         }
-        catch (IOException)
+        catch (Exception problem) when (problem is IOException || (problem is UnauthorizedAccessException && File.Exists(path)))
         {
             return null;
         }

@@ -47,6 +47,15 @@ public sealed class TransitionEngineTests
         Assert.Empty(FireGivenUp());
     }
 
+    [Fact]
+    public void A_plan_whose_last_action_ends_together_with_news_still_notifies_and_begins_nothing()
+    {
+        Begin(Action(1, "db", "stop"), Action(2, "db", "notify", Completing, 1), Action(3, "web", "start", 0, 1));
+        Assert.Equal(["db_stop_0"], Fire());
+        End("db_stop_0");
+        Assert.Equal(["db_notify_0"], FireGivenUp(isPlanDue: true));
+    }
+
     private static Synapse Action(int id, string resource, string task, int priority = 0, params int[] inputs) => new()
     {
         Id = id - 1,
@@ -73,7 +82,7 @@ public sealed class TransitionEngineTests
 
     private List<string> Fire() => Deliver(_engine.Fire(_state, Policy(), wallMs: 0));
 
-    private List<string> FireGivenUp() => Deliver(_engine.FireGivenUp(_state, Policy(), wallMs: 0));
+    private List<string> FireGivenUp(bool isPlanDue = false) => Deliver(_engine.FireGivenUp(_state, Policy(), isPlanDue, wallMs: 0));
 
     private FiringPolicy Policy() =>
         new(ClusterOptions.Read(_state.Configuration, new CibDateTime(0)), isStartGrace: false, [], []);

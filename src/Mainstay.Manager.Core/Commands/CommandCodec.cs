@@ -15,6 +15,9 @@ internal sealed class CommandCodec
     private readonly SortedDictionary<uint, Partial> _partial = [];
     private ulong _nextNumber = 1;
 
+    /// <summary>No command has arrived in part.</summary>
+    public bool IsAtRest => _partial.Count == 0;
+
     /// <summary>The command's multicasts, in order.</summary>
     public List<ReadOnlyMemory<byte>> Encode(Command command)
     {
@@ -71,6 +74,9 @@ internal sealed class CommandCodec
 
     /// <summary>A sender is gone: what it has not finished never will be.</summary>
     public void Forget(uint sender) => _partial.Remove(sender);
+
+    /// <summary>Saves or restores the numbering.</summary>
+    public void Keep(Checkpoint checkpoint) => checkpoint.Keep(ref _nextNumber);
 
     private static bool TryParse(ReadOnlySpan<byte> json, out Command? command)
     {

@@ -31,7 +31,8 @@ internal sealed class FiringPolicy
     private readonly SortedSet<uint> _recentlyLostManagers;
     private readonly SortedSet<string> _pausing;
     private readonly bool _isStartGrace;
-    private SortedDictionary<uint, (int Actions, int Migrations)>? _load;
+    private SortedDictionary<uint, int>? _load;
+    private readonly OrdinalMap<int> _migrations = [];
     private readonly HashSet<(uint Node, string Resource)> _busy = [];
     private int _total;
 
@@ -57,18 +58,21 @@ internal sealed class FiringPolicy
         if (_load is null)
         {
             _load = [];
-            foreach (var other in state.Data.InFlight.Values) Count(other.NodeId, other.ResourceId, other.Task, other.IntervalMs);
+            foreach (var other in state.Data.InFlight.Values)
+            {
+                Count(other.NodeId, other.ResourceId, other.Task, other.IntervalMs, Ends(other.Task, other.Attribute));
+            }
         }
 
         var resource = action.Resource?.Id ?? "";
 
         // A plan may want two notifications of different events at once: agents get one after the other.
         if (IsExclusive(action.Task, action.IntervalMs) && _busy.Contains((node, resource))) return false;
-        var (actions, migrations) = _load.GetValueOrDefault(node);
+        var ends = Ends(action.Task, action.Attribute);
         if (_batchLimit > 0 && _total >= _batchLimit) return false;
-        if (_nodeActionLimit > 0 && actions >= _nodeActionLimit) return false;
-        if (_migrationLimit > 0 && IsMigration(action.Task) && migrations >= _migrationLimit) return false;
-        Count(node, resource, action.Task, action.IntervalMs);
+        if (_nodeActionLimit > 0 && _load.GetValueOrDefault(node) >= _nodeActionLimit) return false;
+        if (_migrationLimit > 0 && ends.Any(end => _migrations.GetValueOrDefault(end) >= _migrationLimit)) return false;
+        Count(node, resource, action.Task, action.IntervalMs, ends);
         return true;
     }
 
@@ -83,14 +87,17 @@ internal sealed class FiringPolicy
             : FencingVerdict.Go;
     }
 
-    private static bool IsMigration(string task) => task is "migrate_to" or "migrate_from";
+    /// <summary>The nodes that a live migration loads: both, wherever the agent runs.</summary>
+    private static string[] Ends(string task, Func<string, string?> attribute) => task is "migrate_to" or "migrate_from"
+        ? [attribute("CRM_meta_migrate_source") ?? "", attribute("CRM_meta_migrate_target") ?? ""]
+        : [];
 
     private static bool IsExclusive(string task, long intervalMs) => intervalMs == 0 && task != "cancel";
 
-    private void Count(uint node, string resource, string task, long intervalMs)
+    private void Count(uint node, string resource, string task, long intervalMs, string[] ends)
     {
-        var (actions, migrations) = _load!.GetValueOrDefault(node);
-        _load![node] = (actions + 1, migrations + (IsMigration(task) ? 1 : 0));
+        _load![node] = _load.GetValueOrDefault(node) + 1;
+        foreach (var end in ends) _migrations[end] = _migrations.GetValueOrDefault(end) + 1;
         _total++;
         if (IsExclusive(task, intervalMs)) _busy.Add((node, resource));
     }

@@ -129,6 +129,17 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         outbox.Add(new ForgetResource(resource));
     }
 
+    /// <summary>Saves or restores what it knows.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(_own.History);
+        checkpoint.Keep(_known);
+        checkpoint.Keep(_callIds);
+        checkpoint.Keep(_unanswered);
+        checkpoint.Keep(_cancelled);
+        checkpoint.Keep(ref _lastCallId);
+    }
+
     private void Know(InFlightAction action)
     {
         _known[action.TransitionKey] = action;

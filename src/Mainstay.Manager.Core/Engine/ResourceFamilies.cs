@@ -30,6 +30,12 @@ internal sealed class ResourceFamilies
             foreach (var member in tag.Elements("obj_ref")) families.Join(id, member.Id());
         }
 
+        foreach (var primitive in configuration.Section("resources")?.Descendants("primitive") ?? [])
+        {
+            // So does a template.
+            if (primitive.Value("template") is { } template && named.Contains(template)) families.Join(template, primitive.Id());
+        }
+
         foreach (var constraint in constraints?.Elements() ?? []) families.Join(constraint);
         return families;
     }

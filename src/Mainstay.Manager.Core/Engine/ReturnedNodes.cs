@@ -60,4 +60,11 @@ internal sealed class ReturnedNodes
             node.RemoveNodes();
         }
     }
+
+    /// <summary>Saves or restores what it knows.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(_fenced);
+        checkpoint.Keep(_waiting);
+    }
 }

@@ -45,4 +45,7 @@ internal sealed class TimerTable
         Cancel(timer);
         return true;
     }
+
+    /// <summary>Saves or restores the deadlines.</summary>
+    public void Keep(Checkpoint checkpoint) => checkpoint.Pass(_deadlines).CopyTo(_deadlines, 0);
 }

@@ -100,23 +100,16 @@ internal sealed class TransitionEngine
     }
 
     /// <summary>
-    /// Fires what completes begun work of plans that were given up, as long as the new plan leaves its family alone. Returns the commands
-    /// to multicast, in order.
+    /// Fires what completes begun work: of plans that were given up, as long as the new plan leaves its family alone, and of the present
+    /// one where it is about to be. Returns the commands to multicast, in order.
     /// </summary>
-    public List<Command> FireGivenUp(ReplicatedState state, FiringPolicy policy, long wallMs)
+    public List<Command> FireGivenUp(ReplicatedState state, FiringPolicy policy, bool isPlanDue, long wallMs)
     {
         var firing = new Firing(state, policy, wallMs);
-        foreach (var (run, families) in _givenUp)
-        {
-            FireReady(run, step => step.Action.Kind switch
-            {
-                GraphActionKind.PseudoEvent => true,
-                GraphActionKind.ResourceOperation =>
-                    step.CompletesWork && step.Resource is { } resource && families.Contains(_families.Find(resource)),
-                _ => false,
-            }, firing);
-        }
+        foreach (var (run, families) in _givenUp) Complete(run, resource => families.Contains(_families.Find(resource)), firing);
 
+        // The end of its last action may be the very reason for the next plan, which would know nothing of the notifications after it.
+        if (isPlanDue && _run is { } present) Complete(present, resource => !IsHeld(resource), firing);
         _givenUp.RemoveAll(givenUp => !givenUp.Run.IsBusy);
         return firing.Finish();
     }
@@ -144,7 +137,7 @@ internal sealed class TransitionEngine
     }
 
     /// <summary>True once: the plan is carried out, as far as it can be.</summary>
-    public bool TryComplete(out string outcome)
+    public bool TryComplete(ReplicatedState state, out string outcome)
     {
         outcome = "";
         if (_run is not { IsBusy: false } run || _givenUp.Count > 0 || _held.Count > 0 || run.TakeReady().Count > 0) return false;
@@ -158,7 +151,7 @@ internal sealed class TransitionEngine
 
         // One look whether the state reached is the one wanted; never twice without something new, so that a plan that cannot
         // be fulfilled does not keep the cluster busy.
-        if (!run.HasFailed && !_isVerified)
+        if (!run.HasFailed && !_isVerified && (incomplete > 0 || !ReplacesFailedPromotion(run, state)))
         {
             _isVerified = true;
             _mustPlan = true;
@@ -166,6 +159,27 @@ internal sealed class TransitionEngine
 
         return true;
     }
+
+    /// <summary>Saves or restores an engine that is at rest.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(ref _mustPlan);
+        checkpoint.Keep(ref _isVerified);
+        checkpoint.Keep(ref _plannedAt);
+        Id = checkpoint.Pass(Id);
+        Base = checkpoint.Pass(Base);
+        NextPlanMs = checkpoint.Pass(NextPlanMs);
+        RecheckBy = checkpoint.Pass(RecheckBy);
+        checkpoint.Keep(Returning);
+    }
+
+    /// <summary>
+    /// The copy that failed is restarted by now and has the best score again: a look would take the role from the one that works.
+    /// </summary>
+    private static bool ReplacesFailedPromotion(GraphRun run, ReplicatedState state) => run.Steps.Any(step =>
+        step is { Action.Task: "promote", Resource: { } resource }
+        && state.Data.Nodes.Values.Any(node =>
+            node.History.GetValueOrDefault(resource)?.Entries.GetValueOrDefault($"{resource}_last_failure_0")?.Operation == "promote"));
 
     private static string FenceAction(GraphAction action) => action.Attribute("CRM_meta_stonith_action") ?? "reboot";
 
@@ -225,6 +239,16 @@ internal sealed class TransitionEngine
         _run?.Move(step, StepState.Fired);
         _byFencing[FencingBackOff.Key(target, operation)] = step;
     }
+
+    private void Complete(GraphRun run, Func<string, bool> isOwn, Firing firing) => FireReady(
+        run,
+        step => step.Action.Kind switch
+        {
+            GraphActionKind.PseudoEvent => true,
+            GraphActionKind.ResourceOperation => step.CompletesWork && step.Resource is { } resource && isOwn(resource),
+            _ => false,
+        },
+        firing);
 
     private void FireReady(GraphRun run, Func<Step, bool> isWanted, Firing firing)
     {

@@ -193,5 +193,5 @@ public sealed partial class ManagerCore
         return troubles;
     }
 
-    private readonly record struct FencingPause(long Since, long DeadlineMs, bool IsOver);
+    internal readonly record struct FencingPause(long Since, long DeadlineMs, bool IsOver);
 }

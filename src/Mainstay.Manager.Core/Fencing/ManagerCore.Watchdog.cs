@@ -234,5 +234,5 @@ public sealed partial class ManagerCore
         }
     }
 
-    private readonly record struct SelfFencingWait(int Attempt, string Target, long SinceMs, long WaitMs);
+    internal readonly record struct SelfFencingWait(int Attempt, string Target, long SinceMs, long WaitMs);
 }

@@ -98,7 +98,16 @@ internal sealed class PulseBook(uint self)
         }
     }
 
-    private readonly record struct Sent(long Number, long DeadlineMs);
+    /// <summary>Saves or restores what it knows.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(_sent);
+        checkpoint.Keep(_heard);
+        checkpoint.Keep(_answered);
+        checkpoint.Keep(ref _last);
+    }
 
-    private readonly record struct Heard(long Number, long AtMs);
+    internal readonly record struct Sent(long Number, long DeadlineMs);
+
+    internal readonly record struct Heard(long Number, long AtMs);
 }

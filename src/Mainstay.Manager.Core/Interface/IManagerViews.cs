@@ -14,6 +14,9 @@ public interface IManagerViews
     /// <summary>The CIB with its status; before the first join the configuration found on disk.</summary>
     CibDocument GetCib();
 
+    /// <summary>The configuration in force, without status; null before the first. No copy: it must not be changed.</summary>
+    CibDocument? GetConfiguration();
+
     /// <summary>
     /// The same with the private attributes, to judge who may see them: whoever may read a transient attribute of that name and node.
     /// </summary>

@@ -16,6 +16,7 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(FenceOffersInput), "offers")]
 [JsonDerivedType(typeof(FenceResultInput), "fenced")]
 [JsonDerivedType(typeof(RequestInput), "request")]
+[JsonDerivedType(typeof(InheritedInput), "inherited")]
 [JsonDerivedType(typeof(WatchdogInput), "watchdog")]
 public abstract record CoreInput;
 
@@ -61,3 +62,6 @@ public sealed record TimeoutInput : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.Settle"/>.</summary>
 public sealed record SettleInput : CoreInput;
+
+/// <summary>Before the first membership: this node's attributes as the manager had them that this one replaces.</summary>
+public sealed record InheritedInput(IReadOnlyList<AttributeView> Attributes) : CoreInput;

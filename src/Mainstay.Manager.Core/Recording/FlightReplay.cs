@@ -22,8 +22,7 @@ public sealed class FlightReplay
     /// <summary>Makes the core as it was where the segment begins.</summary>
     /// <param name="start">The beginning of the segment.</param>
     /// <param name="planner">The scheduler that the recorded core had.</param>
-    public FlightReplay(FlightStart start, ITransitionPlanner planner) =>
-        _core = new ManagerCore(start.Identity, start.Nodes, start.Stored, planner);
+    public FlightReplay(FlightStart start, ITransitionPlanner planner) => _core = ManagerCore.Resume(start, planner);
 
     /// <summary>What the core knows after the last step.</summary>
     public IManagerViews Views => _core;

@@ -18,7 +18,7 @@ public sealed record FlightStart
     /// <summary>The ring's node list.</summary>
     public required IReadOnlyList<ConfiguredNode> Nodes { get; init; }
 
-    /// <summary>What was on the node's disk when the core was made; null where there was nothing.</summary>
+    /// <summary>What was on the node's disk; null where there was nothing.</summary>
     public StoredConfiguration? Stored { get; init; }
 
     /// <summary>Milliseconds since 1970 (UTC).</summary>
@@ -29,4 +29,7 @@ public sealed record FlightStart
 
     /// <summary>Inputs before this place that are in no recording, because the disk did not keep up or refused them.</summary>
     public long Lost { get; init; }
+
+    /// <summary>What the core has come to know since it was made (<see cref="Checkpoint"/>); null for a new one.</summary>
+    public IDictionary<string, string[]>? Fields { get; init; }
 }

@@ -37,6 +37,7 @@ public sealed class InputText
             new($"an agent ended with {Number(outcome.ExitCode)}{Reason(outcome.ExitReason)}", IsNews: false),
         AdoptedInput adopted => new($"{Count(adopted.Actions.Count, "agent")} of the last manager taken over", adopted.Actions.Count > 0),
         FenceOffersInput found => new($"{Count(found.Offers.Count, "fence device")} here for {found.FenceId}", IsNews: false),
+        InheritedInput inherited => new($"{Number(inherited.Attributes.Count)} attributes of the manager before", IsNews: true),
         WatchdogInput { Facts: var facts } => new($"watchdog: {facts.State}, {Number(facts.TimeoutMs)} ms", IsNews: true),
         FenceResultInput { Outcome: var outcome } =>
             new(outcome.IsSuccess ? "the fence device succeeded" : $"the fence device failed{Reason(outcome.Reason)}", IsNews: true),

@@ -4,7 +4,7 @@ namespace Mainstay.Manager.Core;
 internal static class InstanceName
 {
     /// <summary>
-    /// The name without an instance number. Globally unique instances keep their own history, their failures are counted together.
+    /// The name without an instance number. Globally unique instances have history and fail counts under their number.
     /// </summary>
     public static string Base(string resource)
     {

@@ -324,6 +324,7 @@ internal sealed partial class ReplicatedState
         node.IsManagerLost = false;
         ForgetAttributes(node);
         node.History.Clear();
+        DoubtMigrationsFrom(node);
         DropInFlight(node.Id);
     }
 

@@ -44,7 +44,9 @@ internal sealed partial class ReplicatedState
         if (action is null && IsSameResult(node, command)) return;
         Record(node, command with { Record = AfterMigration(node, command) }, isFailed);
         StatusChanged();
-        if (isFailed) CountFailure(node, command, effects);
+
+        // What a plan has asked for may fail uncounted; a later run of a monitor counts whatever is done about it.
+        if (isFailed) CountFailure(node, command, isCounted: action is null || !IsIgnored(command), effects);
         if (!isFailed && command.Class == "stonith" && (record.Operation == "start" || record.IntervalMs > 0))
         {
             TryAgainWith(command.ResourceId);
@@ -126,7 +128,7 @@ internal sealed partial class ReplicatedState
         if (record.IntervalMs == 0) history.ShutdownLock = command.ShutdownLock;
         if (record.Operation is "reload" or "reload-agent")
         {
-            var name = isFailed ? "monitor" : "start";
+            var name = RecordedAs(record);
             record = record with { Operation = name, Key = $"{command.ResourceId}_{name}_0" };
         }
 
@@ -179,6 +181,38 @@ internal sealed partial class ReplicatedState
         return last < migration.LastChange ? migration : migration with { LastChange = last + 1 };
     }
 
+    /// <summary>A reload that the agent has answered stands for a start, good or bad; one without answer for a failed probe.</summary>
+    private static string RecordedAs(OperationRecord record) =>
+        record.Operation is not ("reload" or "reload-agent") ? record.Operation : record.Status == 0 ? "start" : "monitor";
+
+    /// <summary>
+    /// Of a live migration whose source is lost a part, or all, may have arrived. The target is stopped before the resource starts
+    /// anywhere; its own history says so, since that of the source goes with the fencing.
+    /// </summary>
+    private void DoubtMigrationsFrom(NodeRecord source)
+    {
+        foreach (var action in Data.InFlight.Values.Where(action => action.NodeId == source.Id && action.Task == "migrate_to"))
+        {
+            if (FindNode(action.Attribute("CRM_meta_migrate_target") ?? "") is not { IsMember: true } target) continue;
+            if (!target.History.TryGetValue(action.ResourceId, out var history)) continue;
+            var key = $"{action.ResourceId}_migrate_from_0";
+            Put(history, key, new OperationRecord
+            {
+                Key = key,
+                Operation = "migrate_from",
+                TransitionKey = action.TransitionKey,
+                CallId = history.Entries.Values.Select(entry => entry.CallId).DefaultIfEmpty(0).Max() + 1,
+                ExitCode = 1,
+                ExitReason = $"{source.Name} was lost during the migration",
+                Node = target.Name,
+                LastChange = action.Since,
+                MigrateSource = source.Name,
+                MigrateTarget = target.Name,
+                Digest = OperationDigest.All(action.Attributes, 0),
+            });
+        }
+    }
+
     private static void Put(ResourceHistory history, string id, OperationRecord record) => history.Entries[id] = record with { Id = id };
 
     internal static void RemoveRecurring(NodeRecord node, string resource, string operation, long intervalMs)
@@ -191,9 +225,9 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>Fail count and time of the last failure, together with the result (spec/manager.md section 10).</summary>
-    private void CountFailure(NodeRecord node, ResultCommand command, List<Effect> effects)
+    private void CountFailure(NodeRecord node, ResultCommand command, bool isCounted, List<Effect> effects)
     {
-        var record = command.Record;
+        var record = command.Record with { Operation = RecordedAs(command.Record) };
         var isRecurring = record.IntervalMs > 0;
         if (record.Status is 1 or 9) return;
         var isOutside = TransitionKey.TryParse(record.TransitionKey, out var key) && key.Transition < 0;
@@ -206,8 +240,8 @@ internal sealed partial class ReplicatedState
             _ => null,
         };
         if (increment is null) return;
-        var suffix = $"{InstanceName.Base(command.ResourceId)}#{record.Operation}_{record.IntervalMs}";
-        if (!IsIgnored(command)) SetAttribute(node, FailCountPrefix + suffix, increment, isPrivate: false, effects);
+        var suffix = $"{command.ResourceId}#{record.Operation}_{record.IntervalMs}";
+        if (isCounted) SetAttribute(node, FailCountPrefix + suffix, increment, isPrivate: false, effects);
         SetAttribute(
             node, LastFailurePrefix + suffix, command.Seconds.ToString(CultureInfo.InvariantCulture), isPrivate: false, effects: null);
     }
@@ -233,10 +267,9 @@ internal sealed partial class ReplicatedState
 
     private static List<string> FailuresOf(NodeRecord node, string resource, string? operation, long? intervalMs)
     {
-        var name = InstanceName.Base(resource);
         return [.. node.Attributes.Keys.Where(key =>
-            MatchesFailure(key, FailCountPrefix, name, operation, intervalMs)
-            || MatchesFailure(key, LastFailurePrefix, name, operation, intervalMs))];
+            MatchesFailure(key, FailCountPrefix, resource, operation, intervalMs)
+            || MatchesFailure(key, LastFailurePrefix, resource, operation, intervalMs))];
     }
 
     private static bool MatchesFailure(string attribute, string prefix, string resource, string? operation, long? intervalMs)
@@ -244,8 +277,8 @@ internal sealed partial class ReplicatedState
         if (!attribute.StartsWith(prefix, StringComparison.Ordinal)) return false;
         var rest = attribute.AsSpan(prefix.Length);
         var hash = rest.IndexOf('#');
-        var owner = hash < 0 ? rest : rest[..hash];
-        if (!InstanceName.Base(owner.ToString()).Equals(resource, StringComparison.Ordinal)) return false;
+        var owner = (hash < 0 ? rest : rest[..hash]).ToString();
+        if (owner != resource && InstanceName.Base(owner) != resource && owner != InstanceName.Base(resource)) return false;
         if (operation is null || hash < 0) return true;
         var failed = rest[(hash + 1)..];
         var underscore = failed.LastIndexOf('_');

@@ -19,6 +19,7 @@ internal sealed partial class ReplicatedState
             node.PeerSince = 0;
             node.IsManagerLost = departure.Reason == DepartureReason.ProcessDown && !node.IsExpectedDown;
             if (departure.Reason == DepartureReason.NodeDown) node.RingSince = 0;
+            if (departure.Reason == DepartureReason.NodeDown) DoubtMigrationsFrom(node);
             ForgetAttributes(node);
             DropInFlight(node.Id);
             ForgetFencer(node.Id);

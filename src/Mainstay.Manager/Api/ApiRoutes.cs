@@ -128,10 +128,22 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
             AllowCreate = request.AllowCreate,
             All = request.All,
         };
+        var before = await ConfigurationAsync(context).ConfigureAwait(false);
         var changed = await AskAsync<CibChanged>(context, id => new ChangeCib(id, change, request.DryRun)).ConfigureAwait(false);
-        await WriteAsync(
-            context, new CibOperationResult(changed.Version, changed.Changed), ApiJson.Default.CibOperationResult).ConfigureAwait(false);
+        var after = await ConfigurationAsync(context).ConfigureAwait(false);
+        List<ManagerProblem> warnings =
+        [
+            .. from ignored in ReferenceEquals(before, after) ? [] : IneffectiveSettings.Added(before?.Root, after?.Root)
+               select new ManagerProblem("warning", $"{ignored.Message} ({ignored.Advice})", ignored.Element, ignored.Id, Line: 0),
+        ];
+        var result = new CibOperationResult(changed.Version, changed.Changed) { Warnings = warnings.Count > 0 ? warnings : null };
+        await WriteAsync(context, result, ApiJson.Default.CibOperationResult).ConfigureAwait(false);
     }
+
+    /// <summary>The configuration, as far as the caller may read it.</summary>
+    private async Task<CibDocument?> ConfigurationAsync(HttpContext context) => Caller(context).User is null
+        ? await daemon.Loop.QueryAsync(core => core.GetConfiguration()).ConfigureAwait(false)
+        : (await ViewAsync(context).ConfigureAwait(false)).Cib;
 
     private async Task GetStatusAsync(HttpContext context)
     {

@@ -39,6 +39,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
     private FileStream? _file;
     private FlightWriter? _writer;
     private Task<bool>? _arriving;
+    private long _fullAt;
     private long _flushed;
     private bool _isFlushed = true;
     private bool _isReported;
@@ -209,6 +210,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
         {
             _writer = new FlightWriter(file, start);
             _file = file;
+            _fullAt = Math.Max(_sizeMax / SegmentsMax, 2 * _writer.Size);
         }
         catch
         {
@@ -224,7 +226,9 @@ internal sealed class FlightRecorder : IAsyncDisposable
         writer.Flush();
         _isFlushed = false;
         _folder.Prune(writer.Size);
-        _isSegmentFull |= writer.Size >= _sizeMax / SegmentsMax;
+
+        // Asked for once, and not before the steps outweigh the state that the next segment would begin with.
+        if (writer.Size >= _fullAt) (_isSegmentFull, _fullAt) = (true, long.MaxValue);
         if (writer.Size <= _sizeMax) return;
 
         // The core has not been at rest for so long that there was no place to begin a segment: go on at the next one.

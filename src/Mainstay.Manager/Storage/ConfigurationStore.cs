@@ -54,8 +54,7 @@ internal sealed class ConfigurationStore
     /// <exception cref="InvalidDataException">The file cannot be used; the message says why.</exception>
     public static StoredConfiguration Import(string path)
     {
-        var text = File.ReadAllText(path);
-        var parsed = CibDocument.Parse(text, path);
+        var parsed = CibDocument.Parse(File.ReadAllBytes(path), path);
         if (parsed.Document is not { } document)
         {
             throw new InvalidDataException(parsed.Problems.Count > 0 ? parsed.Problems[0].ToString() : $"{path} is no CIB");

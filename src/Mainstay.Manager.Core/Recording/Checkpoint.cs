@@ -1,0 +1,80 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// The fields of a core as JSON, by name. One list of fields serves for saving and for restoring, so that the two cannot drift apart. A
+/// field that another release did not save keeps the value of a new core.
+/// </summary>
+/// <param name="fields">What is saved so far, or is to be restored.</param>
+/// <param name="isRestoring">The direction.</param>
+/// <param name="prefix">The part of the core that the fields belong to.</param>
+internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRestoring, string prefix = "")
+{
+    public bool IsRestoring => isRestoring;
+
+    /// <summary>The same for the fields of a part.</summary>
+    public Checkpoint Of(string part) => new(fields, isRestoring, $"{prefix}{part}.");
+
+    /// <summary>Saves or restores a value.</summary>
+    public void Keep<T>(ref T value, [CallerArgumentExpression(nameof(value))] string name = "") => value = Pass(value, name);
+
+    /// <summary>Saves a value and returns it, or returns the saved one: for what is no variable.</summary>
+    public T Pass<T>(T value, [CallerArgumentExpression(nameof(value))] string name = "")
+    {
+        List<T> one = [value];
+        Keep(one, name);
+        return one[0];
+    }
+
+    /// <summary>Saves or restores the items of a collection, which keeps its own way to compare them.</summary>
+    public void Keep<T>(ICollection<T> items, [CallerArgumentExpression(nameof(items))] string name = "")
+    {
+        var type = CheckpointJson.Default.GetTypeInfo(typeof(T)) as JsonTypeInfo<T>
+            ?? throw new InvalidOperationException($"{nameof(CheckpointJson)} does not list {typeof(T)}, the type of {name}");
+        if (!isRestoring)
+        {
+            fields.Add(prefix + name, [.. items.Select(item => JsonSerializer.Serialize(item, type))]);
+        }
+        else if (fields.TryGetValue(prefix + name, out var saved))
+        {
+            items.Clear();
+            foreach (var item in saved) items.Add(JsonSerializer.Deserialize(item, type)!);
+        }
+    }
+
+    /// <summary>Saves or restores a map.</summary>
+    public void Keep<TKey, TValue>(SortedDictionary<TKey, TValue> map, [CallerArgumentExpression(nameof(map))] string name = "")
+        where TKey : notnull
+    {
+        var (keys, values) = (map.Keys.ToList(), map.Values.ToList());
+        Keep(keys, name + ".keys");
+        Keep(values, name + ".values");
+        if (!isRestoring) return;
+        foreach (var (key, value) in keys.Zip(values)) map[key] = value;
+    }
+}
+
+/// <summary>Source-generated metadata of what a <see cref="Checkpoint"/> holds.</summary>
+[JsonSerializable(typeof(ulong))]
+[JsonSerializable(typeof(long?))]
+[JsonSerializable(typeof(int?))]
+[JsonSerializable(typeof(long[]))]
+[JsonSerializable(typeof(SortedSet<uint>))]
+[JsonSerializable(typeof(CoreTime))]
+[JsonSerializable(typeof(ReplicaMode))]
+[JsonSerializable(typeof(StateSnapshot))]
+[JsonSerializable(typeof(StoredConfiguration))]
+[JsonSerializable(typeof(QuorumView))]
+[JsonSerializable(typeof(WatchdogFacts))]
+[JsonSerializable(typeof(FeedWatchdog))]
+[JsonSerializable(typeof(ManagerCore.ObservedAction))]
+[JsonSerializable(typeof(ManagerCore.AttributeWait))]
+[JsonSerializable(typeof(ManagerCore.FencingPause))]
+[JsonSerializable(typeof(ManagerCore.SelfFencingWait))]
+[JsonSerializable(typeof(PulseBook.Sent))]
+[JsonSerializable(typeof(PulseBook.Heard))]
+internal sealed partial class CheckpointJson : JsonSerializerContext;

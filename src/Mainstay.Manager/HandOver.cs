@@ -1,0 +1,79 @@
+using System.Text.Json;
+using Mainstay.Client;
+using Mainstay.Manager.Core;
+
+namespace Mainstay.Manager;
+
+/// <summary>
+/// A manager is replaced while its resources run. Transient attributes end with a manager, and without its promotion scores the node's
+/// databases would be demoted: so they are noted through the API, which every release has, and the successor joins with them.
+/// </summary>
+internal static class HandOver
+{
+    private static readonly TimeSpan IdleWait = TimeSpan.FromMinutes(2);
+
+    /// <summary>An older score could promote a copy that has fallen behind.</summary>
+    private static readonly TimeSpan AgeMax = TimeSpan.FromSeconds(10);
+
+    /// <summary>Notes the attributes of the running manager's node.</summary>
+    /// <returns>The exit code: 0 where that manager may be replaced now.</returns>
+    public static async Task<int> PrepareAsync(ManagerArguments arguments)
+    {
+        var client = new ManagerClient(arguments.SocketPath);
+        using var limit = new CancellationTokenSource(IdleWait + AgeMax);
+        var problem = $"the cluster is still at work after {IdleWait.TotalMinutes} min";
+        try
+        {
+            if ((await client.WaitIdleAsync(IdleWait, limit.Token).ConfigureAwait(false)).Idle)
+            {
+                var node = (await client.GetStatusAsync(limit.Token).ConfigureAwait(false)).Node;
+                var own = await client.GetAttributesAsync(node: node, cancellationToken: limit.Token).ConfigureAwait(false);
+                var options = new FileStreamOptions
+                {
+                    Mode = FileMode.Create,
+                    Access = FileAccess.Write,
+                    UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+                };
+                await using var file = new FileStream(FileIn(arguments.RunDirectory), options);
+                await JsonSerializer.SerializeAsync(file, own, ApiJson.Default.IReadOnlyListAttributeValue, limit.Token)
+                    .ConfigureAwait(false);
+                return ExitCodes.Done;
+            }
+        }
+        catch (Exception e) when (e is ManagerException or IOException or UnauthorizedAccessException or OperationCanceledException)
+        {
+            problem = e is OperationCanceledException ? "it does not answer" : e.Message;
+        }
+
+        await Console.Error.WriteLineAsync($"mainstay-manager: the running manager cannot hand over: {problem}").ConfigureAwait(false);
+        return ExitCodes.Failed;
+    }
+
+    /// <summary>What the predecessor has left a moment ago, once; null where there is nothing.</summary>
+    public static InheritedInput? Take(string runDirectory, DateTime utcNow)
+    {
+        var file = new FileInfo(FileIn(runDirectory));
+        if (!file.Exists) return null;
+        try
+        {
+            if ((utcNow - file.LastWriteTimeUtc).Duration() > AgeMax) return null;
+            var values = JsonSerializer.Deserialize(File.ReadAllBytes(file.FullName), ApiJson.Default.IReadOnlyListAttributeValue) ?? [];
+            return new InheritedInput(
+            [
+                .. values.Select(value => new AttributeView(
+                    value.Name, value.Node, value.Value, value.Lifetime == AttributeLifetime.Private, value.IsUtilization)),
+            ]);
+        }
+        catch (JsonException)
+        {
+            // Half written: then no manager was replaced on purpose.
+            return null;
+        }
+        finally
+        {
+            file.Delete();
+        }
+    }
+
+    private static string FileIn(string runDirectory) => Path.Combine(runDirectory, "hand-over.json");
+}
