@@ -12,6 +12,20 @@ internal static class Suggestion
         return nearest is null ? "" : $" (did you mean '{nearest}'?)";
     }
 
+    /// <summary>
+    /// The same for a node, but only for another spelling of its own name (capitals, domain, hyphens, a doubled letter). Names of nodes
+    /// differ by one character, and who follows a hint to the neighbour switches off the wrong host.
+    /// </summary>
+    public static string ForNode(string name, IEnumerable<string> nodes)
+    {
+        return nodes.Where(node => node != name && Bare(node) == Bare(name)).ToList() is [var only] ? $" (did you mean '{only}'?)" : "";
+
+        static string Bare(string host) => System.Net.IPAddress.TryParse(host, out _)
+            ? host
+            : string.Concat(host.Split('.')[0].Where((c, i) => char.IsDigit(c) || (char.IsLetter(c) && (i == 0 || host[i - 1] != c))))
+                .ToUpperInvariant();
+    }
+
     /// <summary>The known word with the least edits, at most a third of the length away; ties go to the first in ordinal order.</summary>
     public static string? Nearest(string word, IEnumerable<string> known)
     {
@@ -26,7 +40,7 @@ internal static class Suggestion
             }
 
             var distance = Distance(word, candidate);
-            if (distance < bestDistance && distance > 0)
+            if (distance < bestDistance && candidate != word)
             {
                 best = candidate;
                 bestDistance = distance;

@@ -119,6 +119,7 @@ internal sealed class CibAdminTool : NativeTool
                 context.Error.WriteLine($"cibadmin: warning: {unsupported.Message}");
             }
 
+            foreach (var ignored in result.Problems) context.Error.WriteLine($"cibadmin: warning: {ignored}");
             return output.Finish(NativeExit.Ok);
         }
 
@@ -247,21 +248,17 @@ internal sealed class CibAdminTool : NativeTool
         {
             read = CibReader.Read(text, "the given text");
         }
-        else if (options["xml-file"] is { } file)
+        else if ((options["xml-file"] ?? (options.Has("xml-pipe") ? InputFile.StandardInput : null)) is { } file)
         {
             try
             {
-                read = CibReader.Read(File.ReadAllText(file), file);
+                read = CibReader.Read(InputFile.Read(context, file), InputFile.Title(file));
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
                 code = output.Fail(NativeExit.NoInput, $"cibadmin: Couldn't read {file}: {error.Message}");
                 return false;
             }
-        }
-        else if (options.Has("xml-pipe"))
-        {
-            read = CibReader.Read(context.In.ReadToEnd(), "standard input");
         }
         else
         {

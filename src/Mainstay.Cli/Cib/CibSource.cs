@@ -9,25 +9,13 @@ namespace Mainstay.Cli.CibTools;
 /// </summary>
 internal abstract class CibSource
 {
-    private const string ShadowFolder = "/var/lib/pacemaker/cib";
-
     /// <summary>The source that the environment asks for.</summary>
     /// <param name="context">The tool's context.</param>
     /// <param name="ignoreShadow">Whether a shadow copy is left aside.</param>
     /// <param name="user">The user to act as on the running cluster; absent = the one in <c>CIB_user</c>, else the caller.</param>
     public static CibSource Of(ToolContext context, bool ignoreShadow = false, string? user = null)
     {
-        if (context.Environment("CIB_file") is { Length: > 0 } file)
-        {
-            return new CibFileSource(file, context.Clock);
-        }
-
-        if (!ignoreShadow && context.Environment("CIB_shadow") is { Length: > 0 } shadow)
-        {
-            var folder = context.Environment("CIB_shadow_dir") is { Length: > 0 } named ? named : ShadowFolder;
-            return new CibFileSource(Path.Combine(folder, $"shadow.{shadow}"), context.Clock);
-        }
-
+        if (CibEnvironment.File(context, ignoreShadow) is { } file) return new CibFileSource(file, context.Clock);
         return new CibLiveSource(
             ManagerClient.ResolveSocketPath(null, context.Environment(ManagerClient.SocketVariable)),
             user ?? context.Environment("CIB_user"),
@@ -77,25 +65,21 @@ internal abstract class CibSource
 internal sealed record CibLoad(CibDocument? Document, int Code, string? Message)
 {
     /// <summary>Reads a file.</summary>
-    public static CibLoad OfFile(string file)
-    {
-        try
-        {
-            return OfParse(CibDocument.Parse(File.ReadAllBytes(file), file));
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            return new CibLoad(null, error is UnauthorizedAccessException ? 4 : NativeExit.NoInput,
-                $"Could not read {file}: {error.Message}");
-        }
-    }
+    public static CibLoad OfFile(string file) => Of(file, () => CibDocument.Parse(File.ReadAllBytes(file), file));
 
-    /// <summary>Reads a file for the planner, which wants few of the recorded operations as elements.</summary>
-    public static CibLoad ForPlanning(string file)
+    /// <summary>Reads a file that the user has named, or standard input.</summary>
+    public static CibLoad OfInput(ToolContext context, string file) =>
+        Of(file, () => CibDocument.Parse(InputFile.Read(context, file), InputFile.Title(file)));
+
+    /// <summary>The same for the planner, which wants few of the recorded operations as elements.</summary>
+    public static CibLoad ForPlanning(ToolContext context, string file) =>
+        Of(file, () => CibDocument.ParseForPlanning(InputFile.Read(context, file), InputFile.Title(file)));
+
+    private static CibLoad Of(string file, Func<CibParseResult> parse)
     {
         try
         {
-            return OfParse(CibDocument.ParseForPlanning(File.ReadAllBytes(file), file));
+            return OfParse(parse());
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -121,9 +105,10 @@ internal sealed class CibFileSource(string file, TimeProvider clock) : CibSource
     {
         var checkedUser = user is not null && CibAcl.IsActive(document, Now()) ? HostUser.Find(user) : null;
         var result = CibOperations.Apply(document, request, user: checkedUser);
-        return result is { IsOk: true, IsChanged: true } && Save(result.Document) is { } problem
+        if (result is not { IsOk: true, IsChanged: true }) return result;
+        return Save(result.Document) is { } problem
             ? new CibResult((CibCode)NativeExit.Io, document) { Message = problem }
-            : result;
+            : result with { Problems = IneffectiveSettings.Added(document.Root, result.Document.Root) };
     }
 
     /// <inheritdoc/>
@@ -138,11 +123,9 @@ internal sealed class CibFileSource(string file, TimeProvider clock) : CibSource
 
     private string? Save(CibDocument document)
     {
-        var temporary = $"{file}.{Environment.ProcessId}.tmp";
         try
         {
-            File.WriteAllText(temporary, document.ToXml());
-            File.Move(temporary, file, overwrite: true);
+            WholeFile.Write(file, document.ToXml());
             return null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -177,7 +160,7 @@ internal sealed class CibLiveSource(string socket, string? user, CancellationTok
     {
         try
         {
-            _ = _client.ApplyAsync(
+            var result = _client.ApplyAsync(
                 new CibOperationRequest
                 {
                     Operation = Enum.Parse<CibOperation>(request.Kind.ToString()),
@@ -189,7 +172,11 @@ internal sealed class CibLiveSource(string socket, string? user, CancellationTok
                     All = request.DeleteAll,
                 },
                 cancellation).GetAwaiter().GetResult();
-            return new CibResult(CibCode.Ok, document) { IsChanged = true };
+            return new CibResult(CibCode.Ok, document)
+            {
+                IsChanged = true,
+                Problems = [.. (result.Warnings ?? []).Select(w => new CibProblem(CibSeverity.Warning, w.Message, w.Element, w.Id))],
+            };
         }
         catch (ManagerException error)
         {

@@ -27,6 +27,7 @@ internal static class CibVerification
             upgraded.Document, new CibDateTime(now.ToUnixTimeSeconds(), (int)now.Offset.TotalSeconds), problems);
         CheckFencing(upgraded.Document, options, planned.State, problems);
         CheckPromotable(upgraded.Document, problems);
+        problems.AddRange(IneffectiveSettings.Find(upgraded.Document.Root));
 
         // The scheduler may report what was reported already: options are read once more, a clone is refused once more.
         problems.AddRange(planned.State.Problems

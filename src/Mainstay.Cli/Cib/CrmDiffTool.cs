@@ -32,17 +32,19 @@ internal sealed class CrmDiffTool : NativeTool
             return output.Usage("-u/--no-version incompatible with -c/--cib");
         }
 
-        if (!TryRead(options, output, "original", out var original, out var code))
+        if (!TryRead(context, options, output, "original", out var original, out var code))
         {
             return code;
         }
 
-        return options["patch"] is { } patch ? Apply(options, output, original!, patch) : Compare(options, output, original!); // read above
+        return options["patch"] is { } patch
+            ? Apply(context, options, output, original!, patch)
+            : Compare(context, options, output, original!); // read above
     }
 
-    private static int Compare(NativeOptions options, NativeOutput output, XElement original)
+    private static int Compare(ToolContext context, NativeOptions options, NativeOutput output, XElement original)
     {
-        if (!TryRead(options, output, "new", out var changed, out var code))
+        if (!TryRead(context, options, output, "new", out var changed, out var code))
         {
             return code;
         }
@@ -78,9 +80,9 @@ internal sealed class CrmDiffTool : NativeTool
         return output.Finish(NativeExit.Error);
     }
 
-    private static int Apply(NativeOptions options, NativeOutput output, XElement original, string file)
+    private static int Apply(ToolContext context, NativeOptions options, NativeOutput output, XElement original, string file)
     {
-        if (!TryReadFile(output, file, out var patch, out var code))
+        if (!TryReadFile(context, output, file, out var patch, out var code))
         {
             return code;
         }
@@ -116,7 +118,8 @@ internal sealed class CrmDiffTool : NativeTool
 
     private static string Short(string? message) => message?.Split(':')[0] ?? "the patchset does not fit";
 
-    private static bool TryRead(NativeOptions options, NativeOutput output, string name, out XElement? root, out int code)
+    private static bool TryRead(
+        ToolContext context, NativeOptions options, NativeOutput output, string name, out XElement? root, out int code)
     {
         if (options[$"{name}-string"] is { } text)
         {
@@ -125,7 +128,7 @@ internal sealed class CrmDiffTool : NativeTool
 
         if (options[name] is { } file)
         {
-            return TryReadFile(output, file, out root, out code);
+            return TryReadFile(context, output, file, out root, out code);
         }
 
         root = null;
@@ -133,11 +136,11 @@ internal sealed class CrmDiffTool : NativeTool
         return false;
     }
 
-    private static bool TryReadFile(NativeOutput output, string file, out XElement? root, out int code)
+    private static bool TryReadFile(ToolContext context, NativeOutput output, string file, out XElement? root, out int code)
     {
         try
         {
-            return TryTake(output, CibReader.Read(File.ReadAllText(file), file), out root, out code);
+            return TryTake(output, CibReader.Read(InputFile.Read(context, file), InputFile.Title(file)), out root, out code);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -61,8 +61,7 @@ internal sealed class CrmRuleTool : NativeTool
         code = NativeExit.Ok;
         if (options["xml-text"] is { } text)
         {
-            var given = text == "-" ? context.In.ReadToEnd() : text;
-            var parsed = CibDocument.Parse(given, "input");
+            var parsed = text == "-" ? CibDocument.Parse(InputFile.Read(context, text), "input") : CibDocument.Parse(text, "input");
             document = parsed.Document ?? CibDocument.CreateEmpty();
             code = parsed.Document is null
                 ? output.Fail(NativeExit.Data, text == "-" ? "crm_rule: Couldn't parse input from STDIN"

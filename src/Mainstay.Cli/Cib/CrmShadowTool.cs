@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Xml.Linq;
 using Mainstay.Cib;
+using CibEnvironment = Mainstay.Cli.Configuration.CibEnvironment;
 
 namespace Mainstay.Cli.CibTools;
 
@@ -60,10 +61,9 @@ internal sealed class CrmShadowTool : NativeTool
     /// <summary>One run of the tool.</summary>
     private sealed class ShadowRun(ToolContext context, NativeOptions options, NativeOutput output)
     {
-        private readonly string _folder =
-            context.Environment("CIB_shadow_dir") is { Length: > 0 } named ? named : "/var/lib/pacemaker/cib";
+        private readonly string _folder = CibEnvironment.ShadowFolder(context);
 
-        private string? Active => context.Environment("CIB_shadow") is { Length: > 0 } name ? name : null;
+        private string? Active => CibEnvironment.Shadow(context);
 
         private bool IsForced => options.Has("force");
 

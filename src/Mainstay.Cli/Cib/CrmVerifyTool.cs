@@ -28,7 +28,7 @@ internal sealed class CrmVerifyTool : NativeTool
         CibLoad loaded;
         if (options["xml-file"] is { } file)
         {
-            loaded = CibLoad.OfFile(file);
+            loaded = CibLoad.OfInput(context, file);
         }
         else if (options["xml-text"] is { } text)
         {
@@ -36,7 +36,7 @@ internal sealed class CrmVerifyTool : NativeTool
         }
         else if (options.Has("xml-pipe"))
         {
-            loaded = CibLoad.OfParse(CibDocument.Parse(context.In.ReadToEnd(), "standard input"));
+            loaded = CibLoad.OfInput(context, InputFile.StandardInput);
         }
         else if (options.Has("live-check"))
         {
@@ -76,6 +76,7 @@ internal sealed class CrmVerifyTool : NativeTool
             output.Error($"{(problem.Severity == CibSeverity.Error ? "error" : "warning")}: {problem}");
         }
 
+        foreach (var notice in isQuiet ? [] : HostVerification.Check(context, document)) context.Error.WriteLine($"notice: {notice}");
         if (problems.Count == 0)
         {
             return output.Finish(NativeExit.Ok);

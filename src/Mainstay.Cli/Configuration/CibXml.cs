@@ -9,10 +9,10 @@ namespace Mainstay.Cli.Configuration;
 internal static class CibXml
 {
     /// <summary>Parses a document; line numbers are kept for messages.</summary>
-    /// <param name="stream">The bytes.</param>
+    /// <param name="bytes">The bytes.</param>
     /// <param name="source">Name of the source, for messages.</param>
     /// <exception cref="CommandFailure">It is no well-formed XML, has a document type definition, or is too large.</exception>
-    public static XDocument Load(Stream stream, string source) => Checked(CibDocument.Parse(stream, source));
+    public static XDocument Load(byte[] bytes, string source) => Checked(CibDocument.Parse(bytes, source));
 
     /// <inheritdoc cref="Load"/>
     public static XDocument Parse(string text, string source) => Checked(CibDocument.Parse(text, source));

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Xml.Linq;
 
 namespace Mainstay.Cli.Configuration;
@@ -6,25 +5,25 @@ namespace Mainstay.Cli.Configuration;
 /// <summary>A CIB in a file (<c>-f FILE</c>, <c>CIB_file</c>).</summary>
 internal sealed class FileCibStore : ICibStore
 {
+    private readonly ToolContext _context;
     private readonly string _path;
 
     /// <summary>A store over the file; nothing is opened yet.</summary>
-    public FileCibStore(string path) => _path = path;
+    public FileCibStore(ToolContext context, string path) => (_context, _path) = (context, path);
 
     /// <inheritdoc/>
     public bool IsLive => false;
 
     /// <inheritdoc/>
-    public XDocument Read() => Load(_path);
+    public XDocument Read() => Load(_context, _path);
 
     /// <summary>Reads any CIB file.</summary>
     /// <exception cref="CommandFailure">It cannot be read or parsed; the message names file and line.</exception>
-    public static XDocument Load(string path)
+    public static XDocument Load(ToolContext context, string path)
     {
         try
         {
-            using var stream = File.OpenRead(path);
-            return CibXml.Load(stream, path);
+            return CibXml.Load(InputFile.Read(context, path), InputFile.Title(path));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -35,29 +34,14 @@ internal sealed class FileCibStore : ICibStore
     /// <inheritdoc/>
     public void Write(XDocument original, XDocument changed)
     {
+        if (_path == InputFile.StandardInput) throw new CommandFailure("a CIB on standard input cannot be changed: name a file");
         CibXml.BumpVersion(original, changed);
-
-        // Temporary file, flush, rename: a crash leaves the old file or the new one, never half of it. A link stays a link.
-        var target = File.ResolveLinkTarget(_path, returnFinalTarget: true)?.FullName ?? Path.GetFullPath(_path);
-        var temporary = target + ".mainstay-" + Environment.ProcessId;
         try
         {
-            using (var stream = new FileStream(temporary, FileMode.Create, FileAccess.Write))
-            {
-                stream.Write(Encoding.UTF8.GetBytes(CibXml.Print(changed)));
-                stream.Flush(flushToDisk: true);
-            }
-
-            if (!OperatingSystem.IsWindows() && File.Exists(target))
-            {
-                File.SetUnixFileMode(temporary, File.GetUnixFileMode(target));
-            }
-
-            File.Move(temporary, target, overwrite: true);
+            WholeFile.Write(_path, CibXml.Print(changed));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            File.Delete(temporary);
             throw new CommandFailure($"unable to write cib to '{_path}': {e.Message}");
         }
     }

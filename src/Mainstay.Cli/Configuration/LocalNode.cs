@@ -14,7 +14,7 @@ internal static class LocalNode
             return told;
         }
 
-        if (context.Environment("CIB_file") is { Length: > 0 } || !File.Exists(Manager.SocketPath(context)))
+        if (CibEnvironment.File(context, ignoreShadow: true) is not null || !File.Exists(Manager.SocketPath(context)))
         {
             return HostName.Local(context);
         }

@@ -21,7 +21,7 @@ internal static class Manager
         }
         catch (ManagerException e)
         {
-            throw new CommandFailure([Reason(context, e), .. e.Error.Problems.Select(Describe)], e.Error.Code);
+            throw new CommandFailure([e.Message, .. e.Error.Problems.Select(Describe)], e.Error.Code);
         }
         catch (ArgumentException e) when (e.ParamName is { } name)
         {
@@ -43,12 +43,8 @@ internal static class Manager
             return true;
         });
 
-    private static string Reason(ToolContext context, ManagerException e) => e.Error.Code == ManagerExitCodes.Disconnected
-        ? $"cannot talk to the cluster manager at {SocketPath(context)}: {e.Message}; "
-            + "start the cluster on this host with 'mainstay cluster start', or work on a file with -f"
-        : e.Message;
-
-    private static string Describe(ManagerProblem problem)
+    /// <summary>A problem with its place.</summary>
+    public static string Describe(ManagerProblem problem)
     {
         var place = problem.Element is null ? "" : $"<{problem.Element}{(problem.Id is null ? "" : $" id=\"{problem.Id}\"")}>: ";
         return $"{place}{problem.Message}{(problem.Line > 0 ? $" (line {problem.Line})" : "")}";

@@ -81,7 +81,7 @@ internal sealed class ExplainTool : ITool
     }
 
     private static ClusterNode Node(PlannedCluster cluster, string name) => cluster.State.FindNode(name) ?? throw new CommandFailure(
-        $"there is no node '{name}'{Suggestion.For(name, cluster.State.Nodes.Select(n => n.Name))}", NativeExit.NoSuchObject);
+        $"there is no node '{name}'{Suggestion.ForNode(name, cluster.State.Nodes.Select(n => n.Name))}", NativeExit.NoSuchObject);
 
     private static PlannedCluster Load(ToolContext context, ExplainOptions options)
     {

@@ -29,10 +29,10 @@ internal static class AttributeCommands
         return target.Scope(cib).Find(cib, target.Selects, target.SetId, target.PairId);
     }
 
-    /// <summary>Prints a value.</summary>
-    public static void Print(NativeOutput output, string section, NvPair pair, bool isQuiet)
+    /// <summary>Prints a value; <c>crm_failcount</c> has two blanks after the scope.</summary>
+    public static void Print(NativeOutput output, string section, NvPair pair, bool isQuiet, string gap = " ")
     {
-        output.Line(isQuiet ? pair.Value : $"scope={section} name={pair.Name} value={pair.Value}");
+        output.Line(isQuiet ? pair.Value : $"scope={section}{gap}name={pair.Name} value={pair.Value}");
         output.Element(new XElement(
             "attribute", new XAttribute("name", pair.Name), new XAttribute("value", pair.Value), new XAttribute("scope", section)));
     }

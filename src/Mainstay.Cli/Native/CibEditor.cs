@@ -11,12 +11,12 @@ namespace Mainstay.Cli.ClusterTools;
 internal sealed class CibEditor
 {
     private readonly CibSource _source;
-    private readonly string? _user;
+    private readonly ToolContext _context;
 
-    private CibEditor(CibSource source, CibDocument document, string? user)
+    private CibEditor(CibSource source, CibDocument document, ToolContext context)
     {
         _source = source;
-        _user = user;
+        _context = context;
         Document = document;
     }
 
@@ -34,7 +34,7 @@ internal sealed class CibEditor
         var loaded = source.Load();
         return loaded.Document is null
             ? throw new CommandFailure(loaded.Message ?? "the CIB cannot be read", loaded.Code)
-            : new CibEditor(source, loaded.Document, context.Environment("CIB_user"));
+            : new CibEditor(source, loaded.Document, context);
     }
 
     /// <summary>Merges an element into a section; what does not exist is created.</summary>
@@ -51,13 +51,14 @@ internal sealed class CibEditor
 
     private void Apply(CibRequest request)
     {
-        var result = _source.Apply(Document, request, _user);
+        var result = _source.Apply(Document, request, _context.Environment("CIB_user"));
         if (!result.IsOk)
         {
             throw new CommandFailure(
                 $"Error performing operation: {result.Message ?? NativeExit.Text((int)result.Code)}", (int)result.Code);
         }
 
+        foreach (var ignored in result.Problems) _context.Error.WriteLine($"{_context.InvokedName}: warning: {ignored}");
         Document = result.Document;
     }
 }

@@ -64,7 +64,7 @@ internal sealed class CrmFailCountTool : ClusterTool
         var sum = counts.Any(count => count.Value == Infinity)
             ? Infinity
             : counts.Sum(count => Number(count.Value)).ToString(CultureInfo.InvariantCulture);
-        AttributeCommands.Print(output, "status", new NvPair("", "", $"fail-count-{resource}", sum), options.Has("quiet"));
+        AttributeCommands.Print(output, "status", new NvPair("", "", $"fail-count-{resource}", sum), options.Has("quiet"), gap: "  ");
         return output.Finish(NativeExit.Ok);
     }
 

@@ -28,7 +28,9 @@ internal static class FailCommand
 
         var id = ResourceStatus.Name(primitive);
         var now = call.Context.Now.ToUnixTimeSeconds();
-        foreach (var (name, value) in new[] { ("fail-count", "value++"), ("last-failure", $"{now}") })
+
+        // Pacemaker counts such a failure twice, and drills of migration-threshold are written for that.
+        foreach (var (name, value) in new[] { ("fail-count", "value+=2"), ("last-failure", $"{now}") })
         {
             var update = new AttributeUpdate { Name = $"{name}-{id}#{Operation}", Node = node.Name, Value = value };
             Manager.Tell(call.Context, (client, token) => client.SetAttributeAsync(update, token));

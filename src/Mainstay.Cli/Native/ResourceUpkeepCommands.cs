@@ -19,9 +19,12 @@ internal static class ResourceUpkeepCommands
             return Pretend(call!);
         }
 
+        // What is said of a member is meant of its whole group or clone, unless it is forced.
+        var whole = options.Has("force") ? null : call?.Found() is [var found, ..] ? found : null;
+        while (whole?.Parent is { } parent) whole = parent;
         var request = new CleanupRequest
         {
-            Resource = options["resource"],
+            Resource = whole?.Id ?? options["resource"],
             Node = options["node"],
             Operation = isRefresh ? null : options["operation"],
             IntervalMs = !isRefresh && options.Has("operation") ? Interval.Parse(options["interval"]) : null,

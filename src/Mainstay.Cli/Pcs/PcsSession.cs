@@ -4,6 +4,7 @@ using Mainstay.Cli.Configuration;
 using Mainstay.Cli.Monitor;
 using Mainstay.Cli.Rendering;
 using Mainstay.Scheduler;
+using IneffectiveSettings = Mainstay.Cib.IneffectiveSettings;
 using UnsupportedResource = Mainstay.Cib.UnsupportedResource;
 
 namespace Mainstay.Cli.Pcs;
@@ -74,6 +75,11 @@ internal sealed class PcsSession
             throw new CommandFailure(problem);
         }
 
+        // As with pcs, a rule has to be right; other values may be anything.
+        var ineffective = IneffectiveSettings.Added(_original!.Root, Cib.Root);
+        List<string> dates = [.. ineffective.Where(one => one.Element == "date_expression").Select(one => $"{one.Message}: {one.Advice}")];
+        if (dates.Count > 0) throw new CommandFailure(dates);
+        foreach (var setting in ineffective) Warn(setting.ToString());
         if (Options.Has("dry-run"))
         {
             Out.Write(CibDifference.Describe(_original!, Cib));
@@ -97,8 +103,19 @@ internal sealed class PcsSession
         }
     }
 
-    /// <summary>Refuses <c>-f</c> for a command that needs the running cluster.</summary>
+    /// <summary>For a command that acts on the running cluster: who works on a copy does not expect that to be touched.</summary>
     public void RequireLive()
+    {
+        RefuseFileOption();
+        if (CibEnvironment.File(Context) is { } file)
+        {
+            throw new CommandFailure(
+                $"this command acts on the running cluster, but you are working on '{file}': unset CIB_shadow and CIB_file first");
+        }
+    }
+
+    /// <summary>Refuses <c>-f</c>.</summary>
+    public void RefuseFileOption()
     {
         if (Options.CibFile is not null)
         {
@@ -145,7 +162,7 @@ internal sealed class PcsSession
     public XElement Node(string name) => CibTree.Nodes(Cib).FirstOrDefault(n => n.Text("uname") == name)
         ?? throw new CommandFailure(
             $"Node '{name}' does not appear to exist in configuration"
-            + Suggestion.For(name, CibTree.Nodes(Cib).Select(n => n.Text("uname") ?? "")));
+            + Suggestion.ForNode(name, CibTree.Nodes(Cib).Select(n => n.Text("uname") ?? "")));
 
     /// <summary>
     /// Whether listings are shown as tables: for a person at a terminal who did not ask for a format (spec/cli-pcs.md section 4).
@@ -159,6 +176,15 @@ internal sealed class PcsSession
         ListingWriter.Write(Context, listings);
         return 0;
     }
+
+    /// <summary>Whether JSON is asked for, of a command that has text and JSON only.</summary>
+    public bool WantsJson => Options["output-format"] switch
+    {
+        null or "text" => false,
+        "json" => true,
+        var format => throw new CommandFailure(
+            $"Unknown value '{format}' for '--output-format' option. Supported values are: 'json', 'text'"),
+    };
 
     /// <summary>The output format asked for: text, json or cmd.</summary>
     public string OutputFormat

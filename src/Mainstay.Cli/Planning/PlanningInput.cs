@@ -23,8 +23,8 @@ internal sealed record PlanningInput(CibDocument Document, PlannerOptions Option
     /// </exception>
     public static PlanningInput Load(ToolContext context, string? file, string? date)
     {
-        file ??= context.Environment("CIB_file") is { Length: > 0 } named ? named : null;
-        var loaded = file is null ? CibSource.Of(context).Load() : CibLoad.ForPlanning(file);
+        file ??= Configuration.CibEnvironment.File(context, ignoreShadow: true);
+        var loaded = file is null ? CibSource.Of(context).Load() : CibLoad.ForPlanning(context, file);
         if (loaded.Document is not { } input)
         {
             throw new CommandFailure(loaded.Message ?? NativeExit.Text(loaded.Code), loaded.Code);

@@ -85,7 +85,7 @@ internal sealed class ResilienceTool : ITool
         {
             if (!check.Nodes.Contains(node, StringComparer.OrdinalIgnoreCase))
             {
-                throw new CommandFailure($"'{node}' is no node that is online{Suggestion.For(node, check.Nodes)}", NativeExit.Usage);
+                throw new CommandFailure($"'{node}' is no node that is online{Suggestion.ForNode(node, check.Nodes)}", NativeExit.Usage);
             }
         }
 

@@ -37,7 +37,7 @@ internal static class SimulateProfile
         var timings = new System.Xml.Linq.XElement("timings");
         foreach (string file in files.Order(StringComparer.Ordinal))
         {
-            if (Time(file, repeats, request, context.Now, out string problem) is not { } seconds)
+            if (Time(file, repeats, request, context, out string problem) is not { } seconds)
             {
                 output.Error($"crm_simulate: {file}: {problem}");
                 continue;
@@ -52,12 +52,12 @@ internal static class SimulateProfile
         return output.Finish(NativeExit.Ok);
     }
 
-    private static double? Time(string file, int repeats, SimulateRequest request, DateTimeOffset clock, out string problem)
+    private static double? Time(string file, int repeats, SimulateRequest request, ToolContext context, out string problem)
     {
-        var loaded = CibLoad.ForPlanning(file);
+        var loaded = CibLoad.ForPlanning(context, file);
         problem = loaded.Message ?? "The CIB does not conform to its schema";
         if (loaded.Document is not { } input || PlanningInput.Prepare(input, out _) is not { } document) return null;
-        if (PlanningInput.Time(document, request["set-datetime"], clock, out problem) is not { } now) return null;
+        if (PlanningInput.Time(document, request["set-datetime"], context.Now, out problem) is not { } now) return null;
         var planning = new PlannerOptions { Now = now, IsSanitized = true };
         var watch = Stopwatch.StartNew();
         for (int i = 0; i < repeats; i++) _ = Planner.Plan(document, planning);

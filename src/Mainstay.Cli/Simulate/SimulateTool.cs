@@ -47,9 +47,7 @@ internal sealed class SimulateTool : NativeTool
     {
         if (request.Has("live-check")) return CibSource.Of(context).Load();
         if (request["xml-text"] is { } text) return CibLoad.OfParse(CibDocument.Parse(text, "the given text"));
-        return request["xml-file"] is { } file and not "-"
-            ? CibLoad.ForPlanning(file)
-            : CibLoad.OfParse(CibDocument.Parse(context.In.ReadToEnd(), "standard input"));
+        return CibLoad.ForPlanning(context, request["xml-file"] ?? InputFile.StandardInput);
     }
 
     private static int Simulate(

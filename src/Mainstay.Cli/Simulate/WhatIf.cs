@@ -96,7 +96,7 @@ internal static class WhatIf
     private static string? UnknownNode(CibDocument cib, string name)
     {
         var names = Nodes(cib).Select(n => n.Value("uname") ?? "").ToList();
-        return names.Contains(name, StringComparer.Ordinal) ? null : $"there is no node '{name}'{Suggestion.For(name, names)}";
+        return names.Contains(name, StringComparer.Ordinal) ? null : $"there is no node '{name}'{Suggestion.ForNode(name, names)}";
     }
 
     private static IEnumerable<XElement> Resources(CibDocument cib) => Section(cib, "resources").Descendants()

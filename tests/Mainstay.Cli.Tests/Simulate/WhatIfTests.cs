@@ -37,7 +37,7 @@ public sealed class WhatIfTests : SimulateRun
     [Theory]
     [InlineData("--ban 'a': write RESOURCE@NODE", "--ban", "a")]
     [InlineData("--ban 'b@n1': there is no resource 'b'", "--ban", "b@n1")]
-    [InlineData("--ban 'a@n9': there is no node 'n9' (did you mean 'n1'?)", "--ban", "a@n9")]
+    [InlineData("--ban 'a@N1': there is no node 'N1' (did you mean 'n1'?)", "--ban", "a@N1")]
     [InlineData("--set 'x:y=1': write OPTION=VALUE, resource:ID:NAME=VALUE or node:NAME:ATTRIBUTE=VALUE", "--set", "x:y=1")]
     [InlineData("--fail 'a': write RESOURCE@NODE or RESOURCE_TASK_INTERVALMS@NODE=RC", "--fail", "a")]
     public void What_cannot_be_triedOutput_is_told_and_nothing_is_simulated(string message, params string[] args)

@@ -53,4 +53,30 @@ public sealed class LiveToolTests
         lab.Exec(owner, "stonith_admin", "--history", "*", "--cleanup");
         Assert.DoesNotContain(target, lab.Exec(owner, "stonith_admin", "--history", "*"));
     }
+
+    [Fact]
+    public async Task Success_is_said_only_for_what_was_done()
+    {
+        using var cluster = await ServiceCluster.UpAsync("tools-honest", stack: new MainstayStack());
+        var lab = cluster.Lab;
+        lab.Shell("n1", "pcs resource create d ocf:mainstay:Dummy && pcs constraint location add home d n1 score=INFINITY --wait");
+        Fails("pcs resource move d n2", "nothing was changed");
+        Assert.DoesNotContain("cli-prefer", lab.Shell("n1", "cibadmin -Q"));
+        lab.Shell("n1", "pcs constraint delete home && pcs constraint location add home d n1 score=50");
+        Fails("pcs resource move d n2", "'cli-prefer-d' is kept");
+        Assert.Contains("n3", lab.Shell("n1", "pcs resource meta d resource-stickiness=100 && pcs resource move d n3 && crm_resource -W -r d"));
+        Assert.DoesNotContain("cli-prefer", lab.Shell("n1", "cibadmin -Q"));
+
+        lab.Shell("n1", "pcs resource restart d && pcs resource unmanage d");
+        Fails("pcs resource restart d", "has not stopped");
+        Fails("pcs resource disable d --wait", "still running");
+        Fails("pcs quorum device add model net host=n3 algorithm=lms", "no quorum device answers");
+        Assert.Contains("'Off' is no valid value of target-role", lab.Shell("n1", "crm_resource -r d --meta -p target-role -v Off 2>&1"));
+
+        void Fails(string command, string reason)
+        {
+            var result = lab.Try("n1", "sh", "-c", command);
+            Assert.True(result.ExitCode == 1 && result.Error.Contains(reason, StringComparison.Ordinal), $"{command}: {result}");
+        }
+    }
 }

@@ -58,7 +58,7 @@ internal static class AlertCommands
 
     private static int Config(PcsSession session, IReadOnlyList<string> args)
     {
-        if (session.OutputFormat == "json")
+        if (session.WantsJson)
         {
             var alerts = CibTree.FindSection(session.Cib, "alerts")?.Elements("alert") ?? [];
             session.Out.WriteLine(Json.Print(Json.Object(("alerts", Json.Array(alerts.Select(Entry))))));

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Cli.CibTools;
 using Mainstay.Cli.Configuration;
 using Mainstay.Client;
 using CibDocument = Mainstay.Cib.CibDocument;
@@ -49,7 +50,7 @@ internal static class ClusterCib
     /// <summary><c>cluster cib-push FILE [diff-against=FILE | scope=SCOPE | --config]</c>.</summary>
     public static int Put(PcsSession session, IReadOnlyList<string> args)
     {
-        session.RequireLive();
+        session.RefuseFileOption();
         var (files, options) = Words(session, args, "scope", "diff-against");
         if (files is not [var file])
         {
@@ -62,9 +63,9 @@ internal static class ClusterCib
             throw new CommandFailure("Cannot use both scope and diff-against");
         }
 
-        var pushed = FileCibStore.Load(file);
+        var pushed = Read(session, file, scope);
         var request = options.TryGetValue("diff-against", out var original)
-            ? Difference(session, FileCibStore.Load(original), pushed)
+            ? Difference(session, FileCibStore.Load(session.Context, original), pushed)
             : Replacement(session, pushed, scope);
         if (request is null)
         {
@@ -72,6 +73,7 @@ internal static class ClusterCib
             return 0;
         }
 
+        if (session.Options.Has("wait")) session.RequireLive();
         Send(session, request);
         session.Info("CIB updated");
         if (session.Options.Has("wait"))
@@ -132,15 +134,38 @@ internal static class ClusterCib
         }
     }
 
+    /// <summary>A whole CIB, or with a scope also that section alone, as <c>cluster cib scope=</c> writes it.</summary>
+    private static XDocument Read(PcsSession session, string file, string? scope)
+    {
+        try
+        {
+            var (content, title) = (InputFile.Read(session.Context, file), InputFile.Title(file));
+            return scope is not null && Cib.CibReader.Read(content, title).Document is { } section && section.Root!.Name == scope
+                ? section
+                : CibXml.Load(content, title);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new CommandFailure($"unable to load cib from '{file}': {e.Message}");
+        }
+    }
+
     private static void Send(PcsSession session, CibOperationRequest request)
     {
-        if (session.Store is LiveCibStore)
+        if (session.IsLive)
         {
-            Manager.Ask(session.Context, (client, token) => client.ApplyAsync(request, token));
+            var done = Manager.Ask(session.Context, (client, token) => client.ApplyAsync(request, token));
+            foreach (var ignored in done.Warnings ?? []) session.Warn(Manager.Describe(ignored));
             return;
         }
 
-        throw new CommandFailure("cib-push needs the running cluster; unset CIB_file");
+        var kind = request.Operation == CibOperation.Patch ? Cib.CibOperationKind.Patch : Cib.CibOperationKind.Replace;
+        var result = CibSource.Of(session.Context).Apply(
+            CibDocument.FromRoot(new XElement(session.Cib.Root!)),
+            new Cib.CibRequest(kind) { Scope = request.Scope, Input = XElement.Parse(request.Xml!) },
+            session.Context.Environment("CIB_user"));
+        if (!result.IsOk) throw new CommandFailure([$"unable to push cib: {result.Message}", .. result.Problems.Select(p => p.ToString())]);
+        foreach (var ignored in result.Problems) session.Warn(ignored.ToString());
     }
 
     private static (List<string> Files, Dictionary<string, string> Options) Words(PcsSession session, IReadOnlyList<string> args,

@@ -18,7 +18,7 @@ internal static class ClusterConfig
         var path = PathOf(session);
         try
         {
-            return CorosyncConf.Parse(File.ReadAllText(path), path);
+            return CorosyncConf.Parse(File.ReadAllBytes(path), path, session.Warn);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -39,7 +39,7 @@ internal static class ClusterConfig
         var conf = Read(session);
         var totem = conf.Require("totem");
         var nodes = conf.Require("nodelist").Sections;
-        if (session.OutputFormat == "json")
+        if (session.WantsJson)
         {
             session.Out.WriteLine(Document(conf, totem, nodes));
             return 0;

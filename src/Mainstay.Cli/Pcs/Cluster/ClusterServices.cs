@@ -8,13 +8,14 @@ internal static class ClusterServices
 {
     private static readonly string[] s_units = ["mainstay-ring.service", "mainstay-manager.service"];
     private static readonly TimeSpan s_startLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_joinLimit = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_stopLimit = TimeSpan.FromMinutes(20);
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
 
     /// <summary><c>cluster start [--all | NODE...] [--wait[=N]]</c>.</summary>
     public static int Start(PcsSession session, IReadOnlyList<string> nodes)
     {
-        session.RequireLive();
+        session.RefuseFileOption();
         var paths = ClusterPaths.Of(session.Context);
         if (!File.Exists(paths.CorosyncConf))
         {
@@ -22,11 +23,7 @@ internal static class ClusterServices
                 $"cluster is not currently configured on this node: '{paths.CorosyncConf}' does not exist; use 'cluster setup' first");
         }
 
-        if (!ConcernsThisHost(session, paths, nodes, "started"))
-        {
-            return 1;
-        }
-
+        var others = OtherHosts(session, nodes, "started");
         session.Info("Starting Cluster...");
         if (UsesSystemd(paths))
         {
@@ -44,26 +41,35 @@ internal static class ClusterServices
             WaitForMembership(session, paths);
         }
 
-        return 0;
+        // Those that run already need no start.
+        _ = Poll(session, s_joinLimit, () =>
+        {
+            others.RemoveAll(name => Status(session)?.Nodes.Any(node => node.Online && node.Name == name) == true);
+            return others.Count == 0;
+        });
+        return Finish(others, "started");
     }
 
     /// <summary><c>cluster stop [--all | NODE...]</c>: resources move away, then the manager ends, then the ring.</summary>
     public static int Stop(PcsSession session, IReadOnlyList<string> nodes)
     {
-        session.RequireLive();
+        session.RefuseFileOption();
         var paths = ClusterPaths.Of(session.Context);
-        if (!ConcernsThisHost(session, paths, nodes, "stopped"))
-        {
-            return 1;
-        }
+        var others = OtherHosts(session, nodes, "stopped");
+        StopDaemons(session, paths);
+        return Finish(others, "stopped");
+    }
 
+    /// <summary>Stops the manager, then the ring, of this host.</summary>
+    public static void StopDaemons(PcsSession session, ClusterPaths paths)
+    {
         session.Info("Stopping Cluster (manager)...");
         if (UsesSystemd(paths))
         {
             Run(session, "systemctl", ["stop", "mainstay-manager.service"]);
             session.Info("Stopping Cluster (ring)...");
             Run(session, "systemctl", ["stop", "mainstay-ring.service"]);
-            return 0;
+            return;
         }
 
         if (ReadPid(paths, "mainstay-manager") is { } manager)
@@ -76,8 +82,6 @@ internal static class ClusterServices
         {
             Terminate(session, paths, "mainstay-ring", ring);
         }
-
-        return 0;
     }
 
     /// <summary><c>cluster enable [--all | NODE...]</c>.</summary>
@@ -89,13 +93,16 @@ internal static class ClusterServices
     /// <summary><c>cluster kill</c>: ends the daemons at once.</summary>
     public static int Kill(PcsSession session, IReadOnlyList<string> args)
     {
-        session.RequireLive();
+        session.RefuseFileOption();
         var paths = ClusterPaths.Of(session.Context);
         foreach (var daemon in new[] { "mainstay-manager", "mainstay-ring" })
         {
             if (UsesSystemd(paths))
             {
-                Run(session, "systemctl", ["kill", "--signal=SIGKILL", daemon + ".service"]);
+                // The daemon alone: what agents have started is in its unit, too. The stop keeps systemd from starting it again.
+                var main = Run(session, "systemctl", ["show", "--value", "--property=MainPID", daemon + ".service"]);
+                if (int.TryParse(main, out var running) && running > 0) Signal("KILL", running);
+                Run(session, "systemctl", ["stop", daemon + ".service"]);
             }
             else if (ReadPid(paths, daemon) is { } pid)
             {
@@ -110,15 +117,11 @@ internal static class ClusterServices
     /// <summary><c>cluster destroy</c>: stops this host and removes its configuration and state.</summary>
     public static int Destroy(PcsSession session, IReadOnlyList<string> args)
     {
-        session.RequireLive();
+        session.RefuseFileOption();
         var paths = ClusterPaths.Of(session.Context);
         Confirmation.Require(session, "All cluster configuration and state of this host will be removed: it leaves the cluster for good");
-        if (session.Options.Has("all"))
-        {
-            session.Warn("only this host is destroyed: run 'cluster destroy' on every node");
-        }
-
-        Stop(session, []);
+        var others = OtherHosts(session, [], "destroyed");
+        StopDaemons(session, paths);
         session.Info("Removing all cluster configuration files...");
         File.Delete(paths.CorosyncConf);
         if (Directory.Exists(paths.StateDir))
@@ -136,7 +139,7 @@ internal static class ClusterServices
             }
         }
 
-        return 0;
+        return Finish(others, "destroyed");
     }
 
     /// <summary>Whether the units of the package are what runs the daemons.</summary>
@@ -150,39 +153,31 @@ internal static class ClusterServices
     }
 
     // Until a remote agent exists (docs/adr), other nodes are started by hand; the user is told which.
-    private static bool ConcernsThisHost(PcsSession session, ClusterPaths paths, IReadOnlyList<string> nodes, string done)
+    private static List<string> OtherHosts(PcsSession session, IReadOnlyList<string> nodes, string done)
     {
-        var wanted = session.Options.Has("all") ? ConfiguredNodes(paths) : nodes;
-        var others = wanted.Where(n => !ClusterSetup.IsThisHost(n)).ToList();
-        if (others.Count > 0)
-        {
-            session.Warn($"only this host is {done}: run the same command on {string.Join(", ", others)}");
-        }
+        var isAll = session.Options.Has("all");
+        if (!isAll && nodes.Count == 0) return [];
+        var configured = File.Exists(ClusterConfig.PathOf(session)) ? ClusterConfig.Read(session).Require("nodelist").Sections : [];
+        var local = configured.Find(node => ClusterSetup.IsThisHost(NameOf(node)))
+            ?? configured.Find(node => HostAddresses.Resolve(node["ring0_addr"] ?? "").Intersect(HostAddresses.Own()).Any());
+        var others = (isAll ? configured.Select(NameOf) : nodes)
+            .Where(name => !ClusterSetup.IsThisHost(name) && (local is null || name != NameOf(local))).ToList();
+        return isAll || others.Count < nodes.Count ? others : throw NotDone(others, done);
 
-        return wanted.Count == 0 || session.Options.Has("all") || others.Count < wanted.Count;
+        static string NameOf(CorosyncConf node) => node["name"] ?? node["ring0_addr"] ?? "";
     }
 
-    private static List<string> ConfiguredNodes(ClusterPaths paths)
-    {
-        if (!File.Exists(paths.CorosyncConf))
-        {
-            return [];
-        }
+    private static int Finish(List<string> others, string done) =>
+        others.Count == 0 ? 0 : throw NotDone(others, $"{done}, only this host");
 
-        var conf = CorosyncConf.Parse(File.ReadAllText(paths.CorosyncConf), paths.CorosyncConf);
-        return [.. conf.Sections.Where(s => s.Name == "nodelist").SelectMany(s => s.Sections)
-            .Select(n => n["name"] ?? n["ring0_addr"] ?? "")];
-    }
+    private static CommandFailure NotDone(List<string> others, string done) =>
+        new($"{string.Join(", ", others)}: not {done}. This version does not control other hosts: run the command on each of them");
 
     private static int Switch(PcsSession session, IReadOnlyList<string> nodes, string verb, string done)
     {
-        session.RequireLive();
+        session.RefuseFileOption();
         var paths = ClusterPaths.Of(session.Context);
-        if (!ConcernsThisHost(session, paths, nodes, done))
-        {
-            return 1;
-        }
-
+        var others = OtherHosts(session, nodes, done);
         if (!UsesSystemd(paths))
         {
             throw new CommandFailure(
@@ -190,7 +185,7 @@ internal static class ClusterServices
         }
 
         Run(session, "systemctl", [verb, .. s_units]);
-        return 0;
+        return Finish(others, done);
     }
 
     private static void StartDetached(PcsSession session, ClusterPaths paths, string daemon)
@@ -238,7 +233,7 @@ internal static class ClusterServices
         {
             throw new CommandFailure(
                 $"the manager does not answer at {Manager.SocketPath(session.Context)} after {s_startLimit.TotalSeconds:0} s; "
-                + $"'journalctl -u mainstay-manager' or the log in {paths.RunDir} says why");
+                + $"'journalctl -u mainstay-ring -u mainstay-manager' or the log in {paths.RunDir} says why");
         }
     }
 

@@ -1,6 +1,6 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
+using Mainstay.Cli.Configuration;
+using Mainstay.Ring.Core.Configuration;
 
 namespace Mainstay.Cli.Pcs.Cluster;
 
@@ -31,7 +31,7 @@ internal static class ClusterSetup
 
     private static int SetUpHost(PcsSession session, SetupPlan plan)
     {
-        session.RequireLive();
+        session.RefuseFileOption();
         var paths = ClusterPaths.Of(session.Context);
         var keyFile = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(paths.CorosyncConf)) ?? "/", "authkey");
         plan.KeyFile = paths.AreUsual ? null : keyFile;
@@ -41,7 +41,10 @@ internal static class ClusterSetup
                 + $"removes it in order");
         }
 
+        var isUsed = EarlierCluster.HasLeftState(paths);
+        if (isUsed) session.Overridable($"'{paths.StateDir}' holds the resources of an earlier cluster; the new one starts without them");
         Resolve(session, plan);
+        CheckLoopback(session, plan);
         plan.UsesWatchdog = File.Exists(Watchdog);
         if (session.Options.Has("dry-run"))
         {
@@ -50,6 +53,7 @@ internal static class ClusterSetup
         }
 
         var conf = plan.ToConf(Uuid(session)).Print();
+        if (isUsed) EarlierCluster.SetAside(session, paths, keyFile);
         if (plan.NeedsKey) WriteKey(keyFile);
         Write(paths.CorosyncConf, conf);
         session.Info($"Cluster '{plan.ClusterName}' has been set up on this host: {paths.CorosyncConf} (transport {plan.Transport}"
@@ -81,22 +85,24 @@ internal static class ClusterSetup
 
     private static void Resolve(PcsSession session, SetupPlan plan)
     {
-        var bad = plan.Nodes.SelectMany(n => n.Addresses).Where(a => !IPAddress.TryParse(a, out _) && !Resolves(a)).ToList();
+        var bad = plan.Nodes.SelectMany(n => n.Addresses).Where(a => HostAddresses.Resolve(a).Count == 0).ToList();
         if (bad.Count > 0)
         {
             session.Overridable($"Unable to resolve addresses: {PcsArguments.Quoted(bad)}; give them as 'NODE addr=ADDRESS'");
         }
     }
 
-    private static bool Resolves(string name)
+    private static void CheckLoopback(PcsSession session, SetupPlan plan)
     {
-        try
+        for (var link = 0; link < plan.Nodes[0].Addresses.Count; link++)
         {
-            return Dns.GetHostAddresses(name).Length > 0;
-        }
-        catch (SocketException)
-        {
-            return false;
+            var nodes = plan.Nodes.Select(node => node.Addresses[link])
+                .SelectMany(name => HostAddresses.Resolve(name).Take(1), (name, address) => (Name: name, Address: address)).ToList();
+            foreach (var (name, address) in nodes)
+            {
+                var problem = LoopbackAddress.Problem(name, address, nodes.Select(node => node.Address), HostAddresses.Own());
+                if (problem is not null) session.Overridable(problem + " (an address is given as 'NODE addr=ADDRESS')");
+            }
         }
     }
 
@@ -132,9 +138,7 @@ internal static class ClusterSetup
                 Directory.CreateDirectory(folder);
             }
 
-            var temporary = path + ".new";
-            File.WriteAllText(temporary, text);
-            File.Move(temporary, path, overwrite: true);
+            WholeFile.Write(path, text);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

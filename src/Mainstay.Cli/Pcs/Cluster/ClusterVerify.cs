@@ -1,17 +1,20 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
+using Mainstay.Cli.CibTools;
 using Mainstay.Cli.Pcs.Stonith;
 
 namespace Mainstay.Cli.Pcs.Cluster;
 
-/// <summary><c>cluster verify</c>: the configuration against the schema's rules, and the fencing levels.</summary>
+/// <summary><c>cluster verify</c>: the schema's rules, values without effect, and the fencing levels.</summary>
 internal static class ClusterVerify
 {
     /// <summary><c>cluster verify [--full]</c>: exit code 1 where anything is wrong.</summary>
     public static int Run(PcsSession session, IReadOnlyList<string> args)
     {
         var document = CibDocument.FromRoot(new XElement(session.Cib.Root!));
-        var problems = CibValidator.Validate(document).Select(p => p.ToString()).ToList();
+        var ineffective = IneffectiveSettings.Find(document.Root).ToLookup(p => p.Severity == CibSeverity.Error);
+        foreach (var doubt in ineffective[false].Concat(HostVerification.Check(session.Context, document))) session.Warn(doubt.ToString());
+        var problems = CibValidator.Validate(document).Concat(ineffective[true]).Select(p => p.ToString()).ToList();
         if (!session.Options.Has("full") && problems.Count > 5)
         {
             problems = [.. problems.Take(5), $"{problems.Count - 5} more: use --full to see all"];

@@ -1,4 +1,5 @@
 using System.Text;
+using Mainstay.Ring.Core.Configuration;
 
 namespace Mainstay.Cli.Pcs.Cluster;
 
@@ -24,34 +25,20 @@ internal sealed class CorosyncConf
 
     /// <summary>Reads a file.</summary>
     /// <exception cref="CommandFailure">A line is none of the grammar's; the message names it.</exception>
-    public static CorosyncConf Parse(string text, string source)
+    public static CorosyncConf Parse(byte[] content, string source, Action<string> warn)
     {
         var open = new Stack<CorosyncConf>([new CorosyncConf("")]);
-        foreach (var (index, raw) in text.Split('\n').Index())
+        foreach (var line in CorosyncConfSyntax.Read(content, out _))
         {
-            var line = raw.Trim(' ', '\t', '\r', '\u00a0');
-            if (line.Length == 0 || line[0] == '#')
+            var place = $"'{source}', line {line.Number}";
+            switch (line.Kind)
             {
-                continue;
-            }
-
-            if (line.EndsWith('{'))
-            {
-                var section = open.Peek().Add(line[..^1].Trim());
-                open.Push(section);
-            }
-            else if (line.IndexOf(':', StringComparison.Ordinal) is > 0 and var colon)
-            {
-                open.Peek().Keys.Add(new(line[..colon].Trim(), line[(colon + 1)..].Trim()));
-            }
-            else if (line == "}" && open.Count > 1)
-            {
-                open.Pop();
-            }
-            else
-            {
-                throw new CommandFailure(
-                    $"Unable to parse '{source}', line {index + 1}: '{line}' opens or closes no section and is no 'key: value'");
+                case ConfLineKind.Open: open.Push(open.Peek().Add(line.Text)); break;
+                case ConfLineKind.Key: open.Peek().Keys.Add(new(line.Text, line.Value)); break;
+                case ConfLineKind.Close when open.Count > 1: open.Pop(); break;
+                case ConfLineKind.Close: throw new CommandFailure($"Unable to parse {place}: '}}' closes no section");
+                case ConfLineKind.Warning: warn($"{place}: {line.Text}"); break;
+                default: throw new CommandFailure($"Unable to parse {place}: {line.Text}");
             }
         }
 

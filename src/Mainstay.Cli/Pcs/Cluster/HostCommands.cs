@@ -1,17 +1,16 @@
 namespace Mainstay.Cli.Pcs.Cluster;
 
-/// <summary><c>host auth</c> and <c>cluster auth</c>: accepted, so that published instructions run through (docs/adr, remote
-/// agent).</summary>
+/// <summary><c>host auth</c> and <c>cluster auth</c>: there is no way to other hosts yet (docs/adr, remote agent).</summary>
 internal static class HostCommands
 {
     /// <summary>The commands of the group.</summary>
     public static PcsCommand[] All() =>
     [
         new("host auth", "(NODE [addr=ADDRESS[:PORT]])... [-u USER] [-p PASSWORD]", "u p token", Authenticate),
-        new("host deauth", "[NODE...]", "", Authenticate),
+        new("host deauth", "[NODE...]", "", Forget),
     ];
 
-    /// <summary>Says that nothing needs to be authorised yet.</summary>
+    /// <summary>This host needs no authorisation, and no other can get one.</summary>
     public static int Authenticate(PcsSession session, IReadOnlyList<string> args)
     {
         var hosts = args.Where(a => !a.Contains('=', StringComparison.Ordinal)).ToList();
@@ -20,8 +19,20 @@ internal static class HostCommands
             throw new UsageFailure($"'{args[0]}' comes before the name of a host");
         }
 
-        session.Info("Hosts need no authorisation yet: this version of Mainstay does not control other hosts.");
-        session.Info("Run 'cluster setup' on one host, copy its corosync.conf to the others, and 'cluster start' on each.");
+        if (hosts.Count == 0 || !hosts.TrueForAll(ClusterSetup.IsThisHost))
+        {
+            throw new CommandFailure(
+                "no host was authorised: this version of Mainstay does not control other hosts. Leave this step out: run 'cluster setup' "
+                + "on one host, copy the files that it names to the others, and run 'cluster start' on each");
+        }
+
+        session.Info("This host needs no authorisation.");
+        return 0;
+    }
+
+    private static int Forget(PcsSession session, IReadOnlyList<string> args)
+    {
+        session.Info("No host is authorised: there is nothing to remove.");
         return 0;
     }
 }

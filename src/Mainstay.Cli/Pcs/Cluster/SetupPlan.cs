@@ -235,7 +235,9 @@ internal sealed class SetupPlan
             var section = totem.Add("interface");
             foreach (var (name, value) in link.OrderBy(o => SetupOptions.ConfName("link", o.Key), StringComparer.Ordinal))
             {
-                section.Set(SetupOptions.ConfName("link", name), value);
+                // pcs has 0 and 1 where the file has nothing and "yes".
+                var written = (name, value) switch { ("broadcast", "1") => "yes", ("broadcast", "0") => null, _ => value };
+                section.Set(SetupOptions.ConfName("link", name), written);
             }
         }
     }

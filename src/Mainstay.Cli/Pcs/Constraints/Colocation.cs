@@ -24,7 +24,13 @@ internal static class Colocation
         var (withRole, withResource, rest) = Side(session, [.. args.Skip(with + 1)]);
         var score = ConstraintParts.TakeStandaloneScore(session, rest);
         var options = PcsArguments.Pairs(rest);
-        PcsArguments.CheckNames(options.Keys, ["id", "influence", "node-attribute", "score"], "");
+        PcsArguments.CheckNames(options.Keys, ["id", "influence", "node-attribute", "rsc-role", "score", "with-rsc-role"], "");
+        foreach (var name in options.Keys.Where(name => name is "rsc-role" or "with-rsc-role").ToList())
+        {
+            options[name] = ConstraintParts.Role(session, options[name]) ?? throw new CommandFailure(
+                $"'{options[name]}' is not a valid {name} value, use 'Promoted', 'Started', 'Stopped', 'Unpromoted'");
+        }
+
         score = options.Remove("score", out var named) ? ConstraintParts.Score(named) : score;
         if (options.TryGetValue("influence", out var influence))
         {
@@ -46,7 +52,7 @@ internal static class Colocation
             element.SetAttributeValue("with-rsc-role", withRole ?? "Started");
         }
 
-        element.Add(options.Select(o => new XAttribute(o.Key, o.Value)));
+        foreach (var (name, value) in options) element.SetAttributeValue(name, value);
         return ConstraintParts.Add(session, element, "rsc", "with-rsc", "rsc-role", "with-rsc-role");
     }
 

@@ -76,7 +76,7 @@ internal static class Location
         {
             session.Overridable(
                 $"Node '{node}' does not seem to be in the cluster"
-                + Suggestion.For(node, CibTree.Nodes(session.Cib).Select(n => n.Text("uname") ?? "")));
+                + Suggestion.ForNode(node, CibTree.Nodes(session.Cib).Select(n => n.Text("uname") ?? "")));
         }
     }
 

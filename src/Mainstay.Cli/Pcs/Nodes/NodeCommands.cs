@@ -73,7 +73,7 @@ internal static class NodeCommands
         {
             var known = CibTree.Nodes(session.Cib).Select(n => n.Text("uname") ?? "").ToList();
             var missing = names.Where(n => !known.Contains(n))
-                .Select(n => $"Node '{n}' does not appear to exist in configuration{Suggestion.For(n, known)}").ToList();
+                .Select(n => $"Node '{n}' does not appear to exist in configuration{Suggestion.ForNode(n, known)}").ToList();
             return missing.Count > 0 ? throw new CommandFailure(missing) : [.. names.Select(session.Node)];
         }
 

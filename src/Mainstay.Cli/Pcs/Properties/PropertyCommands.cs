@@ -20,7 +20,7 @@ internal static class PropertyCommands
         new("property", "[config]", "all defaults output-format", Config, IsGroup: true),
         new("property config", "[NAME...] [--all | --defaults] [--output-format text|cmd|json]", "all defaults output-format", Config),
         new("property defaults", "[NAME...]", "", Defaults),
-        new("property describe", "[NAME...] [--output-format text|json]", "output-format", Describe),
+        new("property describe", "[NAME...]", "output-format", Describe),
         new("property set", "NAME=VALUE... [--force]", "dry-run wait", Set),
         new("property unset", "NAME... [--force]", "dry-run wait", Unset),
     ];
@@ -93,6 +93,11 @@ internal static class PropertyCommands
 
     private static int Describe(PcsSession session, IReadOnlyList<string> args)
     {
+        if (session.OutputFormat != "text")
+        {
+            throw new CommandFailure("'property describe' prints text only; 'crm_attribute --list-options=cluster' can print XML");
+        }
+
         var options = args.Count == 0 ? [.. ClusterOptions.All] : args.Select(Find).ToList();
         var text = new StringBuilder();
         foreach (var option in options.OrderBy(o => o.Name, StringComparer.Ordinal))

@@ -118,6 +118,13 @@ internal static class QuorumCommands
                 + $"{(missing.Count > 1 ? "are" : "is")} missing");
         }
 
+        if (session.Options["corosync_conf"] is null && !QuorumStatus.HasLivingDevice(session))
+        {
+            session.Overridable(
+                "no quorum device answers on this host, and this version has no daemon for one: the cluster would expect votes that never "
+                + "come, and could lose quorum and stop every service at the next restart");
+        }
+
         var device = quorum.Add("device");
         Apply(device, generic);
         device.Set("model", "net");
@@ -224,8 +231,7 @@ internal static class QuorumCommands
         var path = ClusterConfig.PathOf(session);
         try
         {
-            File.WriteAllText(path + ".new", conf.Print());
-            File.Move(path + ".new", path, overwrite: true);
+            Configuration.WholeFile.Write(path, conf.Print());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -10,14 +10,14 @@ internal static class QuorumStatus
     /// <summary><c>quorum status</c>: not being quorate is an answer, not an error.</summary>
     public static int Run(PcsSession session, IReadOnlyList<string> args)
     {
-        session.RequireLive();
+        session.RefuseFileOption();
         var (identity, status) = Ask(session, static async ring => (ring.Identity, await ring.GetStatusAsync(CancellationToken.None)));
         if (session.ShowsTables)
         {
             return session.Show(QuorumListings.All(identity, status));
         }
 
-        if (session.OutputFormat == "json")
+        if (session.WantsJson)
         {
             session.Out.Write(RingStatusText.Json(identity, status));
             return 0;
@@ -43,6 +43,20 @@ internal static class QuorumStatus
             return "";
         });
         return 0;
+    }
+
+    /// <summary>Whether a quorum device is registered at this host's ring daemon and polls in time.</summary>
+    public static bool HasLivingDevice(PcsSession session)
+    {
+        try
+        {
+            var votes = Ask(session, ring => ring.Votes.GetAsync(ring.Identity.LocalNodeId, CancellationToken.None));
+            return votes.Flags.HasFlag(RingVoteFlags.DeviceAlive);
+        }
+        catch (CommandFailure)
+        {
+            return false;
+        }
     }
 
     private static T Ask<T>(PcsSession session, Func<RingClient, Task<T>> question)

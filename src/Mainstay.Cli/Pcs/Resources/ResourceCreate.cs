@@ -35,6 +35,7 @@ internal static class ResourceCreate
         var primitive = Build(session, args[0], agent, metadata, words);
         Place(session, primitive, agent, metadata, words);
         session.Push();
+        AwaitedState.CheckNew(session, primitive);
         return 0;
     }
 
@@ -64,6 +65,7 @@ internal static class ResourceCreate
 
         CibTree.Section(session.Cib, "resources").Add(primitive);
         session.Push();
+        AwaitedState.CheckNew(session, primitive);
         return 0;
     }
 
@@ -115,6 +117,7 @@ internal static class ResourceCreate
     private static XElement Build(PcsSession session, string id, AgentId agent, AgentMetadata? metadata, CreateWords words)
     {
         session.Ids.TakeNamed(id, agent.Standard == AgentStandard.Stonith ? "stonith name" : "resource name");
+        ResourceParameters.RefuseEmpty(session, words.Attributes);
         if (metadata is not null)
         {
             ResourceParameters.CheckNew(session, agent, metadata, words.Attributes);

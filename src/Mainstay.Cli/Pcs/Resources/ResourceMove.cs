@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Configuration;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Pcs.Resources;
 
@@ -7,30 +8,48 @@ namespace Mainstay.Cli.Pcs.Resources;
 internal static class ResourceMove
 {
     /// <summary>
-    /// <c>resource move ID [NODE]</c>: makes the constraint, waits until the resource has moved, and takes the constraint away again. The
-    /// resource may go back then, where nothing keeps it; that is said, not refused (spec/cli-pcs.md section 19).
+    /// <c>resource move ID [NODE]</c>: makes the constraint, waits until the resource has moved, and takes the constraint away again. Where
+    /// the resource would go back then, the constraint stays and the command fails (spec/cli-pcs.md section 6).
     /// </summary>
     public static int Move(PcsSession session, IReadOnlyList<string> args)
     {
         session.RequireLive();
         var (resource, node, _) = Parse(session, args, allowLifetime: false);
-        var id = MoveConstraints.Create(session.Cib,
-            new MoveRequest(resource, node, IsBan: false, IsPromoted(session), null, CurrentNode(session, resource, node)),
-            session.Context.Now);
-        session.Info($"Location constraint to move resource '{resource.Id()}' has been created");
-        session.Push();
-        session.Info($"Waiting for the cluster to apply configuration changes...");
-        ClusterWait.UntilIdle(session, session.Options["wait"]);
-        session.Info($"Location constraint created to move resource '{resource.Id()}' has been removed");
-        foreach (var constraint in id)
+        var (id, from) = (resource.Id(), CurrentNode(session, resource, node));
+        if (node is null && from is null)
         {
-            CibTree.FindById(session.Cib, constraint)?.Remove();
+            throw new CommandFailure($"'{id}' does not run on exactly one node: name the node that it is to go to");
+        }
+
+        var request = new MoveRequest(resource, node, IsBan: false, IsPromoted(session), null, from);
+        var constraints = MoveConstraints.Create(session.Cib, request, session.Context.Now);
+        if (!IsMoved(PlannedNodes(session, id)))
+        {
+            throw new CommandFailure(
+                $"Unable to move resource '{id}' using a location constraint: other settings decide where it runs, and nothing was "
+                + $"changed; 'mainstay explain {id}' shows them");
         }
 
         session.Push();
+        session.Info($"Location constraint to move resource '{id}' has been created");
         ClusterWait.UntilIdle(session, session.Options["wait"]);
-        session.Info($"Resource '{resource.Id()}' has been moved");
+        var hasMoved = IsMoved(ActiveNodes(session, resource));
+        foreach (var constraint in constraints) CibTree.FindById(session.Cib, constraint)?.Remove();
+        if (hasMoved && !IsMoved(PlannedNodes(session, id)))
+        {
+            throw new CommandFailure(
+                $"Unable to ensure that moved resource '{id}' will stay where it is now, so the constraint "
+                + $"{PcsArguments.Quoted(constraints)} is kept: raise its resource-stickiness, then use 'resource clear {id}'");
+        }
+
+        session.Push();
+        session.Info($"Location constraint created to move resource '{id}' has been removed");
+        ClusterWait.UntilIdle(session, session.Options["wait"]);
+        if (!hasMoved) throw new CommandFailure($"Resource '{id}' has not moved: 'status' shows what has failed");
+        session.Info($"Resource '{id}' has been moved");
         return 0;
+
+        bool IsMoved(List<string> nodes) => node is null ? nodes.Count > 0 && !nodes.Contains(from!) : nodes.Contains(node);
     }
 
     /// <summary><c>resource move-with-constraint ID [NODE] [lifetime=P]</c>.</summary>
@@ -118,5 +137,24 @@ internal static class ResourceMove
     }
 
     private static string? CurrentNode(PcsSession session, XElement resource, string? node) =>
-        node is null ? session.ActiveNodes(resource) is [var only] ? only.Node : null : null;
+        node is null && ActiveNodes(session, resource) is [var only] ? only : null;
+
+    /// <summary>Where the resource is in the role that the command is about.</summary>
+    private static List<string> ActiveNodes(PcsSession session, XElement resource) =>
+        [.. session.ActiveNodes(resource).Where(place => place.IsPromoted || !IsPromoted(session)).Select(place => place.Node)
+            .Distinct(StringComparer.Ordinal)];
+
+    /// <summary>Where it would be with the session's configuration.</summary>
+    private static List<string> PlannedNodes(PcsSession session, string id)
+    {
+        var document = Cib.CibUpgrade.Upgrade(Cib.CibDocument.FromRoot(new XElement(session.Cib.Root!))).Document;
+        var now = session.Context.Now;
+        var options = new PlannerOptions { Now = now.ToUnixTimeSeconds(), LocalOffsetSeconds = (int)now.Offset.TotalSeconds };
+        return
+        [
+            .. ResourceStatus.Find(Planner.Plan(document, options).State, id).SelectMany(ResourceStatus.Primitives)
+                .Where(primitive => primitive.NextRole == Role.Promoted || !IsPromoted(session))
+                .Select(primitive => primitive.AssignedNode?.Name).OfType<string>(),
+        ];
+    }
 }

@@ -63,20 +63,23 @@ internal static class ResourceParameters
     public static IEnumerable<string> FencerOptions => s_fencer.Concat(
         s_fenceActions.SelectMany(a => new[] { $"pcmk_{a}_action", $"pcmk_{a}_timeout", $"pcmk_{a}_retries" }));
 
+    /// <summary>The parameters that mean something to an agent, or to the cluster for it.</summary>
+    public static HashSet<string> KnownNames(AgentId agent, AgentMetadata metadata) => metadata.Parameters.Select(p => p.Name)
+        .Concat(agent.Standard == AgentStandard.Stonith ? FencerOptions : ["trace_ra", "trace_file"]).ToHashSet(StringComparer.Ordinal);
+
+    /// <summary>An empty value removes a parameter. A new resource has none to remove: a variable of a script was not set.</summary>
+    public static void RefuseEmpty(PcsSession session, IReadOnlyDictionary<string, string> given)
+    {
+        foreach (var (name, _) in given.Where(pair => pair.Value.Length == 0))
+        {
+            session.Overridable($"{name} cannot be empty: give it a value or leave it out");
+        }
+    }
+
     private static void CheckNames(PcsSession session, AgentId agent, AgentMetadata metadata, IEnumerable<string> names)
     {
         var isFence = agent.Standard == AgentStandard.Stonith;
-        var allowed = metadata.Parameters.Select(p => p.Name).ToHashSet(StringComparer.Ordinal);
-        if (isFence)
-        {
-            allowed.UnionWith(FencerOptions);
-        }
-        else
-        {
-            allowed.Add("trace_ra");
-            allowed.Add("trace_file");
-        }
-
+        var allowed = KnownNames(agent, metadata);
         var bad = names.Where(n => !allowed.Contains(n)).ToList();
         if (bad.Count > 0)
         {

@@ -10,7 +10,8 @@ internal static class ResourceState
     /// holds.</summary>
     public static int Enable(PcsSession session, IReadOnlyList<string> args)
     {
-        foreach (var resource in Expand(session, args))
+        var resources = Expand(session, args);
+        foreach (var resource in resources)
         {
             foreach (var element in WithShells(resource))
             {
@@ -19,18 +20,21 @@ internal static class ResourceState
         }
 
         session.Push();
+        AwaitedState.Check(session, resources.Select(resource => resource.Id()), isRunning: true);
         return 0;
     }
 
     /// <summary><c>resource disable ID|TAG...</c>: target-role=Stopped.</summary>
     public static int Disable(PcsSession session, IReadOnlyList<string> args)
     {
-        foreach (var resource in Expand(session, args))
+        var resources = Expand(session, args);
+        foreach (var resource in resources)
         {
             NvSetEditor.Set(resource, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
         }
 
         session.Push();
+        AwaitedState.Check(session, resources.Select(resource => resource.Id()), isRunning: false);
         return 0;
     }
 

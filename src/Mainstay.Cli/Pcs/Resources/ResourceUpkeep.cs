@@ -73,11 +73,27 @@ internal static class ResourceUpkeep
 
         var before = NvSetEditor.Value(resource, "meta_attributes", "target-role") ?? "";
         NvSetEditor.Set(resource, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
-        session.Push();
+        bool hasStopped;
+        try
+        {
+            session.Push();
+            ClusterWait.UntilIdle(session, session.Options["wait"]);
+            hasStopped = session.ActiveNodes(resource).Count == 0;
+        }
+        finally
+        {
+            // Also when the time has run out: a restart must not leave the service disabled.
+            NvSetEditor.Set(session.Resource(id), "meta_attributes", [new("target-role", before)], session.Ids);
+            session.Push();
+        }
+
         ClusterWait.UntilIdle(session, session.Options["wait"]);
-        NvSetEditor.Set(session.Resource(id), "meta_attributes", [new("target-role", before)], session.Ids);
-        session.Push();
-        ClusterWait.UntilIdle(session, session.Options["wait"]);
+        if (!hasStopped || session.ActiveNodes(resource).Count == 0)
+        {
+            throw new CommandFailure(
+                $"'{id}' has not {(hasStopped ? "started again" : "stopped")}: 'mainstay explain {id}' says why");
+        }
+
         session.Info($"{id} successfully restarted");
         return 0;
     }
@@ -87,9 +103,9 @@ internal static class ResourceUpkeep
         session.RequireLive();
         var (resource, options) = Parse(args);
         PcsArguments.CheckNames(options.Keys, refresh ? ["node"] : ["node", "operation", "interval"], "");
-        if (resource is not null)
+        if (resource is not null && session.Resource(resource) is var named && !session.Options.Has("strict"))
         {
-            session.Resource(resource);
+            resource = CibTree.Outermost(named).Id();
         }
 
         var request = new CleanupRequest

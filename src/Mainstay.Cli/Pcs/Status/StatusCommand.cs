@@ -28,7 +28,7 @@ internal static class StatusCommand
 
         var now = session.Context.Now;
         var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, now);
-        if (session.OutputFormat == "json")
+        if (session.WantsJson)
         {
             session.Out.WriteLine(StatusJson.Document(snapshot, ClusterName(session, snapshot)));
             return 0;

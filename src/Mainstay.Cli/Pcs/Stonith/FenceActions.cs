@@ -64,7 +64,7 @@ internal static class FenceActions
     /// <summary><c>stonith history [show [NODE]]</c>.</summary>
     public static int History(PcsSession session, IReadOnlyList<string> args)
     {
-        session.RequireLive();
+        session.RefuseFileOption();
         var events = Manager.Ask(session.Context, static (client, token) => client.GetFencingHistoryAsync(token))
             .Where(e => args.Count == 0 || args[0] == e.Target)
             .ToList();
@@ -73,7 +73,7 @@ internal static class FenceActions
             return session.Show([FencingListing.Make(null, events)]);
         }
 
-        if (session.OutputFormat == "json")
+        if (session.WantsJson)
         {
             session.Out.WriteLine(Json.Print(Json.Object(("events", Json.Array(events.Select(e => Json.Object(
                 ("target", e.Target), ("action", e.Action), ("state", e.State), ("delegate", e.Delegate), ("client", e.Client),

@@ -218,7 +218,7 @@ internal static class FencingLevels
         {
             session.Overridable(
                 $"Node '{target.Value}' does not appear to exist in configuration"
-                + Suggestion.For(target.Value, CibTree.Nodes(session.Cib).Select(n => n.Text("uname") ?? "")));
+                + Suggestion.ForNode(target.Value, CibTree.Nodes(session.Cib).Select(n => n.Text("uname") ?? "")));
         }
     }
 

@@ -1,0 +1,92 @@
+using Mainstay.Cli.Tests.ClusterTools;
+
+namespace Mainstay.Cli.Tests.Pcs;
+
+/// <summary>Nothing that has no effect, or another than was meant, is taken in silence.</summary>
+public sealed class IneffectiveInputTests : IDisposable
+{
+    private readonly PcsConsole _pcs = new();
+
+    public IneffectiveInputTests() => Assert.Equal(0, _pcs.Run("resource create d ocf:heartbeat:Dummy"));
+
+    public void Dispose() => _pcs.Dispose();
+
+    [Theory]
+    [InlineData("constraint location d rule date gt 31/12/2025", "'31/12/2025' is not an ISO 8601 date")]
+    [InlineData("constraint location d rule date gt 2026-02-30", "'2026-02-30' is not an ISO 8601 date")]
+    [InlineData("constraint location d rule date-spec hours=25", "invalid hours '25'")]
+    [InlineData("constraint location d rule date-spec hours=17-9", "join 17-23 and 0-9")]
+    [InlineData("constraint location d rule date-spec weekdays=0-6", "Sunday 7")]
+    [InlineData("resource defaults set create meta priority=5 rule date in_range 2026-03-01 to 2026-02-01", "later than the end")]
+    [InlineData("stonith create f fence_test ip=192.0.2.1 password=", "password cannot be empty")]
+    [InlineData("status --output-format cmd", "Supported values are: 'json', 'text'")]
+    [InlineData("host auth other1 other2", "no host was authorised")]
+    [InlineData("node standby NODE1", "(did you mean 'node1'?)")]
+    [InlineData("node standby node2.example.org", "(did you mean 'node2'?)")]
+    [InlineData("node standby node3", "exist in configuration\n")]
+    public void What_cannot_work_is_refused(string command, string reason)
+    {
+        var before = File.ReadAllText(_pcs.CibPath);
+        Assert.Equal(1, _pcs.Run(command));
+        Assert.Contains(reason, _pcs.Error);
+        Assert.Equal(before, File.ReadAllText(_pcs.CibPath));
+    }
+
+    [Theory]
+    [InlineData("resource meta d target-role=Off", "'Off' is no valid value of target-role")]
+    [InlineData("resource meta d target-role=Promoted", "only promotable clones")]
+    [InlineData("resource meta d requires=power", "'power' is no valid value of requires")]
+    [InlineData("resource defaults update resource_stickiness=100", "write 'resource-stickiness'")]
+    [InlineData("resource op defaults update timeout=long", "'long' is no valid value of timeout")]
+    [InlineData("resource op add d monitor interval=1h interval-origin=night --force", "'night' is no date")]
+    [InlineData("resource update d op start interval=5s", "start cannot recur")]
+    public void What_will_be_ignored_is_told_once_and_found_again(string command, string reason)
+    {
+        Assert.Equal(0, _pcs.Run(command));
+        Assert.Contains(reason, _pcs.Error);
+        Assert.Equal((0, ""), (_pcs.Run("resource meta d priority=1"), _pcs.Error));
+        _pcs.Run("cluster verify");
+        Assert.Contains(reason, _pcs.Error);
+    }
+
+    [Fact]
+    public void Crm_verify_names_twin_monitors_and_parameters_that_no_agent_gets()
+    {
+        using var run = ToolRun.OnFile($"""
+            <primitive id="w" class="ocf" provider="mainstay" type="Dummy"><instance_attributes id="i">
+            <nvpair id="p" name="colour" value="{new string('0', 150_000)}"/></instance_attributes>
+            <operations><op id="m1" name="monitor" interval="60s"/><op id="m2" name="monitor" interval="1min"/></operations></primitive>
+            """);
+        Assert.Equal(78, run.Run("crm_verify", "-L"));
+        Assert.Contains("op 'm2': is a duplicate of 'm1'", run.Error);
+        Assert.Contains("colour has 150000 bytes", run.Error);
+        Assert.Contains("has no parameter 'colour'", run.Error);
+    }
+
+    [Fact]
+    public void A_role_may_be_an_option_of_a_colocation()
+    {
+        Assert.Equal(0, _pcs.Run("resource create e ocf:heartbeat:Dummy"));
+        Assert.Equal(0, _pcs.Run("constraint colocation add d with e with-rsc-role=Promoted id=c"));
+        Assert.Equal("Promoted", _pcs.ById("c").Attribute("with-rsc-role")?.Value);
+    }
+
+    [Fact]
+    public void In_a_shadow_no_command_reaches_the_running_cluster()
+    {
+        using var manager = new FakeManager();
+        using var run = ToolRun.OnSocket(manager.SocketPath).With("CIB_shadow", "try").With("CIB_shadow_dir", _pcs.Folder);
+        var (shadow, section) = (Path.Combine(_pcs.Folder, "shadow.try"), Path.Combine(_pcs.Folder, "resources.xml"));
+        File.Copy(_pcs.CibPath, shadow);
+
+        Assert.Equal(0, run.Run("pcs", "cluster", "cib", section, "scope=resources"));
+        Assert.Equal(0, run.Run("pcs", "resource", "disable", "d"));
+        Assert.Contains("Stopped", File.ReadAllText(shadow));
+        Assert.Equal(0, run.Run("pcs", "cluster", "cib-push", section, "scope=resources"));
+        Assert.DoesNotContain("Stopped", File.ReadAllText(shadow));
+        Assert.Equal(0, run.Run("crm_mon", "-1"));
+        Assert.Equal(1, run.Run("pcs", "resource", "cleanup"));
+        Assert.Equal(1, run.Run("pcs", "stonith", "fence", "node1"));
+        Assert.Empty(manager.Requests);
+    }
+}
