@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
-# Compiles the command line to machine code: its tools start in a quarter of the time, which agents feel that call ten of them.
-# Takes minutes, so ./mainstay does without; packages have it.
-# Usage: eng/native.sh FOLDER   (writes FOLDER/mainstay; needs the .NET SDK, gcc or clang, and zlib's headers)
+# Compiles the three programs to machine code, as packages have them: tools start in a fraction of the time, which agents feel that call
+# ten of them, and daemons need a third of the memory. Takes minutes the first time, so ./mainstay does without.
+# Usage: eng/native.sh [FOLDER]   (default artifacts/bin; needs the .NET SDK, gcc or clang, and zlib's headers)
 set -eu
-[ $# = 1 ] || { sed -n '4s/^# //p' "$0" >&2; exit 64; }
-mkdir -p "$1"
-folder=$(cd "$1" && pwd)
+[ $# -le 1 ] || { sed -n '4s/^# //p' "$0" >&2; exit 64; }
+folder=${1:+$(realpath -m "$1")}
 cd "$(dirname "$(readlink -f "$0")")/.."
 case $(uname -m) in
 x86_64) rid=linux-x64 ;;
@@ -16,13 +15,31 @@ compiler=$(command -v clang || command -v gcc) || { echo 'eng/native.sh: install
 
 # A copy, because a restore for native code rewrites the lock files.
 tree=$PWD/artifacts/native
-rm -rf "$tree"
-mkdir -p "$tree"
-cp -a src eng global.json .editorconfig Directory.* "$tree/"
-dotnet publish "$tree/src/Mainstay.Cli" -c Release -r "$rid" -o "$tree/out" -v quiet -nologo \
-    -p:PublishAot=true -p:CppCompilerAndLinker="${compiler##*/}" \
-    -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false
-# In one step: somebody may be running the old one.
-cp "$tree/out/mainstay" "$folder/.mainstay.new"
-mv "$folder/.mainstay.new" "$folder/mainstay"
-rm -rf "$tree"
+sources=(src eng/BannedSymbols.* global.json .editorconfig Directory.*)
+if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -print -quit)" ]; then
+    rm -rf "$tree/src"
+    mkdir -p "$tree"
+    touch "$tree/begun"
+    cp -a --parents "${sources[@]}" "$tree/"
+    for project in Ring Manager Cli; do
+        dotnet publish "$tree/src/Mainstay.$project" -c Release -r "$rid" -o "$tree/out" -v quiet -nologo \
+            -p:PublishAot=true -p:CppCompilerAndLinker="${compiler##*/}" -p:OptimizationPreference=Speed \
+            -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false
+    done
+    mv "$tree/begun" "$tree/built"
+fi
+
+if [ -z "$folder" ]; then
+    folder=$PWD/artifacts/bin
+    mkdir -p "$folder"
+    while read -r tool; do
+        [ -z "$tool" ] || ln -sfn mainstay "$folder/$tool"
+    done <src/Mainstay.Cli/native-tools.txt
+fi
+mkdir -p "$folder"
+for program in mainstay mainstay-ring mainstay-manager; do
+    # In one step: somebody may be running the old one.
+    cp "$tree/out/$program" "$folder/.$program.new"
+    mv "$folder/.$program.new" "$folder/$program"
+done
+[ "$folder" != "$PWD/artifacts/bin" ] || touch "$folder/.native" "$folder/.built"

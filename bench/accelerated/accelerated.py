@@ -109,7 +109,7 @@ def measure(options, ring, windows, note):
 
 def run(options):
     rows, program = [], plain.build()["mainstay"]
-    subprocess.run([os.path.join(ROOT, "mainstay"), "--version"], check=True, stdout=subprocess.DEVNULL)
+    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
     for transport in options.transports:
         for count in options.nodes:
             ring = cables = None

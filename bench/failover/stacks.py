@@ -99,7 +99,7 @@ class Mainstay(Corosync):
         self.token = token
 
     def up(self):
-        subprocess.run([os.path.join(ROOT, "mainstay"), "--version"], check=True, stdout=subprocess.DEVNULL)
+        subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
         bench.lab("down", check=False)
         bench.lab("up", len(self.nodes), "--boot-delay", "6")
         bench.lab("exec", "all", "sh", os.path.join(ROOT, "eng", "lab", "install-host.sh"), self.BIN, str(self.token), str(len(self.nodes)))

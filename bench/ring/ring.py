@@ -209,7 +209,7 @@ def measure(options, rings, transport, count, note):
 
 def run(options):
     rows, programs = [], build()
-    subprocess.run([os.path.join(ROOT, "mainstay"), "--version"], check=True, stdout=subprocess.DEVNULL)
+    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
     for transport in options.transports:
         for count in options.nodes:
             rings, host = [], Host()

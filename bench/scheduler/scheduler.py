@@ -201,7 +201,7 @@ def main():
     args = parser.parse_args()
     args.sizes = args.sizes or (QUICK_SIZES if args.quick else SIZES)
     args.kinds = args.kinds or ("plain" if args.quick else ",".join(KINDS))
-    subprocess.run([os.path.join(ROOT, "mainstay"), "--version"], check=True, stdout=subprocess.DEVNULL)
+    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
     subprocess.run(["dotnet", "build", "-c", "Release", "-v", "q", "-nologo", "-p:RunAnalyzers=false", ENGINE_PROJECT],
                    check=True, stdout=subprocess.DEVNULL)
     rows = measure_all(args)

@@ -11,7 +11,7 @@ shift $(($# < 2 ? $# : 2))
 "$root/mainstay" --version >/dev/null
 
 # As packages have it: agents call many tools.
-[ "$root/artifacts/bin/mainstay" -nt "$root/artifacts/bin/.built" ] || bash "$root/eng/native.sh" "$root/artifacts/bin"
+bash "$root/eng/native.sh"
 
 export LAB_DIR=${LAB_DIR:-/srv/lab-$kind} PCS=pcs SETTLE=${SETTLE:-8} AFTER=${AFTER:-20}
 host_setup=true

@@ -49,7 +49,11 @@ internal static class Programs
     private static string Built(string project, string program)
     {
         var configuration = new DirectoryInfo(AppContext.BaseDirectory).Name;
-        var path = Path.Combine(Repository.Root, "artifacts", "build", "bin", project, configuration, program);
+
+        // CI names the programs as they ship.
+        var folder = Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS")
+            ?? Path.Combine(Repository.Root, "artifacts", "build", "bin", project, configuration);
+        var path = Path.Combine(folder, program);
         Assert.True(File.Exists(path), $"{path} was not built");
         Assert.SkipWhen(
             PrivateDirectories.Any(d => path.StartsWith(d + "/", StringComparison.Ordinal)),

@@ -1,0 +1,115 @@
+namespace Mainstay.Lab.Tests.Package;
+
+/// <summary>The package and its units, as an administrator meets them.</summary>
+[Collection("lab")]
+public sealed class PackageTests
+{
+    private const string WebServer = "p=$(cat /run/nginx.pid); kill -0 $p; echo $p";
+    private const string IsServed = "crm_resource --wait -T 20s && crm_resource -W -r www | grep -q n1";
+
+    [Fact]
+    public async Task What_happens_to_the_daemons_does_not_happen_to_the_services()
+    {
+        using var hosts = Alone();
+        var (server, manager, ring) = (hosts.Run(WebServer), hosts.ProcessOf("manager"), hosts.ProcessOf("ring"));
+        Assert.Equal("0", hosts.Run($"cat /proc/{server}/oom_score_adj"));
+        Assert.Matches("open files +1024 ", hosts.Run($"cat /proc/{server}/limits"));
+        Assert.Equal("1", hosts.Run("journalctl --sync; journalctl | grep -c 'nodes configured'"));
+
+        hosts.Run($"attrd_updater -n kept -U yes; kill -9 {ring}");
+        await hosts.UntilAsync("journalctl -p warning | grep -q 'no member of the cluster any more'");
+        await hosts.UntilAsync(IsServed + " && attrd_updater -Q -n kept | grep -q yes");
+        Assert.Equal(manager, hosts.ProcessOf("manager"));
+
+        hosts.Run($"kill -STOP {manager}");
+        await hosts.UntilAsync($"! kill -0 {manager} && {IsServed}");
+
+        var second = hosts.Lab.Try("n1", "sh", "-c", "cd /tmp; MAINSTAY_RING_SOCKET=/run/mainstay/ring.sock mainstay-manager --state-dir s --run-dir r");
+        Assert.Equal(18, second.ExitCode);
+        Assert.Contains("has a manager already", second.Error);
+
+        hosts.Run("pcs cluster kill");
+        Assert.Equal(("0", "0"), (hosts.ProcessOf("manager"), hosts.ProcessOf("ring")));
+        Assert.Contains("is not running on this node", hosts.Lab.Try("n1", "pcs", "status").Error);
+        Assert.Equal(server, hosts.Run(WebServer));
+    }
+
+    [Fact]
+    public async Task What_is_ended_on_purpose_ends_in_order()
+    {
+        using var hosts = Alone();
+        var server = hosts.Run(WebServer);
+        hosts.Run("systemctl restart mainstay-ring");
+        await hosts.UntilAsync(IsServed);
+        Assert.NotEqual(server, hosts.Run(WebServer));
+
+        hosts.Run("dpkg --purge corosync pacemaker; mainstay-ring --check");
+        hosts.Run("dpkg --remove mainstay");
+        Assert.Equal("", hosts.Lab.Try("n1", "pgrep", "-l", "nginx|mainstay").Output);
+        hosts.Run("test -e /var/lib/mainstay/cib/cib.xml; dpkg --purge mainstay; test ! -e /var/lib/mainstay");
+        Assert.Equal("", hosts.Run("dpkg-divert --list 'mainstay*'"));
+    }
+
+    [Fact]
+    public async Task A_new_cluster_starts_empty_and_waits_for_a_name_and_an_address_that_come_late()
+    {
+        using var hosts = Alone();
+        hosts.Run("echo 127.0.1.1 own >>/etc/hosts");
+        var told = hosts.Run("pcs cluster setup two own n2 addr=10.77.0.2 --force 2>&1");
+        Assert.Contains("own is the loopback address 127.0.1.1", told);
+        Assert.Contains("use 10.77.0.1 ", told);
+        hosts.Run("grep -q nginx /var/lib/mainstay/earlier-*/cib.xml");
+
+        hosts.Run("pcs cluster setup three n1 addr=late transport udpu --force; systemctl start mainstay-manager");
+        await hosts.UntilAsync("journalctl -p err | grep -q 'late does not resolve'");
+        hosts.Run("echo 10.77.0.50 late >>/etc/hosts");
+        await hosts.UntilAsync("journalctl | grep -q 10.77.0.50");
+        hosts.Run("ip address add 10.77.0.50/24 dev eth0");
+        await hosts.UntilAsync("crm_mon -1 | grep -q 'Online: . n1'");
+        Assert.DoesNotContain("nginx", hosts.Run("cibadmin -Q"));
+    }
+
+    /// <summary>From the package that <c>MAINSTAY_OLD_PACKAGE</c> names, else from the same.</summary>
+    [Fact]
+    public async Task An_upgrade_node_by_node_touches_no_service()
+    {
+        using var hosts = new PackagedHosts(3, Environment.GetEnvironmentVariable("MAINSTAY_OLD_PACKAGE"));
+        hosts.Run("pcs cluster setup lab n1 n2 n3 transport udpu; sed -i /watchdog/d /etc/corosync/corosync.conf; pcs cluster start", "all");
+        await hosts.UntilAsync("crm_mon -1 | grep -q 'Online: . n1 n2 n3'");
+
+        // The service depends on a transient attribute, as a promoted database does on its score.
+        hosts.Run("""
+            pcs stonith create fence fence_lab --force
+            attrd_updater -n ready -U yes
+            pcs resource create www ocf:heartbeat:nginx op monitor interval=10s --disabled
+            pcs constraint location www rule score=-INFINITY not_defined ready
+            pcs resource enable www
+            """);
+        await hosts.UntilAsync(IsServed);
+        var (server, manager, ring) = (hosts.Run(WebServer), hosts.ProcessOf("manager"), hosts.ProcessOf("ring"));
+        foreach (var node in new[] { "n1", "n2", "n3" })
+        {
+            Assert.Contains("takes over", hosts.Run($"dpkg --install {PackagedHosts.Package}", node));
+            await hosts.UntilAsync("crm_mon -1 | grep -q 'Online: . n1 n2 n3' && " + IsServed, node);
+        }
+
+        hosts.Run("corosync-cfgtool -R; corosync-cmapctl -m stats");
+        Assert.Equal((server, ring), (hosts.Run(WebServer), hosts.ProcessOf("ring")));
+        Assert.NotEqual(manager, hosts.ProcessOf("manager"));
+        Assert.DoesNotContain("reboot", hosts.Lab.Lab("events"));
+    }
+
+    private static PackagedHosts Alone()
+    {
+        var hosts = new PackagedHosts(1);
+        hosts.Run("""
+            pcs cluster setup one n1
+            sed -i /watchdog/d /etc/corosync/corosync.conf
+            pcs cluster start --wait
+            crm_resource --wait
+            pcs property set stonith-enabled=false
+            pcs resource create www ocf:heartbeat:nginx op monitor interval=10s --wait
+            """);
+        return hosts;
+    }
+}

@@ -1,0 +1,46 @@
+using Mainstay.Lab.Tests.Harness;
+
+namespace Mainstay.Lab.Tests.Package;
+
+/// <summary>Hosts with a real systemd on which the Debian package has taken the place of Corosync and Pacemaker.</summary>
+internal sealed class PackagedHosts : IDisposable
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
+
+    /// <summary>Brings the hosts up and installs a package.</summary>
+    /// <param name="count">How many.</param>
+    /// <param name="package">Another one than that under test.</param>
+    public PackagedHosts(int count, string? package = null)
+    {
+        LabCluster.SkipWhereImpossible("systemctl", "dpkg", "nginx");
+        Assert.SkipWhen(Package is null, "MAINSTAY_PACKAGE does not name a package (eng/package.sh builds one)");
+        Lab = LabCluster.Up("package", count, "--init", "systemd");
+        Lab.Shell("all", $"""
+            set -e
+            for i in $(seq 600); do busctl --system list >/dev/null 2>&1 && break; sleep 0.05; done
+            rm -f /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf
+            dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs
+            dpkg --install {package ?? Package}
+            """);
+    }
+
+    /// <summary>The package under test.</summary>
+    public static string? Package => Environment.GetEnvironmentVariable("MAINSTAY_PACKAGE");
+
+    public LabCluster Lab { get; }
+
+    /// <summary>The output of commands that all have to succeed.</summary>
+    public string Run(string script, string node = "n1") => Lab.Shell(node, "set -e; " + script).Trim();
+
+    /// <summary>The process of the manager or ring of n1; 0 where none runs.</summary>
+    public string ProcessOf(string daemon) => Run($"systemctl show -P MainPID mainstay-{daemon}");
+
+    /// <summary>Waits until a command succeeds.</summary>
+    public Task UntilAsync(string script, string node = "n1") => LabCluster.UntilAsync(script, Limit, () =>
+    {
+        var result = Lab.Try(node, "sh", "-c", script + " || { journalctl -n 25 -o cat; exit 1; }");
+        return (result.ExitCode == 0, result.Output + result.Error);
+    });
+
+    public void Dispose() => Lab.Dispose();
+}
