@@ -70,10 +70,10 @@ public sealed class ResilienceToolTests
     [Fact]
     public void An_unknown_node_is_refused_with_the_nearest_name()
     {
-        var (code, _, error) = Run("resilience", "--file", Case("whitebox-fail1"), "--lose", "18NODE1");
+        var (code, _, error) = Run("resilience", "--file", Case("whitebox-fail1"), "--lose", "18node-1");
 
         Assert.Equal(64, code);
-        Assert.Equal("Error: '18NODE1' is no node that is online (did you mean '18node1'?)\n", error);
+        Assert.Equal("Error: '18node-1' is no node that is online (did you mean '18node1'?)\n", error);
     }
 
     [Theory]

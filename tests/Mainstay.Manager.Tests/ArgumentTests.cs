@@ -8,7 +8,7 @@ public sealed class ArgumentTests
     public void All_options_are_read_in_both_forms()
     {
         var arguments = ManagerArguments.TryParse(["--config", "c", "--state-dir=s", "--run-dir", "r", "--node=n1", "--foreground"], out _);
-        Assert.Equal(("s", "r", "n1"), (arguments?.StateDirectory, arguments?.RunDirectory, arguments?.NodeName));
+        Assert.Equal((Path.GetFullPath("s"), Path.GetFullPath("r"), "n1"), (arguments?.StateDirectory, arguments?.RunDirectory, arguments?.NodeName));
     }
 
     [Theory]

@@ -94,7 +94,7 @@ public static class IneffectiveSettings
     {
         if (!options.TryGetValue(Spelling(name), out var option)) return null;
         if (option.Name != name) return CibProblem.Warning(place, $"'{name}' means nothing to the cluster", $"write '{option.Name}'");
-        if (option.IsValid(value) || (option.Type == ClusterOptionType.Score && value is "red" or "yellow" or "green")) return null;
+        if (option.IsValid(value) || (option.Type == ClusterOptionType.Score && Score.TryParse(value, out _))) return null;
         return CibProblem.Error(place, $"'{value}' is no valid value of {name}", $"use {option.Expected}");
     }
 

@@ -39,6 +39,7 @@ internal sealed class NativeOutput
         new('V', "verbose", null, "Increase output"),
         new('\0', "output-as", "FORMAT", "Output format: text (default) or xml"),
         new('\0', "output-to", "DEST", "Output file name, or '-' for standard output"),
+        new('\0', "text-fancy", null, ""), // lists have their bullets anyway
         new('Q', "quiet", null, "Be less descriptive in results"),
     ];
 

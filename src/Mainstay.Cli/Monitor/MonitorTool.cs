@@ -80,7 +80,7 @@ internal sealed class MonitorTool : ITool
 
     private static int Show(ToolContext context, IReadOnlyList<string> args, NativeOptions options, NativeOutput output)
     {
-        var format = options.Has("as-xml") ? "old-xml" : options["output-as"] ?? "console";
+        var format = options.Has("as-xml") && !output.IsXml ? "old-xml" : options["output-as"] ?? "console";
         if (format is not ("old-xml" or "xml" or "text" or "console" or "none"))
         {
             throw new CommandFailure($"output format '{format}' is not available: use text or xml", NativeExit.Usage);
@@ -89,11 +89,33 @@ internal sealed class MonitorTool : ITool
         if (options.Has("external-agent")) return ExternalAgent.Run(context, args, options, Interval(options["interval"]));
         var wanted = MonitorArguments.Read(options, isXml: format is "xml" or "old-xml");
         var isLive = format == "console" && !options.Has("one-shot") && !options.Has("xml-file") && context.Terminal.IsInteractive;
-        if (options.Has("daemonize") || isLive)
+        var isForPeople = format is "console" or "text" && options["output-to"] is null or "-";
+        if (isForPeople && (options.Has("daemonize") || isLive))
         {
             return LiveView.Run(context, options["xml-file"], wanted, Interval(options["interval"]));
         }
 
+        if (!options.Has("daemonize")) return Print(context, options, format, wanted, output);
+        do
+        {
+            // Who reads the file must not take the last good status for the present one.
+            output = NativeOutput.Create(context, "crm_mon", args, options);
+            try
+            {
+                if (Print(context, options, format, wanted, output) is not 0 and var code) return code;
+            }
+            catch (CommandFailure failure)
+            {
+                output.Line($"Waiting for the cluster: {failure.Messages[0]}");
+                output.Finish(failure.ExitCode);
+            }
+        }
+        while (!context.Cancellation.WaitHandle.WaitOne(Interval(options["interval"])));
+        return 0;
+    }
+
+    private static int Print(ToolContext context, NativeOptions options, string format, MonitorOptions wanted, NativeOutput output)
+    {
         var now = context.Now;
         var snapshot = SnapshotSource.Read(context, options["xml-file"], now);
         switch (format)
@@ -106,17 +128,17 @@ internal sealed class MonitorTool : ITool
                     output.Element(element);
                 }
 
-                return output.Finish(0);
+                break;
             case "old-xml":
-                context.Out.Write(CibXml.Print(
+                output.Text(CibXml.Print(
                     new XElement("crm_mon", new XAttribute("version", "3.0.2"), StatusXml.Elements(snapshot, wanted, now))));
                 break;
             default:
-                context.Out.Write(StatusText.Print(snapshot, wanted, now));
+                output.Text(StatusText.Print(snapshot, wanted, now));
                 break;
         }
 
-        return 0;
+        return output.Finish(0);
     }
 
     private static TimeSpan Interval(string? text) => text is null

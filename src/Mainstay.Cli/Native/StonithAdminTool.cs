@@ -37,7 +37,7 @@ internal sealed class StonithAdminTool : ClusterTool
         new('B', "reboot", "HOST", "Power the host off and on again"),
         new('U', "unfence", "HOST", "Power the host on, or admit it again"),
         new('C', "confirm", "HOST", "Tell the cluster that the host is safely down: verify it first, a wrong answer destroys data"),
-        new('a', "agent", "AGENT", "The agent, for --metadata"),
+        new('a', "agent", "AGENT", "The agent, for --metadata, --validate and --register"),
         new('t', "timeout", "SECONDS", "Time limit per device (default 120)"),
         new('y', "delay", "SECONDS", "Wait before the first device; -1 switches all delays off"),
         new('\0', "tolerance", "SECONDS", "Do nothing if the same was done within this time"),
@@ -46,15 +46,15 @@ internal sealed class StonithAdminTool : ClusterTool
         new('b', "broadcast", null, "With --history: accepted, every node knows the whole history"),
         new('c', "cleanup", null, "With --history: forget it, on all nodes"),
         new('q', "quiet", null, "Be less descriptive in results"),
-        new('R', "register", "DEVICE", string.Empty),
-        new('D', "deregister", "DEVICE", string.Empty),
-        new('r', "register-level", "TARGET", string.Empty),
-        new('d', "deregister-level", "TARGET", string.Empty),
+        new('R', "register", "DEVICE", "Add a device with --agent and --option to the configuration"),
+        new('D', "deregister", "DEVICE", "Remove a device from the configuration"),
+        new('r', "register-level", "TARGET", "Add each --device to level --index of NODE, @PATTERN or ATTRIBUTE=VALUE"),
+        new('d', "deregister-level", "TARGET", "Remove level --index of a target, or all its levels"),
         new('K', "validate", null, "Let the agent given with --agent check the parameters given with --option"),
-        new('o', "option", "NAME=VALUE", "A parameter of the agent, for --validate"),
+        new('o', "option", "NAME=VALUE", "A parameter of the agent, for --validate and --register"),
         new('e', "env-option", "NAME", "The same, its value taken from the variable OCF_RESKEY_NAME"),
-        new('v', "device", "DEVICE", "The device's name, for --validate"),
-        new('i', "index", "LEVEL", string.Empty),
+        new('v', "device", "DEVICE", "The device's name, for --validate and --register-level"),
+        new('i', "index", "LEVEL", "The level, 1 to 9"),
     ];
 
     /// <inheritdoc/>
@@ -85,10 +85,24 @@ internal sealed class StonithAdminTool : ClusterTool
             "unfence" => Fence(context, options, output, command.Value, "on"),
             "confirm" => Confirm(context, options, output, command.Value),
             null => output.Usage("give a command: one of -l, -L, -I, -s, -M, -Q, -H, -h, -F, -B, -U, -C; --help describes them"),
-            _ => output.Fail(
-                NativeExit.Unimplemented,
-                $"stonith_admin: --{command.Name} is not supported: devices and levels are part of the configuration (pcs stonith)"),
+            _ => Define(context, options, output, command.Name, command.Value),
         };
+    }
+
+    private static int Define(ToolContext context, NativeOptions options, NativeOutput output, string command, string name)
+    {
+        switch (command)
+        {
+            case "register" when options["agent"] is { Length: > 0 } agent:
+                FenceRegistration.AddDevice(context, name, agent, Parameters(context, options));
+                break;
+            case "register": return output.Usage("Must specify --agent");
+            case "deregister": FenceRegistration.RemoveDevice(context, name); break;
+            case "register-level": FenceRegistration.AddLevel(context, name, options["index"], [.. options.All("device")]); break;
+            default: FenceRegistration.RemoveLevel(context, name, options["index"]); break;
+        }
+
+        return output.Finish(NativeExit.Ok);
     }
 
     private static int Installed(ToolContext context, NativeOutput output) => Items(
@@ -118,20 +132,7 @@ internal sealed class StonithAdminTool : ClusterTool
             return output.Usage("Must specify --agent");
         }
 
-        var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
-        var pairs = options.All("option")
-            .Concat(options.All("env-option").Select(name => $"{name}={context.Environment($"OCF_RESKEY_{name}")}"));
-        foreach (var pair in pairs)
-        {
-            if (pair.Split('=', 2) is not [{ Length: > 0 } name, var value])
-            {
-                return output.Usage($"Invalid option: -o {pair} (give NAME=VALUE)");
-            }
-
-            parameters[name] = value;
-        }
-
-        var device = FenceDevice.Parse(options["device"] ?? agent, agent, parameters, []);
+        var device = FenceDevice.Parse(options["device"] ?? agent, agent, Parameters(context, options), []);
         var result = FenceDeviceCheck.Ask(context, device, "validate-all", TimeLimit(options));
         output.Element(new XElement(
             "validate",
@@ -144,6 +145,24 @@ internal sealed class StonithAdminTool : ClusterTool
         }
 
         return output.Finish(result.IsSuccess ? NativeExit.Ok : NativeExit.Error);
+    }
+
+    private static Dictionary<string, string> Parameters(ToolContext context, NativeOptions options)
+    {
+        var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
+        var pairs = options.All("option")
+            .Concat(options.All("env-option").Select(name => $"{name}={context.Environment($"OCF_RESKEY_{name}")}"));
+        foreach (var pair in pairs)
+        {
+            if (pair.Split('=', 2) is not [{ Length: > 0 } name, var value])
+            {
+                throw new CommandFailure($"Invalid option: -o {pair} (give NAME=VALUE)", NativeExit.Usage);
+            }
+
+            parameters[name] = value;
+        }
+
+        return parameters;
     }
 
     private static int TimeLimit(NativeOptions options) => (int)Math.Min(int.MaxValue, Milliseconds(options, "timeout", 0));

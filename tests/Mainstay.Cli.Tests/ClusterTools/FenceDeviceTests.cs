@@ -32,4 +32,22 @@ public sealed class FenceDeviceTests
         Assert.Contains("<validate agent=\"fence_mainstay_process\" valid=\"false\"/>", run.Out, StringComparison.Ordinal);
         Assert.Equal(64, run.Run("stonith_admin", "-K"));
     }
+
+    [Fact]
+    public void Devices_and_levels_are_registered_and_removed()
+    {
+        using var run = ToolRun.OnFile(Devices);
+        foreach (var host in new[] { "alpha", "beta" })
+        {
+            Assert.Equal(0, run.Run("stonith_admin", "-R", "new", "-a", "fence_mainstay_process", "-o", "pcmk_host_list=" + host));
+            Assert.Equal((0, $"{host}\n1 fencing target found\n"), (run.Run("stonith_admin", "-s", "new"), run.Out));
+        }
+
+        Assert.Equal(0, run.Run("stonith_admin", "-r", "rack=1", "-i", "2", "-v", "new"));
+        Assert.Equal(0, run.Run("stonith_admin", "-r", "rack=1", "-i", "2", "-v", "good"));
+        Assert.Contains("target-attribute=\"rack\" target-value=\"1\" index=\"2\" devices=\"new,good\"", run.Cib);
+        Assert.Equal(0, run.Run("stonith_admin", "-d", "rack=1", "-i", "2"));
+        Assert.Equal(0, run.Run("stonith_admin", "-D", "new"));
+        Assert.DoesNotContain("new", run.Cib);
+    }
 }

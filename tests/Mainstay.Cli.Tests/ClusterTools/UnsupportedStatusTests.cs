@@ -23,7 +23,7 @@ public sealed class UnsupportedStatusTests
     public void The_commands_for_such_nodes_say_what_to_do_instead(string command, string first, string second, string expected)
     {
         using var run = ToolRun.OnFile();
-        Assert.Equal(3, run.Run("pcs", "cluster", "node", command, first, second));
+        Assert.Equal(1, run.Run("pcs", "cluster", "node", command, first, second));
         Assert.Contains(expected, run.Error, StringComparison.Ordinal);
     }
 

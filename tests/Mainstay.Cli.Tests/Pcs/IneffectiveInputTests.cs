@@ -89,4 +89,13 @@ public sealed class IneffectiveInputTests : IDisposable
         Assert.Equal(1, run.Run("pcs", "stonith", "fence", "node1"));
         Assert.Empty(manager.Requests);
     }
+
+    [Fact]
+    public void The_status_goes_to_the_file_that_is_named()
+    {
+        using var run = ToolRun.OnFile();
+        var file = Path.Combine(_pcs.Folder, "status");
+        Assert.Equal((0, ""), (run.Run("crm_mon", "-1", "--output-to", file), run.Out));
+        Assert.StartsWith("Cluster Summary", File.ReadAllText(file));
+    }
 }

@@ -6,7 +6,8 @@ namespace Mainstay.Lab.Tests.Live;
 
 /// <summary>
 /// What a running cluster does in scenarios that were recorded with Corosync and Pacemaker (../shared/cases/live). A choice of one per
-/// kind; <c>run_live.py --stack mainstay --bin artifacts/bin</c> plays all.
+/// kind; <c>run_live.py --stack mainstay --bin artifacts/bin</c> plays all, and with <c>--cases</c> the project's own, in
+/// <c>Scenarios</c>.
 /// </summary>
 [Collection("lab")]
 public sealed class LiveScenarioTests
@@ -22,7 +23,19 @@ public sealed class LiveScenarioTests
     [InlineData("partition-minority-stops")]
     [InlineData("promote-host-lost")]
     [InlineData("remote-unreachable")]
-    public void A_running_cluster_does_what_the_reference_did(string scenario)
+    public void A_running_cluster_does_what_the_reference_did(string scenario) => Play(scenario);
+
+    [Theory]
+    [InlineData("cleanup-group")]
+    [InlineData("clone-notify-fails")]
+    [InlineData("config-reload-fails")]
+    [InlineData("limit-migration-target")]
+    [InlineData("promote-fails")]
+    [InlineData("tools-restart-member")]
+    public void So_it_does_in_scenarios_of_our_own(string scenario) =>
+        Play(scenario, "--cases", Path.Combine(Repository.Root, "tests", "Mainstay.Lab.Tests", "Live", "Scenarios"));
+
+    private static void Play(string scenario, params string[] options)
     {
         LabCluster.SkipWhereImpossible();
         var judge = Repository.SharedPath("cases", "live", "run_live.py");
@@ -33,7 +46,7 @@ public sealed class LiveScenarioTests
         {
             // One scenario to a lab, which is kept: the judge would wipe the hosts' recordings for the next.
             var bin = Path.Combine(Repository.Root, "artifacts", "bin");
-            var result = Run(judge, ["--stack", "mainstay", "--bin", bin, "--verbose", "--keep", "--only", scenario], TimeSpan.FromMinutes(5), work);
+            var result = Run(judge, ["--stack", "mainstay", "--bin", bin, "--verbose", "--keep", "--only", scenario, .. options], TimeSpan.FromMinutes(5), work);
             if (result.ExitCode != 0) Assert.Fail($"{result.Output}{result.Error}\nrecorded: mainstay replay {KeepRecordings(work, scenario)}");
             Assert.Contains($"pass {scenario}", result.Output, StringComparison.Ordinal);
         }

@@ -28,7 +28,7 @@ public sealed class PackageTests
         Assert.Equal(18, second.ExitCode);
         Assert.Contains("has a manager already", second.Error);
 
-        hosts.Run("pcs cluster kill");
+        hosts.Run("mainstay replay /var/lib/mainstay; pcs cluster kill");
         Assert.Equal(("0", "0"), (hosts.ProcessOf("manager"), hosts.ProcessOf("ring")));
         Assert.Contains("is not running on this node", hosts.Lab.Try("n1", "pcs", "status").Error);
         Assert.Equal(server, hosts.Run(WebServer));

@@ -15,5 +15,5 @@ internal static class UnsupportedNodes
         args is [var node, var resource, ..] ? Refuse(resource, UnsupportedKind.GuestNode, node) : throw new UsageFailure();
 
     private static int Refuse(string resource, UnsupportedKind kind, string node) => throw new CommandFailure(
-        new UnsupportedResource(resource, kind, new XElement("nvpair", new XAttribute("value", node))).Message, (int)CibCode.Unsupported);
+        new UnsupportedResource(resource, kind, new XElement("nvpair", new XAttribute("value", node))).Message);
 }
