@@ -28,11 +28,14 @@ ROWS = {
     "poweroff-1000": ("power-off, token 1000 ms", "poweroff", 1000),
     "poweroff-3000": ("power-off, token 3000 ms", "poweroff", 3000),
     "kill": ("service process killed, monitor 2 s", "kill", 1000),
+    "kill-10": ("service process killed, monitor 10 s", "kill-10", 1000),
     "standby": ("standby of the active node", "standby", 1000),
+    "agents": ("the floor of a standby: its four calls of agents, made by a script", "agents", 1000),
     "coldstart": ("cold start: start of the daemons to the service answering", "coldstart", 1000),
     "coldstart-all": ("cold start: start of the daemons to everything active", "coldstart", 1000),
 }
 KILL_RUNS = 2
+KILL_MONITORS_S = {"kill": stacks.MONITOR_S, "kill-10": 10}
 
 
 def say(text):
@@ -55,20 +58,23 @@ def measure_outage(stack, fault, phase):
     try:
         bench.wait_for("the service", lambda: probe.lines)
         time.sleep(0.3)
-        if fault == "kill":
+        if fault in KILL_MONITORS_S:
             # The outage is mostly the wait for the next monitor: both stacks are measured at the same places of its interval.
             stacks.wait_for_monitor(active)
-            time.sleep(phase * stacks.MONITOR_S)
+            time.sleep(phase * KILL_MONITORS_S[fault])
         begin = time.time()
         if fault == "poweroff":
             bench.lab("poweroff", active)
-        elif fault == "kill":
+        elif fault in KILL_MONITORS_S:
             for pid, command in bench.procs_of(active).items():
                 if command == "nginx":
                     os.kill(pid, signal.SIGKILL)
         elif fault == "standby":
             child = threading.Thread(target=stack.standby, args=(active,))
             child.start()
+        elif fault == "agents":
+            stack.set_maintenance("true")
+            stacks.move_by_hand(active, others[0])
         length = probe.outage(begin, 120)[1]
         time.sleep(0.5)
     finally:
@@ -77,8 +83,11 @@ def measure_outage(stack, fault, phase):
             child.join()
     if fault == "standby":
         stack.unstandby(active)
-    elif fault == "kill":
+    elif fault in KILL_MONITORS_S:
         stack.cleanup()
+    elif fault == "agents":
+        stacks.move_by_hand(others[0], active)
+        stack.set_maintenance("false")
     settled(stack, others[0])
     return length
 
@@ -107,7 +116,8 @@ def run_stack(name, token, faults, repeat, record):
         stack.up()
         for fault in faults:
             # How long a killed process goes unnoticed depends on where the monitor stands: runs are spread evenly over its interval.
-            runs = repeat * KILL_RUNS if fault == "kill" else repeat
+            runs = repeat * KILL_RUNS if fault in KILL_MONITORS_S else repeat
+            stack.set_monitor(KILL_MONITORS_S.get(fault, stacks.MONITOR_S))
             for run in range(runs):
                 if fault == "coldstart":
                     service, everything = measure_cold_start(stack)

@@ -25,6 +25,22 @@ bench = _load_bench()
 MONITOR_S = 2
 
 
+def move_by_hand(source, target):
+    """The agents' calls of a standby, one after the other, without a cluster manager."""
+    call = "OCF_ROOT=/usr/lib/ocf OCF_RESKEY_CRM_meta_timeout=20000 OCF_RESKEY_ip=%s OCF_RESKEY_cidr_netmask=24 " % bench.VIP
+    vip, www = (call + "OCF_RESOURCE_INSTANCE=%s /usr/lib/ocf/resource.d/heartbeat/%s >/dev/null 2>&1" % pair
+                for pair in (("vip", "IPaddr2"), ("www", "nginx")))
+    # The target's shell waits at a pipe that both hosts see: entering a host is no time of the agents.
+    pipe = os.environ["LAB_DIR"] + ".pipe"
+    os.mkfifo(pipe)
+    try:
+        starting = bench.popen(target, "sh", "-c", "cat %s; %s start && %s start" % (pipe, vip, www))
+        bench.on(source, "%s stop && %s stop; : >%s" % (www, vip, pipe))
+        starting.wait()
+    finally:
+        os.unlink(pipe)
+
+
 def wait_for_monitor(node):
     """Returns when a monitor of the web server, by its agent, has just ended on the node."""
     begun = False
@@ -65,6 +81,12 @@ class Corosync(bench.Corosync):
         bench.lab("up", len(self.nodes), "--boot-delay", "6")
         self.start(len(self.nodes))
         self.load({}, MONITOR_S)
+
+    def set_monitor(self, seconds):
+        bench.on("n1", "cibadmin -M -X '<op id=\"www-m\" interval=\"%ds\"/>' && crm_resource --wait -T 60" % seconds, check=True)
+
+    def set_maintenance(self, value):
+        bench.on("n1", "crm_attribute -n maintenance-mode -v %s && crm_resource --wait -T 60" % value, check=True)
 
     def down(self):
         bench.lab("down", check=False)

@@ -8,7 +8,6 @@ fixtures=${MAINSTAY_SHARED:-$root/../shared}/lab/fixtures
 kind=${1:?pgsql, mariadb or redis} rounds=${2:-5}
 shift $(($# < 2 ? $# : 2))
 [ -x "$fixtures/$kind.sh" ] || { echo "$fixtures/$kind.sh is not here" >&2; exit 1; }
-"$root/mainstay" --version >/dev/null
 
 # As packages have it: agents call many tools.
 bash "$root/eng/native.sh"
