@@ -62,6 +62,13 @@ public sealed class RecoveryRuleTests
         Assert.Equal(["fail-count-ip:1#monitor_10000=1"], FailCounts(cluster));
     }
 
+    [Fact]
+    public void A_cleanup_that_overtakes_the_first_result_of_a_monitor_leaves_no_service_unwatched()
+    {
+        var scenario = ManagerScenario.Draw(5465, ManagerProfile.Failover, nodes: 0, TimeSpan.FromMinutes(20));
+        Assert.Empty(ManagerSimulation.Run(5465, scenario, trace: null, isLogging: false).Violations);
+    }
+
     private static IEnumerable<string> FailCounts(SimCluster cluster) => cluster[1].Core.GetAttributes()
         .Where(attribute => attribute.Name.StartsWith("fail-count", StringComparison.Ordinal)).Select(count => $"{count.Name}={count.Value}");
 

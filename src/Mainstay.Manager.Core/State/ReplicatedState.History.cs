@@ -32,7 +32,9 @@ internal sealed partial class ReplicatedState
         // What the coordinator gave up on, or a node that is no member: the node's own word comes with its next join.
         if (command.IsLost && action is null) return;
         if (!node.IsMember) return;
-        if (command.IsCancelled)
+        var isForgotten = IsForgottenMonitor(node, command);
+        if (isForgotten) Trigger();
+        if (command.IsCancelled || isForgotten)
         {
             RemoveRecurring(node, command.ResourceId, record.Operation, record.IntervalMs);
             StatusChanged();
@@ -67,6 +69,15 @@ internal sealed partial class ReplicatedState
         return TransitionKey.TryParse(record.TransitionKey, out var key)
             && EffectiveCode(record.ExitCode) != EffectiveCode(key.ExpectedResult);
     }
+
+    /// <summary>
+    /// A monitor says that a resource runs of which nothing is known: a cleanup has overtaken the result, and has ended the monitor.
+    /// Recorded, it would stand for a probe and for a monitor that goes on, and the service would run unwatched.
+    /// </summary>
+    private static bool IsForgottenMonitor(NodeRecord node, ResultCommand command) =>
+        command is { IsCancelled: false, Record: { IntervalMs: > 0, ExitCode: not 7 } record }
+        && !node.History.ContainsKey(command.ResourceId)
+        && !IsFailed(record);
 
     private static bool IsIgnored(ResultCommand command) => string.Equals(command.OnFail, "ignore", StringComparison.OrdinalIgnoreCase);
 
