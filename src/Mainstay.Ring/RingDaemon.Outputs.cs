@@ -167,17 +167,17 @@ internal sealed partial class RingDaemon
 
         var load = new ConfigurationLoad(_arguments, _configuration);
         _load = load;
-        var thread = new Thread(() =>
+        var read = new TaskCompletionSource();
+        _errands.Add(() =>
         {
             load.Run();
             Post(() => EndLoad(load));
-        })
-        { IsBackground = true, Name = "reload" };
-        thread.Start();
+            read.SetResult();
+        });
 
         // Every node uses a new key from its next visit of the token on, and the reference forgets the old one a visit later: who has not
         // read his by then understands nobody and is not understood. So the token waits here for the files, but for no name server.
-        if (byNode > 0 && thread.Join(TimeSpan.FromMilliseconds((double)_configuration.Totem.Token / TokenShare))) EndLoad(load);
+        if (byNode > 0 && read.Task.Wait(TimeSpan.FromMilliseconds((double)_configuration.Totem.Token / TokenShare))) EndLoad(load);
     }
 
     // Called twice where the loop waited for it.

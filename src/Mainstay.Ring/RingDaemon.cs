@@ -37,6 +37,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
     private RingConfiguration _configuration;
     private readonly IRingLink _link;
     private readonly LoopMeter _meter = new();
+    private readonly Errands _errands;
     private readonly InterfaceWatch _interfaces;
     private bool _hasDatagrams;
     private string? _endReason;
@@ -61,6 +62,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _node = new RingNode(WithProcess(options), _link is MulticastLink ? null : _link);
         _clients = new ClientServer(arguments.SocketPath, _node, _outbox, this, log);
         Identity = Describe(configuration);
+        _errands = new Errands();
         WatchInterfaces();
     }
 
@@ -136,6 +138,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
 
     public void Dispose()
     {
+        _errands.Dispose();
         _clients.Dispose();
         _link.Dispose();
         _interfaces.Dispose();

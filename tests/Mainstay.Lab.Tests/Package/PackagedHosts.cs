@@ -18,7 +18,7 @@ internal sealed class PackagedHosts : IDisposable
         Lab.Shell("all", $"""
             set -e
             for i in $(seq 600); do busctl --system list >/dev/null 2>&1 && break; sleep 0.05; done
-            rm -f /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf
+            rm -rf /var/lib/mainstay /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf
             dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs
             dpkg --install {package ?? Package}
             """);

@@ -156,6 +156,7 @@ internal static class ClusterServices
     private static List<string> OtherHosts(PcsSession session, IReadOnlyList<string> nodes, string done)
     {
         var isAll = session.Options.Has("all");
+        if (isAll && nodes.Count > 0) throw new CommandFailure("Cannot specify both --all and a list of nodes.");
         if (!isAll && nodes.Count == 0) return [];
         var configured = File.Exists(ClusterConfig.PathOf(session)) ? ClusterConfig.Read(session).Require("nodelist").Sections : [];
         var local = configured.Find(node => ClusterSetup.IsThisHost(NameOf(node)))

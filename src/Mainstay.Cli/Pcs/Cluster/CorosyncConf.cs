@@ -27,6 +27,7 @@ internal sealed class CorosyncConf
     /// <exception cref="CommandFailure">A line is none of the grammar's; the message names it.</exception>
     public static CorosyncConf Parse(byte[] content, string source, Action<string> warn)
     {
+        if (content.Length == 0) throw new CommandFailure($"'{source}' is empty: copy it from another node, or use 'cluster setup'");
         var open = new Stack<CorosyncConf>([new CorosyncConf("")]);
         foreach (var line in CorosyncConfSyntax.Read(content, out _))
         {
