@@ -342,6 +342,8 @@ public sealed partial class ManagerCore
                 ExitReason = $"Manager on {node} did not return result in time",
                 Node = node,
                 LastChange = action.Since,
+                MigrateSource = action.Attribute("CRM_meta_migrate_source"),
+                MigrateTarget = action.Attribute("CRM_meta_migrate_target"),
                 Digest = OperationDigest.All(action.Attributes, action.IntervalMs),
             },
         };

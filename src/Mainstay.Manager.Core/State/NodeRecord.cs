@@ -43,6 +43,9 @@ internal sealed class NodeRecord
     public bool IsShuttingDown =>
         IsMember && Attributes.TryGetValue("shutdown", out var since) && since.Value is { Length: > 0 } and not "0";
 
+    /// <summary>Live migrations from it of which the target's history says nothing yet, by resource id; null for none.</summary>
+    public OrdinalMap<InFlightAction>? OpenMigrations { get; set; }
+
     /// <summary>Operation history by resource id.</summary>
     public OrdinalMap<ResourceHistory> History { get; set; } = [];
 }

@@ -118,6 +118,7 @@ internal sealed partial class ReplicatedState
         effects?.Add(new Noted(
             TraceKind.Attribute, $"Setting {name}[{node.Name}]: {old ?? "(unset)"} -> {wanted ?? "(unset)"}", node.Name, name));
         if (kind.IsPrivate) return;
+        if (name == "shutdown" && node.IsShuttingDown) DoubtMigrationsTo(node);
         if (Data.Dampenings.TryGetValue(name, out var dampening))
         {
             dampening.Shown.TryAdd(node.Id, present);

@@ -325,6 +325,7 @@ internal sealed partial class ReplicatedState
         ForgetAttributes(node);
         node.History.Clear();
         DoubtMigrationsFrom(node);
+        node.OpenMigrations = null;
         DropInFlight(node.Id);
     }
 

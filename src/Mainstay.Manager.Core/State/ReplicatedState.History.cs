@@ -18,6 +18,7 @@ internal sealed partial class ReplicatedState
             if (!IsMember(action.NodeId)) continue;
             var started = action with { Since = command.Seconds };
             Data.InFlight[action.TransitionKey] = started;
+            if (action.Task == "migrate_to") OpenMigration(started);
             effects.Add(new ActionDispatched(started));
             StatusChanged();
         }
@@ -44,7 +45,8 @@ internal sealed partial class ReplicatedState
 
         var isFailed = IsFailed(record);
         if (action is null && IsSameResult(node, command)) return;
-        Record(node, command with { Record = AfterMigration(node, command) }, isFailed);
+        Record(node, command with { Record = InOrderWithMigrations(node, command) }, isFailed);
+        FollowMigrations(node, command);
         StatusChanged();
 
         // What a plan has asked for may fail uncounted; a later run of a monitor counts whatever is done about it.
@@ -161,68 +163,9 @@ internal sealed partial class ReplicatedState
         }
     }
 
-    /// <summary>
-    /// The scheduler compares times of whole seconds and of two clocks, and would take what was done here after a migration for older than
-    /// that: the later result gets the later time.
-    /// </summary>
-    private OperationRecord AfterMigration(NodeRecord target, ResultCommand command)
-    {
-        var record = command.Record;
-        if (record.Operation == "migrate_to") return AfterLife(record, command.ResourceId);
-        if (record.Operation is not ("start" or "stop")) return record;
-        foreach (var source in Data.Nodes.Values)
-        {
-            if (source == target || !source.History.TryGetValue(command.ResourceId, out var history)) continue;
-            foreach (var entry in history.Entries.Values)
-            {
-                if (entry.Operation != "migrate_to" || entry.MigrateTarget != target.Name || entry.LastChange < record.LastChange) continue;
-                record = record with { LastChange = entry.LastChange + 1 };
-            }
-        }
-
-        return record;
-    }
-
-    /// <summary>A migration is later than all that was done on its target before.</summary>
-    private OperationRecord AfterLife(OperationRecord migration, string resource)
-    {
-        if (migration.MigrateTarget is not { } name || FindNode(name) is not { } target) return migration;
-        if (!target.History.TryGetValue(resource, out var history)) return migration;
-        var last = history.Entries.Values.Where(entry => entry.IntervalMs == 0).Select(entry => entry.LastChange).DefaultIfEmpty(0).Max();
-        return last < migration.LastChange ? migration : migration with { LastChange = last + 1 };
-    }
-
     /// <summary>A reload that the agent has answered stands for a start, good or bad; one without answer for a failed probe.</summary>
     private static string RecordedAs(OperationRecord record) =>
         record.Operation is not ("reload" or "reload-agent") ? record.Operation : record.Status == 0 ? "start" : "monitor";
-
-    /// <summary>
-    /// Of a live migration whose source is lost a part, or all, may have arrived. The target is stopped before the resource starts
-    /// anywhere; its own history says so, since that of the source goes with the fencing.
-    /// </summary>
-    private void DoubtMigrationsFrom(NodeRecord source)
-    {
-        foreach (var action in Data.InFlight.Values.Where(action => action.NodeId == source.Id && action.Task == "migrate_to"))
-        {
-            if (FindNode(action.Attribute("CRM_meta_migrate_target") ?? "") is not { IsMember: true } target) continue;
-            if (!target.History.TryGetValue(action.ResourceId, out var history)) continue;
-            var key = $"{action.ResourceId}_migrate_from_0";
-            Put(history, key, new OperationRecord
-            {
-                Key = key,
-                Operation = "migrate_from",
-                TransitionKey = action.TransitionKey,
-                CallId = history.Entries.Values.Select(entry => entry.CallId).DefaultIfEmpty(0).Max() + 1,
-                ExitCode = 1,
-                ExitReason = $"{source.Name} was lost during the migration",
-                Node = target.Name,
-                LastChange = action.Since,
-                MigrateSource = source.Name,
-                MigrateTarget = target.Name,
-                Digest = OperationDigest.All(action.Attributes, 0),
-            });
-        }
-    }
 
     private static void Put(ResourceHistory history, string id, OperationRecord record) => history.Entries[id] = record with { Id = id };
 

@@ -19,7 +19,7 @@ internal sealed partial class ReplicatedState
             node.PeerSince = 0;
             node.IsManagerLost = departure.Reason == DepartureReason.ProcessDown && !node.IsExpectedDown;
             if (departure.Reason == DepartureReason.NodeDown) node.RingSince = 0;
-            if (departure.Reason == DepartureReason.NodeDown) DoubtMigrationsFrom(node);
+            DoubtMigrationsFrom(node);
             ForgetAttributes(node);
             DropInFlight(node.Id);
             ForgetFencer(node.Id);
@@ -64,6 +64,7 @@ internal sealed partial class ReplicatedState
         }
 
         foreach (var command in since) Repeat(command, newcomers, effects);
+        newcomers.ForEach(DoubtMigrationsTo);
         foreach (var id in present)
         {
             if (!Data.MemberOrder.Contains(id)) Data.MemberOrder.Add(id);

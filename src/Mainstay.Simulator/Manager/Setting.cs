@@ -10,6 +10,7 @@ namespace Mainstay.Simulator.Manager;
 internal sealed class Setting
 {
     private readonly HashSet<string> _doubtful = new(StringComparer.Ordinal);
+    private bool _isDoubtNew;
 
     /// <summary>Id of the element that holds the value.</summary>
     public required string Id { get; init; }
@@ -52,7 +53,7 @@ internal sealed class Setting
     {
         IsBusy = true;
         Attempt++;
-        _doubtful.Add(value ?? "");
+        _isDoubtNew = _doubtful.Add(value ?? "");
     }
 
     /// <summary>The answer has come; null: it never will.</summary>
@@ -66,7 +67,8 @@ internal sealed class Setting
                 _doubtful.Clear();
                 break;
             case Refused { Code: not (AnswerCodes.Disconnected or AnswerCodes.InputOutput) }:
-                _doubtful.Remove(value ?? "");
+                // A refusal says nothing about an earlier try whose answer was lost.
+                if (_isDoubtNew) _doubtful.Remove(value ?? "");
                 break;
             default:
                 // Without an answer, and where the disks failed: a node that comes back may have the change.

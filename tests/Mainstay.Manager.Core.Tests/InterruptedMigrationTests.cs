@@ -1,0 +1,93 @@
+using Mainstay.Simulator.Manager;
+
+namespace Mainstay.Manager.Core.Tests;
+
+/// <summary>A live migration from node3 to node2, of which one end is lost or forgets.</summary>
+public sealed class InterruptedMigrationTests
+{
+    private readonly SimCluster _cluster;
+
+    public InterruptedMigrationTests()
+    {
+        var plans = new ServicePlans();
+        plans.AddMigratable("vm", 3);
+        plans.AddDevice(3, isUnfencing: false);
+        _cluster = new SimCluster(3, plans.ToXml(3));
+        _cluster.StartAll();
+        _cluster.RunFor(30_000);
+    }
+
+    public static MatrixTheoryData<string, int, int> Losses { get; } =
+        new(["power", "manager", "ring", "restart", "refresh"], [2, 3], [500, 1900, 2500, 4500, 6500]);
+
+    [Theory]
+    [MemberData(nameof(Losses))]
+    public void Whatever_is_lost_and_when_the_service_ends_up_on_one_node(string loss, int node, int afterMs)
+    {
+        _cluster.Nodes.ForEach(each => (each.Agents.DurationMs, each.RestartsAfterFencing) = (2000, false));
+        Standby("node3");
+        _cluster.RunFor(afterMs);
+        Lose(loss, _cluster[node]);
+
+        // The next start is on neither end, so that a copy left on one of them shows.
+        _cluster.RunFor(100);
+        Standby("node2");
+        for (var step = 0; step < 1200; step++)
+        {
+            _cluster.RunFor(100);
+            Assert.InRange(_cluster.Where("vm").Count, 0, 1);
+        }
+
+        Assert.Single(_cluster.Where("vm"));
+        Assert.Empty(_cluster.Violations);
+    }
+
+    [Theory]
+    [InlineData("restart", 2)]
+    [InlineData("refresh", 2)]
+    [InlineData("restart", 3)]
+    [InlineData("refresh", 3)]
+    public void A_migration_that_is_over_stays_so_when_one_end_forgets_it(string loss, int node)
+    {
+        Standby("node3");
+        _cluster.RunFor(30_000);
+        Lose(loss, _cluster[node]);
+        _cluster.RunFor(30_000);
+
+        Assert.Single(_cluster.Where("vm"));
+        Assert.Single(_cluster.Nodes.SelectMany(each => each.Agents.History), call => call == "start vm");
+    }
+
+    [Theory]
+    [InlineData(3313ul, 4)]
+    [InlineData(6112ul, 23)]
+    public void A_migration_is_not_mistaken_for_an_earlier_one_of_the_same_second(ulong seed, int minutes)
+    {
+        var scenario = ManagerScenario.Draw(seed, ManagerProfile.Failover, nodes: 0, TimeSpan.FromMinutes(minutes));
+        Assert.Empty(ManagerSimulation.Run(seed, scenario, trace: null, isLogging: false).Violations);
+    }
+
+    [Theory]
+    [InlineData(1323ul, 300)]
+    [InlineData(1374ul, 1300)]
+    [InlineData(1617ul, 300)]
+    public void Dense_storms_around_one_migratable_service_break_no_rule(ulong seed, int periodMs)
+    {
+        var scenario = ManagerScenario.Draw(seed, ManagerProfile.Storm, nodes: 3, TimeSpan.Zero) with { Services = "M", FaultPeriodMs = periodMs };
+        Assert.Empty(ManagerSimulation.Run(seed, scenario, trace: null, isLogging: false).Violations);
+    }
+
+    private void Lose(string loss, SimNode node)
+    {
+        if (loss == "power") node.PowerOff();
+        if (loss == "ring") node.StopRing();
+        if (loss is "manager" or "restart") node.KillManager();
+        if (loss == "refresh") _cluster[1].Request(id => new CleanUp(id, "vm", node.Name, null, null, IsRefresh: true));
+        if (loss != "restart") return;
+        _cluster.RunFor(200);
+        node.StartManager();
+    }
+
+    private void Standby(string node) =>
+        _cluster[1].Request(id => new SetAttribute(id, new AttributeChange { Name = "standby", Node = node, Value = "true" }, DampeningMs: null));
+}
