@@ -141,9 +141,9 @@ public sealed class CibDocument
         "cib",
         new XAttribute("crm_feature_set", CibSchema.FeatureSet),
         new XAttribute("validate-with", CibSchema.Newest.Name),
+        new XAttribute("admin_epoch", 0),
         new XAttribute("epoch", 0),
         new XAttribute("num_updates", 0),
-        new XAttribute("admin_epoch", 0),
         new XElement(
             "configuration",
             new XElement("crm_config"),

@@ -276,7 +276,7 @@ internal static class OperationExecutor
         }
 
         var empty = CibDocument.CreateEmpty();
-        empty.Root.SetAttributeValue("validate-with", document.SchemaName ?? CibSchema.Newest.Name);
+        foreach (var attribute in document.Root.Attributes()) empty.Root.SetAttributeValue(attribute.Name, attribute.Value);
         empty.Version = document.Version with { AdminEpoch = document.Version.AdminEpoch + 1 };
         return Ok(empty);
     }

@@ -11,13 +11,16 @@ internal static partial class UpgradeFrom2
 
     private static void TransformOperations(XElement primitive)
     {
-        var hasOwn = primitive.Elements("meta_attributes").Elements("nvpair").Any(pair => pair.Value("name") == RequiresName);
-        var requires = default(XElement);
+        var hasOwn = primitive.Elements("meta_attributes").Where(IsUnconditional)
+            .Elements("nvpair").Any(pair => pair.Value("name") == RequiresName);
+        var (requires, isOfAttribute) = (default(XElement), false);
         foreach (var operation in primitive.Elements("operations").Elements("op").ToList())
         {
-            if (TakeRequires(primitive, operation) is { } found && operation.Value("name") is "start" or "promote")
+            var hasAttribute = operation.Attribute(RequiresName) is not null;
+            if (TakeRequires(primitive, operation) is { } found && operation.Value("name") is "start" or "promote"
+                && (hasAttribute || !isOfAttribute))
             {
-                requires = found;
+                (requires, isOfAttribute) = (found, hasAttribute);
             }
 
             MoveParametersToMeta(operation);
@@ -50,8 +53,8 @@ internal static partial class UpgradeFrom2
                 result.Add(set.Nodes().OfType<XComment>());
             }
 
-            result.Add(pairs[^1]);
             pairs.ForEach(pair => pair.Remove());
+            result.Add(RuleFor(set), pairs[^1]);
             RemoveIfEmptied(set);
         }
 
@@ -81,16 +84,12 @@ internal static partial class UpgradeFrom2
         {
             var pairs = set.Elements("nvpair")
                 .Where(pair => MovedOperationParameters.Contains(pair.Value("name") ?? string.Empty, StringComparer.Ordinal)).ToList();
-            foreach (var pair in pairs)
-            {
-                pair.Remove();
-                moved[pair.Value("name")!] = pair; // filtered by name, so there is one
-            }
-
-            if (pairs.Count > 0)
-            {
-                RemoveIfEmptied(set);
-            }
+            if (pairs.Count == 0) continue;
+            pairs.Remove();
+            var id = new XAttribute("id", Prefix + set.Id());
+            if (RuleFor(set) is { } rule) operation.Add(new XElement("meta_attributes", id, rule, pairs));
+            else pairs.ForEach(pair => moved[pair.Value("name")!] = pair); // filtered by name, so there is one
+            RemoveIfEmptied(set);
         }
 
         if (moved.Count == 0)
@@ -98,7 +97,7 @@ internal static partial class UpgradeFrom2
             return;
         }
 
-        if (operation.Element("meta_attributes") is { } existing)
+        if (operation.Elements("meta_attributes").FirstOrDefault(IsUnconditional) is { } existing)
         {
             existing.Add(moved.Values);
         }
@@ -107,4 +106,9 @@ internal static partial class UpgradeFrom2
             operation.Add(new XElement("meta_attributes", new XAttribute("id", $"{Prefix}{operation.Id()}-meta"), moved.Values));
         }
     }
+
+    /// <summary>What leaves a block takes the block's condition along: the rule itself, or a reference if the block stays.</summary>
+    private static XElement? RuleFor(XElement set) => set.Element("rule")?.Id() is { } id && set.Elements("nvpair").Any()
+        ? new XElement("rule", new XAttribute("id-ref", id))
+        : set.Element("rule");
 }

@@ -86,9 +86,11 @@ internal static partial class UpgradeFrom2
         NvsetReferences.Restore(configuration);
     }
 
+    private static bool IsUnconditional(XElement set) => set.Element("rule") is null;
+
     internal static void RemoveIfEmptied(XElement set)
     {
-        if (!set.Elements().Any())
+        if (!set.Elements("nvpair").Any())
         {
             set.Remove();
         }
@@ -185,9 +187,9 @@ internal static partial class UpgradeFrom2
             configuration.Add(defaults);
         }
 
-        if (defaults.Element("meta_attributes") is { } existing)
+        if (defaults.Elements("meta_attributes").Where(IsUnconditional).ToList() is [var existing, ..] sets)
         {
-            var known = existing.Elements("nvpair").Select(pair => pair.Value("name")).ToHashSet(StringComparer.Ordinal);
+            var known = sets.Elements("nvpair").Select(pair => pair.Value("name")).ToHashSet(StringComparer.Ordinal);
             existing.Add(pairs.Where(pair => !known.Contains(pair.Value("name"))));
             return;
         }
@@ -205,18 +207,19 @@ internal static partial class UpgradeFrom2
             {
                 var name = pair.Value("name") ?? string.Empty;
                 var isIsolation = IsolationOptions.Contains(name, StringComparer.Ordinal);
+                var isStickiness = name is "resource-failure-stickiness" or "resource_failure_stickiness";
                 if (isIsolation && !isIsolated)
                 {
                     pair.SetAttributeValue("name", "target-role");
                     pair.SetAttributeValue("value", "Stopped");
                     isIsolated = true;
                 }
-                else if (isIsolation || (name == "resource-failure-stickiness" && pair.Value("value") != "-INFINITY"))
+                else if (isIsolation || (isStickiness && pair.Value("value") != "-INFINITY"))
                 {
                     pair.Remove();
                     changed = true;
                 }
-                else if (name == "resource-failure-stickiness")
+                else if (isStickiness)
                 {
                     pair.SetAttributeValue("name", "migration-threshold");
                     pair.SetAttributeValue("value", "1");
@@ -258,7 +261,9 @@ internal static partial class UpgradeFrom2
         var value = pair.Value("value") ?? string.Empty;
         if (!value.StartsWith(PortPrefix, StringComparison.Ordinal) || value.Contains(',', StringComparison.Ordinal))
         {
+            var set = pair.Parent!; // found in a block
             pair.Remove();
+            RemoveIfEmptied(set);
             return;
         }
 

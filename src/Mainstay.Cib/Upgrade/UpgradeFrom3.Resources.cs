@@ -38,7 +38,7 @@ internal static partial class UpgradeFrom3
     private static void TransformMaster(XElement master)
     {
         master.Name = "clone";
-        var setId = $"{Prefix}{master.Id()}-meta_attributes";
+        var setId = $"{Prefix}promotable-legacy-{master.Id()}-meta_attributes";
         master.AddFirst(new XElement(
             "meta_attributes",
             new XAttribute("id", setId),

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Xml.Linq;
 
 namespace Mainstay.Cib;
@@ -14,6 +13,7 @@ internal static partial class UpgradeFrom3
     {
         var before = configuration.Copy();
         WriteOutNamedReferences(configuration);
+        OrderSets(configuration);
         TransformPairs(configuration);
         TransformOptions(configuration);
         TransformMetaAttributes(configuration);
@@ -35,7 +35,6 @@ internal static partial class UpgradeFrom3
         var replaced = TransformConstraints(configuration);
         RestoreLostReferences(configuration, before);
         TransformAcls(configuration, before, replaced);
-        OrderSets(configuration);
     }
 
     /// <summary>A reference to an nvpair that gives it another name becomes an nvpair of its own.</summary>
@@ -47,23 +46,11 @@ internal static partial class UpgradeFrom3
         {
             if (pair.Value("id-ref") is { } reference && pair.Value("name") is { } name && ids.Resolve(pair) is { } original)
             {
-                pair.ReplaceAttributes(
-                    new XAttribute("id", Unique($"{Prefix}{reference}-{name}", used)),
-                    new XAttribute("name", name),
-                    original.Attribute("value") is { } value ? new XAttribute(value) : null);
+                var id = $"{Prefix}{reference}-{name}";
+                if (used.Add(id)) pair.ReplaceAttributes(new XAttribute("id", id), pair.Attribute("name"), original.Attribute("value"));
+                else pair.ReplaceAttributes(new XAttribute("id-ref", id));
             }
         }
-    }
-
-    private static string Unique(string id, HashSet<string> used)
-    {
-        var candidate = id;
-        for (var number = 2; !used.Add(candidate); number++)
-        {
-            candidate = string.Create(CultureInfo.InvariantCulture, $"{id}-{number}");
-        }
-
-        return candidate;
     }
 
     /// <summary>Drops nvpairs without a value, and all but one of a name within a block.</summary>
@@ -123,12 +110,14 @@ internal static partial class UpgradeFrom3
 
     private static void TransformMetaAttributes(XElement configuration)
     {
+        var ids = new IdIndex(configuration);
         foreach (var pair in configuration.Descendants("meta_attributes").Elements("nvpair").ToList())
         {
             var parent = pair.Parent?.Parent?.Name.LocalName;
+            var name = ids.Resolve(pair)?.Value("name");
             var isDropped = parent is "op" or "op_defaults"
-                ? pair.Value("name") is "can_fail" or "role_after_failure"
-                : pair.Value("name") is "restart-type";
+                ? name is "can_fail" or "role_after_failure"
+                : name is "restart-type" && parent is not ("alert" or "recipient");
             if (isDropped)
             {
                 pair.Remove();
@@ -170,19 +159,17 @@ internal static partial class UpgradeFrom3
     /// <summary>Blocks come after all other children, in order of precedence.</summary>
     private static void OrderSets(XElement configuration)
     {
+        var ids = new IdIndex(configuration);
         var parents = configuration.Descendants().Where(element => element.Elements().Any(IsSet)).ToList();
         foreach (var parent in parents)
         {
             var sets = parent.Elements().Where(IsSet).ToList();
             var sorted = sets
-                .OrderByDescending(set => set.Id() == NvSets.BootstrapOptionsId)
-                .ThenByDescending(set => Score.Parse(set.Value("score")).Value)
+                .OrderByDescending(set => ids.Resolve(set)?.Id() == NvSets.BootstrapOptionsId)
+                .ThenByDescending(set => Score.Parse(ids.Resolve(set)?.Value("score")).Value)
                 .ToList();
-            if (!sets.SequenceEqual(sorted))
-            {
-                sets.ForEach(set => set.Remove());
-                parent.Add(sorted);
-            }
+            sets.ForEach(set => set.Remove());
+            parent.Add(sorted);
         }
     }
 

@@ -37,7 +37,7 @@ internal sealed class CibAdminTool : NativeTool
         new('E', "erase", null, "Erase configuration and status"),
         new('B', "bump", null, "Increase the version without a change"),
         new('u', "upgrade", null, "Upgrade to the newest schema"),
-        new('a', "empty", null, "Print an empty CIB"),
+        new('a', "empty", "SCHEMA", "Print an empty CIB, of the newest schema unless one is named", IsOptional: true),
         new('5', "md5-sum", null, "Print the digest of the given or queried XML, as on disk"),
         new('6', "md5-sum-versioned", null, "Print the digest of the given or queried XML, as in patchsets"),
         new('X', "xml-text", "XML", "Take the XML from this text"),
@@ -54,6 +54,7 @@ internal sealed class CibAdminTool : NativeTool
         new('l', "local", null, "Accepted; queries are always answered by this node"),
         new('s', "sync-call", null, "Accepted; calls always wait for their result"),
         new('t', "timeout", "TIME", "Accepted"),
+        new('N', "node", "NODE", "Accepted; every member has the same CIB"),
         new('r', "dc", null, "Accepted"),
         new('\0', "score", null, "Accepted; X=\"X++\" is always evaluated"),
     ];
@@ -61,9 +62,13 @@ internal sealed class CibAdminTool : NativeTool
     /// <inheritdoc/>
     protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
     {
-        if (options.Has("empty"))
+        if (options["empty"] is { } schema)
         {
-            output.Raw("output", CibDocument.CreateEmpty().ToXml());
+            var empty = CibDocument.CreateEmpty();
+            empty.Version = empty.Version with { Epoch = 1 };
+            if (schema.Length > 0 && CibSchema.Find(schema) is null) return output.Usage($"there is no schema '{schema}'");
+            if (schema.Length > 0) empty.Root.SetAttributeValue("validate-with", schema);
+            output.Raw("output", empty.ToXml());
             return output.Finish(NativeExit.Ok);
         }
 
@@ -93,7 +98,8 @@ internal sealed class CibAdminTool : NativeTool
         var isBare = kind is CibOperationKind.Erase or CibOperationKind.Upgrade or CibOperationKind.Bump;
         if (input is null && !isBare && !(kind == CibOperationKind.Delete && options.Has("xpath")))
         {
-            return output.Usage("this command needs XML: give --xml-text, --xml-file or --xml-pipe");
+            var other = kind == CibOperationKind.Delete ? "either --xpath or " : "";
+            return output.Usage($"The supplied command requires {other}input via --xml-file, --xml-text, or --xml-pipe");
         }
 
         if (!CibSource.TryLoad(context, "cibadmin", output, out var document, out code))
@@ -130,11 +136,15 @@ internal sealed class CibAdminTool : NativeTool
 
         foreach (var problem in result.Problems)
         {
-            output.Error($"{(problem.Severity == CibSeverity.Error ? "error" : "warning")}: {problem with { Line = 0 }}");
+            context.Error.WriteLine($"{(problem.Severity == CibSeverity.Error ? "error" : "warning")}: {problem with { Line = 0 }}");
         }
 
-        return output.Fail((int)result.Code, $"cibadmin: CIB API call failed: {result.Message}");
+        return Failed(output, result.Code, result.Message);
     }
+
+    private static int Failed(NativeOutput output, CibCode code, string? message) => message?.Split(": ", 2) is [var what, var why]
+        ? output.Fail((int)code, $"cibadmin: CIB API call failed: {what}", why)
+        : output.Fail((int)code, $"cibadmin: CIB API call failed: {message}");
 
     private static int Query(ToolContext context, NativeOptions options, NativeOutput output)
     {
@@ -162,12 +172,13 @@ internal sealed class CibAdminTool : NativeTool
             : CibQuery.Section(document, options["scope"], noChildren);
         if (answer.Element is null)
         {
-            return output.Fail((int)answer.Code, $"cibadmin: CIB API call failed: {answer.Message}");
+            return Failed(output, answer.Code, answer.Message);
         }
 
         if (options.Has("node-path") && options.Has("xpath"))
         {
-            output.Raw("output", string.Concat(answer.Paths.Select(path => path + "\n")));
+            var paths = new XElement("xpath-query", answer.Paths.Select(id => new XElement("xpath-query-path", new XAttribute("id", id))));
+            output.Raw("output", output.IsXml ? CibWriter.Print(paths) : string.Concat(answer.Paths.Select(path => path + "\n")));
         }
         else
         {
@@ -234,8 +245,9 @@ internal sealed class CibAdminTool : NativeTool
             input = document.Root;
         }
 
-        output.Raw("md5-sum",
-            (options.Has("md5-sum") ? CibDigest.Version1(input) : CibDigest.Version2(input)) + (output.IsXml ? string.Empty : "\n"));
+        var digest = options.Has("md5-sum") ? CibDigest.Version1(input) : CibDigest.Version2(input);
+        output.Line(digest);
+        output.Element(new XElement("md5-sum", new XAttribute("digest", digest)));
         return output.Finish(NativeExit.Ok);
     }
 
@@ -268,7 +280,8 @@ internal sealed class CibAdminTool : NativeTool
         input = read.Document?.Root;
         if (input is null)
         {
-            code = output.Fail(NativeExit.Data, $"cibadmin: Couldn't parse the XML: {string.Join("; ", read.Problems)}");
+            var source = options.Has("xml-text") ? "input string" : options["xml-file"] ?? "stdin";
+            code = output.Fail(NativeExit.Data, $"cibadmin: Couldn't parse input from {source}", string.Join("; ", read.Problems));
         }
 
         return input is not null;

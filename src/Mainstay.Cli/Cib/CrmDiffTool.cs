@@ -132,7 +132,8 @@ internal sealed class CrmDiffTool : NativeTool
         }
 
         root = null;
-        code = output.Usage($"--{name} or --{name}-string is required");
+        code = output.Usage(
+            $"Either {(name == "new" ? "--new, --new-string, or --patch" : "--original or --original-string")} must be specified");
         return false;
     }
 

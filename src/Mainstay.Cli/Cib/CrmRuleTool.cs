@@ -38,7 +38,7 @@ internal sealed class CrmRuleTool : NativeTool
         var now = new CibDateTime(clock.ToUnixTimeSeconds(), (int)clock.Offset.TotalSeconds);
         if (options["date"] is { } date && !CibDateTime.TryParse(date, now, out now))
         {
-            return output.Fail(NativeExit.Data, $"crm_rule: Invalid date/time '{date}'");
+            return output.Fail(NativeExit.Data, $"crm_rule: Invalid date specified: '{date}'");
         }
 
         if (!TryLoad(context, options, output, out var document, out var code))
@@ -93,7 +93,7 @@ internal sealed class CrmRuleTool : NativeTool
     {
         if (document.Root.Descendants("rule").FirstOrDefault(rule => rule.Id() == id) is not { } rule)
         {
-            return (NativeExit.NoSuchObject, $"No rule found with ID={id}", true);
+            return (NativeExit.NoSuchObject, "Rule not found", true);
         }
 
         var expressions = rule.Descendants("date_expression").ToList();

@@ -46,11 +46,15 @@ internal sealed class CrmTicketTool : NativeTool
     protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
     {
         string? command = Array.Find(s_changes, options.Has) ?? Array.Find(s_queries, options.Has);
-        if (command is null) return output.Usage("Must supply a command: a query such as --info, or a change such as --grant");
+        if (command is null) return output.Fail(NativeExit.Usage, "crm_ticket: Must supply a command", "such as --info or --grant");
         string? id = options["ticket"];
         bool needsTicket = command is "get-attr" || Array.IndexOf(s_changes, command) >= 0;
         if (needsTicket && string.IsNullOrEmpty(id)) return output.Usage("Must supply ticket ID with -t");
-        if (command == "set-attr" && !options.Has("attr-value")) return output.Usage("Must supply attribute value with -v for option -S");
+        if (options.All("set-attr").Skip(options.All("attr-value").Count()).FirstOrDefault() is { } bare)
+        {
+            return output.Usage($"Must supply value with -v for -S {bare}");
+        }
+
         if (!CibSource.TryLoad(context, Name, output, out var document, out int code)) return code;
 
         var tickets = SiteTickets.Read(document);
@@ -77,7 +81,7 @@ internal sealed class CrmTicketTool : NativeTool
                 "details" => ticket.DetailsText,
                 _ => ticket.InfoText,
             });
-            list.Add(command == "raw" ? new XElement("ticket", new XAttribute("id", ticket.Id)) : ticket.ToXml());
+            list.Add(ticket.ToXml());
         }
 
         output.Element(list);
@@ -90,7 +94,8 @@ internal sealed class CrmTicketTool : NativeTool
         var found = id is null ? recorded : recorded?.Elements("ticket_state").FirstOrDefault(state => state.Id() == id);
         if (found is null) return output.Fail(NativeExit.NoSuchObject, $"crm_ticket: Could not query ticket XML: {NoSuchDevice}");
         output.Text("State XML:\n\n" + CibWriter.Print(found));
-        output.Element(new XElement("tickets", (id is null ? found.Elements() : [found]).Select(state => SiteTicket.Of(state).ToXml())));
+        output.Element(new XElement(
+            "tickets", (id is null ? found.Elements() : [found]).Select(state => new XElement("ticket", state.Attributes()))));
         return output.Finish(NativeExit.Ok);
     }
 
@@ -108,6 +113,8 @@ internal sealed class CrmTicketTool : NativeTool
         output.Element(new XElement("tickets",
             found.GroupBy(constraint => constraint.Value("ticket") ?? "", StringComparer.Ordinal).Select(group =>
             new XElement("ticket", new XAttribute("id", group.Key), new XElement("constraints", group)))));
+        var resources = found.Attributes("rsc").Select(rsc => new XElement("resource", new XAttribute("id", rsc.Value))).ToList();
+        if (resources.Count > 0) output.Element(new XElement("resources", resources));
         return output.Finish(NativeExit.Ok);
     }
 
@@ -124,56 +131,51 @@ internal sealed class CrmTicketTool : NativeTool
         return output.Finish(NativeExit.Ok);
     }
 
-    /// <summary>One change of one ticket.</summary>
+    /// <summary>The changes of one ticket.</summary>
     private sealed class TicketChange(ToolContext context, CibDocument document, NativeOutput output, string id, bool isForced)
     {
         public int Run(string command, NativeOptions options, SiteTickets tickets)
         {
             var ticket = tickets.Find(id);
-            switch (command)
+            if (command == "cleanup") return Cleanup(ticket);
+            var changes = Changes(options).ToList();
+            var deletes = changes.Exists(change => change.Value is null) && Recorded is not null;
+            var state = new XElement("ticket_state", deletes ? Recorded?.Attributes() : [new XAttribute("id", id)]);
+            foreach (var (name, value) in changes)
             {
-                case "cleanup":
-                    return Cleanup(ticket);
-                case "delete-attr":
-                    return Delete(ticket, options["delete-attr"]!); // the command
-                case "set-attr":
-                    return Set(ticket, options["set-attr"]!, options["attr-value"]!); // demanded before
-                case "standby":
-                    return Set(ticket, "standby", "true");
-                case "activate":
-                    return Set(ticket, "standby", "false");
-                default:
-                    return Set(ticket, "granted", command == "grant" ? "true" : "false");
+                if (!CibElements.IsName(name) || name == "id") return output.Usage($"'{name}' cannot be the name of a ticket's attribute");
+                if (name == "granted" && !isForced) return Refuse(CibBoolean.IsTrue(value));
+                state.SetAttributeValue(name, value);
             }
-        }
 
-        private int Set(SiteTicket? ticket, string name, string value)
-        {
-            if (!CibElements.IsName(name)) return output.Usage($"'{name}' cannot be the name of a ticket's attribute");
-            if (name == "granted" && !isForced) return Refuse(CibBoolean.IsTrue(value));
-            var state = new XElement("ticket_state", new XAttribute("id", id), new XAttribute(name, value));
-            if (name == "granted" && CibBoolean.IsTrue(value) && ticket is not { IsGranted: true })
+            if (CibBoolean.IsTrue(state.Value("granted")) && ticket is not { IsGranted: true })
             {
                 state.SetAttributeValue("last-granted", context.Now.ToUnixTimeSeconds());
             }
 
-            return Apply(CibOperationKind.Modify, new XElement("status", new XElement("tickets", state)));
+            if (deletes) return Apply(CibOperationKind.Replace, state);
+            if (command != "delete-attr") return Apply(CibOperationKind.Modify, new XElement("status", new XElement("tickets", state)));
+            return ticket is null
+                ? output.Fail(NativeExit.NoSuchObject, $"crm_ticket: Could not modify ticket: {NoSuchDevice}", $"no ticket '{id}'")
+                : output.Finish(NativeExit.Ok);
         }
 
-        private int Delete(SiteTicket? ticket, string name)
+        /// <summary>A ticket manager grants a ticket and writes its owner and term in one call. A null value deletes.</summary>
+        private static IEnumerable<(string Name, string? Value)> Changes(NativeOptions options)
         {
-            if (name == "granted" && !isForced) return Refuse(isGrant: false);
-            if (ticket is null) return output.Fail(NativeExit.NoSuchObject, $"crm_ticket: No such ticket '{id}'");
-            if (ticket.Attribute(name) is null || Recorded is not { } recorded) return output.Finish(NativeExit.Ok);
-            var state = new XElement(recorded);
-            state.SetAttributeValue(name, null);
-            return Apply(CibOperationKind.Replace, state);
+            var values = new Queue<string>(options.All("attr-value"));
+            foreach (var (option, argument) in options.Given)
+            {
+                if (option is "grant" or "revoke") yield return ("granted", option == "grant" ? "true" : "false");
+                if (option is "standby" or "activate") yield return ("standby", option == "standby" ? "true" : "false");
+                if (option is "set-attr" or "delete-attr") yield return (argument, option == "set-attr" ? values.Dequeue() : null);
+            }
         }
 
         private int Cleanup(SiteTicket? ticket)
         {
-            if (ticket is null) return output.Fail(NativeExit.NoSuchObject, $"crm_ticket: No such ticket '{id}'");
-            if (ticket.IsGranted && !isForced) return Refuse(isGrant: false);
+            if (ticket is null && !isForced) return output.Fail(NativeExit.NoSuchObject, $"crm_ticket: No such ticket '{id}'");
+            if (ticket is { IsGranted: true } && !isForced) return Refuse(isGrant: false);
             output.Line($"Cleaned up {id}");
             return Recorded is { } recorded
                 ? Apply(CibOperationKind.Delete, new XElement("ticket_state", recorded.Attribute("id")))

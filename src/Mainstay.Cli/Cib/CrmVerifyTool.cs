@@ -70,7 +70,7 @@ internal sealed class CrmVerifyTool : NativeTool
         }
 
         var problems = CibVerification.Check(document, context.Now);
-        var isQuiet = options.Has("quiet");
+        var isQuiet = options.Has("quiet") && !output.IsXml;
         foreach (var problem in problems.Where(_ => !isQuiet))
         {
             output.Error($"{(problem.Severity == CibSeverity.Error ? "error" : "warning")}: {problem}");
@@ -92,7 +92,7 @@ internal sealed class CrmVerifyTool : NativeTool
             }
 
             var hint = options.Has("verbose") || output.IsXml ? string.Empty : " (-V may provide more detail)";
-            output.Error((hasErrors ? "Configuration invalid" : "Configuration may need attention") + hint);
+            if (!options.Has("quiet")) output.Error((hasErrors ? "Configuration invalid" : "Configuration may need attention") + hint);
         }
 
         return output.Finish(NativeExit.Configuration);

@@ -98,7 +98,9 @@ internal sealed class NativeOptions
     {
         var equals = text.IndexOf('=', StringComparison.Ordinal);
         var name = equals < 0 ? text : text[..equals];
-        var option = Find(known, name);
+
+        // The reference has a page of help for each group of options.
+        var option = Find(known, name.StartsWith("help-", StringComparison.Ordinal) ? "help-all" : name);
         if (option is null)
         {
             Error = $"Unknown option --{name}";

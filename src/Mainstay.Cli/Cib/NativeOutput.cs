@@ -13,7 +13,6 @@ internal sealed class NativeOutput
 
     private readonly ToolContext _context;
     private readonly string _tool;
-    private readonly IReadOnlyList<string> _args;
     private readonly List<XElement> _elements = [];
     private readonly List<string> _errors = [];
     private readonly StringBuilder _text = new();
@@ -24,7 +23,7 @@ internal sealed class NativeOutput
     {
         _context = context;
         _tool = tool;
-        _args = args;
+        Arguments = args;
         IsXml = options["output-as"] == "xml";
         IsSilent = options["output-as"] == "none";
         _file = options["output-to"] is { } file and not "-" ? file : null;
@@ -34,6 +33,7 @@ internal sealed class NativeOutput
     public static IReadOnlyList<NativeOption> Options { get; } =
     [
         new('?', "help", null, "Show this help and exit"),
+        new('h', "help", null, ""),
         new('\0', "help-all", null, "Show this help and exit"),
         new('$', "version", null, "Display software version and exit"),
         new('V', "verbose", null, "Increase output"),
@@ -42,6 +42,9 @@ internal sealed class NativeOutput
         new('\0', "text-fancy", null, ""), // lists have their bullets anyway
         new('Q', "quiet", null, "Be less descriptive in results"),
     ];
+
+    /// <summary>The command line, which XML output repeats.</summary>
+    public IReadOnlyList<string> Arguments { get; }
 
     /// <summary>Whether the output is XML.</summary>
     public bool IsXml { get; }
@@ -126,6 +129,13 @@ internal sealed class NativeOutput
         return Finish(code);
     }
 
+    /// <summary>The same with more to say than the reference has. Programs compare the errors of XML output, so they stay short.</summary>
+    public int Fail(int code, string message, string explanation)
+    {
+        if (IsXml) _context.Error.WriteLine($"{_tool}: {explanation}");
+        return Fail(code, IsXml ? message : $"{message}: {explanation}");
+    }
+
     /// <summary>Writes everything out.</summary>
     /// <param name="code">The exit status.</param>
     /// <returns>The exit status.</returns>
@@ -142,7 +152,7 @@ internal sealed class NativeOutput
             status.Add(new XElement("errors", _errors.Select(error => new XElement("error", error))));
         }
 
-        var request = string.Join(' ', _args.Prepend(_tool).Select(Quote));
+        var request = string.Join(' ', Arguments.Prepend(_tool).Select(Quote));
         var result = new XElement(
             "pacemaker-result", new XAttribute("api-version", ApiVersion), new XAttribute("request", request), _elements, status);
         return Write(CibWriter.Print(result), code);

@@ -14,6 +14,9 @@ internal abstract class NativeTool : ITool
     /// <summary>The tool's own options.</summary>
     protected abstract IReadOnlyList<NativeOption> Options { get; }
 
+    /// <summary>Output formats besides text, xml and none.</summary>
+    protected virtual IReadOnlyList<string> MoreFormats => [];
+
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
@@ -26,9 +29,9 @@ internal abstract class NativeTool : ITool
             return output.Usage(options.Error);
         }
 
-        if (options["output-as"] is not (null or "text" or "xml" or "none") and { } format)
+        if (options["output-as"] is not (null or "text" or "xml" or "none") and { } format && !MoreFormats.Contains(format))
         {
-            return output.Usage($"Invalid value for --output-as: {format} (give text or xml)");
+            return output.Usage($"Invalid value for --output-as: {format} (give {string.Join(", ", MoreFormats.Append("text"))} or xml)");
         }
 
         if (options.Has("help") || options.Has("help-all"))

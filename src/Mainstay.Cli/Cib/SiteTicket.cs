@@ -53,7 +53,7 @@ internal sealed record SiteTicket(string Id, IReadOnlyDictionary<string, string>
             new XAttribute("standby", IsStandby));
         foreach (var (name, value) in Attributes)
         {
-            if (name is "granted" or "standby" or "status") continue;
+            if (name is "standby" or "status") continue;
             element.SetAttributeValue(name, name == "last-granted" ? LastGranted ?? value : value);
         }
 

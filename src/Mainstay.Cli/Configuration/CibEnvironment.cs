@@ -9,9 +9,9 @@ internal static class CibEnvironment
     /// <summary>Where shadow copies are kept.</summary>
     public static string ShadowFolder(ToolContext context) => Variable(context, "CIB_shadow_dir") ?? "/var/lib/pacemaker/cib";
 
-    /// <summary>The file of <c>CIB_file</c>, else of the shadow copy; <see langword="null"/>: the running cluster.</summary>
-    public static string? File(ToolContext context, bool ignoreShadow = false) => Variable(context, "CIB_file")
-        ?? (!ignoreShadow && Shadow(context) is { } shadow ? Path.Combine(ShadowFolder(context), $"shadow.{shadow}") : null);
+    /// <summary>The file of the shadow copy, else of <c>CIB_file</c>; <see langword="null"/>: the running cluster.</summary>
+    public static string? File(ToolContext context, bool ignoreShadow = false) => !ignoreShadow && Shadow(context) is { } shadow
+        ? Path.Combine(ShadowFolder(context), $"shadow.{shadow}") : Variable(context, "CIB_file");
 
     private static string? Variable(ToolContext context, string name) => context.Environment(name) is { Length: > 0 } value ? value : null;
 }

@@ -16,15 +16,16 @@ internal static class BundleText
     public static IEnumerable<string> Lines(ClusterResource bundle, ResourceText text, MonitorOptions options, StatusFilter filter)
     {
         var set = bundle.Replicas.Count > 1 ? " set" : "";
-        var flags = ResourceStatus.Brackets(ResourceStatus.CollectiveFlags(bundle));
-        yield return $"Container bundle{set}: {bundle.Id} [{bundle.ContainerImage}]{flags}:";
+        var replicas = bundle.Replicas.Where(filter.ShowsReplica).ToList();
+        if (replicas.Count == 0) yield break;
+        yield return $"Container bundle{set}: {bundle.Id} [{bundle.ContainerImage}]{text.Remarks(bundle)}:";
         var isPartly = filter.NamesPartsOf(bundle);
-        foreach (var replica in bundle.Replicas)
+        foreach (var replica in replicas)
         {
             if (options.ShowDetail || isPartly)
             {
                 var parts = Parts(replica).Where(p => filter.ShowsMember(bundle, p)).ToList();
-                if (parts.Count == 0)
+                if (parts.Count == 0 && !options.ShowDetail)
                 {
                     continue;
                 }
@@ -42,11 +43,8 @@ internal static class BundleText
                 continue;
             }
 
-            if (filter.ShowsReplica(replica))
-            {
-                var name = Name(replica) + (replica.IpAddress is { } address ? $" ({address})" : "");
-                yield return "  " + text.Primitive(replica.Child ?? replica.Container, name, ResourceStatus.Location(replica.Container));
-            }
+            var name = Name(replica) + (replica.IpAddress is { } address ? $" ({address})" : "");
+            yield return "  " + text.Primitive(replica.Child ?? replica.Container, name, ResourceStatus.Location(replica.Container));
         }
     }
 }

@@ -45,16 +45,18 @@ internal sealed class ClusterSnapshot
     /// <param name="isLive">Whether the CIB is that of a running cluster.</param>
     /// <param name="fencing">The fencing history.</param>
     /// <param name="status">What the manager says of its work.</param>
+    /// <param name="withConstraints">Whether bans and the tickets of constraints are wanted.</param>
     public static ClusterSnapshot Read(
         XDocument cib,
         long now,
         bool isLive = false,
         IReadOnlyList<Client.FencingEvent>? fencing = null,
-        Client.ManagerStatus? status = null)
+        Client.ManagerStatus? status = null,
+        bool withConstraints = true)
     {
         var document = CibDocument.FromRoot(new XElement(cib.Root!));
         var upgraded = CibUpgrade.Upgrade(document).Document;
-        return new ClusterSnapshot(cib, Planner.ReadState(upgraded, new PlannerOptions { Now = now, ReadsConstraints = true }))
+        return new ClusterSnapshot(cib, Planner.ReadState(upgraded, new PlannerOptions { Now = now, ReadsConstraints = withConstraints }))
         {
             IsLive = isLive,
             Fencing = fencing ?? [],
@@ -78,8 +80,7 @@ internal sealed class ClusterSnapshot
     public IReadOnlyList<UnsupportedResource> Unsupported => IsLive ? UnsupportedResource.Find(CibTree.FindSection(Cib, "resources")) : [];
 
     /// <summary>Whether members run different versions of the cluster's software.</summary>
-    public bool HasMixedVersions => State.Nodes.Where(n => n is { Online: true, Kind: NodeKind.Cluster })
-        .Select(NodeText.FeatureSet).Distinct(StringComparer.Ordinal).Count() > 1;
+    public bool HasMixedVersions => State.Nodes.Select(NodeText.FeatureSet).OfType<string>().Distinct(StringComparer.Ordinal).Count() > 1;
 
     /// <summary>Whether a cluster option is in force and true.</summary>
     public bool IsTrue(string option) => Mainstay.Cib.CibBoolean.IsTrue(State.Options.Text(option, "false"));

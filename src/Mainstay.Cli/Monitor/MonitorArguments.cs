@@ -31,6 +31,7 @@ internal static class MonitorArguments
             {
                 "failcounts" => sections | StatusSections.FailCounts,
                 "operations" or "timing-details" => sections | StatusSections.Operations,
+                "hide-headers" => sections & ~StatusSections.Summary,
                 "tickets" => sections | StatusSections.Tickets,
                 "neg-locations" => sections | StatusSections.Bans,
                 "show-node-attributes" => sections | StatusSections.Attributes,
@@ -50,13 +51,9 @@ internal static class MonitorArguments
             Brief = options.Has("brief"),
             ShowDetail = options.Has("show-detail"),
             ShowTiming = options.Has("timing-details"),
-
-            // As text, all sections bring the descriptions too; as XML they do not (recorded with 3.0.2).
-            ShowDescription = options.Has("show-description")
-                || (!isXml && options.Given.Any(g => g is { Name: "include", Value: "all" })),
-            HideHeadings = options.Has("hide-headers"),
-            OnlyNode = options["node"],
-            OnlyResource = options["resource"],
+            ShowDescription = options.Has("show-description") || options.Has("show-detail"),
+            OnlyNode = options["node"] is not "*" and var node ? node : null,
+            OnlyResource = options["resource"] is not "*" and var resource ? resource : null,
             BanPrefix = banPrefix,
         };
     }

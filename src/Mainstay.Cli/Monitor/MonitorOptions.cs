@@ -92,13 +92,10 @@ internal sealed record MonitorOptions
     /// <summary>Times of operations (<c>-t</c>).</summary>
     public bool ShowTiming { get; init; }
 
-    /// <summary>No headings (<c>-D</c>).</summary>
-    public bool HideHeadings { get; init; }
-
     /// <summary>Resources without their nodes.</summary>
     public bool HideNodes { get; init; }
 
-    /// <summary>Descriptions of resources (<c>--show-description</c>, or all sections).</summary>
+    /// <summary>Descriptions of resources (<c>--show-description</c>, <c>-R</c>).</summary>
     public bool ShowDescription { get; init; }
 
     /// <summary>Only this node, or nodes of this tag.</summary>

@@ -5,7 +5,7 @@ using Mainstay.Cli.Configuration;
 namespace Mainstay.Cli.Monitor;
 
 /// <summary><c>crm_mon</c>: the status, once or again and again (spec/cli-crm.md section 4).</summary>
-internal sealed class MonitorTool : ITool
+internal sealed class MonitorTool : ClusterTools.ClusterTool
 {
     private static readonly NativeOption[] s_options =
     [
@@ -31,61 +31,34 @@ internal sealed class MonitorTool : ITool
         new('m', "fence-history", "LEVEL", "Fencing history: 0 none, 1 failed and pending, 2 successful too", IsOptional: true),
         new('L', "neg-locations", "PREFIX", "Negative location constraints", IsOptional: true),
         new('A', "show-node-attributes", null, "Node attributes"),
-        new('D', "hide-headers", null, "No headings"),
+        new('D', "hide-headers", null, "No summary"),
         new('R', "show-detail", null, "Details: node ids, instances"),
         new('\0', "show-description", null, "Descriptions of resources"),
         new('b', "brief", null, "Numbers instead of names"),
         new('j', "pending", null, ""),
+        new('\0', "html-title", "TITLE", "With --output-as=html: the title of the page"),
+        new('\0', "html-stylesheet", "URI", "With --output-as=html: link to a style sheet"),
+        new('\0', "html-cgi", null, "With --output-as=html: begin with the header that a web server expects"),
     ];
 
     /// <inheritdoc/>
-    public int Run(ToolContext context, IReadOnlyList<string> args)
+    protected override string Name => "crm_mon";
+
+    /// <inheritdoc/>
+    protected override string Summary => "Show the status of the cluster";
+
+    /// <inheritdoc/>
+    protected override IReadOnlyList<NativeOption> Options => s_options;
+
+    /// <inheritdoc/>
+    protected override IReadOnlyList<string> MoreFormats => ["console", "html"];
+
+    /// <inheritdoc/>
+    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
     {
-        var options = NativeOptions.Parse([.. s_options, .. NativeOutput.Options], args);
-        var output = NativeOutput.Create(context, "crm_mon", args, options);
-        try
-        {
-            if ((options.Error ?? (options.Rest.Count > 0 ? $"unexpected argument '{options.Rest[0]}'" : null)) is { } problem)
-            {
-                return output.Usage(problem);
-            }
-
-            if (options.Has("version"))
-            {
-                context.Out.Write($"Mainstay {ProductVersion.Text}\nCompatible with the tools of Pacemaker 3.0\n");
-                return 0;
-            }
-
-            return options.Has("help") || options.Has("help-all") ? PrintHelp(context) : Show(context, args, options, output);
-        }
-        catch (CommandFailure failure)
-        {
-            foreach (var message in failure.Messages)
-            {
-                output.Error($"crm_mon: {message}");
-            }
-
-            return output.Finish(failure.ExitCode);
-        }
-    }
-
-    private static int PrintHelp(ToolContext context)
-    {
-        context.Out.Write("Usage:\n  crm_mon [OPTION...]\n\nShow the status of the cluster\n\nOptions:\n" + string.Concat(
-            s_options.Where(o => o.Help.Length > 0).Select(o =>
-                $"  {(o.Short == '\0' ? "    " : $"-{o.Short}, ")}--{o.Long + (o.Argument is null ? "" : "=" + o.Argument),-24}  "
-                    + $"{o.Help}\n")));
-        return 0;
-    }
-
-    private static int Show(ToolContext context, IReadOnlyList<string> args, NativeOptions options, NativeOutput output)
-    {
+        if (options.Rest.Count > 0) return output.Usage($"unexpected argument '{options.Rest[0]}'");
+        var args = output.Arguments;
         var format = options.Has("as-xml") && !output.IsXml ? "old-xml" : options["output-as"] ?? "console";
-        if (format is not ("old-xml" or "xml" or "text" or "console" or "none"))
-        {
-            throw new CommandFailure($"output format '{format}' is not available: use text or xml", NativeExit.Usage);
-        }
-
         if (options.Has("external-agent")) return ExternalAgent.Run(context, args, options, Interval(options["interval"]));
         var wanted = MonitorArguments.Read(options, isXml: format is "xml" or "old-xml");
         var isLive = format == "console" && !options.Has("one-shot") && !options.Has("xml-file") && context.Terminal.IsInteractive;
@@ -117,7 +90,7 @@ internal sealed class MonitorTool : ITool
     private static int Print(ToolContext context, NativeOptions options, string format, MonitorOptions wanted, NativeOutput output)
     {
         var now = context.Now;
-        var snapshot = SnapshotSource.Read(context, options["xml-file"], now);
+        var snapshot = SnapshotSource.Read(context, options["xml-file"], now, wanted.Shows(StatusSections.Bans | StatusSections.Tickets));
         switch (format)
         {
             case "none":
@@ -128,6 +101,10 @@ internal sealed class MonitorTool : ITool
                     output.Element(element);
                 }
 
+                break;
+            case "html":
+                var interval = options.Has("daemonize") ? Interval(options["interval"]) : (TimeSpan?)null;
+                output.Text(StatusHtml.Print(StatusText.Blocks(snapshot, wanted, now), options, interval));
                 break;
             case "old-xml":
                 output.Text(CibXml.Print(

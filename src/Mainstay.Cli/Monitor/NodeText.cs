@@ -43,8 +43,9 @@ internal sealed class NodeText
     /// <summary>The resource that a guest node runs in.</summary>
     public static string? ContainerOf(ClusterNode guest) => guest.Connection?.Meta["container"];
 
-    /// <summary>The feature set that a node told; nodes that told none are older than 3.15.1.</summary>
-    public static string? FeatureSet(ClusterNode node) => node.Attributes.TryGetValue("#feature-set", out var set) ? set : "<3.15.1";
+    /// <summary>The feature set that a member told; nodes that told none are older than 3.15.1.</summary>
+    public static string? FeatureSet(ClusterNode node) => node is { Online: true, ExpectedUp: true, Kind: NodeKind.Cluster }
+        ? node.Attributes.GetValueOrDefault("#feature-set") ?? "<3.15.1" : null;
 
     // The node of the container: the connection may come from elsewhere.
     private static string HostOf(ClusterSnapshot snapshot, ClusterNode guest)
@@ -55,11 +56,10 @@ internal sealed class NodeText
 
     private IEnumerable<string> Single(ClusterNode node)
     {
-        var features = _options.ShowDetail && node.Kind == NodeKind.Cluster && node.Online && FeatureSet(node) is { } set
-            ? $", feature set {set}" : "";
+        var features = _options.ShowDetail && FeatureSet(node) is { } set ? $", feature set {set}" : "";
         yield return $"{NodeStatus.Kind(node)} {Name(_snapshot, node, _options.ShowDetail)}: {NodeStatus.Text(node)}{features}"
             + (_options.GroupByNode ? ":" : "");
-        if (!_options.GroupByNode || !_options.Shows(StatusSections.Resources))
+        if (!_options.GroupByNode)
         {
             yield break;
         }

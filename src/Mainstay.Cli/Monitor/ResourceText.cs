@@ -21,47 +21,52 @@ internal sealed class ResourceText
     /// <param name="belongs">Which of them; <see langword="null"/>: all.</param>
     public IEnumerable<string> Lines(Func<ClusterResource, bool>? belongs = null)
     {
-        var shown = Shown().Where(r => belongs?.Invoke(r) != false && IsShown(r)).ToList();
+        var all = Listed().Where(r => belongs?.Invoke(r) != false).ToList();
+        var shown = all.Where(r => _filter.Shows(r) && IsShown(r) && HasLine(r));
         return _options.Brief
-            ? BriefLines(Shown().Where(r => r.Variant == ResourceVariant.Primitive && belongs?.Invoke(r) != false))
+            ? BriefLines(all.Where(r => r.Variant == ResourceVariant.Primitive), _options.ShowInactive)
                 .Concat(shown.Where(r => r.Variant != ResourceVariant.Primitive).SelectMany(LinesOf))
             : shown.SelectMany(LinesOf);
     }
 
     /// <summary>The lines of top-level resources that are not active in all their parts.</summary>
-    public IEnumerable<string> InactiveLines() => Shown().Where(r => !ResourceStatus.IsFullyActive(r)).SelectMany(LinesOf);
+    public IEnumerable<string> InactiveLines() => Listed().Where(r => HasLine(r) && !ResourceStatus.IsFullyActive(r)).SelectMany(LinesOf);
 
     /// <summary>The lines of a node's active primitives, without the node's name.</summary>
-    public IEnumerable<string> LinesOn(ClusterNode node) => ActiveOn(node).Where(r => !IsConnectionOfBundle(r))
-        .Select(r => PrimitiveStatus.Line(
+    public IEnumerable<string> LinesOn(ClusterNode node) => ActiveOn(node).Where(HasLine).Select(r => PrimitiveStatus.Line(
         _snapshot.State,
         r,
         ResourceStatus.Name(r),
-        node,
-        new PrimitiveStatusOptions { WithPending = true, WithNode = false, WithDescription = _options.ShowDescription }));
+        location: null,
+        new PrimitiveStatusOptions { WithPending = true, WithNode = false, WithDescription = true }));
 
     /// <summary>The primitives of a node that are shown with it.</summary>
     public IEnumerable<ClusterResource> ActiveOn(ClusterNode node) =>
-        node.ActiveResources.Where(r => r.Variant == ResourceVariant.Primitive && _filter.Shows(r));
+        node.ActiveResources.Where(r => r.Variant == ResourceVariant.Primitive && _filter.ShowsOnNode(r));
 
-    /// <summary>Whether the primitive is a bundle's own connection, which bundles show themselves.</summary>
-    public static bool IsConnectionOfBundle(ClusterResource resource) =>
-        resource is { AgentType: "remote", Provider: "pacemaker" } && resource.Parent?.Variant == ResourceVariant.Bundle;
+    /// <summary>What stands behind the name of a group, clone or bundle.</summary>
+    public string Remarks(ClusterResource resource, params IEnumerable<string> first) =>
+        ResourceStatus.Brackets([.. first, .. ResourceStatus.CollectiveFlags(resource)])
+        + (_options.ShowDescription && resource.Description is { } description ? $" ({description})" : "");
 
-    /// <summary>Primitives by agent and node in numbers; with inactive ones the number of all is shown too.</summary>
-    public IEnumerable<string> BriefLines(IEnumerable<ClusterResource> primitives)
+    /// <summary>The connections to guests and replicas, which nobody has configured, are details.</summary>
+    private bool HasLine(ClusterResource resource) => _options.ShowDetail
+        || resource.AgentType != "remote" || !(resource.IsImplicit || resource.Parent?.Variant == ResourceVariant.Bundle);
+
+    /// <summary>Primitives by agent and node in numbers.</summary>
+    private static IEnumerable<string> BriefLines(IEnumerable<ClusterResource> primitives, bool withTotal)
     {
         foreach (var agent in primitives.GroupBy(ResourceStatus.Agent, StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal))
         {
-            var nodes = agent.SelectMany(Nodes).GroupBy(n => n.Name, StringComparer.Ordinal)
+            var nodes = agent.SelectMany(r => r.ActiveNodes).GroupBy(n => n.Name, StringComparer.Ordinal)
                 .OrderBy(g => g.Key, Mainstay.Cib.NaturalOrder.Comparer).ToList();
-            var total = _options.ShowInactive ? $"/{agent.Count()}" : "";
+            var total = withTotal ? $"/{agent.Count()}" : "";
             foreach (var node in nodes)
             {
                 yield return $"{node.Count()}{total}\t({agent.Key}):\tActive {node.Key}";
             }
 
-            if (nodes.Count == 0 && _options.ShowInactive)
+            if (nodes.Count == 0 && withTotal)
             {
                 yield return $"0{total}\t({agent.Key}):\tActive";
             }
@@ -90,11 +95,11 @@ internal sealed class ResourceText
         _snapshot.State,
         resource,
         name,
-        location,
+        _options.HideNodes ? null : location,
         new PrimitiveStatusOptions { WithPending = true, WithNode = !_options.HideNodes, WithDescription = _options.ShowDescription });
 
-    private IEnumerable<ClusterResource> Shown() => _snapshot.State.Resources
-        .Where(r => !r.IsImplicit && !(r.IsRemoved && r.ActiveNodes.Count == 0) && _filter.Shows(r));
+    private IEnumerable<ClusterResource> Listed() => _snapshot.State.Resources
+        .Where(r => !(r.IsRemoved && r.ActiveNodes.Count == 0) && _filter.IsWanted(r));
 
     private bool IsShown(ClusterResource resource) => _options.ShowInactive || ResourceStatus.IsActive(resource);
 
@@ -118,9 +123,9 @@ internal sealed class ResourceText
             attributes.Add($"{hidden} member{(hidden == 1 ? "" : "s")} inactive");
         }
 
-        attributes.AddRange(ResourceStatus.CollectiveFlags(group));
-        yield return $"Resource Group: {group.Id}{ResourceStatus.Brackets(attributes)}:";
-        foreach (var line in _options.Brief ? BriefLines(group.Children) : members.Where(IsShown).SelectMany(LinesOf))
+        yield return $"Resource Group: {group.Id}{Remarks(group, attributes)}:";
+        var shown = members.Where(member => IsShown(member) || _filter.NamesPartsOf(group));
+        foreach (var line in _options.Brief ? BriefLines(members, withTotal: true) : shown.SelectMany(LinesOf))
         {
             yield return "  " + line;
         }
@@ -128,13 +133,13 @@ internal sealed class ResourceText
 
     private IEnumerable<string> Clone(ClusterResource clone)
     {
-        yield return $"Clone Set: {clone.Id} [{clone.ClonedId}]{ResourceStatus.Brackets(ResourceStatus.CollectiveFlags(clone))}:";
+        yield return $"Clone Set: {clone.Id} [{clone.ClonedId}]{Remarks(clone)}:";
         var status = CloneStatus.Of(_snapshot.State, clone, new CloneStatusOptions
         {
             WithPending = true,
             WithStopped = _options.ShowInactive,
             OneByOne = _options.ShowDetail,
-            Shows = instance => _filter.ShowsMember(clone, instance),
+            Shows = instance => _filter.ShowsInstance(clone, instance),
         });
 
         // A stopped primitive has a line beside the other instances of a clone, a stopped group only if all is asked for.

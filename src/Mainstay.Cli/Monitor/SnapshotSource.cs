@@ -6,17 +6,17 @@ namespace Mainstay.Cli.Monitor;
 internal static class SnapshotSource
 {
     /// <summary>The present state.</summary>
-    public static ClusterSnapshot Read(ToolContext context, string? file, DateTimeOffset now)
+    public static ClusterSnapshot Read(ToolContext context, string? file, DateTimeOffset now, bool withConstraints = true)
     {
         var store = CibStores.Open(context, file);
         var cib = store.Read();
         if (!store.IsLive)
         {
-            return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds());
+            return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), withConstraints: withConstraints);
         }
 
         var (history, status) = store is LiveCibStore ? RunTime(context) : ([], null);
-        return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), isLive: true, history, status);
+        return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), isLive: true, history, status, withConstraints);
     }
 
     // An answer without the facts that only the manager has is better than none.

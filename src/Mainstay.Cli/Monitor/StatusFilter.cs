@@ -32,8 +32,8 @@ internal sealed class StatusFilter
     public bool ShowsReplica(BundleReplica replica) =>
         _nodes is null || replica.Container.ActiveNodes.Any(Shows) || !ResourceStatus.IsActive(replica.Container);
 
-    /// <summary>Whether something inside a bundle is named, so that only that part of its replicas is shown.</summary>
-    public bool NamesPartsOf(ClusterResource bundle) => _resources is not null && !Around(bundle).Any(Names);
+    /// <summary>Whether something inside a group or bundle is named, so that only that part is shown.</summary>
+    public bool NamesPartsOf(ClusterResource outer) => _resources is not null && !Around(outer).Any(Names);
 
     /// <summary>Whether a node is shown.</summary>
     public bool ShowsNode(string name) => _nodes is null || _nodes.Contains(name);
@@ -87,7 +87,12 @@ internal sealed class StatusFilter
 
     private static IEnumerable<ClusterResource> Inside(ClusterResource resource) => resource.Children.SelectMany(Inside).Prepend(resource);
 
-    private bool IsWanted(ClusterResource resource) => _resources is null || Around(resource).Any(Names) || IsWantedInside(resource);
+    /// <summary>Whether a primitive is shown below its node: the members of a group are, if one of them is.</summary>
+    public bool ShowsOnNode(ClusterResource primitive) =>
+        IsWanted(primitive.Parent is { Variant: ResourceVariant.Group } group ? group : primitive);
+
+    /// <summary>Whether a resource, or anything around or inside it, is wanted, wherever it runs.</summary>
+    public bool IsWanted(ClusterResource resource) => _resources is null || Around(resource).Any(Names) || IsWantedInside(resource);
 
     private bool IsWantedInside(ClusterResource resource) => Names(resource) || resource.Children.Any(IsWantedInside);
 
@@ -106,8 +111,7 @@ internal sealed class StatusFilter
         !ResourceStatus.IsActive(resource) || IsActiveOnShownNode(resource);
 
     private bool IsActiveOnShownNode(ClusterResource resource) =>
-        resource.ActiveNodes.Any(n => Shows(n) || (n.Connection?.ActiveNodes.Any(Shows) ?? false))
-            || resource.Children.Any(IsActiveOnShownNode);
+        resource.ActiveNodes.Any(Shows) || resource.Children.Any(IsActiveOnShownNode);
 
     // The parts of a clone or bundle have one history: whoever asks for one of them gets all.
     private static ClusterResource Whole(ClusterResource resource) =>

@@ -33,7 +33,7 @@ internal sealed class StatusSectionText
             yield return $"Node: {NodeText.Name(_snapshot, node, _options.ShowDetail)}:";
             foreach (var (name, value) in shown)
             {
-                yield return $"  {name,-32}\t: {value,-10}";
+                yield return $"  {name,-32}\t: {value,-10}{Connectivity.Remark(_snapshot, node, name, value)}";
             }
         }
     }
@@ -70,14 +70,15 @@ internal sealed class StatusSectionText
 
     /// <summary>Tickets: those recorded, and those that constraints ask for.</summary>
     public IEnumerable<string> Tickets() => _snapshot.State.Tickets.Values.Select(t =>
-        $"{t.Id}: {TicketState(t)}{(t.LastGranted > 0 ? $" last-granted='{LocalTime.Text(t.LastGranted)}'" : "")}");
+        $"{t.Id}\t{(t.IsGranted ? "granted" : "revoked")}{(t.IsStandby ? " [standby]" : "")}"
+            + (t.LastGranted > 0 ? $" last-granted=\"{LocalTime.Text(t.LastGranted)}\"" : ""));
 
     /// <summary>The state of a ticket in a word.</summary>
     public static string TicketState(Ticket ticket) => ticket.IsStandby ? "standby" : ticket.IsGranted ? "granted" : "revoked";
 
     /// <summary>Negative location constraints.</summary>
     public IEnumerable<string> Bans() => Bans(_snapshot, _options, _filter).Select(b =>
-        $"{b.ConstraintId}\tprevents {b.Resource.Id} from {(b.Role == Role.Promoted ? "being promoted" : "running")} on "
+        $"{b.ConstraintId}\tprevents {b.Resource.Id} from running{(b.Role == Role.Promoted ? " in Promoted role" : "")} on "
             + NodeText.Name(_snapshot, b.Node, _options.ShowDetail));
 
     /// <summary>Where location constraints, rules evaluated, keep resources away from nodes.</summary>

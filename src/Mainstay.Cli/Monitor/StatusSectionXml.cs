@@ -25,8 +25,8 @@ internal sealed class StatusSectionXml
     {
         var nodes = _snapshot.State.Nodes.Where(n => n.Online && _filter.Shows(n))
             .Select(n => Make("node", ("name", n.Name)).With(
-                NodeStatus.Attributes(n)
-                    .Select(a => Make("attribute", ("name", a.Key), ("value", a.Value), ("expected", ExpectedPing(a.Key))))))
+                NodeStatus.Attributes(n).Select(a =>
+                    Make("attribute", ("name", a.Key), ("value", a.Value), ("expected", Connectivity.Expected(_snapshot, n, a.Key))))))
             .Where(e => e.HasElements)
             .ToList();
         return nodes.Count > 0 ? new XElement("node_attributes", nodes) : null;
@@ -68,12 +68,7 @@ internal sealed class StatusSectionXml
     /// <summary>Tickets.</summary>
     public XElement? Tickets()
     {
-        var tickets = _snapshot.State.Tickets.Values.Select(t => Make(
-            "ticket",
-            ("id", t.Id),
-            ("status", t.IsGranted ? "granted" : "revoked"),
-            ("standby", t.IsStandby),
-            ("last-granted", t.LastGranted > 0 ? LocalTime.Text(t.LastGranted) : null))).ToList();
+        var tickets = _snapshot.State.Tickets.Values.Select(Ticket).ToList();
         return tickets.Count > 0 ? new XElement("tickets", tickets) : null;
     }
 
@@ -91,15 +86,20 @@ internal sealed class StatusSectionXml
         return bans.Count > 0 ? new XElement("bans", bans) : null;
     }
 
-    // A ping resource sets its attribute to its multiplier for every host that answers.
-    private long? ExpectedPing(string attribute)
+    private static XElement Ticket(Ticket ticket)
     {
-        var ping = CibTree.Resources(_snapshot.Cib).FirstOrDefault(r => r.Text("type") is "ping" or "pingd"
-            && (NvSetEditor.Value(r, "instance_attributes", "name") ?? "pingd") == attribute);
-        return ping is null
-            ? null
-            : (NvSetEditor.Value(ping, "instance_attributes", "host_list") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length
-                * (long.TryParse(NvSetEditor.Value(ping!, "instance_attributes", "multiplier"), out var multiplier) ? multiplier : 1);
+        var element = Make(
+            "ticket",
+            ("id", ticket.Id),
+            ("status", ticket.IsGranted ? "granted" : "revoked"),
+            ("standby", ticket.IsStandby),
+            ("last-granted", ticket.LastGranted > 0 ? LocalTime.Text(ticket.LastGranted) : null));
+        foreach (var (name, value) in ticket.Attributes)
+        {
+            if (element.Attribute(name) is null) element.SetAttributeValue(name, value);
+        }
+
+        return element;
     }
 
     private static XElement History(ResourceHistory history, bool withOperations)

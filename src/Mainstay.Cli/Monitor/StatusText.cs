@@ -4,13 +4,18 @@ using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Monitor;
 
+/// <summary>A section of the status.</summary>
+/// <param name="Title">Its heading; null for a warning that stands by itself.</param>
+/// <param name="Lines">Its lines; inner ones are indented by two blanks a level.</param>
+internal sealed record StatusBlock(string? Title, IReadOnlyList<string> Lines);
+
 /// <summary>The status as text, section by section (spec/cli-crm.md section 4.1).</summary>
 internal sealed class StatusText
 {
     private readonly ClusterSnapshot _snapshot;
     private readonly MonitorOptions _options;
     private readonly StatusFilter _filter;
-    private readonly StringBuilder _text = new();
+    private readonly List<StatusBlock> _blocks = [];
 
     private StatusText(ClusterSnapshot snapshot, MonitorOptions options)
     {
@@ -22,10 +27,28 @@ internal sealed class StatusText
     /// <summary>The whole text.</summary>
     public static string Print(ClusterSnapshot snapshot, MonitorOptions options, DateTimeOffset now)
     {
+        var text = new StringBuilder();
+        foreach (var (title, lines) in Blocks(snapshot, options, now))
+        {
+            if (text.Length > 0 || title is null) text.Append('\n');
+            if (title is not null) text.Append(title).Append(":\n");
+            foreach (var line in lines) text.Append("  ").Append(title is null ? line : Bullet(line)).Append('\n');
+        }
+
+        return text.ToString();
+    }
+
+    /// <summary>The sections that are shown, in their order.</summary>
+    public static IReadOnlyList<StatusBlock> Blocks(ClusterSnapshot snapshot, MonitorOptions options, DateTimeOffset now)
+    {
         var printer = new StatusText(snapshot, options);
         printer.Summary(now);
         var resources = new ResourceText(snapshot, options, printer._filter);
-        printer.Section(StatusSections.Nodes, "Node List", new NodeText(snapshot, options, printer._filter, resources).Lines());
+        if (options.Shows(StatusSections.Nodes) && snapshot.State.Nodes.Any(printer._filter.Shows))
+        {
+            printer.Block("Node List", new NodeText(snapshot, options, printer._filter, resources).Lines());
+        }
+
         printer.Resources(resources);
         printer.Section(StatusSections.Resources, "Not Supported", snapshot.Unsupported.Select(one => one.Message));
         var sections = new StatusSectionText(snapshot, options, printer._filter);
@@ -40,7 +63,7 @@ internal sealed class StatusText
         printer.Fencing();
         printer.Section(StatusSections.Tickets, "Tickets", sections.Tickets());
         printer.Section(StatusSections.Bans, "Negative Location Constraints", sections.Bans());
-        return printer._text.ToString();
+        return printer._blocks;
     }
 
     private void Summary(DateTimeOffset now)
@@ -71,6 +94,7 @@ internal sealed class StatusText
             StatusSections.Counts,
             $"{counts.Total} resource instance{(counts.Total == 1 ? "" : "s")} "
                 + $"configured{(notes.Count > 0 ? $" ({string.Join(", ", notes)})" : "")}");
+        if (_options.Shows(StatusSections.Options)) lines.AddRange(Options());
         if (lines.Count > 0)
         {
             Block("Cluster Summary", lines);
@@ -87,6 +111,21 @@ internal sealed class StatusText
         }
     }
 
+    private IEnumerable<string> Options()
+    {
+        var values = _snapshot.State.Options.Values!;
+        yield return $"Fencing of failed nodes {(values.Boolean("fencing-enabled") ? "enabled" : "disabled")}";
+        yield return $"Cluster is {(values.Boolean("symmetric-cluster") ? "symmetric" : "asymmetric")}";
+        yield return "No quorum policy: " + values.Choice("no-quorum-policy") switch
+        {
+            "freeze" => "Freeze resources",
+            "ignore" => "Ignore",
+            "demote" => "Demote promotable resources and stop all other resources",
+            "fence" or "suicide" => "Fence nodes in partition",
+            _ => "Stop ALL resources",
+        };
+    }
+
     private void Maintenance()
     {
         if (!_options.Shows(StatusSections.MaintenanceMode))
@@ -94,14 +133,14 @@ internal sealed class StatusText
             return;
         }
 
+        const string Disabled = "  *** Resource management is DISABLED ***";
         if (_snapshot.State.Options.MaintenanceMode)
         {
-            _text.Append("\n              *** Resource management is DISABLED ***\n  The cluster will not attempt to start, stop or "
-                + "recover services\n");
+            Block(title: null, ["          " + Disabled, "The cluster will not attempt to start, stop or recover services"]);
         }
         else if (_snapshot.IsTrue("stop-all-resources"))
         {
-            _text.Append("\n    *** Resource management is DISABLED ***\n  The cluster will keep all resources stopped\n");
+            Block(title: null, [Disabled, "The cluster will keep all resources stopped"]);
         }
     }
 
@@ -161,23 +200,7 @@ internal sealed class StatusText
         }
     }
 
-    private void Block(string title, IEnumerable<string> lines)
-    {
-        if (_text.Length > 0)
-        {
-            _text.Append('\n');
-        }
-
-        if (!_options.HideHeadings)
-        {
-            _text.Append(title).Append(":\n");
-        }
-
-        foreach (var line in lines)
-        {
-            _text.Append("  ").Append(Bullet(line)).Append('\n');
-        }
-    }
+    private void Block(string? title, IEnumerable<string> lines) => _blocks.Add(new StatusBlock(title, [.. lines]));
 
     /// <summary>A line with its bullet, after its indentation.</summary>
     public static string Bullet(string line)

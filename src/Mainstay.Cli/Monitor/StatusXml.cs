@@ -125,7 +125,7 @@ internal sealed class StatusXml
             ("pending", node.Pending),
             ("unclean", node.Unclean),
             ("health", node.Health.ToString().ToLowerInvariant()),
-            ("feature_set", node is { Online: true, Kind: NodeKind.Cluster } ? NodeText.FeatureSet(node) : null),
+            ("feature_set", NodeText.FeatureSet(node)),
             ("shutdown", node.ShuttingDown),
             ("expected_up", node.ExpectedUp),
             ("is_dc", node.IsDc),
@@ -134,7 +134,8 @@ internal sealed class StatusXml
             ("id_as_resource", node.Kind == NodeKind.Guest ? NodeText.ContainerOf(node) : null));
         if (_options.GroupByNode)
         {
-            element.Add(node.ActiveResources.Where(r => r.Variant == ResourceVariant.Primitive && _filter.Shows(r)).Select(Primitive));
+            element.Add(
+                node.ActiveResources.Where(r => r.Variant == ResourceVariant.Primitive).Where(_filter.ShowsOnNode).Select(Primitive));
         }
 
         return element;
@@ -145,12 +146,13 @@ internal sealed class StatusXml
     public XElement? Resources()
     {
         var shown = _snapshot.State.Resources
-            .Where(r => _filter.ShowsApartFromName(r) && !(r.IsRemoved && r.ActiveNodes.Count == 0))
+            .Where(r => (_options.GroupByNode || _filter.ShowsApartFromName(r)) && !(r.IsRemoved && r.ActiveNodes.Count == 0))
             .Where(r => _options.GroupByNode ? !ResourceStatus.IsFullyActive(r) : _options.ShowInactive || ResourceStatus.IsActive(r))
             .ToList();
 
         // That none of a name was found is told by an empty element.
-        return shown.Count == 0 ? null : new XElement("resources", shown.Where(_filter.Shows).Select(Resource));
+        return shown.Count == 0 ? null : new XElement(
+            "resources", shown.Where(_filter.IsWanted).Select(Resource).Where(e => e.HasElements || e.Name != "bundle"));
     }
 
     /// <summary>Any resource with what is in it.</summary>
@@ -176,7 +178,7 @@ internal sealed class StatusXml
             ("removed", r.IsRemoved),
             ("blocked", r.IsBlocked),
             ("maintenance", r.IsInMaintenance),
-            ("description", _options.ShowDescription ? r.Meta["description"] : null),
+            ("description", _options.ShowDescription ? r.Description : null),
             ("managed", r.IsManaged),
             ("failed", r.IsFailed),
             ("failure_ignored", r.IsFailureIgnored),
@@ -191,9 +193,11 @@ internal sealed class StatusXml
         return Make(
             "group",
             ("id", group.Id),
-            ("number_resources", members.Count),
+
+            // The reference counts from the first member that it shows.
+            ("number_resources", group.Children.SkipWhile(member => !members.Contains(member)).Count()),
             ("maintenance", group.IsInMaintenance),
-            ("description", _options.ShowDescription ? group.Meta["description"] : null),
+            ("description", _options.ShowDescription ? group.Description : null),
             ("managed", group.IsManaged),
             ("disabled", ResourceStatus.IsDisabled(group))).With(members.Select(Resource));
     }
@@ -204,7 +208,7 @@ internal sealed class StatusXml
         ("multi_state", clone.IsPromotable),
         ("unique", clone.Children is [{ IsUnique: true }, ..]),
         ("maintenance", clone.IsInMaintenance),
-        ("description", _options.ShowDescription ? clone.Meta["description"] : null),
+        ("description", _options.ShowDescription ? clone.Description : null),
         ("managed", clone.IsManaged),
         ("disabled", ResourceStatus.IsDisabled(clone)),
         ("failed", clone.IsFailed),
@@ -219,7 +223,7 @@ internal sealed class StatusXml
         ("image", bundle.ContainerImage),
         ("unique", bundle.IsUnique),
         ("maintenance", bundle.IsInMaintenance),
-        ("description", _options.ShowDescription ? bundle.Meta["description"] : null),
+        ("description", _options.ShowDescription ? bundle.Description : null),
         ("managed", bundle.IsManaged),
         ("failed", bundle.IsFailed)).With(bundle.Replicas.Where(_filter.ShowsReplica)
                 .Select(replica => Make("replica", ("id", replica.Offset)).With(

@@ -32,11 +32,6 @@ internal static class AgentActionCommand
         var overrides = options.All("option").Select(pair => pair.Split('=', 2))
             .GroupBy(pair => pair[0], StringComparer.Ordinal).ToDictionary(g => g.Key, g => g.Last()[1], StringComparer.Ordinal);
         var isFree = options.Has("class") || options.Has("provider") || options.Has("agent");
-        if (isFree && options.Has("resource"))
-        {
-            return output.Usage("--resource cannot be used with --class, --agent, and --provider");
-        }
-
         var task = command.Name switch
         {
             "validate" => "validate-all",

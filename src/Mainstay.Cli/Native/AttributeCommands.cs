@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using Mainstay.Client;
 using Mainstay.Cli.CibTools;
 using Mainstay.Cli.Configuration;
@@ -9,6 +8,7 @@ namespace Mainstay.Cli.ClusterTools;
 internal static class AttributeCommands
 {
     private const int MultipleMatches = 109;
+    private const string Choose = "crm_attribute: Please choose from one of the matches below and supply the 'id' with --attr-id";
 
     /// <summary>The values that are set.</summary>
     public static IReadOnlyList<NvPair> Read(ToolContext context, AttributeTarget target)
@@ -29,12 +29,11 @@ internal static class AttributeCommands
         return target.Scope(cib).Find(cib, target.Selects, target.SetId, target.PairId);
     }
 
-    /// <summary>Prints a value; <c>crm_failcount</c> has two blanks after the scope.</summary>
-    public static void Print(NativeOutput output, string section, NvPair pair, bool isQuiet, string gap = " ")
+    /// <summary>Prints a value; <c>crm_failcount</c> has two blanks after the scope, and an id that was asked for is repeated.</summary>
+    public static void Print(NativeOutput output, string section, NvPair pair, bool isQuiet, string gap = " ", string? id = null)
     {
-        output.Line(isQuiet ? pair.Value : $"scope={section}{gap}name={pair.Name} value={pair.Value}");
-        output.Element(new XElement(
-            "attribute", new XAttribute("name", pair.Name), new XAttribute("value", pair.Value), new XAttribute("scope", section)));
+        output.Line(isQuiet ? pair.Value : $"scope={section}{gap}{(id is null ? "" : $"id={id} ")}name={pair.Name} value={pair.Value}");
+        output.Element(Monitor.StatusXml.Make("attribute", ("name", pair.Name), ("value", pair.Value), ("scope", section), ("id", id)));
     }
 
     /// <summary>Sets a value.</summary>
@@ -56,7 +55,7 @@ internal static class AttributeCommands
         var found = scope.Find(editor.Document, target.Selects, target.SetId, target.PairId);
         if (IsAmbiguous(output, target, found))
         {
-            return output.Finish(MultipleMatches);
+            return output.Fail(MultipleMatches, Choose);
         }
 
         if (found.Count == 0 && target.Name is null)
@@ -94,7 +93,7 @@ internal static class AttributeCommands
         var found = target.Scope(editor.Document).Find(editor.Document, target.Selects, target.SetId, target.PairId);
         if (IsAmbiguous(output, target, found))
         {
-            return output.Finish(MultipleMatches);
+            return output.Fail(MultipleMatches, Choose);
         }
 
         var what = target.Section is "nodes" or "status" ? "attribute" : "option";

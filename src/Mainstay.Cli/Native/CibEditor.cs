@@ -32,9 +32,10 @@ internal sealed class CibEditor
     {
         var source = CibSource.Of(context);
         var loaded = source.Load();
-        return loaded.Document is null
-            ? throw new CommandFailure(loaded.Message ?? "the CIB cannot be read", loaded.Code)
-            : new CibEditor(source, loaded.Document, context);
+        if (loaded.Document is not { } document) throw new CommandFailure(loaded.Message ?? "the CIB cannot be read", loaded.Code);
+        return source.Readable(document, context.Environment("CIB_user")) is null
+            ? throw new CommandFailure("Error performing operation: Insufficient privileges", (int)CibCode.Permission)
+            : new CibEditor(source, document, context);
     }
 
     /// <summary>Merges an element into a section; what does not exist is created.</summary>

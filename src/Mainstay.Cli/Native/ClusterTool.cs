@@ -14,12 +14,7 @@ internal abstract class ClusterTool : NativeTool
         }
         catch (CommandFailure failure)
         {
-            foreach (var message in failure.Messages)
-            {
-                output.Error($"{Name}: {message}");
-            }
-
-            return output.Finish(failure.ExitCode);
+            return output.Fail(failure.ExitCode, $"{Name}: {string.Join('\n', failure.Messages)}");
         }
     }
 

@@ -72,6 +72,7 @@ internal sealed class CrmAdminTool : ClusterTool
                 : options.Has("quiet") ? node.Name : $"{node.Kind} node: {node.Name} ({node.Id})");
         }
 
+        if (nodes.Count == 0 && !options.Has("quiet") && !options.Has("bash-export")) output.Line("No nodes configured");
         output.Element(new XElement("nodes", nodes.Select(node => new XElement(
             "node", new XAttribute("type", node.Kind), new XAttribute("name", node.Name), new XAttribute("id", node.Id)))));
         return output.Finish(NativeExit.Ok);

@@ -29,8 +29,9 @@ internal sealed class CrmAttributeTool : ClusterTool
         new('t', "type", "SECTION", "crm_config, rsc_defaults, op_defaults, nodes or status"),
         new('z', "utilization", null, "The node's utilization"),
         new('q', "quiet", null, "Print only the value"),
-        new('\0', "list-options", "TYPE", "Describe the options of a type: cluster"),
-        new('\0', "all", null, "With --list-options: advanced ones too"),
+        new('L', "list-options", "TYPE", "Describe the options of a type: cluster"),
+        new('a', "all", null, "With --list-options: advanced ones too"),
+        new('W', "wait", "UNTIL", "no, local or cluster: a value is always in the cluster's order when the command ends"),
         new('h', "help-short", null, string.Empty, "help"),
         new('Q', "quiet-old", null, string.Empty, "quiet"),
         new('\0', "score", null, string.Empty),
@@ -52,16 +53,22 @@ internal sealed class CrmAttributeTool : ClusterTool
             return OptionListing.Print(output, Name, type, ["cluster"], options.Has("all"));
         }
 
+        if (options["wait"] is not (null or "no" or "local" or "cluster")) return output.Usage("--wait takes no, local or cluster");
+        if (options.Has("name") && options.Has("pattern"))
+        {
+            return output.Usage("Error: --name and --pattern cannot be used at the same time");
+        }
+
         var target = AttributeTarget.Read(context, options);
         if (options["update"] is { } value)
         {
-            RequireSelection(target);
+            RequireSelection(target, "update");
             return AttributeCommands.Update(context, output, target, value);
         }
 
         if (options.Has("delete"))
         {
-            RequireSelection(target);
+            RequireSelection(target, "delete");
             return AttributeCommands.Delete(context, output, target);
         }
 
@@ -83,17 +90,17 @@ internal sealed class CrmAttributeTool : ClusterTool
 
         foreach (var pair in found)
         {
-            AttributeCommands.Print(output, target.Section, pair, options.Has("quiet"));
+            AttributeCommands.Print(output, target.Section, pair, options.Has("quiet"), id: target.PairId);
         }
 
         return output.Finish(NativeExit.Ok);
     }
 
-    private static void RequireSelection(AttributeTarget target)
+    private static void RequireSelection(AttributeTarget target, string verb)
     {
         if (target is { Name: null, Pattern: null, PairId: null })
         {
-            throw new CommandFailure("Must specify one of --name, --pattern or --promotion", NativeExit.Usage);
+            throw new CommandFailure($"Error: must specify attribute name or pattern to {verb}", NativeExit.Usage);
         }
     }
 }

@@ -31,10 +31,12 @@ internal sealed class CrmResourceTool : ClusterTool
     {
         if (options.Rest.Count > 0 && !options.Has("digests"))
         {
-            return output.Usage($"non-option ARGV-elements: {string.Join(' ', options.Rest)}");
+            var words = options.Rest.Select((word, index) => $"\n[{index + 1} of {options.Rest.Count}] {word}");
+            return output.Usage($"non-option ARGV-elements:{string.Concat(words)}");
         }
 
         var command = options.Given.LastOrDefault(option => s_commands.Contains(option.Name));
+        if (AgentProblem(options, command.Name ?? "list") is { } problem) return output.Usage(problem);
         return command.Name switch
         {
             "list-options" => OptionListing.Print(output, Name, command.Value, ["primitive", "fencing"], options.Has("all")),
@@ -65,6 +67,19 @@ internal sealed class CrmResourceTool : ClusterTool
             "list" or null => ResourceQueries.List(ResourceCall.Open(context, options, output, needsResource: false)),
             _ => throw new InvalidOperationException($"--{command.Name} is a command without code"),
         };
+    }
+
+    private static string? AgentProblem(NativeOptions options, string command)
+    {
+        const string Names = "--class, --agent, and --provider";
+        if (!options.Has("class") && !options.Has("agent") && !options.Has("provider")) return null;
+        if (options.Has("resource")) return $"{Names} cannot be used with -r/--resource";
+        if (command != "validate" && !command.StartsWith("force-", StringComparison.Ordinal))
+        {
+            return $"{Names} can only be used with --validate and --force-*";
+        }
+
+        return options.Has("provider") && options["class"] is not (null or "ocf") ? "--provider is supported only with --class=ocf" : null;
     }
 
     private static TimeSpan Timeout(NativeOptions options) => options["timeout"] is not { } text ? TimeSpan.FromHours(1)

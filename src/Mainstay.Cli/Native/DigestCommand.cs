@@ -27,7 +27,8 @@ internal static class DigestCommand
         var planning = new PlannerOptions { Now = call.Context.Now.ToUnixTimeSeconds() };
         if (call.Resource.Name != "primitive" || ActionParameters.OfRecorded(cib, planning, call.Id, node, overrides) is not { } parameters)
         {
-            return call.Output.Fail(NativeExit.Unimplemented, $"crm_resource: {call.Id} is no primitive: only those have digests");
+            return call.Output.Fail(
+                NativeExit.Unimplemented, "crm_resource: Error performing operation: Unimplemented", "only primitives have digests");
         }
 
         var digests = parameters.Digests().ToList();

@@ -13,8 +13,23 @@ internal static class MoveCommands
     /// <summary>Makes the constraint.</summary>
     public static int Move(ResourceCall call, bool isBan)
     {
+        if (call.Id != CibTree.Id(call.Resource))
+        {
+            return call.Output.Fail(
+                NativeExit.InvalidParameter,
+                $"crm_resource: Cannot operate on clone resource instance '{call.Id}'\nError performing operation: Invalid parameter",
+                $"name the clone, {CibTree.Id(CibTree.Outermost(call.Resource))}");
+        }
+
         var node = call.Node;
         var isPromoted = call.Options.Has("promoted");
+        if (isPromoted && !isBan && call.State.FindResource(CibTree.Id(CibTree.Outermost(call.Resource)))
+            is { IsPromotable: false, Variant: not Scheduler.ResourceVariant.Bundle })
+        {
+            call.Output.Line($"Ignoring --promoted option: {call.Id} is not promotable");
+            isPromoted = false;
+        }
+
         var places = call.Locations();
         var relevant = isPromoted || (node is null && places.Count(place => place.IsPromoted) == 1)
             ? places.Where(place => place.IsPromoted).ToList() : places;
@@ -29,18 +44,28 @@ internal static class MoveCommands
         if (!isBan && node is not null && relevant.Count == 1 && relevant[0].Node == node && !call.Options.Has("force"))
         {
             return call.Output.Fail(
-                Exists, $"crm_resource: Error performing operation: Requested item already exists ({call.Id} is already active on {node})");
+                Exists, "crm_resource: Error performing operation: Requested item already exists", $"{call.Id} is active on {node}");
         }
 
         var request = new MoveRequest(
             call.Resource, node, isBan, isPromoted, call.Options["lifetime"], node is null ? relevant[0].Node : null);
+        Make(call, request);
+        if (!isBan && node is not null && call.Options.Has("force") && relevant is [var present] && present.Node != node)
+        {
+            Make(call, request with { Node = present.Node, IsBan = true });
+        }
+
+        return call.Output.Finish(NativeExit.Ok);
+    }
+
+    private static void Make(ResourceCall call, MoveRequest request)
+    {
         var changed = call.Editor.Document.Clone();
         var made = MoveConstraints.Create(changed.Xml, request, call.Context.Now);
 
         // A ban leaves an older wish for the same node alone: it outweighs it, and clearing one must not lose the other.
-        Apply(call, changed, isBan ? id => made.Contains(id, StringComparer.Ordinal) : null);
+        Apply(call, changed, request.IsBan ? id => made.Contains(id, StringComparer.Ordinal) : null);
         Announce(call, request, changed);
-        return call.Output.Finish(NativeExit.Ok);
     }
 
     /// <summary>Removes what move and ban made.</summary>

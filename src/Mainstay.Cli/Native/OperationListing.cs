@@ -29,7 +29,7 @@ internal static class OperationListing
             }
         }
 
-        call.Output.Element(list);
+        if (list.HasElements) call.Output.Element(list);
         return call.Output.Finish(NativeExit.Ok);
     }
 
@@ -42,7 +42,8 @@ internal static class OperationListing
         }
 
         var operations = history.Elements("lrm_rsc_op")
-            .Where(operation => !(CibElements.Id(operation) ?? "").Contains("_last_failure_", StringComparison.Ordinal))
+            .DistinctBy(operation =>
+                (Of(operation, "call-id"), Of(operation, "operation"), Of(operation, "interval"), Of(operation, "rc-code")))
             .OrderBy(operation => int.TryParse(CibElements.Value(operation, "call-id"), out var number) ? number : -1)
             .ToList();
         if (!call.Options.Has("list-all-operations"))

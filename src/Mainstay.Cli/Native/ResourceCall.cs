@@ -55,14 +55,14 @@ internal sealed class ResourceCall
         ? null : State.FindNode(wanted)?.Name ?? throw NotFound($"Node '{wanted}' not found");
 
     /// <summary>The node given with <c>-N</c>, for commands that cannot do without.</summary>
-    public string RequiredNode => Node ?? throw new CommandFailure("Must supply a node name with -N", NativeExit.Usage);
+    public string RequiredNode => Node ?? throw new CommandFailure("Must supply a node name with -N/--node", NativeExit.Usage);
 
     /// <summary>Reads the CIB and checks resource and node.</summary>
     public static ResourceCall Open(ToolContext context, NativeOptions options, NativeOutput output, bool needsResource = true)
     {
         if (needsResource && string.IsNullOrEmpty(options["resource"]))
         {
-            throw new CommandFailure("Must supply a resource id with -r", NativeExit.Usage);
+            throw new CommandFailure("Must supply a resource ID with -r/--resource", NativeExit.Usage);
         }
 
         var call = new ResourceCall(context, options, output, CibEditor.Open(context));

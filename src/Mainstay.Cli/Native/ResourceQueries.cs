@@ -9,7 +9,7 @@ namespace Mainstay.Cli.ClusterTools;
 /// <summary>Where resources are and what they are made of.</summary>
 internal static class ResourceQueries
 {
-    private static readonly MonitorOptions s_list = new() { ShowInactive = true, HideNodes = true };
+    private static readonly MonitorOptions s_list = new() { ShowInactive = true, HideNodes = true, ShowDescription = true };
 
     /// <summary><c>--locate</c>.</summary>
     public static int Locate(ResourceCall call)
@@ -37,9 +37,9 @@ internal static class ResourceQueries
     /// <summary><c>--query-xml</c>.</summary>
     public static int Xml(ResourceCall call)
     {
-        var (text, elements) = Printers(call, s_list with { HideNodes = false });
+        var (text, elements) = Printers(call, s_list with { HideNodes = false, ShowDescription = false });
         var xml = CibWriter.Print(call.Resource);
-        foreach (var resource in call.Found())
+        foreach (var resource in call.Found().Take(1))
         {
             foreach (var line in text.LinesOf(resource))
             {
@@ -56,8 +56,7 @@ internal static class ResourceQueries
     /// <summary><c>--list-raw</c>.</summary>
     public static int Raw(ResourceCall call)
     {
-        var names = call.State.Resources.Where(resource => !resource.IsImplicit)
-            .SelectMany(ResourceStatus.Primitives).Select(primitive => primitive.Id).ToList();
+        var names = call.State.Resources.SelectMany(ResourceStatus.Primitives).Select(primitive => primitive.Id).ToList();
         foreach (var name in names)
         {
             call.Output.Line(name);

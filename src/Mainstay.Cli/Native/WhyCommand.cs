@@ -28,7 +28,7 @@ internal static class WhyCommand
     // Of a node, what runs there is told, primitive by primitive.
     private static IEnumerable<ClusterResource> All(ResourceCall call, ClusterNode? node)
     {
-        var resources = call.State.Resources.Where(resource => !resource.IsImplicit);
+        var resources = call.State.Resources;
         return node is null ? resources : resources.SelectMany(ResourceStatus.Primitives).Where(p => p.ActiveNodes.Contains(node));
     }
 

@@ -45,7 +45,7 @@ internal sealed partial class StatusText
         if (count == 0) return null;
         string name = ResourceStatus.Name(resource);
         string date = lastFailure > 0 ? $" last-failure='{DateText(lastFailure)}'" : "";
-        return $"{name}: migration-threshold={Scores.Text(resource.MigrationThreshold)} fail-count={Scores.Text(count)}{date}";
+        return $"{name}: migration-threshold={resource.MigrationThreshold} fail-count={count}{date}";
     }
 
     private void WriteFailures()
