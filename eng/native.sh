@@ -22,7 +22,10 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
     touch "$tree/begun"
     cp -a --parents "${sources[@]}" "$tree/"
     for project in Ring Manager Cli; do
-        dotnet publish "$tree/src/Mainstay.$project" -c Release -r "$rid" -o "$tree/out" -v quiet -nologo \
+        # Half of a tool's time went into placing its type tables. At a fixed address the linker does that; daemons keep a random one.
+        fixed=()
+        [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
+        dotnet publish "$tree/src/Mainstay.$project" -c Release -r "$rid" -o "$tree/out" -v quiet -nologo "${fixed[@]}" \
             -p:PublishAot=true -p:CppCompilerAndLinker="${compiler##*/}" -p:OptimizationPreference=Speed \
             -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false
     done

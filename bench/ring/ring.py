@@ -4,7 +4,7 @@
   bench/ring/ring.py [--transports knet,knet-crypto,udpu] [--nodes 1,2,3,5] [--sizes 64,1000,10000,100000,1000000] [--seconds 1]
                      [--repeat 1] [--idle-seconds 30] [--idle-after 60]
                      [--parts throughput,latency,idle] [--quick] [--write] [--raw FILE] [--with FILE]
-                     [--before COMMAND] [--after COMMAND] [--stolen-max PERCENT]
+                     [--before COMMAND] [--after COMMAND] [--stolen-max PERCENT] [--managed FOLDER]
 
 Needs root, the lab (../shared/lab, or MAINSTAY_SHARED), Corosync with libcpg's header, and cc. Both rings stand side by side, each in a lab
 of its own; every measurement is made on the one, then on the other, while the first is idle. The load is the lab's cpgload, linked with
@@ -15,10 +15,12 @@ Latency: a member sends 64 bytes 100 times a second for three times --seconds; o
 until the slowest other member has it. Idle: the ring daemon of each node. On a virtual machine each measurement notes how much processor
 time the host's other guests took meanwhile (stolen): a 99th percentile of any ring is theirs where that is more than a few per cent.
 --stolen-max leaves measurements of either ring beside more than that out of the tables; their number is told, and --raw has them all.
+--managed adds a third ring, of the programs that ./mainstay has built in that folder, and compares machine code with them.
 --write puts the tables into docs/benchmarks.md; --raw appends one JSON object per measurement; --with adds those of an earlier --raw
 file. --before and --after are run around each group of measurements, to quieten the machine.
 """
 import argparse
+import functools
 import json
 import os
 import re
@@ -58,7 +60,7 @@ def build():
         os.makedirs(LAB_DIRS[stack], exist_ok=True)
         made[stack] = os.path.join(LAB_DIRS[stack], "cpgload")
         subprocess.run(["cc", "-O2", "-o", made[stack], source, *rest], check=True)
-    return made
+    return made | {"managed": made["mainstay"]}
 
 
 class Host:
@@ -237,10 +239,10 @@ def run(options):
     return rows
 
 
-def cell(rows, figure, **where):
+def medians(pair, rows, figure, **where):
     """Median of one figure on both rings, or nothing where one of them was not measured."""
     found = []
-    for stack in STACKS:
+    for stack in pair:
         values = [row[figure] for row in rows if row["stack"] == stack and all(row.get(key) == value for key, value in where.items())]
         values = [value for value in values if value is not None]
         if not values:
@@ -253,7 +255,8 @@ def ratio(pair):
     return pair[1] / pair[0] if pair[0] else float("inf")
 
 
-def tables(rows):
+def tables(rows, compared=STACKS):
+    cell = functools.partial(medians, compared)
     out = []
     sizes = sorted({row["size"] for row in rows if row["part"] == "throughput"})
     keys = sorted({(row["transport"], row["nodes"]) for row in rows}, key=lambda key: (list(TITLES).index(key[0]), key[1]))
@@ -312,6 +315,7 @@ def main():
     parser.add_argument("--stacks", default=list(STACKS), type=lambda text: text.split(","))
     parser.add_argument("--quick", action="store_true")
     parser.add_argument("--write", action="store_true")
+    parser.add_argument("--managed")
     parser.add_argument("--raw")
     parser.add_argument("--with", dest="earlier", nargs="*", default=[])
     parser.add_argument("--stolen-max", type=float, default=100)
@@ -320,6 +324,11 @@ def main():
     options = parser.parse_args()
     if options.quick:
         vars(options).update(QUICK)
+    if options.managed:
+        options.stacks.append("managed")
+        START["managed"] = START["mainstay"].replace(stacks.Mainstay.BIN, os.path.realpath(options.managed))
+        PROCESS["managed"], FORMED["managed"] = PROCESS["mainstay"], FORMED["mainstay"]
+        LAB_DIRS["managed"] = LAB_DIRS["mainstay"] + "-managed"
     rows = run(options) if options.parts != [""] else []
     for name in options.earlier:
         with open(name) as file:
@@ -328,7 +337,12 @@ def main():
     if len(calm) < len(rows):
         say("%d of %d measurements left out: more than %g %% of the time was stolen" % (len(rows) - len(calm), len(rows), options.stolen_max))
     print(tables(calm))
-    if options.write:
+    if options.managed:
+        table = tables(calm, ("managed", "mainstay")).replace("Corosync / Mainstay", "managed / machine code")
+        print(table)
+        if options.write:
+            document.publish("ring-managed", table)
+    elif options.write:
         write(calm)
 
 

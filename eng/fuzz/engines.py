@@ -1,6 +1,6 @@
-"""The two schedulers of a differential run: the installed reference and Mainstay.
+"""The two schedulers of a differential run: the reference and Mainstay.
 
-Both are black boxes: a configuration goes in, the real operations and the nodes they run on come out.  Answers of the reference are kept in
+Both are black boxes: a configuration goes in, the facts of its plan come out.  Answers of the reference are kept in
 a database keyed by the text of the input, so that a second run over the same seeds costs only Mainstay's time.
 """
 
@@ -9,6 +9,7 @@ import concurrent.futures
 import hashlib
 import json
 import os
+import pathlib
 import shlex
 import shutil
 import sqlite3
@@ -23,17 +24,31 @@ CASES = os.path.join(os.environ.get("MAINSTAY_SHARED", os.path.join(os.path.dirn
 sys.path.insert(0, CASES)
 
 OK, REFUSED, CRASHED, FAILED = "ok", "refused", "crashed", "failed"
-Answer = collections.namedtuple("Answer", "state decisions detail")
+KINDS = ("decision", "action", "order", "attribute", "text", "score")
+Answer = collections.namedtuple("Answer", "state facts detail")
 
 
-def decisions_of(text):
-    """Counter of "kind key on node" of a transition graph; pseudo events are no decisions."""
-    real = collections.Counter()
-    for actions in ET.fromstring(text).iter("action_set"):
-        for action in actions:
+def facts_of(graph: str, text: str) -> collections.Counter[str]:
+    """All that is compared of a plan, each fact beginning with its kind (KINDS); the numbers of actions do not count."""
+    def name(action: ET.Element) -> str:
+        return f"{action.get('internal_operation_key', action.get('operation_key'))} on {action.get('on_node', '-')}"
+
+    facts: collections.Counter[str] = collections.Counter()
+    for synapse in ET.fromstring(graph):
+        for action in synapse.iterfind("action_set/*"):
+            facts[f"action {name(action)}"] += 1
             if action.tag != "pseudo_event":
-                real[f"{action.tag} {action.get('operation_key')} on {action.get('on_node', '-')}"] += 1
-    return real
+                facts[f"decision {action.get('operation_key')} on {action.get('on_node', '-')}"] += 1
+            facts.update({f"order {name(first)} -> {name(action)}" for first in synapse.iterfind("inputs/trigger/*")})
+            facts.update(f"attribute {name(action)}: {key}={value}" for part in action.iterfind(".//*")
+                         for key, value in part.items() if key != "crm_feature_set")
+    for line in text.splitlines():
+        words = " ".join(line.split()).removeprefix("* ")
+        if " allocation score " in words or " promotion score " in words:
+            facts[f"score {words}"] += 1
+        elif line.lstrip().startswith("* ") and "last-failure" not in words:
+            facts[f"text {words}"] += 1
+    return facts
 
 
 def input_text(root):
@@ -54,7 +69,7 @@ class Engines:
         self.folder = tempfile.mkdtemp(prefix="mainstay-fuzz-", dir=base)
         self.environment = dict(os.environ, LC_ALL="C", TZ="UTC", CIB_shadow_dir=self.folder)
         self.database = sqlite3.connect(database)
-        self.database.execute("create table if not exists answer (key text primary key, state text, decisions text)")
+        self.database.execute("create table if not exists answer (key text primary key, state text, facts text)")
 
     def close(self):
         self.pool.shutdown()
@@ -70,7 +85,7 @@ class Engines:
         keys = [hashlib.sha1(text.encode()).hexdigest() for text in texts]
         rows = {}
         for key in keys:
-            row = self.database.execute("select state, decisions from answer where key = ?", (key,)).fetchone()
+            row = self.database.execute("select state, facts from answer where key = ?", (key,)).fetchone()
             if row is not None:
                 rows[key] = row
         missing = {key: text for key, text in zip(keys, texts) if key not in rows}
@@ -85,13 +100,13 @@ class Engines:
         with open(source, "w", encoding="utf-8") as f:
             f.write(text)
         try:
-            done = subprocess.run(self.reference + ["-x", source, "-G", graph, "-SQ"], stdout=subprocess.DEVNULL,
+            done = subprocess.run(self.reference + ["-x", source, "-G", graph, "-sS"], stdout=subprocess.PIPE, text=True,
                                   stderr=subprocess.DEVNULL, env=self.environment, timeout=self.timeout, check=False)
             if done.returncode < 0:
                 return CRASHED, "{}"
             # A plan that it cannot carry out itself, because it has a loop, is a plan nevertheless.
             with open(graph, encoding="utf-8") as f:
-                return OK, json.dumps(decisions_of(f.read()), sort_keys=True)
+                return OK, json.dumps(facts_of(f.read(), done.stdout), sort_keys=True)
         except (subprocess.TimeoutExpired, FileNotFoundError):
             return REFUSED, "{}"
         finally:
@@ -131,7 +146,8 @@ class Engines:
     def _read_answer(base):
         try:
             with open(base + ".exp", encoding="utf-8") as f:
-                return Answer(OK, decisions_of(f.read()), "")
+                text = "".join(pathlib.Path(base + ending).read_text(encoding="utf-8") for ending in (".summary", ".scores"))
+                return Answer(OK, facts_of(f.read(), text), "")
         except (FileNotFoundError, ET.ParseError) as e:
             try:
                 with open(base + ".err", encoding="utf-8") as f:
@@ -141,14 +157,14 @@ class Engines:
 
 
 def difference(reference, mainstay):
-    """(operations only the reference plans, operations only Mainstay plans), or None if there is nothing to compare or nothing differs.
+    """(facts of the reference alone, facts of Mainstay alone), or None if there is nothing to compare or nothing differs.
 
-    That Mainstay gives no answer is a difference whatever the reference does.
+    That Mainstay gives no answer is a difference unless the reference refuses the input too.
     """
-    if mainstay.state != OK:
+    if mainstay.state != OK and reference.state != REFUSED:
         return [], [mainstay.state + ": " + mainstay.detail.split("\n", 1)[0]]
     if reference.state != OK:
         return None
-    missing = sorted((reference.decisions - mainstay.decisions).elements())
-    extra = sorted((mainstay.decisions - reference.decisions).elements())
+    missing = sorted((reference.facts - mainstay.facts).elements())
+    extra = sorted((mainstay.facts - reference.facts).elements())
     return (missing, extra) if missing or extra else None

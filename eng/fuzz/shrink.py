@@ -1,4 +1,4 @@
-"""Makes a differing configuration small: elements and attributes go while a part of the difference, and no other, remains."""
+"""Makes a differing configuration small: elements and attributes go while a part of the difference remains."""
 
 import copy
 import time
@@ -34,7 +34,7 @@ def _differ(engines, trees):
 
 
 def shrink(engines, root, wanted, seconds):
-    """The smallest tree found in the time whose difference has none but the wanted operations."""
+    """The smallest tree found in the time whose difference has some of the wanted facts."""
     deadline = time.monotonic() + seconds
     best, again = root, True
     while again and time.monotonic() < deadline:
@@ -44,7 +44,8 @@ def shrink(engines, root, wanted, seconds):
         while position < len(paths) and time.monotonic() < deadline:
             chunk = paths[position:position + size]
             trees = [_without(best, p) for p in chunk]
-            hit = next((n for n, d in enumerate(_differ(engines, trees)) if d and wanted >= set(d[0] + d[1])), None)
+            hit = next((n for n, d in enumerate(_differ(engines, trees))
+                        if d and (wanted[0] & set(d[0]) or wanted[1] & set(d[1]))), None)
             if hit is None:
                 position += len(chunk)
                 size = min(BATCH, size * 2)

@@ -238,6 +238,25 @@ public sealed class ConfigurationRuleTests
         Assert.Equal((65536, (byte)1), (knet.CompressionThreshold, knet.Links[0].Priority));
     }
 
+    [Theory]
+    [InlineData("knet", 100, 256u)]
+    [InlineData("knet", 100000, 65536u)]
+    [InlineData("udpu", 100000, 65536u)]
+    public void An_impossible_packet_size_is_told_and_the_nearest_possible_one_is_used(string transport, int given, uint used)
+    {
+        var configuration = Load($"totem {{\n version: 2\n transport: {transport}\n netmtu: {given}\n}}\n" + Nodes("a b"), out var problems);
+        Assert.Equal(used, configuration.Totem.NetMtu);
+        Assert.Contains(problems, problem => problem is { Line: 4, Severity: ProblemSeverity.Warning });
+    }
+
+    [Fact]
+    public void Nodes_of_two_address_families_cannot_form_a_ring_on_udpu_either()
+    {
+        var text = "totem {\n version: 2\n transport: udpu\n}\n" + List("ring0_addr=10.0.0.1,nodeid=1 ring0_addr=fd00::2,nodeid=2");
+        Assert.Null(RingConfiguration.Load("f", Encoding.UTF8.GetBytes(text), Host(), out var problems));
+        Assert.Contains(problems, problem => problem.ToString().Contains("different families", StringComparison.Ordinal));
+    }
+
     private static void AssertRefused(string text, int line, string message, int exitStatus, ConfigurationEnvironment? host = null)
     {
         Assert.Null(RingConfiguration.Load("f", Encoding.UTF8.GetBytes(text), host ?? Host(), out var problems));

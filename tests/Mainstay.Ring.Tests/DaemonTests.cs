@@ -118,7 +118,7 @@ public sealed class DaemonTests
     }
 
     [Theory]
-    [InlineData("    netmtu: 100\n", "corosync.conf:6: error: totem.netmtu is 100")]
+    [InlineData("    max_messages: 100000\n", "corosync.conf:6: error: totem.max_messages is 100000")]
     [InlineData("    window_size: 100000\n", "corosync.conf:6: error: totem.window_size is 100000")]
     public async Task What_the_protocol_refuses_is_refused_by_check_start_and_reload_with_its_line(string totem, string expected)
     {
@@ -127,12 +127,9 @@ public sealed class DaemonTests
         await using var ring = await cluster.ConnectAsync(1);
         await DaemonCluster.UntilAsync<RingQuorumChange>(ring, q => q.IsQuorate);
         cluster.Configure(totem);
-        if (!totem.Contains("netmtu", StringComparison.Ordinal))
-        {
-            cluster.HangUpSignal(1);
-            await cluster.UntilLoggedAsync(1, $"{expected}; the greatest accepted value");
-            await cluster.UntilLoggedAsync(1, "the running configuration stays");
-        }
+        cluster.HangUpSignal(1);
+        await cluster.UntilLoggedAsync(1, $"{expected}; the greatest accepted value");
+        await cluster.UntilLoggedAsync(1, "the running configuration stays");
 
         using var check = cluster.Start(1, cluster.RunFolder(7), preparation: "set -- \"$@\" --check");
         await check.WaitForExitAsync(Cancellation).WaitAsync(DaemonCluster.Patience, Cancellation);

@@ -91,18 +91,20 @@ internal static class SystemdActions
     }
 
     /// <summary>
-    /// To systemd the start of a unit whose conditions are not met is done, with nothing started. Null: that is not the case.
+    /// To systemd a start is done also if a condition is not met, or the program has ended already. Null: neither is the case.
     /// </summary>
     private static async Task<RunOutcome?> SkippedAsync(
         SystemdManager systemd, string unit, string unitPath, CancellationToken cancellationToken)
     {
         var state = await systemd.GetPropertyAsync(unitPath, "ActiveState", cancellationToken);
-        if (state.IsError || state.Values[0] != "inactive") return null;
+        if (state.IsError || state.Values[0] is not ("inactive" or "failed")) return null;
         var wasMet = await systemd.GetPropertyAsync(unitPath, "ConditionResult", cancellationToken, ReplyShape.VariantBoolean);
-        if (wasMet.IsError || wasMet.Values[0] == "true") return null;
         var failed = await systemd.GetPropertyAsync(unitPath, "Conditions", cancellationToken, ReplyShape.FailedConditions);
-        return RunOutcome.Done(
-            OcfExitCode.Generic, $"systemd has not started {unit}: a condition is not met ({string.Join(", ", failed.Values)})");
+
+        // systemd forgets a unit that is not active: then it has met no condition, and failed none.
+        return RunOutcome.Done(OcfExitCode.Generic, wasMet.Values is ["false"] && failed.Values is [_, ..]
+            ? $"systemd has not started {unit}: a condition is not met ({string.Join(", ", failed.Values)})"
+            : $"{unit} is {state.Values[0]} after its start: see its journal; a oneshot needs RemainAfterExit=yes");
     }
 
     private static async Task<RunOutcome> MonitorAsync(

@@ -73,6 +73,11 @@ public static class CibReader
         catch (XmlException error)
         {
             // What the framework says of these is meant for programmers.
+            if (error.Message.StartsWith("Root element is missing", StringComparison.Ordinal))
+            {
+                return Failed(source, 0, "it is empty, or has no element", "see whether the command that was to write it has failed");
+            }
+
             return error.Message.Contains("DTD", StringComparison.Ordinal)
                 ? Failed(source, error.LineNumber, "a document type definition is not allowed", "remove it: a CIB has none")
                 : Failed(source, error.LineNumber, error.Message, "correct the XML at this place");

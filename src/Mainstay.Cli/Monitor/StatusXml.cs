@@ -134,8 +134,9 @@ internal sealed class StatusXml
             ("id_as_resource", node.Kind == NodeKind.Guest ? NodeText.ContainerOf(node) : null));
         if (_options.GroupByNode)
         {
-            element.Add(
-                node.ActiveResources.Where(r => r.Variant == ResourceVariant.Primitive).Where(_filter.ShowsOnNode).Select(Primitive));
+            var printer = new StatusXml(_snapshot, _options with { ShowDescription = true }, _filter);
+            var active = node.ActiveResources.Where(r => r.Variant == ResourceVariant.Primitive && _filter.ShowsOnNode(r));
+            element.Add(active.Select(printer.Primitive));
         }
 
         return element;
@@ -199,7 +200,7 @@ internal sealed class StatusXml
             ("maintenance", group.IsInMaintenance),
             ("description", _options.ShowDescription ? group.Description : null),
             ("managed", group.IsManaged),
-            ("disabled", ResourceStatus.IsDisabled(group))).With(members.Select(Resource));
+            ("disabled", ResourceStatus.IsHeldBack(group))).With(members.Select(Resource));
     }
 
     private XElement Clone(ClusterResource clone) => Make(
@@ -210,7 +211,7 @@ internal sealed class StatusXml
         ("maintenance", clone.IsInMaintenance),
         ("description", _options.ShowDescription ? clone.Description : null),
         ("managed", clone.IsManaged),
-        ("disabled", ResourceStatus.IsDisabled(clone)),
+        ("disabled", ResourceStatus.IsHeldBack(clone)),
         ("failed", clone.IsFailed),
         ("failure_ignored", clone.IsFailureIgnored),
         ("target_role", clone.Meta["target-role"] ?? (clone.Children is [var first, ..] ? first.Meta["target-role"] : null)))

@@ -13,7 +13,6 @@ internal sealed partial class ConfigurationBuilder
 
     private KnetSection ReadKnet(TotemSection totem, List<ConfiguredNode> nodes, ConfiguredNode local, CryptoSettings crypto)
     {
-        CheckLinks(nodes, local);
         var settings = new KnetSettings
         {
             Self = new NodeId(local.NodeId),

@@ -7,6 +7,8 @@ internal sealed partial class ConfigurationBuilder
 {
     private const uint TimerMin = 30;
     private const uint HoldMin = 14;
+    private const uint NetMtuMin = 256;
+    private const uint NetMtuMax = 65536;
 
     private TotemSection ReadTotem(RingTransport transport, int nodeCount)
     {
@@ -42,11 +44,20 @@ internal sealed partial class ConfigurationBuilder
             MissCount = NonZero("miss_count_const", 5),
             CancelTokenHoldOnRetransmit = Text("totem.cancel_token_hold_on_retransmit", "no") == "yes",
             BlockUnlistedIps = Text("totem.block_unlisted_ips", "yes") != "no",
-            NetMtu = NonZero("netmtu", transport == RingTransport.Knet ? 65536u : 1500u),
+            NetMtu = ReadNetMtu(transport),
             Port = (int)Number("totem.interface.0.mcastport", 5405),
         };
         CheckTotem(settings);
         return settings;
+    }
+
+    /// <summary>The reference starts with any size, so a file that is taken over may have one that no packet can.</summary>
+    private uint ReadNetMtu(RingTransport transport)
+    {
+        var given = NonZero("netmtu", transport == RingTransport.Knet ? NetMtuMax : 1500u);
+        var used = Math.Clamp(given, NetMtuMin, NetMtuMax);
+        if (used != given) Warn($"netmtu {given} is no possible size of packets; {used} is used", "totem.netmtu");
+        return used;
     }
 
     private void CheckTotem(TotemSection settings)
@@ -136,6 +147,9 @@ internal sealed partial class ConfigurationBuilder
                 break;
             case "knet_transport" when value.Text is not ("udp" or "sctp"):
                 Refuse($"Unrecognised knet_transport. expected 'udp' or 'sctp', not \"{value.Text}\"", value.Line);
+                break;
+            case "knet_link_priority" when transport != RingTransport.Knet:
+                Warn("knet_link_priority is ignored, and Corosync refuses it: the transport is not knet", $"totem.interface.{link}.{key}");
                 break;
             case "bindnetaddr" when _document.NodeCount > 0:
                 Warn("bindnetaddr is used together with nodelist; the nodelist is used", $"totem.interface.{link}.bindnetaddr");

@@ -66,6 +66,7 @@ internal sealed partial class ConfigurationBuilder
         var totem = ReadTotem(transport, nodes.Count);
         var local = nodes.Count > 0 ? FindLocal(nodes) : null;
         if (local is not null) CheckLoopback(nodes, local);
+        if (local is not null) CheckLinks(nodes, local);
         var quorum = ReadQuorum(nodes, local);
         var knet = transport == RingTransport.Knet && local is not null ? ReadKnet(totem, nodes, local, crypto) : null;
         var multicast = transport == RingTransport.Udp && local is not null ? ReadMulticast(totem, local) : null;

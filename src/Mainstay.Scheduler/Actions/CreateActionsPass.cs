@@ -215,7 +215,7 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
             if (!resource.IsManaged) stop.Clear(ActionFlags.Runnable);
             if (!resource.NeedsUnfencing) continue;
             var unfence = Fencing.Action(state, actions, node, "on", true, null, false);
-            orders.Add(stop, unfence, OrderFlags.ThenImpliesFirst);
+            RelationStore.Relate(stop, unfence, OrderFlags.ThenImpliesFirst);
         }
     }
 

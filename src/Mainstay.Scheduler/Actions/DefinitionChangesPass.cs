@@ -61,6 +61,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
         }
 
         bool isOther = !history.Record.HasAgent(resource.AgentClass, resource.Provider, resource.AgentType);
+        if (isOther) Unfencing.Trigger(state, actions, resource, node, "Device definition changed");
         if (!resource.Active.Contains(node))
         {
             if (isOther) Delete(resource, node, false);
@@ -69,7 +70,6 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
 
         if (isOther)
         {
-            Unfencing.Trigger(state, actions, resource, node, "Device definition changed");
             actions.Custom(resource, TaskKind.Stop, node, false);
             resource.IsStartPending = true;
             Delete(resource, node, false);

@@ -89,19 +89,19 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
         OrderStops(resource, fence, node);
     }
 
-    private void OrderStarts(ClusterResource resource, PlanAction fence, ClusterNode node)
+    private static void OrderStarts(ClusterResource resource, PlanAction fence, ClusterNode node)
     {
         for (int i = resource.Actions.Count - 1; i >= 0; i--)
         {
             var action = resource.Actions[i];
             if (action.Needs == ActionNeeds.Fencing)
             {
-                orders.Add(fence, action, OrderFlags.Ordered);
+                RelationStore.Relate(fence, action, OrderFlags.Ordered);
             }
             else if (action.Needs == ActionNeeds.Quorum && action.Task == TaskKind.Start
                 && resource.Table.Contains(node) && IsUnknownOn(resource, node))
             {
-                orders.Add(fence, action, OrderFlags.Ordered | OrderFlags.UnrunnableFirstBlocks);
+                RelationStore.Relate(fence, action, OrderFlags.Ordered | OrderFlags.UnrunnableFirstBlocks);
             }
         }
     }
@@ -122,8 +122,8 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
             stop.Set(ActionFlags.Pseudo | ActionFlags.Runnable);
             if (isImplicit)
             {
-                if (!resource.IsBundled) orders.Add(fence, stop, OrderFlags.GuestAllowed);
-                orders.Add(fence, ActionStore.First(top, TaskKind.Stop, null), OrderFlags.GuestAllowed);
+                if (!resource.IsInBundle) RelationStore.Relate(fence, stop, OrderFlags.GuestAllowed);
+                RelationStore.Relate(fence, ActionStore.First(top, TaskKind.Stop, null), OrderFlags.GuestAllowed);
             }
 
             if (resource.IsNotified) _notifications.CreateAfterFencing(resource, stop, fence);
@@ -133,7 +133,7 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
         {
             if (demote.Node != node || (node.Online && !node.Unclean && !resource.IsFailed)) continue;
             demote.Set(ActionFlags.Pseudo | ActionFlags.Runnable);
-            if (isImplicit && !resource.IsBundled) orders.Add(fence, demote, OrderFlags.GuestAllowed | OrderFlags.Ordered);
+            if (isImplicit && !resource.IsInBundle) RelationStore.Relate(fence, demote, OrderFlags.GuestAllowed | OrderFlags.Ordered);
         }
     }
 
@@ -154,15 +154,15 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
         fence.Set(ActionFlags.Pseudo | ActionFlags.Runnable);
         if (stop is { IsPseudo: true, Node: { } host })
         {
-            orders.Add(Fencing.Action(state, actions, host, null, true, null, false), fence, After);
+            RelationStore.Relate(Fencing.Action(state, actions, host, null, true, null, false), fence, After);
         }
         else if (stop is not null)
         {
-            orders.Add(stop, fence, After);
+            RelationStore.Relate(stop, fence, After);
         }
         else if (ActionStore.First(connection, TaskKind.Stop, null) is { } connectionStop)
         {
-            orders.Add(connectionStop, fence, OrderFlags.Ordered);
+            RelationStore.Relate(connectionStop, fence, OrderFlags.Ordered);
         }
 
         OrderResources(fence, node);

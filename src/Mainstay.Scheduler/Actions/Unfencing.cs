@@ -21,7 +21,7 @@ internal static class Unfencing
     {
         if (!(resource.IsFenceDevice && state.IsUnfencingUsed) && !resource.NeedsUnfencing) return;
         var on = Fencing.Action(state, actions, node, "on", true, null, false);
-        orders.Add(on, action, flags);
+        RelationStore.Relate(on, action, flags);
         string? since = node.Attributes.GetValueOrDefault("#node-unfenced");
         if (since is null or "0")
         {

@@ -176,15 +176,12 @@ internal sealed class TransitionSummary(ClusterState state)
             Resource = resource.Id,
             Origin = origin?.Name,
             Destination = destination?.Name,
-            OldRole = RoleText(resource, resource.CurrentRole),
-            NewRole = RoleText(resource, resource.NextRole),
+            OldRole = resource.CurrentRole.ToString(),
+            NewRole = resource.NextRole.ToString(),
             KeepsRole = resource.CurrentRole == resource.NextRole,
             ShowsRoles = resource.CurrentRole > Role.Started || resource.NextRole > Role.Unpromoted,
             Reason = cause?.Reason,
             IsBlocked = cause is not null && isBlocked,
         });
     }
-
-    private static string RoleText(ClusterResource resource, Role role) =>
-        role == Role.Started && resource.Top.IsPromotable ? nameof(Role.Unpromoted) : role.ToString();
 }

@@ -168,10 +168,7 @@ internal sealed class ProbeOrders(ClusterState state, Assigner assigner)
             if (!probe.IsProbe) continue;
             foreach (var action in thens)
             {
-                if (action.Task == TaskKind.Stonith && action.Node == probe.Node && action.Meta.GetValueOrDefault("stonith_action") == "on")
-                {
-                    continue;
-                }
+                if (action.Task == TaskKind.Stonith && action.Meta.GetValueOrDefault("stonith_action") == "on") continue;
                 if (action.Task == TaskKind.Shutdown && action.Node != probe.Node) continue;
                 RelationStore.Relate(probe, action, flags);
             }

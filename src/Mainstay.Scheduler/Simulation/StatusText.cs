@@ -31,7 +31,7 @@ internal sealed partial class StatusText(ClusterState state, TextList output, bo
 
     private bool WriteResource(ClusterResource resource)
     {
-        if (resource.IsImplicit || (resource.IsRemoved && !resource.IsPartlyActive())) return false;
+        if (resource.IsImplicit || (resource.IsRemoved && !ResourceStatus.IsActive(resource))) return false;
         switch (resource.Variant)
         {
             case ResourceVariant.Primitive:

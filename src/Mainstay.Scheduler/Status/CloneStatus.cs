@@ -71,7 +71,7 @@ public sealed class CloneStatus
     private bool IsSingle(ClusterResource instance, bool isPartlyActive)
     {
         if (Clone.IsUnique) return true;
-        if (_withPending && instance.Primitives().Any(p => p.PendingTask is not null)) return true;
+        if (_withPending && instance.PendingTask is not null) return true;
         if (!isPartlyActive) return false;
         if (instance.SelfAndDescendants().Any(r => r.IsRemoved || !r.IsManaged || r.IsFailed)) return true;
         if (instance.Primitives().Any(p => p.IsFailureIgnored && p.IsBlocked)) return true;
@@ -105,7 +105,7 @@ public sealed class CloneStatus
         {
             if (Clone.Primitives().Any(p => p.Active.Contains(node))) continue;
             string status = "Stopped";
-            if (ResourceStatus.IsDisabled(Clone) || (Clone.ChildList.Count > 0 && ResourceStatus.IsDisabled(Clone.ChildList[0])))
+            if (ResourceStatus.IsDisabled(Clone.Meta["target-role"] is null && Clone.ChildList is [var first, ..] ? first : Clone))
             {
                 status = "Stopped (disabled)";
             }

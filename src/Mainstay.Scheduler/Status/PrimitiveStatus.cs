@@ -27,7 +27,7 @@ public static class PrimitiveStatus
     public static string Line(
         ClusterState state, ClusterResource primitive, string name, ClusterNode? location, PrimitiveStatusOptions options)
     {
-        var node = ResourceStatus.ShownNode(primitive, location, options.WithPending);
+        var node = ResourceStatus.ShownNode(primitive, location);
         var text = new StringBuilder();
         text.Append(name).Append("\t(").Append(ResourceStatus.Agent(primitive)).Append("):\t");
         if (primitive.IsRemoved) text.Append(" ORPHANED");

@@ -48,9 +48,8 @@ public static class ResourceStatus
     /// <summary>The node to name with a primitive: where it is, where something is being done with it, or where it is locked to.</summary>
     /// <param name="primitive">The primitive.</param>
     /// <param name="location">Where it is, or stands for something that is.</param>
-    /// <param name="withPending">Whether actions in flight are told.</param>
-    public static ClusterNode? ShownNode(ClusterResource primitive, ClusterNode? location, bool withPending) =>
-        location ?? (withPending ? primitive.PendingNode : null) ?? primitive.LockNode;
+    public static ClusterNode? ShownNode(ClusterResource primitive, ClusterNode? location) =>
+        location ?? primitive.PendingNode ?? primitive.LockNode;
 
     /// <summary>Role or failure of a primitive, or what is being done with it.</summary>
     /// <param name="primitive">The primitive.</param>
@@ -86,6 +85,11 @@ public static class ResourceStatus
     /// <param name="resource">Any resource.</param>
     public static bool IsDisabled(ClusterResource resource) => ConfigReader.ParseRole(resource.Meta["target-role"]) == Role.Stopped;
 
+    /// <summary>Whether a collective is shown as disabled: also one that could be promoted and may not be.</summary>
+    /// <param name="resource">A group or clone.</param>
+    public static bool IsHeldBack(ClusterResource resource) =>
+        IsDisabled(resource) || (resource.Top.IsPromotable && ConfigReader.ParseRole(resource.Meta["target-role"]) == Role.Unpromoted);
+
     /// <summary>What is unusual about a primitive, in words.</summary>
     /// <param name="primitive">The primitive.</param>
     /// <param name="node">The node it is shown with, if there is just one.</param>
@@ -98,7 +102,7 @@ public static class ResourceStatus
         if (withPending && primitive is { PendingTask: "monitor", PendingIntervalMs: > 0 }) flags.Add("Monitoring");
         var target = ConfigReader.ParseRole(primitive.Meta["target-role"]);
         if (target == Role.Stopped) flags.Add("disabled");
-        else if (target == Role.Unpromoted && primitive.Top.IsPromotable && primitive.CurrentRole > Role.Unpromoted)
+        else if (target == Role.Unpromoted && primitive.Top.IsPromotable)
         {
             flags.Add("target-role:" + primitive.Meta["target-role"]);
         }
@@ -117,7 +121,7 @@ public static class ResourceStatus
         var flags = new List<string>();
         if (resource.IsPromotable && resource.IsClone) flags.Add("promotable");
         if (resource.IsUnique && resource.IsCloneOrBundle) flags.Add("unique");
-        if (IsDisabled(resource) && !resource.IsBundle) flags.Add("disabled");
+        if (IsHeldBack(resource) && !resource.IsBundle) flags.Add("disabled");
         if (resource.IsInMaintenance) flags.Add("maintenance");
         else if (!resource.IsManaged) flags.Add("unmanaged");
         return flags;

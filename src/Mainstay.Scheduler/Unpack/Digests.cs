@@ -84,7 +84,10 @@ internal static class Digests
     {
         var parameters = Parameters(config, actions, device, new ActionKey(TaskKind.Stonith), node, out _);
         bool IsPrivate(string name) => OperationDigest.ListContains(DefaultPrivateNames, name);
-        return (OperationDigest.All(parameters, 0), WithoutFencingParameters(config, device, node, IsPrivate));
+        bool isOld = VersionText.Compare(config.Cib.PackedRoot.Value("crm_feature_set"), "3.16.0") < 0;
+        return (
+            OperationDigest.All(parameters, 0),
+            isOld ? WithoutFencingParameters(config, device, node, IsPrivate) : OperationDigest.Secure(parameters, 0, IsPrivate));
     }
 
     /// <summary>The secure digest of old histories: instance attributes only, and none of those the cluster itself uses.</summary>

@@ -174,6 +174,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         resource.IsRemoved = true;
         resource.InstanceNumber = -1;
         state.ResourceList.Add(resource);
+        state.HasFenceDevice |= resource.IsFenceDevice;
         if (resource.IsRemoteConnection)
         {
             var node = state.FindNode(resource.Id) ?? NodesPass.AddRemote(state, resource.Id);

@@ -35,7 +35,12 @@ internal sealed partial class ResourcesPass
         if (layout.Primitive is not null && !UnpackInnerClone(bundle, layout)) return false;
 
         for (int i = 0; i < settings.ReplicaCount; i++) AddReplica(bundle, layout, i);
-        if (settings.InnerClone is { } clone) bundle.ChildList.Add(clone);
+        if (settings.InnerClone is { } clone)
+        {
+            clone.IsNotified |= clone.ChildList.Exists(child => child.IsNotified);
+            bundle.ChildList.Add(clone);
+        }
+
         foreach (var replica in settings.Replicas) ImplyProperties(bundle, replica);
         return true;
     }

@@ -48,7 +48,6 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         }
 
         if (!ReferenceEquals(effective, element)) config.Ids.Add(effective);
-        if (variant == ResourceVariant.Clone && !IsUsableClone(effective)) return null;
         if (instance is { } number) id = string.Create(CultureInfo.InvariantCulture, $"{id}:{number}");
         int known = state.AllResources.Count;
         var resource = Create(id, variant.Value, effective, parent);
@@ -112,7 +111,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
                 UnpackGroup(resource, instance);
                 return true;
             case ResourceVariant.Clone:
-                return UnpackClone(resource);
+                return IsUsableClone(resource) && UnpackClone(resource);
             default:
                 return UnpackBundle(resource);
         }
@@ -131,14 +130,14 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         group.IsColocatedGroup &= group.ChildList.Count > 0;
     }
 
-    private bool IsUsableClone(XElement clone)
+    private bool IsUsableClone(ClusterResource clone)
     {
-        var child = clone.Elements().FirstOrDefault(e => e.Name.LocalName is "primitive" or "group");
+        var child = clone.Config.Elements().FirstOrDefault(e => e.Name.LocalName is "primitive" or "group");
         if (child is null) return false;
-        bool isPromotable = clone.Elements("meta_attributes").Elements("nvpair")
-            .Any(p => p.Value("name") == "promotable" && CibBoolean.IsTrue(p.Value("value")));
+        bool isPromotable = CibBoolean.IsTrue(clone.Meta["promotable"]);
         if (!isPromotable || AllPrimitives(child).All(p => ClassOf(p) == "ocf")) return true;
-        state.ProblemList.Add(CibProblem.Error(clone, "only ocf agents can be promotable; the clone is ignored", "use an ocf agent"));
+        state.ProblemList.Add(
+            CibProblem.Error(clone.Config, "only ocf agents can be promotable; the clone is ignored", "use an ocf agent"));
         return false;
     }
 
@@ -209,10 +208,21 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         int number = settings.InstancesCreated++;
         var instance = Unpack(settings.ChildConfig, clone, number);
         if (instance is null) return null;
+        if (settings.IsForcedAnonymous) KeepNumbersOfLast(clone, instance);
         clone.ChildList.Add(instance);
         if (number < settings.Max) return instance;
         foreach (var resource in instance.SelfAndDescendants()) resource.IsRemoved = true;
         return instance;
+    }
+
+    /// <summary>
+    /// In a clone that had to be made anonymous, the reference leaves their numbers to those members of the last instance that could be
+    /// unique. Agents know them by these names, so a cluster that is taken over depends on it.
+    /// </summary>
+    private static void KeepNumbersOfLast(ClusterResource clone, ClusterResource last)
+    {
+        if (clone.ChildList is [.., var previous]) previous.ChildList.ForEach(member => member.IsUnique = false);
+        last.ChildList.ForEach(member => member.IsUnique = member.AgentClass is "ocf" or "stonith");
     }
 
     /// <summary>First node table (spec/scheduler-placement.md section 2.1).</summary>

@@ -98,4 +98,39 @@ public sealed class IneffectiveInputTests : IDisposable
         Assert.Equal((0, ""), (run.Run("crm_mon", "-1", "--output-to", file), run.Out));
         Assert.StartsWith("Cluster Summary", File.ReadAllText(file));
     }
+
+    [Fact]
+    public void A_section_is_pushed_into_the_file_that_is_worked_on()
+    {
+        var section = Path.Combine(_pcs.Folder, "resources.xml");
+        Assert.Equal(0, _pcs.Run($"cluster cib {section} scope=resources"));
+        Assert.Equal(0, _pcs.Run("resource disable d"));
+        Assert.Equal(0, _pcs.Run($"cluster cib-push {section} scope=resources"));
+        Assert.DoesNotContain("Stopped", File.ReadAllText(_pcs.CibPath));
+    }
+
+    [Theory]
+    [InlineData("link broadcast=1", "broadcast: yes\n        linknumber: 0")]
+    [InlineData("link broadcast=1 mcastaddr=239.1.1.1", null)]
+    [InlineData("link ttl=1 link ttl=2", null)]
+    public void The_link_of_transport_udp_is_written_or_refused_as_pcs_does(string links, string? written)
+    {
+        using var run = ToolRun.OnFile();
+        var file = Path.Combine(_pcs.Folder, "udp.conf");
+        var words = $"cluster setup c a addr=192.0.2.1 transport udp {links} --corosync_conf {file}".Split(' ');
+        Assert.Equal(written is null ? 1 : 0, run.Run("pcs", words));
+        if (written is null) Assert.False(File.Exists(file));
+        else Assert.Contains(written, File.ReadAllText(file));
+    }
+
+    [Fact]
+    public void In_the_status_as_a_page_the_words_of_users_stay_text()
+    {
+        using var run = ToolRun.OnFile();
+        Assert.Equal(0, _pcs.Run("resource create e ocf:heartbeat:Dummy --group g"));
+        File.WriteAllText(_pcs.CibPath, File.ReadAllText(_pcs.CibPath).Replace("id=\"e\"", "id=\"e\" description=\"&lt;script>\""));
+        Assert.Equal(0, run.Run("crm_mon", "-rR", "-x", _pcs.CibPath, "--output-as=html", "--html-title=<script>", "--html-stylesheet=\"><script>"));
+        Assert.DoesNotContain("<script", run.Out);
+        Assert.Matches("Group: g:</span>\n<ul>\n<li><span class=\"rsc-failed\">e\t.*&lt;script&gt;", run.Out);
+    }
 }

@@ -55,6 +55,7 @@ public sealed class SystemdTests
         LabCluster.SkipWhereImpossible("systemctl");
         using var lab = LabCluster.Up("systemd-skip", 1, "--init", "systemd");
         lab.Write("n1", "/run/systemd/system/tmpl@.service", "[Service]\nExecStart=/bin/sleep 600\n");
+        lab.Write("n1", "/run/systemd/system/brief.service", "[Service]\nType=oneshot\nExecStart=/bin/true\n");
         lab.Write("n1", "/run/systemd/system/picky.service", "[Unit]\nConditionPathExists=/nowhere\n[Service]\nExecStart=/bin/sleep 600\n");
         UntilBusAnswers(lab);
         lab.Exec("n1", "systemctl", "daemon-reload");
@@ -66,6 +67,7 @@ public sealed class SystemdTests
         Run(lab, "systemd:tmpl@one", "monitor", 0);
         Assert.Contains("ConditionPathExists=/nowhere", Run(lab, "systemd:picky", "start", 1));
         Run(lab, "systemd:picky", "stop", 0);
+        Assert.Contains("is inactive after its start", Run(lab, "systemd:brief", "start", 1));
     }
 
     [Fact]

@@ -69,6 +69,48 @@ public sealed class PackageTests
         Assert.DoesNotContain("nginx", hosts.Run("cibadmin -Q"));
     }
 
+    [Fact]
+    public async Task A_node_that_is_fenced_but_lives_stays_out()
+    {
+        using var hosts = new PackagedHosts(3);
+        hosts.Run("""
+            printf '#!/bin/sh\ncase "$* $(cat)" in *metadata*) exec fence_lab -o metadata; esac\n' >/usr/sbin/fence_fabric
+            chmod +x /usr/sbin/fence_fabric
+            pcs cluster setup lab n1 n2 n3 transport udpu; sed -i /watchdog/d /etc/corosync/corosync.conf; pcs cluster start
+            """, "all");
+        await hosts.UntilAsync("crm_mon -1 | grep -q 'Online: . n1 n2 n3'");
+        hosts.Run("pcs stonith create fabric fence_fabric pcmk_host_list=n1 --force --wait; stonith_admin --fence n1", "n2");
+
+        await hosts.UntilAsync("systemctl is-failed mainstay-manager");
+        Assert.Equal("100 0", hosts.Run("for fact in ExecMainStatus NRestarts; do systemctl show -P $fact mainstay-manager; done | xargs"));
+    }
+
+    [Fact]
+    public async Task A_full_disk_is_waited_out_and_at_power_off_storage_outlasts_the_resources()
+    {
+        using var hosts = Alone();
+        hosts.Run("""
+            pcs cluster stop --force
+            mount -t tmpfs -o size=64k full /var/lib/mainstay/ring; cat /dev/zero >/var/lib/mainstay/ring/filler || true
+            cat >/etc/systemd/system/storage.service <<END
+            [Unit]
+            Before=resource-agents-deps.target
+            [Service]
+            RemainAfterExit=yes
+            ExecStop=/bin/sh -c "pgrep -c nginx >/var/tmp/users-of-storage"
+            END
+            systemctl daemon-reload; systemctl start storage mainstay-manager
+            """);
+        await hosts.UntilAsync("journalctl -p warning | grep -qi 'no space'");
+        hosts.Run("rm /var/lib/mainstay/ring/filler");
+        await hosts.UntilAsync(IsServed);
+
+        // Every service ends in one transaction, as at power-off, but the host stays to be asked.
+        hosts.Run("systemctl stop --no-block sysinit.target resource-agents-deps.target");
+        await hosts.UntilAsync("test -s /var/tmp/users-of-storage");
+        Assert.Equal("0", hosts.Run("cat /var/tmp/users-of-storage"));
+    }
+
     /// <summary>From the package that <c>MAINSTAY_OLD_PACKAGE</c> names, else from the same.</summary>
     [Fact]
     public async Task An_upgrade_node_by_node_touches_no_service()

@@ -50,7 +50,6 @@ internal static class ClusterCib
     /// <summary><c>cluster cib-push FILE [diff-against=FILE | scope=SCOPE | --config]</c>.</summary>
     public static int Put(PcsSession session, IReadOnlyList<string> args)
     {
-        session.RefuseFileOption();
         var (files, options) = Words(session, args, "scope", "diff-against");
         if (files is not [var file])
         {
@@ -160,7 +159,8 @@ internal static class ClusterCib
         }
 
         var kind = request.Operation == CibOperation.Patch ? Cib.CibOperationKind.Patch : Cib.CibOperationKind.Replace;
-        var result = CibSource.Of(session.Context).Apply(
+        var source = session.Options.CibFile is { } file ? new CibFileSource(file, session.Context.Clock) : CibSource.Of(session.Context);
+        var result = source.Apply(
             CibDocument.FromRoot(new XElement(session.Cib.Root!)),
             new Cib.CibRequest(kind) { Scope = request.Scope, Input = XElement.Parse(request.Xml!) },
             session.Context.Environment("CIB_user"));

@@ -169,6 +169,11 @@ internal sealed class SetupPlan
             var options = PcsArguments.Pairs(words);
             SetupOptions.Check("link", IsKnet, options, problems);
             Links.Add(options);
+            if (!IsKnet && Links.Count == 2) problems.Add("The transports udp and udpu have one link only: use knet for more");
+            if (options.GetValueOrDefault("broadcast") == "1" && options.ContainsKey("mcastaddr"))
+            {
+                problems.Add("A link uses either broadcast=1 or mcastaddr, not both");
+            }
         }
     }
 
@@ -224,12 +229,12 @@ internal sealed class SetupPlan
     {
         var taken = Links.Select(l => l.GetValueOrDefault("linknumber")).OfType<string>().ToHashSet(StringComparer.Ordinal);
         var free = Enumerable.Range(0, 8).Select(n => n.ToString()).Where(n => !taken.Contains(n)).GetEnumerator();
-        foreach (var link in Links.Where(l => !l.ContainsKey("linknumber") && IsKnet))
+        foreach (var link in Links.Where(l => !l.ContainsKey("linknumber")))
         {
             link["linknumber"] = free.MoveNext() ? free.Current : throw new CommandFailure("At most 8 links are possible");
         }
 
-        foreach (var link in Links.Where(l => l.Count > (IsKnet ? 1 : 0))
+        foreach (var link in Links.Where(l => l.Count > 1)
             .OrderBy(l => l.GetValueOrDefault("linknumber"), StringComparer.Ordinal))
         {
             var section = totem.Add("interface");

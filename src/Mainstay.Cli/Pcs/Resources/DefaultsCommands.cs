@@ -46,7 +46,9 @@ internal static class DefaultsCommands
     {
         if (args.Count > 0)
         {
-            throw new UsageFailure();
+            throw args[0].Contains('=', StringComparison.Ordinal)
+                ? new CommandFailure($"This command has been replaced with 'defaults update {string.Join(' ', args)}'")
+                : new UsageFailure();
         }
 
         if (session.OutputFormat == "json")
