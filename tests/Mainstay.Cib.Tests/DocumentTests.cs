@@ -50,7 +50,7 @@ public sealed class DocumentTests
     }
 
     [Theory]
-    [InlineData("", "Root element is missing")]
+    [InlineData("", "it is empty")]
     [InlineData("<cib>", "not closed")]
     [InlineData("<other/>", "'other', not 'cib'")]
     [InlineData("<!DOCTYPE cib [<!ENTITY a \"b\">]><cib/>", "document type definition is not allowed")]

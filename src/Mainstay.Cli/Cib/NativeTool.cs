@@ -29,7 +29,8 @@ internal abstract class NativeTool : ITool
             return output.Usage(options.Error);
         }
 
-        if (options["output-as"] is not (null or "text" or "xml" or "none") and { } format && !MoreFormats.Contains(format))
+        if (options["output-as"] is not (null or "text" or "xml" or "none") and { } format
+            && !MoreFormats.Contains(format, StringComparer.Ordinal))
         {
             return output.Usage($"Invalid value for --output-as: {format} (give {string.Join(", ", MoreFormats.Append("text"))} or xml)");
         }

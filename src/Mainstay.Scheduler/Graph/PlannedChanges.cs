@@ -80,7 +80,7 @@ public sealed record PlannedChanges(IReadOnlyList<PlannedNodeChange> Nodes, IRea
     {
         var items = Nodes.Select(n => $"{n.Task} {n.Node} '{n.Reason}'").ToList();
         int nameWidth = 5;
-        int detailsWidth = 5;
+        int detailsWidth = 0;
         foreach (var change in Resources)
         {
             if (change.Resource.Length > nameWidth) nameWidth = change.Resource.Length + 2;

@@ -77,7 +77,7 @@ internal static partial class Transcript
             + (element.ElementsBeforeSelf().LastOrDefault() is { } sibling ? $" after {Name(sibling)}" : ""))];
     }
 
-    [GeneratedRegex(""" (?:api-version|request|crm_feature_set|cib-last-written)="[^"]*"|(?<=Last updated:|take effect until:).*|(?<=<last_update time=")[^"]*""")]
+    [GeneratedRegex(""" (?:api-version|request|crm_feature_set|cib-last-written)="[^"]*"|(?<=\( ) +|(?<=Last updated:|take effect until:).*|(?<=<last_update time=")[^"]*""")]
     private static partial Regex Volatile();
 
     [GeneratedRegex(""" (?:epoch|num_updates|update-[a-z]+)="[^"]*"|(?<=<date_expression id="cli-[^>]* end=")[^"]*""")]
