@@ -81,7 +81,7 @@ public sealed partial class ManagerCore
         if (request.IsDryRun)
         {
             var command = new ConfigureCommand("", _identity.NodeName, [request.Change]) { Time = _now.WallMs, User = request.User };
-            outbox.Add(new Respond(request.Id, ReplicatedState.Describe(state.Evaluate(command))));
+            outbox.Add(new Respond(request.Id, state.Describe(state.Evaluate(command))));
             return;
         }
 

@@ -17,6 +17,7 @@ internal sealed class PcsSession
     private XDocument? _cib;
     private IdPool? _ids;
     private IAgentCatalog? _agents;
+    private int _changes;
 
     /// <summary>A session over the CIB that the options or the environment name.</summary>
     public PcsSession(ToolContext context, PcsOptions options)
@@ -56,6 +57,9 @@ internal sealed class PcsSession
         }
     }
 
+    /// <summary>The command has got as far as writing its first change, and no further: it may be begun anew.</summary>
+    public bool IsAtFirstChange { get; private set; }
+
     /// <summary>The ids in use.</summary>
     public IdPool Ids => _ids ??= new IdPool(Cib);
 
@@ -93,7 +97,9 @@ internal sealed class PcsSession
             Warn(unsupported.Message);
         }
 
+        IsAtFirstChange = _changes++ == 0;
         Store.Write(_original!, Cib);
+        IsAtFirstChange = false;
         _original = null;
         _cib = null;
         _ids = null;

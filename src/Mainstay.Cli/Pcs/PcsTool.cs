@@ -72,7 +72,7 @@ internal sealed class PcsTool : ITool
         options.CheckAgainst(command.Options);
         try
         {
-            return command.Run(new PcsSession(context, options), rest);
+            return RunOnPresentCib(command, context, options, rest);
         }
         catch (UsageFailure failure)
         {
@@ -83,6 +83,27 @@ internal sealed class PcsTool : ITool
 
             context.Error.Write(PcsUsage.Of(context.InvokedName, [command]));
             return 1;
+        }
+    }
+
+    /// <summary>
+    /// The cluster changes its configuration too, as nodes join. A command that was overtaken is checked and made again on what is there.
+    /// </summary>
+    private static int RunOnPresentCib(PcsCommand command, ToolContext context, PcsOptions options, List<string> words)
+    {
+        const int TriesMax = 5;
+        const int Overtaken = 103;
+        for (var tries = 1; ; tries++)
+        {
+            var session = new PcsSession(context, options);
+            try
+            {
+                return command.Run(session, words);
+            }
+            catch (CommandFailure failure) when (failure.ExitCode == Overtaken && session.IsAtFirstChange && tries < TriesMax)
+            {
+                session.Warn("the configuration has changed meanwhile; trying again");
+            }
         }
     }
 
@@ -99,6 +120,12 @@ internal sealed class PcsTool : ITool
         {
             context.Error.Write(PcsUsage.Of(context.InvokedName, table));
             return 1;
+        }
+
+        if (words[depth - 1] == "defaults" && words[depth].Contains('=', StringComparison.Ordinal))
+        {
+            string[] update = [context.InvokedName, .. words[..depth], "update", .. words[depth..]];
+            throw new CommandFailure($"This command has been removed. Please use '{string.Join(' ', update)}' instead.");
         }
 
         var known = table.Where(c => c.Pattern.Length > depth && c.Pattern[..depth].Index().All(p => p.Item.Contains(words[p.Index])))

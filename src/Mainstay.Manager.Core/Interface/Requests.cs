@@ -162,7 +162,11 @@ public sealed record RequestProblem(string Severity, string Message, string? Ele
 public sealed record Accepted : RequestAnswer;
 
 /// <summary>The CIB was changed (or would be).</summary>
-public sealed record CibChanged(string Version, bool Changed) : RequestAnswer;
+public sealed record CibChanged(string Version, bool Changed) : RequestAnswer
+{
+    /// <summary>Of a dry run, which leaves no configuration to look at: the values that would have no effect; null for none.</summary>
+    public IReadOnlyList<RequestProblem>? Warnings { get; init; }
+}
 
 /// <summary>What was cleaned up.</summary>
 public sealed record CleanedUp(IReadOnlyList<(string Resource, string Node)> Items) : RequestAnswer;

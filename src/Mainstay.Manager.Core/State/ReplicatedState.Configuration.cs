@@ -378,9 +378,15 @@ internal sealed partial class ReplicatedState
         [.. result.Problems.Select(problem => new RequestProblem(
             problem.Severity.ToString().ToLowerInvariant(), problem.Message, problem.Element, problem.Id, problem.Line))]);
 
-    /// <summary>The refusal of a failed evaluation, for dry runs.</summary>
-    public static RequestAnswer Describe(CibResult result) =>
-        result.IsOk ? new CibChanged(result.Document.Version.ToString(), result.IsChanged) : Refusal(result);
+    /// <summary>The answer to a dry run.</summary>
+    public RequestAnswer Describe(CibResult result)
+    {
+        if (!result.IsOk) return Refusal(result);
+        var warnings = IneffectiveSettings.Added(_configuration.Root, result.Document.Root)
+            .Select(ignored => new RequestProblem("warning", $"{ignored.Message} ({ignored.Advice})", ignored.Element, ignored.Id, Line: 0))
+            .ToList();
+        return new CibChanged(result.Document.Version.ToString(), result.IsChanged) { Warnings = warnings.Count > 0 ? warnings : null };
+    }
 
     private static CibDocument WithoutStatus(CibDocument document)
     {

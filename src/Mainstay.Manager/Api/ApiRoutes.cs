@@ -133,6 +133,8 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
         var after = await ConfigurationAsync(context).ConfigureAwait(false);
         List<ManagerProblem> warnings =
         [
+            .. from told in changed.Warnings ?? []
+               select new ManagerProblem(told.Severity, told.Message, told.Element, told.ElementId, told.Line),
             .. from ignored in ReferenceEquals(before, after) ? [] : IneffectiveSettings.Added(before?.Root, after?.Root)
                select new ManagerProblem("warning", $"{ignored.Message} ({ignored.Advice})", ignored.Element, ignored.Id, Line: 0),
         ];

@@ -133,4 +133,12 @@ public sealed class IneffectiveInputTests : IDisposable
         Assert.DoesNotContain("<script", run.Out);
         Assert.Matches("Group: g:</span>\n<ul>\n<li><span class=\"rsc-failed\">e\t.*&lt;script&gt;", run.Out);
     }
+
+    [Fact]
+    public void The_old_way_to_set_a_default_is_answered_with_the_new_one()
+    {
+        using var run = ToolRun.OnFile();
+        Assert.Equal(1, run.Run("pcs", "resource", "op", "defaults", "timeout=60"));
+        Assert.Contains("'pcs resource op defaults update timeout=60'", run.Error);
+    }
 }

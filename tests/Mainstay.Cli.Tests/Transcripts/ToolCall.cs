@@ -43,6 +43,7 @@ internal sealed partial class ToolCall
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            UseShellExecute = false,
         };
         start.Environment["PATH"] = $"{folder}:{start.Environment["PATH"]}";
         foreach (var (name, value) in _variables) start.Environment[name] = value;

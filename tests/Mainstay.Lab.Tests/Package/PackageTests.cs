@@ -99,6 +99,7 @@ public sealed class PackageTests
             RemainAfterExit=yes
             ExecStop=/bin/sh -c "pgrep -c nginx >/var/tmp/users-of-storage"
             END
+            printf '[Unit]\nDefaultDependencies=no\nRequires=shutdown.target\n' >/etc/systemd/system/almost-off.target
             systemctl daemon-reload; systemctl start storage mainstay-manager
             """);
         await hosts.UntilAsync("journalctl -p warning | grep -qi 'no space'");
@@ -106,7 +107,7 @@ public sealed class PackageTests
         await hosts.UntilAsync(IsServed);
 
         // Every service ends in one transaction, as at power-off, but the host stays to be asked.
-        hosts.Run("systemctl stop --no-block sysinit.target resource-agents-deps.target");
+        hosts.Run("systemctl start --no-block almost-off.target");
         await hosts.UntilAsync("test -s /var/tmp/users-of-storage");
         Assert.Equal("0", hosts.Run("cat /var/tmp/users-of-storage"));
     }

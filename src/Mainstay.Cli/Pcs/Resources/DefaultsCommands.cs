@@ -46,9 +46,7 @@ internal static class DefaultsCommands
     {
         if (args.Count > 0)
         {
-            throw args[0].Contains('=', StringComparison.Ordinal)
-                ? new CommandFailure($"This command has been replaced with 'defaults update {string.Join(' ', args)}'")
-                : new UsageFailure();
+            throw new UsageFailure();
         }
 
         if (session.OutputFormat == "json")

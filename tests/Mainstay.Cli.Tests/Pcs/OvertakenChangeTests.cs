@@ -1,0 +1,41 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Cli.Configuration;
+
+namespace Mainstay.Cli.Tests.Pcs;
+
+/// <summary>Somebody else changes the configuration between a command's reading and its writing.</summary>
+public sealed class OvertakenChangeTests
+{
+    [Theory]
+    [InlineData(2, 0)]
+    [InlineData(5, 103)]
+    public void The_command_is_made_again_a_few_times_and_no_other_change_is_lost(int joins, int exitCode)
+    {
+        var cluster = new GrowingCluster(joins);
+        var context = new ToolContext("pcs", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.OfProcess(_ => null))
+        {
+            LiveCib = cluster,
+        };
+
+        Assert.Equal(exitCode, ToolRegistry.Run(context, ["property", "set", "batch-limit=3"]));
+        Assert.Equal(joins, cluster.Read().Descendants("node").Count());
+        Assert.Equal(exitCode == 0, cluster.Read().Descendants("nvpair").Any());
+    }
+
+    private sealed class GrowingCluster(int joins) : ICibStore
+    {
+        private XDocument _cib = CibDocument.CreateEmpty().Xml;
+        private int _joined;
+
+        public bool IsLive => true;
+
+        public XDocument Read() => new(_cib);
+
+        public void Write(XDocument original, XDocument changed)
+        {
+            if (_joined++ < joins) _cib.Descendants("nodes").Single().Add(XElement.Parse($"<node id='{_joined}' uname='n{_joined}'/>"));
+            _cib = XNode.DeepEquals(original, _cib) ? changed : throw new CommandFailure("changed meanwhile", 103);
+        }
+    }
+}
