@@ -53,7 +53,8 @@ def say(text):
 
 
 def build():
-    """The load generator for each ring."""
+    """The programs as they ship, and the load generator for each ring."""
+    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
     source, shim = os.path.join(stacks.SHARED, "lab", "cpgload.c"), os.path.join(ROOT, "bench", "ring", "mainstay_cpg.c")
     made = {}
     for stack, rest in (("corosync", ["-lcpg"]), ("mainstay", [shim])):
@@ -211,7 +212,6 @@ def measure(options, rings, transport, count, note):
 
 def run(options):
     rows, programs = [], build()
-    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
     for transport in options.transports:
         for count in options.nodes:
             rings, host = [], Host()
@@ -338,11 +338,8 @@ def main():
         say("%d of %d measurements left out: more than %g %% of the time was stolen" % (len(rows) - len(calm), len(rows), options.stolen_max))
     print(tables(calm))
     if options.managed:
-        table = tables(calm, ("managed", "mainstay")).replace("Corosync / Mainstay", "managed / machine code")
-        print(table)
-        if options.write:
-            document.publish("ring-managed", table)
-    elif options.write:
+        print(tables(calm, ("managed", "mainstay")).replace("Corosync / Mainstay", "managed / machine code"))
+    if options.write:
         write(calm)
 
 
