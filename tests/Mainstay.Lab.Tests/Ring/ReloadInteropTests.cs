@@ -43,6 +43,11 @@ public sealed partial class ReloadInteropTests
 
         // Who is no longer in the list is not let in, whatever his own file says.
         var ring = lab.View("n1").RingId;
+        await Harness.LabCluster.UntilAsync("the old daemon of n3 has ended", Patience, () =>
+        {
+            var found = lab.Cluster.Try("n3", "pidof", "corosync", "mainstay-ring");
+            return (found.ExitCode != 0, found.Output);
+        });
         lab.StartRing("n3");
         await lab.UntilAgreedAsync(["n3"], [3], isQuorate: false, limit: Patience);
         await lab.UntilAgreedAsync(FirstTwo, [1, 2], limit: Patience, expected: 2);
