@@ -26,7 +26,7 @@ public sealed class FailoverTests
             "the address was up on another host before the lost one was fenced");
         await cluster.UntilOnlineAsync(owner, Rejoin, ServiceCluster.Nodes);
         await cluster.UntilServedAsync(Takeover, others);
-        cluster.AssertNeverTwoOwners();
+        await cluster.AssertNeverTwoOwnersAsync();
     }
 
     /// <summary>The manager on a real Corosync, which somebody may run already, instead of mainstay-ring.</summary>
@@ -43,7 +43,7 @@ public sealed class FailoverTests
         var owner = await cluster.UntilServedAsync(Takeover, others);
         Assert.Contains(cluster.PowerEvents, e => e.Time >= begin && IsFencing(e.Text, lost));
         await cluster.UntilOnlineAsync(owner, Rejoin, ServiceCluster.Nodes);
-        cluster.AssertNeverTwoOwners();
+        await cluster.AssertNeverTwoOwnersAsync();
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class FailoverTests
         await cluster.UntilServedAsync(Takeover, owner);
         Assert.Contains("master process", cluster.Lab.Shell(owner, "pgrep -a -x nginx"));
         AssertNobodyFenced(cluster, begin);
-        cluster.AssertNeverTwoOwners();
+        await cluster.AssertNeverTwoOwnersAsync();
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public sealed class FailoverTests
         await cluster.UntilOnlineAsync(owner, Rejoin, ServiceCluster.Nodes);
         await cluster.UntilServedAsync(Takeover, ServiceCluster.Nodes);
         AssertNobodyFenced(cluster, begin);
-        cluster.AssertNeverTwoOwners();
+        await cluster.AssertNeverTwoOwnersAsync();
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class FailoverTests
         cluster.Lab.PowerOn(left);
         await cluster.UntilOnlineAsync(owner, Rejoin, ServiceCluster.Nodes);
         AssertNobodyFenced(cluster, begin);
-        cluster.AssertNeverTwoOwners();
+        await cluster.AssertNeverTwoOwnersAsync();
     }
 
     [Fact]
@@ -122,7 +122,7 @@ public sealed class FailoverTests
         cluster.Lab.Heal();
         await cluster.UntilOnlineAsync(owner, Rejoin, ServiceCluster.Nodes);
         await cluster.UntilServedAsync(Takeover, majority);
-        cluster.AssertNeverTwoOwners();
+        await cluster.AssertNeverTwoOwnersAsync();
     }
 
     private static string[] Others(string node) => [.. ServiceCluster.Nodes.Where(n => n != node)];

@@ -20,7 +20,7 @@ public sealed class SelfFencingTests
         Assert.DoesNotContain(cluster.PowerEvents, e => e.Time >= begin && e.Text.StartsWith("watchdog resets", StringComparison.Ordinal));
         cluster.Lab.Heal();
         await cluster.UntilOnlineAsync(owner, Takeover, ServiceCluster.Nodes);
-        cluster.AssertNeverTwoOwners();
+        await cluster.AssertNeverTwoOwnersAsync();
     }
 
     [Theory]
@@ -39,7 +39,7 @@ public sealed class SelfFencingTests
         var owner = await cluster.UntilServedAsync(Takeover, ServiceCluster.Nodes);
         Assert.True(cluster.OwnerChanges.Last(c => c.Nodes.Contains(owner)).Time > reset, "the address was taken over before the reset");
         await cluster.UntilOnlineAsync(owner, Takeover, ServiceCluster.Nodes);
-        cluster.AssertNeverTwoOwners();
+        await cluster.AssertNeverTwoOwnersAsync();
     }
 
     private static string[] Others(string node) => [.. ServiceCluster.Nodes.Where(n => n != node)];

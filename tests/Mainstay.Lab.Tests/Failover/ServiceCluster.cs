@@ -119,16 +119,19 @@ internal sealed class ServiceCluster : IDisposable
     public void SetStandby(string node, bool isOn) => _stack.SetStandby(Lab, node, isOn);
 
     /// <summary>Fails unless at no moment two hosts owned the address, and the watch was awake all the time.</summary>
-    public void AssertNeverTwoOwners()
+    public async Task AssertNeverTwoOwnersAsync()
     {
-        var lines = _owners.Lines;
-        Assert.Empty(lines.Where(l => l.StartsWith("double ", StringComparison.Ordinal) || l.StartsWith("claims ", StringComparison.Ordinal)));
-        var alive = lines.Where(l => l.StartsWith("alive ", StringComparison.Ordinal)).Select(l => l.Split(' ')).ToList();
-        Assert.True(alive.Count > 2, "the watch of the address's owners did not run");
-        var times = alive.Select(w => double.Parse(w[1], CultureInfo.InvariantCulture)).ToList();
+        // The watch reports once a second, and a whole scenario may fit between two reports: only a later one covers it.
+        var earlier = Reports().Count;
+        await LabCluster.UntilAsync("the watch reports again, and its ARP questions were answered", TimeSpan.FromSeconds(30), () =>
+        {
+            var reports = Reports();
+            return (reports.Count > Math.Max(earlier, 1) && reports[^1][4] != "0", string.Join('\n', _owners.Lines.TakeLast(10)));
+        });
+        Assert.DoesNotContain(_owners.Lines, l => l.Split(' ')[0] is "double" or "claims");
+        var times = Reports().Select(w => double.Parse(w[1], CultureInfo.InvariantCulture)).ToList();
         var blind = times.Zip(times.Skip(1), (a, b) => b - a).Max();
         Assert.True(blind < 5, $"the watch was not run for {blind:0.0} s: this machine is too busy to say that there was one owner at all times");
-        Assert.True(long.Parse(alive[^1][4]) > 0, "nobody ever answered an ARP question: the watch from the switch proves nothing");
     }
 
     /// <summary>Waits until the lab's log has an event after a moment.</summary>
@@ -145,6 +148,8 @@ internal sealed class ServiceCluster : IDisposable
     }
 
     public void Dispose() => Lab.Dispose();
+
+    private List<string[]> Reports() => [.. _owners.Lines.Select(l => l.Split(' ')).Where(w => w[0] == "alive")];
 
     private bool IsAnswering() =>
         Lab.Try("sw", "curl", "-s", "-m", "1", "-o", "/dev/null", "-w", "%{http_code}", $"http://{Address}/").Output is ['2' or '3' or '4', ..];
