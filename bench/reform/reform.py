@@ -162,6 +162,7 @@ def main():
     parser.add_argument("--with", dest="earlier")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
+    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
     try:
         rows = run(options)
     finally:

@@ -28,7 +28,7 @@ public sealed class StandardOutputTests
 
     private static int Shell(string script, string file)
     {
-        var program = Path.Combine(AppContext.BaseDirectory, "mainstay");
+        var program = Path.Combine(Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") ?? AppContext.BaseDirectory, "mainstay");
         using var shell = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", script, "sh", program, file]) { UseShellExecute = false })!;
         shell.WaitForExit();
         return shell.ExitCode;

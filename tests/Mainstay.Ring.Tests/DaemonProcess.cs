@@ -83,7 +83,7 @@ internal sealed partial class DaemonCluster : IDisposable
     {
         string[] command =
         [
-            Path.Combine(AppContext.BaseDirectory, "mainstay-ring"),
+            Path.Combine(Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") ?? AppContext.BaseDirectory, "mainstay-ring"),
             "--config",
             ConfigFile,
             "--state-dir",
