@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Mainstay.Knet.Compression;
 using Mainstay.Totem;
 
 namespace Mainstay.Knet;
@@ -37,13 +38,13 @@ public sealed record KnetSettings
     /// <summary><c>knet_mtu</c>: size of packets on the wire, in bytes; 0 has it discovered.</summary>
     public int FixedMtu { get; init; }
 
-    /// <summary><c>knet_compression_model</c>: none or zlib.</summary>
+    /// <summary><c>knet_compression_model</c>.</summary>
     public CompressionModel Compression { get; init; } = CompressionModel.None;
 
     /// <summary><c>knet_compression_threshold</c>: only longer packets are compressed; 0 is 100 bytes.</summary>
     public int CompressionThreshold { get; init; }
 
-    /// <summary><c>knet_compression_level</c>: 1 to 9 for zlib; 0 is its default.</summary>
+    /// <summary><c>knet_compression_level</c>: as the model understands it.</summary>
     public int CompressionLevel { get; init; }
 
     /// <summary>What is wrong with the settings, in words, or <see langword="null"/>.</summary>
@@ -73,7 +74,10 @@ public sealed record KnetSettings
         if (Hosts.Select(h => h.Node).Distinct().Count() != Hosts.Length) return new("a node id appears twice");
         if (!IsAvailable(Compression))
         {
-            return new($"compression by {Compression} is not available; none and zlib are", "knet_compression_model");
+            return new(
+                $"compression by {Compression} needs {PacketCodec.MissingLibrary(Compression) ?? "a later version"}: "
+                    + "install it, or use zlib or none on all nodes",
+                "knet_compression_model");
         }
 
         if (FixedMtu is < 0 or > ushort.MaxValue) return new($"knet_mtu {FixedMtu} is not in 0..65535", "knet_mtu");
@@ -82,7 +86,7 @@ public sealed record KnetSettings
     }
 
     /// <summary>Whether this version can read and write a compression.</summary>
-    public static bool IsAvailable(CompressionModel model) => model is CompressionModel.None or CompressionModel.Zlib;
+    public static bool IsAvailable(CompressionModel model) => model <= CompressionModel.Zstd && PacketCodec.MissingLibrary(model) is null;
 
     private static bool IsHostId(NodeId node) => node.Value is > 0 and <= ushort.MaxValue;
 

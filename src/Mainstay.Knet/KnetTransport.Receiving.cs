@@ -1,4 +1,3 @@
-using Mainstay.Knet.Compression;
 using Mainstay.Knet.Fragments;
 using Mainstay.Knet.Hosts;
 using Mainstay.Knet.Links;
@@ -237,8 +236,8 @@ public sealed partial class KnetTransport
                 data.CopyTo(plain);
                 Deliver(host, plain, data.Length, outbox);
                 break;
-            case CompressionModel.Zlib:
-                Decompress(host, data, outbox);
+            case var model when Codec.CanRead(model):
+                Decompress(model, host, data, outbox);
                 break;
             default:
                 Refuse(
@@ -250,11 +249,11 @@ public sealed partial class KnetTransport
         }
     }
 
-    private void Decompress(KnetHost host, ReadOnlySpan<byte> data, KnetOutbox outbox)
+    private void Decompress(CompressionModel model, KnetHost host, ReadOnlySpan<byte> data, KnetOutbox outbox)
     {
-        data.CopyTo(_compressed);
         var target = outbox.Reserve(KnetLimits.PacketSizeMax);
-        if (!ZlibCodec.TryDecompress(_compressed, data.Length, target, out var size) || size > KnetLimits.PacketSizeMax)
+        var size = Codec.Decompress(model, data, target);
+        if (size is <= 0 or > KnetLimits.PacketSizeMax)
         {
             Statistics.CountDrop(KnetDropReason.BadCompression);
             return;

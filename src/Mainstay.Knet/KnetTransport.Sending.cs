@@ -1,4 +1,3 @@
-using Mainstay.Knet.Compression;
 using Mainstay.Knet.Hosts;
 using Mainstay.Knet.Links;
 using Mainstay.Knet.Wire;
@@ -9,6 +8,8 @@ namespace Mainstay.Knet;
 /// <content>Sending data (spec/knet-wire.md section 3).</content>
 public sealed partial class KnetTransport
 {
+    internal Compression.PacketCodec Codec { get; } = new();
+
     /// <summary>Sends a packet to every reachable host.</summary>
     /// <returns>Whether there was one, and the packet was of acceptable length.</returns>
     public bool SendToAll(Instant now, ReadOnlySpan<byte> packet, KnetOutbox outbox)
@@ -91,19 +92,20 @@ public sealed partial class KnetTransport
     {
         compression = CompressionModel.None;
         var threshold = _settings.CompressionThreshold > 0 ? _settings.CompressionThreshold : KnetLimits.CompressionThresholdDefault;
-        var isSmaller = _settings.Compression != CompressionModel.None && packet.Length > threshold
-            && ZlibCodec.TryCompress(packet, _settings.CompressionLevel, _compressed, out _compressedSize);
-        if (!isSmaller)
+        var packed = _settings.Compression != CompressionModel.None && packet.Length > threshold
+            ? Codec.Compress(_settings.Compression, _settings.CompressionLevel, packet)
+            : [];
+        if (packed.IsEmpty)
         {
             if (_settings.Compression != CompressionModel.None) Statistics.SentUncompressed++;
             return packet;
         }
 
-        compression = CompressionModel.Zlib;
+        compression = _settings.Compression;
         Statistics.SentCompressed++;
         Statistics.SentCompressedOriginalBytes += packet.Length;
-        Statistics.SentCompressedBytes += _compressedSize;
-        return _compressed.AsSpan(0, _compressedSize);
+        Statistics.SentCompressedBytes += packed.Length;
+        return packed;
     }
 
     private void SendToReachable(ReadOnlyMemory<byte> datagram, KnetOutbox outbox)

@@ -25,12 +25,10 @@ public sealed partial class KnetTransport : IDisposable
     private readonly CryptoSlots _crypto;
     private readonly byte[] _packet = new byte[KnetLimits.PacketSizeMax + KnetLimits.ProtectionSizeMax];
     private readonly byte[] _opened = new byte[KnetLimits.DatagramSizeMax];
-    private readonly byte[] _compressed = new byte[KnetLimits.PacketSizeMax];
     private readonly Instant[] _nextReport = new Instant[(int)KnetEventKind.CryptoInUse + 1];
     private KnetSettings _settings;
     private ImmutableArray<KnetHost> _hosts = [];
     private PacketSequence _sent;
-    private int _compressedSize;
     private Instant _deadline;
     private bool _isStarted;
     private bool _isStopped;

@@ -132,7 +132,7 @@ public sealed class BadInputTests
         Assert.Contains("65536", (good with { Self = new NodeId(65536) }).Problem, StringComparison.Ordinal);
         Assert.Contains("links", (good with { Links = [] }).Problem, StringComparison.Ordinal);
         Assert.Contains("twice", (good with { Links = [good.Links[0], good.Links[0]] }).Problem, StringComparison.Ordinal);
-        Assert.Contains("Lz4", (good with { Compression = CompressionModel.Lz4 }).Problem, StringComparison.Ordinal);
+        Assert.Contains("compression by 8", (good with { Compression = (CompressionModel)8 }).Problem, StringComparison.Ordinal);
         Assert.Contains("lacks an address", (good with { Links = [.. good.Links, good.Links[0] with { Link = 7 }] }).Problem, StringComparison.Ordinal);
         Assert.Contains("another host", (good with { Self = new NodeId(2) }).Problem, StringComparison.Ordinal);
     }

@@ -164,6 +164,7 @@ public sealed class DataTests
         byte[] datagram = [1, 0, 0, 1, 0, 0, 0, 1, (byte)CompressionModel.Zstd, 0, 1, 1, 0, 0, 1, 2, 3];
         var network = new VirtualNetwork(2, 1);
         network.Start();
+        network.Nodes[2].Codec.IsReadable[(int)CompressionModel.Zstd] = false;
         network.RunUntilUp();
         network.Do(2, (transport, outbox) => transport.HandleDatagram(network.Now, 0, TestSettings.Address(1, 0), datagram, outbox));
         var told = network.Events[2][^1].Event;

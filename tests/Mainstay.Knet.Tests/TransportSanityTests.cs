@@ -215,7 +215,7 @@ public sealed class TransportSanityTests
         { "node id 1 is not", s => s with { Hosts = [s.Hosts[0] with { Node = s.Self }] } },
         { "lacks an address", s => s with { Hosts = [s.Hosts[0] with { Addresses = s.Hosts[0].Addresses.Remove(0) }] } },
         { "a node id appears twice", s => s with { Hosts = [s.Hosts[0], s.Hosts[0]] } },
-        { "compression by Lzma", s => s with { Compression = CompressionModel.Lzma } },
+        { "compression by 8", s => s with { Compression = (CompressionModel)8 } },
         { "knet_mtu -1", s => s with { FixedMtu = -1 } },
         { "knet_mtu 65536", s => s with { FixedMtu = 65536 } },
         { "knet_pmtud_interval", s => s with { PathMtuInterval = TimeSpan.Zero } },

@@ -29,7 +29,6 @@ public sealed class ConfigurationRuleTests
     [InlineData("crypto_model: rot13", 3, "Invalid crypto model")]
     [InlineData("ip_version: ipv5", 3, "Invalid ip_version type")]
     [InlineData("knet_compression_model: gzip", 3, "Invalid compression model")]
-    [InlineData("knet_compression_model: lz4", 3, "knet_compression_model lz4 is not available")]
     [InlineData("crypto_cipher: aes256", 3, "crypto_cipher requires crypto_hash")]
     [InlineData("transport: udpu\n crypto_hash: sha1", 4, "crypto_cipher and crypto_hash require transport knet")]
     [InlineData("crypto_hash: sha1\n keyfile: /k", 4, "Could not open the key file /k: it is not there")]

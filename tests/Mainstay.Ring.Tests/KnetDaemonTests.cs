@@ -135,7 +135,7 @@ public sealed class KnetDaemonTests
     }
 
     [Theory]
-    [InlineData("    knet_compression_model: lz4\n", "corosync.conf:6: error: knet_compression_model lz4 is not available")]
+    [InlineData("    knet_compression_model: gzip\n", "corosync.conf:6: error: Invalid compression model")]
     [InlineData("    crypto_hash: sha224\n", "corosync.conf:6: error: Invalid hash type. Should be none, md5, sha1, sha256, sha384 or sha512")]
     [InlineData("    crypto_cipher: aes256\n", "corosync.conf:6: error: crypto_cipher requires crypto_hash")]
     [InlineData("    crypto_hash: sha1\n    keyfile: /nonexistent\n", "corosync.conf:7: error: Could not open the key file")]

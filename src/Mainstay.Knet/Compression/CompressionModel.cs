@@ -6,7 +6,7 @@ public enum CompressionModel : byte
     /// <summary>Not at all.</summary>
     None = 0,
 
-    /// <summary>RFC 1950; the one model that this version can read and write.</summary>
+    /// <summary>RFC 1950.</summary>
     Zlib = 1,
 
     /// <summary>LZ4 block.</summary>

@@ -112,16 +112,9 @@ internal sealed partial class ConfigurationBuilder
         return (interval, timeout, pongs);
     }
 
-    private CompressionModel ReadCompression()
-    {
-        var name = Text("totem.knet_compression_model", "none");
-        if (name is "none") return CompressionModel.None;
-        if (name is "zlib") return CompressionModel.Zlib;
-        Refuse(
-            $"knet_compression_model {name} is not available in this version: use zlib or none on all nodes",
-            LineOf("totem.knet_compression_model"));
-        return CompressionModel.None;
-    }
+    // The parser has refused every other name.
+    private CompressionModel ReadCompression() =>
+        Enum.TryParse(Text("totem.knet_compression_model", "none"), ignoreCase: true, out CompressionModel model) ? model : default;
 
     private CryptoSettings ReadCrypto(RingTransport transport)
     {

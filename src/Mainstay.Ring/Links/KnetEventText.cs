@@ -36,7 +36,8 @@ internal static class KnetEventText
             $"[KNET] node {what.Node} calls link {what.Value} what is link {what.Link} here: compare the ringN_addr of both files"),
         _ => (
             LogPriority.Error,
-            $"[KNET] node {what.Node} compresses by model {what.Value}, which this version cannot read: set knet_compression_model to zlib"
+            $"[KNET] node {what.Node} compresses by model {(CompressionModel)what.Value}, for which this host has no library: "
+                + "install it and restart, or set knet_compression_model to zlib"
                 + " or none"),
     };
 }

@@ -4,7 +4,8 @@ using Mainstay.Lab.Tests.Harness;
 namespace Mainstay.Lab.Tests.Ring;
 
 /// <summary>
-/// Mainstay and real Corosync in one ring over knet: a change of keys. The faults are in <see cref="Matrix.InteropMatrixTests"/>.
+/// Mainstay and real Corosync in one ring over knet: a change of keys or compression. The faults are in
+/// <see cref="Matrix.InteropMatrixTests"/>.
 /// </summary>
 [Collection("lab")]
 public sealed class KnetInteropTests
@@ -41,10 +42,35 @@ public sealed class KnetInteropTests
         lab.AssertRing(ring, RingLab.Nodes);
     }
 
+    [Fact]
+    public async Task Both_stacks_read_what_the_other_compresses_by_every_model()
+    {
+        using var lab = RingLab.Up("knet-compress", ["n1", "n2"], TokenMs, options: Protected);
+        await UntilAgreedAsync(lab, [1, 2, 3]);
+        foreach (var model in (string[])["lz4", "lz4hc", "lzo2", "lzma", "bzip2", "zstd"])
+        {
+            foreach (var node in RingLab.Nodes)
+            {
+                lab.Cluster.Shell(
+                    node,
+                    $"sed -i -e /knet_compression/d -e '/^totem/a knet_compression_model: {model}' -e '/^totem/a knet_compression_level: 1' "
+                        + "/etc/corosync/corosync.conf");
+            }
+
+            lab.Cluster.Exec("n1", "corosync-cfgtool", "-R");
+            var before = (Compressed("tx"), Compressed("rx"));
+            await CheckOrderAsync(lab, thirdSize: 9000);
+            Assert.NotEqual(before.Item1, Compressed("tx"));
+            Assert.NotEqual(before.Item2, Compressed("rx"));
+        }
+
+        string Compressed(string way) => lab.Tool("n3", "corosync-cmapctl", "-m", "stats", $"stats.knet.handle.{way}_compressed_packets").Output;
+    }
+
     private static Task UntilAgreedAsync(RingLab lab, int[] members) => lab.UntilAgreedAsync(RingLab.Nodes, members, limit: Patience);
 
     /// <summary>Short and long messages of all nodes at once arrive on all nodes in one order, none missing.</summary>
-    private static async Task CheckOrderAsync(RingLab lab)
+    private static async Task CheckOrderAsync(RingLab lab, int thirdSize = 50)
     {
         const int PerSender = 100;
         var group = $"order{Stopwatch.GetTimestamp()}";
@@ -54,7 +80,7 @@ public sealed class KnetInteropTests
         LabProcess[] senders =
         [
             lab.Send("n1", group, PerSender, "one", 40), lab.Send("n2", group, PerSender, "two", 9000),
-                lab.Send("n3", group, PerSender, "three", 50),
+                lab.Send("n3", group, PerSender, "three", thirdSize),
         ];
         foreach (var sender in senders) Assert.Equal(0, sender.WaitForEnd(Patience).ExitCode);
         var orders = listeners.Select(l => RingLab.Messages(l.WaitForEnd(Patience).Output)).ToList();
