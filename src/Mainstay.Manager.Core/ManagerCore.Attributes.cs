@@ -23,7 +23,10 @@ public sealed partial class ManagerCore
             _ownAttributes[attribute.Name] = new NodeAttribute(attribute.Value, attribute.IsPrivate, attribute.IsUtilization);
         }
 
-        outbox.Add(new Trace(TraceKind.Attribute, "The attributes of this node's last manager are taken over", _identity.NodeName));
+        var text = attributes is [{ Name: StartState.Attribute } wish]
+            ? $"This node joins with standby={wish.Value}, as PCMK_node_start_state says"
+            : "The attributes of this node's last manager are taken over";
+        outbox.Add(new Trace(TraceKind.Attribute, text, _identity.NodeName));
     }
 
     private void Request(SetAttribute request, Outbox outbox)

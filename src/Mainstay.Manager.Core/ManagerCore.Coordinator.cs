@@ -178,11 +178,22 @@ public sealed partial class ManagerCore
     {
         if (!state.MayWrite || state.Data.Durability is not { IsActive: true, Prepared: null, Queue.Count: 0 }) return;
         var hasWatchdog = SelfFencing.HasWatchdog(state);
-        var mark = $"{state.Version.AdminEpoch}.{state.Version.Epoch} {string.Join(' ', state.Data.MemberOrder)} {hasWatchdog}";
+        var mark = $"{state.Version.AdminEpoch}.{state.Version.Epoch} {string.Join(' ', state.Data.MemberOrder)} {hasWatchdog}"
+            + string.Concat(StartState.Wishing(state).Select(node => " " + node.Incarnation));
         if (_bootstrapped == mark) return;
         _bootstrapped = mark;
         var changes = BootstrapChanges.For(state, _identity);
-        if (changes.Count > 0) Send(new ConfigureCommand("", _identity.NodeName, changes) { Time = _now.WallMs }, outbox);
+        if (changes.Count > 0)
+        {
+            Send(new ConfigureCommand("", _identity.NodeName, changes) { Time = _now.WallMs }, outbox);
+            return;
+        }
+
+        foreach (var node in StartState.Wishing(state))
+        {
+            var fulfilled = new AttributeChange { Name = StartState.Attribute, Node = node.Name, IsPrivate = true };
+            Send(new AttributeCommand("", fulfilled) { Time = _now.WallMs }, outbox);
+        }
     }
 
     private void RunTransition(ReplicatedState state, Outbox outbox)
@@ -223,6 +234,7 @@ public sealed partial class ManagerCore
         if (_planRetryMs > _now.MonotonicMs || IsDelayed(state, options)) return false;
         var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: true);
         NodeEntries.Align(document.Section("nodes"), _directory);
+        StartState.Apply(document.Section("nodes"), state);
         UnsupportedResources.Disable(document.Section("resources"));
         _returned.Hide(document.Status);
         Scheduler.TransitionGraph graph;

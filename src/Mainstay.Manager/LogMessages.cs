@@ -87,4 +87,7 @@ internal static partial class LogMessages
 
     [LoggerMessage(3016, LogLevel.Warning, "The CIB secrets of the other nodes are not here yet; joining the cluster without them")]
     public static partial void SecretsLate(this ILogger logger);
+
+    [LoggerMessage(3018, LogLevel.Warning, "{Name}={Value} has no effect: {Advice}")]
+    public static partial void VariableIgnored(this ILogger logger, string name, string value, string advice);
 }

@@ -104,7 +104,10 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         await using var api = new ApiServer(this, PeerAccess.OfHost(), _logger);
         await api.StartAsync(Arguments.SocketPath).ConfigureAwait(false);
         _watchdog?.Report(facts => Loop.Post(new WatchdogInput(facts)));
-        if (HandOver.Take(Arguments.RunDirectory, DateTime.UtcNow) is { } inherited) Loop.Post(inherited);
+        var startState = PacemakerVariables.Read(Environment.GetEnvironmentVariable, _logger);
+
+        // An upgrade is no start of the node.
+        if ((HandOver.Take(Arguments.RunDirectory, DateTime.UtcNow) ?? startState) is { } inherited) Loop.Post(inherited);
         var alerting = Task.Run(_alerts.RunAsync);
         await _agents.AdoptAsync().ConfigureAwait(false);
         Task[] essential =

@@ -17,7 +17,8 @@ internal static class BootstrapChanges
     {
         var changes = new List<CibChange>();
         var nodes = new XElement(state.Configuration.Section("nodes") ?? new XElement("nodes"));
-        if (NodeEntries.Align(nodes, state.Directory))
+        var isAligned = NodeEntries.Align(nodes, state.Directory);
+        if (StartState.Apply(nodes, state) || isAligned)
         {
             changes.Add(new CibChange
             {

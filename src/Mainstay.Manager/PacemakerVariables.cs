@@ -1,0 +1,32 @@
+using Mainstay.Manager.Core;
+using Microsoft.Extensions.Logging;
+
+namespace Mainstay.Manager;
+
+/// <summary>The settings of <c>/etc/default/pacemaker</c> that concern what a node does: each is heeded or named.</summary>
+internal static class PacemakerVariables
+{
+    private const string StartStateVariable = "PCMK_node_start_state";
+
+    private static readonly (string Name, string Advice)[] s_ineffective =
+    [
+        ("PCMK_node_action_limit", "set the cluster property node-action-limit"),
+        ("PCMK_fail_fast", "a manager that fails is restarted, and its node fenced if it does not come back"),
+        ("PCMK_panic_action", "remove it"),
+        ("PCMK_logfile", "see journalctl -u mainstay-manager"),
+    ];
+
+    /// <summary>Warns of those without effect; returns how the node is to join, or null: as it was.</summary>
+    public static InheritedInput? Read(Func<string, string?> environment, ILogger logger)
+    {
+        foreach (var (name, advice) in s_ineffective)
+        {
+            if (environment(name) is { Length: > 0 } value) logger.VariableIgnored(name, value, advice);
+        }
+
+        var state = environment(StartStateVariable)?.ToLowerInvariant();
+        if (state is "standby" or "online") return StartState.Wish(isStandby: state == "standby");
+        if (state is not (null or "" or "default")) logger.VariableIgnored(StartStateVariable, state, "give standby, online or default");
+        return null;
+    }
+}
