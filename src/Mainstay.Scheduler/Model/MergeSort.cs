@@ -2,7 +2,7 @@ namespace Mainstay.Scheduler;
 
 /// <summary>
 /// The stable merge sort that decides where a comparison is no strict weak order: halves of floor(n/2) and the rest, the left
-/// element wins when it does not compare greater (spec/cib-model.md section 13.3).
+/// element wins when it does not compare greater (spec/cib-model.md section 13).
 /// </summary>
 internal static class MergeSort
 {

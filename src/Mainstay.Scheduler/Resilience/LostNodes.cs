@@ -4,7 +4,7 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// Marks nodes in a CIB as gone without a farewell. A cluster node leaves the membership (spec/scheduler-history.md section 4.3), so that
+/// Marks nodes in a CIB as gone without a farewell. A cluster node leaves the membership (spec/scheduler-history.md section 3.4), so that
 /// it must be fenced. A remote node is lost when its connection fails and can be made nowhere, so that it must be fenced too; a guest node
 /// when the resource it runs in may run nowhere: stopping that is its fencing.
 /// </summary>

@@ -225,7 +225,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         last.ChildList.ForEach(member => member.IsUnique = member.AgentClass is "ocf" or "stonith");
     }
 
-    /// <summary>First node table (spec/scheduler-placement.md section 2.1).</summary>
+    /// <summary>First node table (spec/scheduler-placement.md section 2).</summary>
     private void BuildTable(ClusterResource resource)
     {
         if (!state.Options.Symmetric)
