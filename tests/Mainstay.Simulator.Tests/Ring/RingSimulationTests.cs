@@ -125,10 +125,10 @@ public sealed class RingSimulationTests(ITestOutputHelper output)
         return [.. inputs.Concat(rules).Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>The table "Not reached, and why" in docs/reliability.md: states and inputs, each a list.</summary>
+    /// <summary>The table "Not reached, and why" in docs/reliability-ring.md: states and inputs, each a list.</summary>
     private static string[] DocumentedAsUnreached()
     {
-        var lines = File.ReadLines(Path.Combine(Repository.Root, "docs", "reliability.md"))
+        var lines = File.ReadLines(Path.Combine(Repository.Root, "docs", "reliability-ring.md"))
             .SkipWhile(line => !line.StartsWith("| State | Input | Why |", StringComparison.Ordinal))
             .Skip(2)
             .TakeWhile(line => line.StartsWith('|'));
