@@ -26,6 +26,9 @@ internal abstract record CampaignOptions
     /// <summary>Seeds where neither a seed nor a count is given.</summary>
     protected abstract ulong DefaultCount { get; }
 
+    /// <summary>Names of the options that <see cref="Take"/> knows.</summary>
+    protected abstract IReadOnlyList<string> OwnOptions { get; }
+
     /// <summary>Takes an argument of its own with its value; null where it knows none such, or the value is wrong.</summary>
     protected abstract CampaignOptions? Take(string name, string value);
 
@@ -34,52 +37,35 @@ internal abstract record CampaignOptions
     protected static T? Parse<T>(T defaults, IReadOnlyList<string> args, out string problem)
         where T : CampaignOptions
     {
-        CampaignOptions options = defaults;
-        problem = "";
-        ulong? count = null;
-        var hasSeed = false;
-        for (var index = 0; index < args.Count; index++)
+        string[] flags = ["trace", "coverage", "json", "progress"], valued = ["seed", "count", "jobs", .. defaults.OwnOptions];
+        var given = OptionReader.ReadWithoutOperands(
+            [Option.Flag("help", 'h'), .. flags.Select(name => Option.Flag(name)), .. valued.Select(name => Option.Valued(name))], args);
+        problem = given.Error ?? "";
+        CampaignOptions? options = defaults with { Count = given.Has("seed") ? 1 : defaults.DefaultCount };
+        foreach (var (name, value) in given.Given)
         {
-            var value = index + 1 < args.Count ? args[index + 1] : "";
-            if (options.TakeSwitch(args[index]) is { } switched)
-            {
-                options = switched;
-                continue;
-            }
-
-            var number = ParseNumber(value);
-            var next = args[index] switch
-            {
-                "--seed" when number is { } seed => options with { Seed = seed },
-                "--count" when number is not null => options,
-                "--jobs" when number is >= 1 and <= JobsMax => options with { Jobs = (int)number.Value },
-                var name => options.Take(name, value),
-            };
-            if (next is null)
-            {
-                problem = $"unknown or incomplete argument '{args[index]}'{(value.Length == 0 ? "" : $" (before '{value}')")}";
-                return null;
-            }
-
-            hasSeed |= args[index] == "--seed";
-            count = args[index] == "--count" ? number : count;
-            options = next;
-            index++;
+            options = options.TakeCommon(name, ParseNumber(value)) ?? options.Take(name, value);
+            if (options is not null) continue;
+            problem = $"--{name} cannot be '{value}'";
+            break;
         }
 
-        return (T)(options with { Count = count ?? (hasSeed ? 1UL : options.DefaultCount) });
+        return problem.Length == 0 ? (T?)options : null;
     }
 
     protected static ulong? ParseNumber(string text) =>
         ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private CampaignOptions? TakeSwitch(string name) => name switch
+    private CampaignOptions? TakeCommon(string name, ulong? number) => name switch
     {
-        "--trace" => this with { Trace = true, Jobs = 1 },
-        "--coverage" => this with { Coverage = true },
-        "--json" => this with { Json = true },
-        "--progress" => this with { Progress = true },
-        "--help" or "-h" => this with { Help = true },
+        "seed" when number is { } seed => this with { Seed = seed },
+        "count" when number is { } count => this with { Count = count },
+        "jobs" when number is >= 1 and <= JobsMax => this with { Jobs = (int)number.Value },
+        "trace" => this with { Trace = true, Jobs = 1 },
+        "coverage" => this with { Coverage = true },
+        "json" => this with { Json = true },
+        "progress" => this with { Progress = true },
+        "help" => this with { Help = true },
         _ => null,
     };
 }

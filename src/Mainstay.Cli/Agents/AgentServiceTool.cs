@@ -17,17 +17,19 @@ internal sealed class AgentServiceTool : ITool
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
         string[] known = ["ip", "port", "state", "node", "resource"];
-        if (args.Count == 0 || args[0] != "http" || !OptionReader.TryRead(args, 1, known, out var options, out var problem))
+        var options = OptionReader.Read([.. known.Select(name => Option.Valued(name))], args);
+        if (options is not { Rest: ["http"], Error: null })
         {
             context.Error.Write(Usage);
             return UsageError;
         }
 
-        if (!IPAddress.TryParse(options.GetValueOrDefault("ip", "127.0.0.1"), out var ip))
+        var (problem, state) = ("", options["state"]);
+        if (!IPAddress.TryParse(options["ip"] ?? "127.0.0.1", out var ip))
             problem = $"--ip \"{options["ip"]}\" is not an address";
-        if (!ushort.TryParse(options.GetValueOrDefault("port"), out var port) || port == 0)
+        if (!ushort.TryParse(options["port"], out var port) || port == 0)
             problem = "--port must be a number from 1 to 65535";
-        if (!options.TryGetValue("state", out var state)) problem = "--state is missing";
+        if (state is null) problem = "--state is missing";
         if (problem.Length > 0)
         {
             context.Error.Write($"{problem}\n{Usage}");
@@ -37,8 +39,8 @@ internal sealed class AgentServiceTool : ITool
         var service = new HttpServiceOptions(
             new IPEndPoint(ip!, port),
             state!,
-            options.GetValueOrDefault("node", System.Environment.MachineName),
-            options.GetValueOrDefault("resource", string.Empty));
+            options["node"] ?? System.Environment.MachineName,
+            options["resource"] ?? string.Empty);
         return HttpService.RunAsync(service, context.Cancellation).GetAwaiter().GetResult();
     }
 }

@@ -104,30 +104,22 @@ internal sealed class AgentTool : ITool
     private static async Task<int> RunActionAsync(ToolContext context, AgentRuntime runtime, string name, string action, List<string> rest)
     {
         if (!AgentId.TryParse(name, out var agent)) return Misused(context, $"\"{name}\" is not STANDARD[:PROVIDER]:TYPE");
-        var flags = rest
-            .Where(static a => a.StartsWith("--", StringComparison.Ordinal) && a.Contains('=', StringComparison.Ordinal))
-            .ToList();
-        for (var i = 0; i + 1 < rest.Count; i++)
-        {
-            if (rest[i] is "--id" or "--timeout") flags.Add($"{rest[i]}={rest[i + 1]}");
-        }
-
-        if (!OptionReader.TryRead(flags, 0, ["id", "timeout"], out var options, out var problem)) return Misused(context, problem);
-        var timeout = options.GetValueOrDefault("timeout", "60");
+        var options = OptionReader.Read([Option.Valued("id"), Option.Valued("timeout")], rest);
+        if (options.Error is { } problem) return Misused(context, problem);
+        var timeout = options["timeout"] ?? "60";
         if (!double.TryParse(timeout, CultureInfo.InvariantCulture, out var seconds) || seconds is <= 0 or > 86400)
         {
             return Misused(context, $"--timeout \"{timeout}\" is not a number of seconds");
         }
 
-        var parameters = rest
-            .Where(static a => !a.StartsWith("--", StringComparison.Ordinal))
+        var parameters = options.Rest
             .Select(static a => a.Split('=', 2))
             .Where(static p => p.Length == 2)
             .ToDictionary(static p => p[0], static p => p[1], StringComparer.Ordinal);
         var request = new ResourceAction
         {
             CallId = 1,
-            ResourceId = options.GetValueOrDefault("id", agent.Type),
+            ResourceId = options["id"] ?? agent.Type,
             Agent = agent,
             Name = action,
             TimeoutMs = (int)(seconds * 1000),

@@ -25,7 +25,7 @@ internal sealed class CibAdminTool : NativeTool
     protected override string Summary => "Query and edit the configuration";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('Q', "query", null, "Query the contents of the CIB (default)"),
         new('C', "create", null, "Create an element; it must not exist"),
@@ -60,7 +60,7 @@ internal sealed class CibAdminTool : NativeTool
     ];
 
     /// <inheritdoc/>
-    protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (options["empty"] is { } schema)
         {
@@ -88,7 +88,7 @@ internal sealed class CibAdminTool : NativeTool
         return Change(context, options, output, change.Kind);
     }
 
-    private static int Change(ToolContext context, NativeOptions options, NativeOutput output, CibOperationKind kind)
+    private static int Change(ToolContext context, GivenOptions options, NativeOutput output, CibOperationKind kind)
     {
         if (!TryReadInput(context, options, output, out var input, out var code))
         {
@@ -146,7 +146,7 @@ internal sealed class CibAdminTool : NativeTool
         ? output.Fail((int)code, $"cibadmin: CIB API call failed: {what}", why)
         : output.Fail((int)code, $"cibadmin: CIB API call failed: {message}");
 
-    private static int Query(ToolContext context, NativeOptions options, NativeOutput output)
+    private static int Query(ToolContext context, GivenOptions options, NativeOutput output)
     {
         // Who wants to know what a user may do needs to see all of it.
         var reader = options.Has("show-access") ? "" : options["user"];
@@ -188,7 +188,7 @@ internal sealed class CibAdminTool : NativeTool
         return output.Finish(NativeExit.Ok);
     }
 
-    private static int ShowAccess(ToolContext context, NativeOptions options, NativeOutput output, CibDocument document, string style)
+    private static int ShowAccess(ToolContext context, GivenOptions options, NativeOutput output, CibDocument document, string style)
     {
         if (!AccessListing.Knows(style))
         {
@@ -228,7 +228,7 @@ internal sealed class CibAdminTool : NativeTool
         return output.Finish(NativeExit.Ok);
     }
 
-    private static int Digest(ToolContext context, NativeOptions options, NativeOutput output)
+    private static int Digest(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (!TryReadInput(context, options, output, out var input, out var code))
         {
@@ -251,7 +251,7 @@ internal sealed class CibAdminTool : NativeTool
         return output.Finish(NativeExit.Ok);
     }
 
-    private static bool TryReadInput(ToolContext context, NativeOptions options, NativeOutput output, out XElement? input, out int code)
+    private static bool TryReadInput(ToolContext context, GivenOptions options, NativeOutput output, out XElement? input, out int code)
     {
         input = null;
         code = NativeExit.Ok;

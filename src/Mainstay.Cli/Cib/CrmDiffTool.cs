@@ -13,7 +13,7 @@ internal sealed class CrmDiffTool : NativeTool
     protected override string Summary => "Show the differences of two configurations as a patchset, or apply a patchset";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('o', "original", "FILE", "The configuration before, from a file"),
         new('O', "original-string", "XML", "The configuration before, as text"),
@@ -25,7 +25,7 @@ internal sealed class CrmDiffTool : NativeTool
     ];
 
     /// <inheritdoc/>
-    protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (options.Has("no-version") && options.Has("cib"))
         {
@@ -42,7 +42,7 @@ internal sealed class CrmDiffTool : NativeTool
             : Compare(context, options, output, original!); // read above
     }
 
-    private static int Compare(ToolContext context, NativeOptions options, NativeOutput output, XElement original)
+    private static int Compare(ToolContext context, GivenOptions options, NativeOutput output, XElement original)
     {
         if (!TryRead(context, options, output, "new", out var changed, out var code))
         {
@@ -80,7 +80,7 @@ internal sealed class CrmDiffTool : NativeTool
         return output.Finish(NativeExit.Error);
     }
 
-    private static int Apply(ToolContext context, NativeOptions options, NativeOutput output, XElement original, string file)
+    private static int Apply(ToolContext context, GivenOptions options, NativeOutput output, XElement original, string file)
     {
         if (!TryReadFile(context, output, file, out var patch, out var code))
         {
@@ -119,7 +119,7 @@ internal sealed class CrmDiffTool : NativeTool
     private static string Short(string? message) => message?.Split(':')[0] ?? "the patchset does not fit";
 
     private static bool TryRead(
-        ToolContext context, NativeOptions options, NativeOutput output, string name, out XElement? root, out int code)
+        ToolContext context, GivenOptions options, NativeOutput output, string name, out XElement? root, out int code)
     {
         if (options[$"{name}-string"] is { } text)
         {

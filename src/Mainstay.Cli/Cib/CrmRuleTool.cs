@@ -13,7 +13,7 @@ internal sealed class CrmRuleTool : NativeTool
     protected override string Summary => "Evaluate rules from the configuration";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('c', "check", null, "Check whether a rule is in effect"),
         new('r', "rule", "ID", "The ID of the rule to check (may be given several times)"),
@@ -22,7 +22,7 @@ internal sealed class CrmRuleTool : NativeTool
     ];
 
     /// <inheritdoc/>
-    protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (!options.Has("check"))
         {
@@ -56,7 +56,7 @@ internal sealed class CrmRuleTool : NativeTool
         return output.Finish(code);
     }
 
-    private static bool TryLoad(ToolContext context, NativeOptions options, NativeOutput output, out CibDocument document, out int code)
+    private static bool TryLoad(ToolContext context, GivenOptions options, NativeOutput output, out CibDocument document, out int code)
     {
         code = NativeExit.Ok;
         if (options["xml-text"] is { } text)

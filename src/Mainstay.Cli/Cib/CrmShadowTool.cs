@@ -26,7 +26,7 @@ internal sealed class CrmShadowTool : NativeTool
     protected override string Summary => "Work on a private copy of the configuration (a shadow) instead of the running cluster";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('w', "which", null, "Show the name of the active shadow"),
         new('p', "display", null, "Show the content of the active shadow"),
@@ -46,7 +46,7 @@ internal sealed class CrmShadowTool : NativeTool
     ];
 
     /// <inheritdoc/>
-    protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         string? command = Array.Find(s_commands, options.Has);
         if (command is null) return output.Usage("A query or command option is required");
@@ -59,7 +59,7 @@ internal sealed class CrmShadowTool : NativeTool
     }
 
     /// <summary>One run of the tool.</summary>
-    private sealed class ShadowRun(ToolContext context, NativeOptions options, NativeOutput output)
+    private sealed class ShadowRun(ToolContext context, GivenOptions options, NativeOutput output)
     {
         private readonly string _folder = CibEnvironment.ShadowFolder(context);
 

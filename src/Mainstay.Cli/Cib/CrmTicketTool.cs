@@ -19,7 +19,7 @@ internal sealed class CrmTicketTool : NativeTool
     protected override string Summary => "Show and change the tickets of this site";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('l', "info", null, "Show the tickets"),
         new('L', "details", null, "Show the tickets with all their attributes"),
@@ -43,7 +43,7 @@ internal sealed class CrmTicketTool : NativeTool
     ];
 
     /// <inheritdoc/>
-    protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         string? command = Array.Find(s_changes, options.Has) ?? Array.Find(s_queries, options.Has);
         if (command is null) return output.Fail(NativeExit.Usage, "crm_ticket: Must supply a command", "such as --info or --grant");
@@ -118,7 +118,7 @@ internal sealed class CrmTicketTool : NativeTool
         return output.Finish(NativeExit.Ok);
     }
 
-    private static int GetAttribute(SiteTickets tickets, string id, NativeOptions options, NativeOutput output)
+    private static int GetAttribute(SiteTickets tickets, string id, GivenOptions options, NativeOutput output)
     {
         string name = options["get-attr"]!; // the command
         string? value = tickets.Find(id)?.Attribute(name) ?? options["default"];
@@ -134,7 +134,7 @@ internal sealed class CrmTicketTool : NativeTool
     /// <summary>The changes of one ticket.</summary>
     private sealed class TicketChange(ToolContext context, CibDocument document, NativeOutput output, string id, bool isForced)
     {
-        public int Run(string command, NativeOptions options, SiteTickets tickets)
+        public int Run(string command, GivenOptions options, SiteTickets tickets)
         {
             var ticket = tickets.Find(id);
             if (command == "cleanup") return Cleanup(ticket);
@@ -161,7 +161,7 @@ internal sealed class CrmTicketTool : NativeTool
         }
 
         /// <summary>A ticket manager grants a ticket and writes its owner and term in one call. A null value deletes.</summary>
-        private static IEnumerable<(string Name, string? Value)> Changes(NativeOptions options)
+        private static IEnumerable<(string Name, string? Value)> Changes(GivenOptions options)
         {
             var values = new Queue<string>(options.All("attr-value"));
             foreach (var (option, argument) in options.Given)

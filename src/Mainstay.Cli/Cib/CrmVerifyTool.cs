@@ -12,7 +12,7 @@ internal sealed class CrmVerifyTool : NativeTool
     protected override string Summary => "Check a configuration for errors and warnings";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('L', "live-check", null, "Check the running cluster's configuration"),
         new('x', "xml-file", "FILE", "Check the configuration in this file"),
@@ -23,7 +23,7 @@ internal sealed class CrmVerifyTool : NativeTool
     ];
 
     /// <inheritdoc/>
-    protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         CibLoad loaded;
         if (options["xml-file"] is { } file)
@@ -55,7 +55,7 @@ internal sealed class CrmVerifyTool : NativeTool
         return Check(context, options, output, loaded.Document);
     }
 
-    private static int Check(ToolContext context, NativeOptions options, NativeOutput output, CibDocument document)
+    private static int Check(ToolContext context, GivenOptions options, NativeOutput output, CibDocument document)
     {
         if (options["save-xml"] is { } target)
         {

@@ -18,7 +18,7 @@ internal sealed class Iso8601Tool : NativeTool
     protected override string Summary => "Display and parse ISO 8601 dates and times";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('n', "now", null, "Display the current date/time"),
         new('d', "date", "DATE", "Parse an ISO 8601 date/time, e.g. '2019-09-24 00:30:00 +01:00' or '2019-040'"),
@@ -33,7 +33,7 @@ internal sealed class Iso8601Tool : NativeTool
     ];
 
     /// <inheritdoc/>
-    protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         var clock = context.Now;
         var now = new CibDateTime(clock.ToUnixTimeSeconds(), (int)clock.Offset.TotalSeconds);
@@ -85,7 +85,7 @@ internal sealed class Iso8601Tool : NativeTool
         return Judge(options, output, date);
     }
 
-    private static int Judge(NativeOptions options, NativeOutput output, CibDateTime? date)
+    private static int Judge(GivenOptions options, NativeOutput output, CibDateTime? date)
     {
         if (options["expected"] is { } expected)
         {
@@ -113,7 +113,7 @@ internal sealed class Iso8601Tool : NativeTool
         output.Element(new XElement(element, text));
     }
 
-    private static string Text(CibDateTime date, NativeOptions options, bool keepOffset = false)
+    private static string Text(CibDateTime date, GivenOptions options, bool keepOffset = false)
     {
         var shown = keepOffset || options.Has("local") ? date : date.ToUtc();
         if (options.Has("seconds"))

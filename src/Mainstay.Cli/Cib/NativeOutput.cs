@@ -19,7 +19,7 @@ internal sealed class NativeOutput
 
     private readonly string? _file;
 
-    private NativeOutput(ToolContext context, string tool, IReadOnlyList<string> args, NativeOptions options)
+    private NativeOutput(ToolContext context, string tool, IReadOnlyList<string> args, GivenOptions options)
     {
         _context = context;
         _tool = tool;
@@ -30,7 +30,7 @@ internal sealed class NativeOutput
     }
 
     /// <summary>The options every tool with formatted output has.</summary>
-    public static IReadOnlyList<NativeOption> Options { get; } =
+    public static IReadOnlyList<Option> Options { get; } =
     [
         new('?', "help", null, "Show this help and exit"),
         new('h', "help", null, ""),
@@ -56,7 +56,7 @@ internal sealed class NativeOutput
     public bool HasElements => _elements.Count > 0;
 
     /// <summary>The output a command line asks for.</summary>
-    public static NativeOutput Create(ToolContext context, string tool, IReadOnlyList<string> args, NativeOptions options)
+    public static NativeOutput Create(ToolContext context, string tool, IReadOnlyList<string> args, GivenOptions options)
         => new(context, tool, args, options);
 
     /// <summary>A line of text output; XML output has elements instead.</summary>

@@ -12,7 +12,7 @@ internal abstract class NativeTool : ITool
     protected abstract string Summary { get; }
 
     /// <summary>The tool's own options.</summary>
-    protected abstract IReadOnlyList<NativeOption> Options { get; }
+    protected abstract IReadOnlyList<Option> Options { get; }
 
     /// <summary>Output formats besides text, xml and none.</summary>
     protected virtual IReadOnlyList<string> MoreFormats => [];
@@ -21,8 +21,8 @@ internal abstract class NativeTool : ITool
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
         // The tool's own letters win: -Q is "query" for one tool and "quiet" for the others.
-        List<NativeOption> known = [.. Options, .. NativeOutput.Options];
-        var options = NativeOptions.Parse(known, args);
+        List<Option> known = [.. Options, .. NativeOutput.Options];
+        var options = OptionReader.Read(known, args, new NativeDialect());
         var output = NativeOutput.Create(context, Name, args, options);
         if (options.Error is not null)
         {
@@ -51,9 +51,9 @@ internal abstract class NativeTool : ITool
     }
 
     /// <summary>Does the tool's work.</summary>
-    protected abstract int Run(ToolContext context, NativeOptions options, NativeOutput output);
+    protected abstract int Run(ToolContext context, GivenOptions options, NativeOutput output);
 
-    private string Help(IReadOnlyList<NativeOption> known)
+    private string Help(IReadOnlyList<Option> known)
     {
         const int Column = 30;
         var text = new StringBuilder($"Usage:\n  {Name} [OPTION...]\n\n{Summary}\n\nOptions:\n");

@@ -27,39 +27,17 @@ internal sealed record DemoOptions(bool Keep, bool Interactive, string? Director
     /// <summary>Reads the command line; <paramref name="error"/> says what is wrong with it.</summary>
     public static DemoOptions? Parse(IReadOnlyList<string> args, out string error)
     {
-        error = "";
-        var options = new DemoOptions(Keep: false, Interactive: false, Directory: null, TokenMs: 1000);
-        for (var index = 0; index < args.Count; index++)
+        var given = OptionReader.ReadWithoutOperands(
+            [Option.Flag("keep"), Option.Flag("interactive"), Option.Valued("directory"), Option.Valued("token")], args);
+        error = given.Error ?? (given["directory"] is "" ? "--directory needs a value" : "");
+        if (!int.TryParse(given["token"] ?? "1000", NumberStyles.None, CultureInfo.InvariantCulture, out var token)
+            || token is < 30 or > 30_000)
         {
-            switch (args[index])
-            {
-                case "--keep":
-                    options = options with { Keep = true };
-                    break;
-                case "--interactive":
-                    options = options with { Interactive = true };
-                    break;
-                case "--directory" when index + 1 < args.Count:
-                    options = options with { Directory = Path.GetFullPath(args[++index]) };
-                    break;
-                case "--token" when index + 1 < args.Count:
-                    if (!int.TryParse(args[++index], NumberStyles.None, CultureInfo.InvariantCulture, out var token)
-                        || token is < 30 or > 30_000)
-                    {
-                        error = $"--token takes milliseconds from 30 to 30000, not '{args[index]}'";
-                        return null;
-                    }
-
-                    options = options with { TokenMs = token };
-                    break;
-                default:
-                    error = args[index] is "--directory" or "--token"
-                        ? $"{args[index]} needs a value"
-                        : $"unknown option '{args[index]}'";
-                    return null;
-            }
+            error = $"--token takes milliseconds from 30 to 30000, not '{given["token"]}'";
         }
 
-        return options;
+        if (error.Length > 0) return null;
+        var directory = given["directory"] is { } named ? Path.GetFullPath(named) : null;
+        return new DemoOptions(given.Has("keep"), given.Has("interactive"), directory, token);
     }
 }

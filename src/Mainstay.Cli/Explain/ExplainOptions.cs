@@ -43,46 +43,24 @@ internal sealed record ExplainOptions
     /// <summary>Reads the arguments; null with a problem if they are wrong.</summary>
     public static ExplainOptions? Parse(IReadOnlyList<string> args, out string? problem)
     {
-        var options = new ExplainOptions();
-        var words = new List<string>();
-        problem = null;
-        for (int i = 0; i < args.Count && problem is null; i++)
+        Option[] known =
+        [
+            Option.Flag("help", 'h'), Option.Valued("file", 'f'), Option.Valued("set-datetime", 't'), Option.Valued("output-format"),
+            Option.Flag("no-changes"),
+        ];
+        var given = OptionReader.Read(known, args);
+        var format = given["output-format"] ?? "text";
+        problem = given.Error ?? (format is "text" or "json" ? null : $"--output-format is text or json, not '{format}'");
+        var options = new ExplainOptions
         {
-            string? Value(string name)
-            {
-                if (args[i].StartsWith(name + "=", StringComparison.Ordinal)) return args[i][(name.Length + 1)..];
-                return i + 1 < args.Count ? args[++i] : null;
-            }
-
-            string word = args[i].Split('=')[0];
-            switch (word)
-            {
-                case "--help" or "-h":
-                    return options with { Help = true };
-                case "--file" or "-f":
-                    options = options with { File = Value(word) };
-                    if (options.File is null) problem = "--file needs the name of a CIB file";
-                    break;
-                case "--set-datetime" or "-t":
-                    options = options with { Date = Value(word) };
-                    if (options.Date is null) problem = "--set-datetime needs a date";
-                    break;
-                case "--output-format":
-                    string? format = Value(word);
-                    if (format is not ("text" or "json")) problem = $"--output-format is text or json, not '{format}'";
-                    options = options with { IsJson = format == "json" };
-                    break;
-                case "--no-changes":
-                    options = options with { TriesChanges = false };
-                    break;
-                default:
-                    if (word.StartsWith('-')) problem = $"there is no option '{word}'";
-                    words.Add(args[i]);
-                    break;
-            }
-        }
-
-        return problem is null ? WithSubject(options, words, out problem) : null;
+            Help = given.Has("help"),
+            File = given["file"],
+            Date = given["set-datetime"],
+            IsJson = format == "json",
+            TriesChanges = !given.Has("no-changes"),
+        };
+        if (options.Help) return options;
+        return problem is null ? WithSubject(options, given.Rest, out problem) : null;
     }
 
     private static ExplainOptions? WithSubject(ExplainOptions options, List<string> words, out string? problem)

@@ -50,12 +50,14 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
 
     protected override ulong DefaultCount => 100;
 
+    protected override IReadOnlyList<string> OwnOptions => ["record", "profile", "nodes", "time"];
+
     protected override CampaignOptions? Take(string name, string value) => name switch
     {
-        "--record" when value.Length > 0 => this with { Record = value },
-        "--profile" when ParseProfile(value) is { } profile => this with { Profile = profile },
-        "--nodes" when ParseNumber(value) is >= 1 and <= NodesMax and var nodes => this with { Nodes = (int)nodes },
-        "--time" when ParseTime(value) is { } time => this with { Time = time },
+        "record" when value.Length > 0 => this with { Record = value },
+        "profile" when ParseProfile(value) is { } profile => this with { Profile = profile },
+        "nodes" when ParseNumber(value) is >= 1 and <= NodesMax and var nodes => this with { Nodes = (int)nodes },
+        "time" when ParseTime(value) is { } time => this with { Time = time },
         _ => null,
     };
 

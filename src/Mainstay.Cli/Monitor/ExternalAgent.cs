@@ -24,7 +24,7 @@ internal sealed class ExternalAgent
     private readonly bool _watchesFencing;
     private HashSet<string>? _known;
 
-    private ExternalAgent(ToolContext context, NativeOptions options)
+    private ExternalAgent(ToolContext context, GivenOptions options)
     {
         _context = context;
         _program = options["external-agent"] ?? "";
@@ -33,7 +33,7 @@ internal sealed class ExternalAgent
     }
 
     /// <summary>Runs until interrupted, or with <c>--daemonize</c> goes on in the background.</summary>
-    public static int Run(ToolContext context, IReadOnlyList<string> args, NativeOptions options, TimeSpan interval)
+    public static int Run(ToolContext context, IReadOnlyList<string> args, GivenOptions options, TimeSpan interval)
     {
         if (!File.Exists(options["external-agent"]))
         {

@@ -20,7 +20,7 @@ internal static class MonitorArguments
 
     /// <summary>Reads the options, in their order.</summary>
     /// <exception cref="CommandFailure">A section is unknown.</exception>
-    public static MonitorOptions Read(NativeOptions options, bool isXml)
+    public static MonitorOptions Read(GivenOptions options, bool isXml)
     {
         var defaults = isXml ? StatusSections.All : StatusSections.Default;
         var sections = defaults;

@@ -7,7 +7,7 @@ namespace Mainstay.Cli.Monitor;
 /// <summary><c>crm_mon</c>: the status, once or again and again (spec/cli-crm.md section 4).</summary>
 internal sealed class MonitorTool : ClusterTools.ClusterTool
 {
-    private static readonly NativeOption[] s_options =
+    private static readonly Option[] s_options =
     [
         new('1', "one-shot", null, "Print the status once"),
         new('X', "as-xml", null, "Old form of --output-as=xml"),
@@ -48,13 +48,13 @@ internal sealed class MonitorTool : ClusterTools.ClusterTool
     protected override string Summary => "Show the status of the cluster";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options => s_options;
+    protected override IReadOnlyList<Option> Options => s_options;
 
     /// <inheritdoc/>
     protected override IReadOnlyList<string> MoreFormats => ["console", "html"];
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (options.Rest.Count > 0) return output.Usage($"unexpected argument '{options.Rest[0]}'");
         var args = output.Arguments;
@@ -87,7 +87,7 @@ internal sealed class MonitorTool : ClusterTools.ClusterTool
         return 0;
     }
 
-    private static int Print(ToolContext context, NativeOptions options, string format, MonitorOptions wanted, NativeOutput output)
+    private static int Print(ToolContext context, GivenOptions options, string format, MonitorOptions wanted, NativeOutput output)
     {
         var now = context.Now;
         var snapshot = SnapshotSource.Read(context, options["xml-file"], now, wanted.Shows(StatusSections.Bans | StatusSections.Tickets));

@@ -12,7 +12,7 @@ internal static class StatusHtml
         + ".maint, .standby, .rsc-managed { color: blue } .warning { font-weight: bold }";
 
     /// <summary>The whole page; with an interval the browser loads it again and again.</summary>
-    public static string Print(IEnumerable<StatusBlock> blocks, NativeOptions options, TimeSpan? interval)
+    public static string Print(IEnumerable<StatusBlock> blocks, GivenOptions options, TimeSpan? interval)
     {
         var page = new StringBuilder(options.Has("html-cgi") ? "Content-Type: text/html\n\n" : "");
         page.Append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");

@@ -22,7 +22,7 @@ internal static class AgentActionCommand
     /// <param name="output">Where the result goes.</param>
     /// <param name="command">The command with its level, if it has one.</param>
     /// <param name="timeoutMs">The limit asked for; 0: that of the resource's operation.</param>
-    public static int Run(ToolContext context, NativeOptions options, NativeOutput output, GivenOption command, int timeoutMs)
+    public static int Run(ToolContext context, GivenOptions options, NativeOutput output, GivenOption command, int timeoutMs)
     {
         if (options.All("option").FirstOrDefault(pair => pair.IndexOf('=', StringComparison.Ordinal) <= 0) is { } wrong)
         {
@@ -60,7 +60,7 @@ internal static class AgentActionCommand
         return Report(output, options, command.Name, isFree ? null : id, overrides, result);
     }
 
-    private static AgentId Named(NativeOptions options)
+    private static AgentId Named(GivenOptions options)
     {
         var agent = AgentId.FromAttributes(options["class"] ?? "", options["provider"], options["agent"] ?? "");
         var isWhole = agent.Type.Length > 0 && (agent.Standard != AgentStandard.Ocf || agent.Provider.Length > 0);
@@ -105,7 +105,7 @@ internal static class AgentActionCommand
     }
 
     private static int Report(
-        NativeOutput output, NativeOptions options, string command, string? id, Dictionary<string, string> overrides, ActionResult result)
+        NativeOutput output, GivenOptions options, string command, string? id, Dictionary<string, string> overrides, ActionResult result)
     {
         var agent = result.Action.Agent;
         var isDone = result.Status == ExecutionStatus.Done;

@@ -16,7 +16,7 @@ internal sealed class AttrdUpdaterTool : ClusterTool
     protected override string Summary => "Query and change transient node attributes";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('n', "name", "NAME", "The attribute"),
         new('P', "pattern", "PATTERN", "With an update or delete: all whose names match this regular expression"),
@@ -42,7 +42,7 @@ internal sealed class AttrdUpdaterTool : ClusterTool
     ];
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         // Four agents say "state" where they mean "status" when they stop: their attribute goes too (spec/agents.md section 14.1).
         if (options["lifetime"] is not (null or "reboot" or "status" or "state") and { } lifetime)
@@ -75,7 +75,7 @@ internal sealed class AttrdUpdaterTool : ClusterTool
         return options["name"] is { } name ? Query(context, options, output, name) : output.Usage("--pattern cannot be used with a query");
     }
 
-    private static int Change(ToolContext context, NativeOptions options, NativeOutput output, string? value)
+    private static int Change(ToolContext context, GivenOptions options, NativeOutput output, string? value)
     {
         long? dampening = null;
         if (options["delay"] is { } delay)
@@ -114,7 +114,7 @@ internal sealed class AttrdUpdaterTool : ClusterTool
         return output.Finish(NativeExit.Ok);
     }
 
-    private static int Query(ToolContext context, NativeOptions options, NativeOutput output, string name)
+    private static int Query(ToolContext context, GivenOptions options, NativeOutput output, string name)
     {
         var values = Values(context, name);
         if (values.Count == 0)

@@ -36,7 +36,7 @@ internal sealed record AttributeTarget
 
     /// <summary>Reads the options.</summary>
     /// <exception cref="CommandFailure">They contradict each other or say too little.</exception>
-    public static AttributeTarget Read(ToolContext context, NativeOptions options)
+    public static AttributeTarget Read(ToolContext context, GivenOptions options)
     {
         var name = options["name"] is { Length: > 0 } given ? given : null;
         var lifetime = options["lifetime"];
@@ -77,7 +77,7 @@ internal sealed record AttributeTarget
         }
     }
 
-    private static string SectionOf(NativeOptions options, string? lifetime)
+    private static string SectionOf(GivenOptions options, string? lifetime)
     {
         var ofLifetime = lifetime switch
         {

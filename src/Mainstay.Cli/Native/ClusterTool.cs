@@ -6,7 +6,7 @@ namespace Mainstay.Cli.ClusterTools;
 internal abstract class ClusterTool : NativeTool
 {
     /// <inheritdoc/>
-    protected sealed override int Run(ToolContext context, NativeOptions options, NativeOutput output)
+    protected sealed override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         try
         {
@@ -20,5 +20,5 @@ internal abstract class ClusterTool : NativeTool
 
     /// <summary>Does the tool's work.</summary>
     /// <exception cref="CommandFailure">It cannot be done.</exception>
-    protected abstract int Execute(ToolContext context, NativeOptions options, NativeOutput output);
+    protected abstract int Execute(ToolContext context, GivenOptions options, NativeOutput output);
 }

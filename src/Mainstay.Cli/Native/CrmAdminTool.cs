@@ -18,7 +18,7 @@ internal sealed class CrmAdminTool : ClusterTool
     protected override string Summary => "Query the cluster manager";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('D', "dc_lookup", null, "Show the node that coordinates the cluster"),
         new('S', "status", "NODE", "Show the state of the manager of a node"),
@@ -32,7 +32,7 @@ internal sealed class CrmAdminTool : ClusterTool
     ];
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (options["nodes"] is { } kinds)
         {
@@ -57,7 +57,7 @@ internal sealed class CrmAdminTool : ClusterTool
     private static ManagerStatus Status(ToolContext context) =>
         Manager.Ask(context, static (client, token) => client.GetStatusAsync(token));
 
-    private static int Nodes(ToolContext context, NativeOptions options, NativeOutput output, string kinds)
+    private static int Nodes(ToolContext context, GivenOptions options, NativeOutput output, string kinds)
     {
         var wanted = kinds is "" or "all" ? s_kinds : kinds.Split(',');
         if (wanted.FirstOrDefault(kind => !s_kinds.Contains(kind)) is { } unknown)

@@ -12,7 +12,7 @@ internal sealed class CrmAttributeTool : ClusterTool
     protected override string Summary => "Query and change node attributes and cluster options";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('n', "name", "NAME", "The attribute or option"),
         new('P', "pattern", "PATTERN", "All whose names match this regular expression"),
@@ -46,7 +46,7 @@ internal sealed class CrmAttributeTool : ClusterTool
     ];
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (options["list-options"] is { } type)
         {
@@ -75,7 +75,7 @@ internal sealed class CrmAttributeTool : ClusterTool
         return Query(context, options, output, target);
     }
 
-    private static int Query(ToolContext context, NativeOptions options, NativeOutput output, AttributeTarget target)
+    private static int Query(ToolContext context, GivenOptions options, NativeOutput output, AttributeTarget target)
     {
         var found = AttributeCommands.Read(context, target);
         if (found.Count == 0 && options["default"] is { } fallback)

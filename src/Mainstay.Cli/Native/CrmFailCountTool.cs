@@ -18,7 +18,7 @@ internal sealed class CrmFailCountTool : ClusterTool
     protected override string Summary => "Query and delete fail counts";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('G', "query", null, "Show the fail count (default)"),
         new('D', "delete", null, "Delete the recorded failures"),
@@ -37,7 +37,7 @@ internal sealed class CrmFailCountTool : ClusterTool
     ];
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         var resource = options["resource"] ?? context.Environment("OCF_RESOURCE_INSTANCE");
         if (string.IsNullOrEmpty(resource))
@@ -71,7 +71,7 @@ internal sealed class CrmFailCountTool : ClusterTool
     private static IEnumerable<FailCount> Counts(ToolContext context, string node) =>
         FailCounts.Read(CibEditor.Open(context).Document.Xml).Where(count => count.Node.Equals(node, StringComparison.OrdinalIgnoreCase));
 
-    private static int Delete(ToolContext context, NativeOptions options, NativeOutput output, string resource, string node)
+    private static int Delete(ToolContext context, GivenOptions options, NativeOutput output, string resource, string node)
     {
         if (!CibEditor.IsFile(context))
         {

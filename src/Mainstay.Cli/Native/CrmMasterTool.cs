@@ -13,7 +13,7 @@ internal sealed class CrmMasterTool : ClusterTool
     protected override string Summary => "Query and change a promotion score (deprecated: use crm_attribute --promotion)";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('G', "query", null, "Show the score (default)"),
         new('v', "update", "VALUE", "Set the score"),
@@ -32,7 +32,7 @@ internal sealed class CrmMasterTool : ClusterTool
     ];
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         var resource = options["resource"] ?? context.Environment("OCF_RESOURCE_INSTANCE");
         if (string.IsNullOrEmpty(resource))

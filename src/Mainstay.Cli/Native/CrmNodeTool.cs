@@ -20,7 +20,7 @@ internal sealed class CrmNodeTool : ClusterTool
     protected override string Summary => "Show this node, its peers and the quorum";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('n', "name", null, "Show the name of this node"),
         new('i', "cluster-id", null, "Show the id of this node"),
@@ -34,7 +34,7 @@ internal sealed class CrmNodeTool : ClusterTool
     ];
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         var command = options.Given.LastOrDefault(option => s_commands.Contains(option.Name));
         if (command.Name is null)
@@ -111,7 +111,7 @@ internal sealed class CrmNodeTool : ClusterTool
             : output.Fail(NoHost, $"crm_node: Node {id} is not known to the cluster");
     }
 
-    private static int Remove(ToolContext context, NativeOptions options, NativeOutput output, ManagerStatus status, string name)
+    private static int Remove(ToolContext context, GivenOptions options, NativeOutput output, ManagerStatus status, string name)
     {
         if (!options.Has("force"))
         {

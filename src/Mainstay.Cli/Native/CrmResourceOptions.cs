@@ -6,7 +6,7 @@ namespace Mainstay.Cli.ClusterTools;
 internal static class CrmResourceOptions
 {
     /// <summary>All options.</summary>
-    public static readonly IReadOnlyList<NativeOption> All =
+    public static readonly IReadOnlyList<Option> All =
     [
         new('L', "list", null, "List all resources with their state (default)"),
         new('l', "list-raw", null, "List the IDs of all primitives, with their instances"),

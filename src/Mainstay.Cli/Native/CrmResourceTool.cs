@@ -24,10 +24,10 @@ internal sealed class CrmResourceTool : ClusterTool
     protected override string Summary => "Query and control resources";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } = CrmResourceOptions.All;
+    protected override IReadOnlyList<Option> Options { get; } = CrmResourceOptions.All;
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (options.Rest.Count > 0 && !options.Has("digests"))
         {
@@ -69,7 +69,7 @@ internal sealed class CrmResourceTool : ClusterTool
         };
     }
 
-    private static string? AgentProblem(NativeOptions options, string command)
+    private static string? AgentProblem(GivenOptions options, string command)
     {
         const string Names = "--class, --agent, and --provider";
         if (!options.Has("class") && !options.Has("agent") && !options.Has("provider")) return null;
@@ -82,7 +82,7 @@ internal sealed class CrmResourceTool : ClusterTool
         return options.Has("provider") && options["class"] is not (null or "ocf") ? "--provider is supported only with --class=ocf" : null;
     }
 
-    private static TimeSpan Timeout(NativeOptions options) => options["timeout"] is not { } text ? TimeSpan.FromHours(1)
+    private static TimeSpan Timeout(GivenOptions options) => options["timeout"] is not { } text ? TimeSpan.FromHours(1)
         : Interval.TryParse(text, out var milliseconds) ? TimeSpan.FromMilliseconds(milliseconds)
         : throw new CommandFailure($"'{text}' is no time for --timeout", NativeExit.Usage);
 }

@@ -14,7 +14,7 @@ internal sealed class CrmStandbyTool : ClusterTool
     protected override string Summary => "Query and change the standby mode of a node, in which it runs no resources";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('G', "query", null, "Show the standby mode (on or off; default)"),
         new('v', "update", "VALUE", "Set the standby mode: on or off"),
@@ -32,7 +32,7 @@ internal sealed class CrmStandbyTool : ClusterTool
     ];
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         var sections = options["lifetime"] switch
         {

@@ -24,7 +24,7 @@ internal static class FencingHistoryText
     }
 
     /// <summary><c>--history NODE</c>.</summary>
-    public static int Print(ToolContext context, NativeOptions options, NativeOutput output, string node)
+    public static int Print(ToolContext context, GivenOptions options, NativeOutput output, string node)
     {
         if (options.Has("cleanup"))
         {

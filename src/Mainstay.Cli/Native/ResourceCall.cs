@@ -11,7 +11,7 @@ internal sealed class ResourceCall
 {
     private readonly Lazy<ClusterSnapshot> _snapshot;
 
-    private ResourceCall(ToolContext context, NativeOptions options, NativeOutput output, CibEditor editor)
+    private ResourceCall(ToolContext context, GivenOptions options, NativeOutput output, CibEditor editor)
     {
         Context = context;
         Options = options;
@@ -25,7 +25,7 @@ internal sealed class ResourceCall
     public ToolContext Context { get; }
 
     /// <summary>The options.</summary>
-    public NativeOptions Options { get; }
+    public GivenOptions Options { get; }
 
     /// <summary>Where results go.</summary>
     public NativeOutput Output { get; }
@@ -58,7 +58,7 @@ internal sealed class ResourceCall
     public string RequiredNode => Node ?? throw new CommandFailure("Must supply a node name with -N/--node", NativeExit.Usage);
 
     /// <summary>Reads the CIB and checks resource and node.</summary>
-    public static ResourceCall Open(ToolContext context, NativeOptions options, NativeOutput output, bool needsResource = true)
+    public static ResourceCall Open(ToolContext context, GivenOptions options, NativeOutput output, bool needsResource = true)
     {
         if (needsResource && string.IsNullOrEmpty(options["resource"]))
         {

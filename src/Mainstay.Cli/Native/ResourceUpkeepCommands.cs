@@ -10,7 +10,7 @@ namespace Mainstay.Cli.ClusterTools;
 internal static class ResourceUpkeepCommands
 {
     /// <summary><c>--cleanup</c> and <c>--refresh</c>.</summary>
-    public static int Forget(ToolContext context, NativeOptions options, NativeOutput output, bool isRefresh)
+    public static int Forget(ToolContext context, GivenOptions options, NativeOutput output, bool isRefresh)
     {
         var call = options.Has("resource") || CibEditor.IsFile(context)
             ? ResourceCall.Open(context, options, output, needsResource: false) : null;

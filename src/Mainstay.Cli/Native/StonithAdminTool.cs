@@ -23,7 +23,7 @@ internal sealed class StonithAdminTool : ClusterTool
     protected override string Summary => "Query and use the fence devices";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options { get; } =
+    protected override IReadOnlyList<Option> Options { get; } =
     [
         new('l', "list", "HOST", "List the devices that can fence this host"),
         new('L', "list-registered", null, "List all devices in use"),
@@ -58,7 +58,7 @@ internal sealed class StonithAdminTool : ClusterTool
     ];
 
     /// <inheritdoc/>
-    protected override int Execute(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
         var command = options.Given.FirstOrDefault(
             option => option.Name is "list" or "list-registered" or "list-installed" or "list-targets"
@@ -89,7 +89,7 @@ internal sealed class StonithAdminTool : ClusterTool
         };
     }
 
-    private static int Define(ToolContext context, NativeOptions options, NativeOutput output, string command, string name)
+    private static int Define(ToolContext context, GivenOptions options, NativeOutput output, string command, string name)
     {
         switch (command)
         {
@@ -108,7 +108,7 @@ internal sealed class StonithAdminTool : ClusterTool
     private static int Installed(ToolContext context, NativeOutput output) => Items(
         output, "installed fence devices", "fence device", InstalledAgents.Open(context).Types(AgentStandard.Stonith, string.Empty));
 
-    private static int Metadata(ToolContext context, NativeOptions options, NativeOutput output)
+    private static int Metadata(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (options["agent"] is not { Length: > 0 } agent)
         {
@@ -125,7 +125,7 @@ internal sealed class StonithAdminTool : ClusterTool
         return output.Finish(NativeExit.Ok);
     }
 
-    private static int Validate(ToolContext context, NativeOptions options, NativeOutput output)
+    private static int Validate(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (options["agent"] is not { Length: > 0 } agent)
         {
@@ -147,7 +147,7 @@ internal sealed class StonithAdminTool : ClusterTool
         return output.Finish(result.IsSuccess ? NativeExit.Ok : NativeExit.Error);
     }
 
-    private static Dictionary<string, string> Parameters(ToolContext context, NativeOptions options)
+    private static Dictionary<string, string> Parameters(ToolContext context, GivenOptions options)
     {
         var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
         var pairs = options.All("option")
@@ -165,7 +165,7 @@ internal sealed class StonithAdminTool : ClusterTool
         return parameters;
     }
 
-    private static int TimeLimit(NativeOptions options) => (int)Math.Min(int.MaxValue, Milliseconds(options, "timeout", 0));
+    private static int TimeLimit(GivenOptions options) => (int)Math.Min(int.MaxValue, Milliseconds(options, "timeout", 0));
 
     private static int Items(NativeOutput output, string heading, string what, IEnumerable<string> names)
     {
@@ -206,7 +206,7 @@ internal sealed class StonithAdminTool : ClusterTool
     // A device that finds its targets by itself may know any of them: only its agent could tell, on the host that runs it.
     private static bool CanFence(FenceDevice device, string host) => device.StaticTargets.Count == 0 || device.IsStaticTarget(host);
 
-    private static int Fence(ToolContext context, NativeOptions options, NativeOutput output, string host, string action)
+    private static int Fence(ToolContext context, GivenOptions options, NativeOutput output, string host, string action)
     {
         var request = new ApiFenceRequest
         {
@@ -220,17 +220,17 @@ internal sealed class StonithAdminTool : ClusterTool
         return output.Finish(NativeExit.Ok);
     }
 
-    private static int Confirm(ToolContext context, NativeOptions options, NativeOutput output, string host)
+    private static int Confirm(ToolContext context, GivenOptions options, NativeOutput output, string host)
     {
         var request = new ConfirmFencedRequest { Force = true, Client = Client(context, options) };
         Manager.Ask(context, (client, token) => client.ConfirmFencedAsync(Host(context, options, host), request, token));
         return output.Finish(NativeExit.Ok);
     }
 
-    private static string Client(ToolContext context, NativeOptions options) =>
+    private static string Client(ToolContext context, GivenOptions options) =>
         options["tag"] ?? string.Create(CultureInfo.InvariantCulture, $"{context.InvokedName}.{Environment.ProcessId}");
 
-    private static string Host(ToolContext context, NativeOptions options, string host)
+    private static string Host(ToolContext context, GivenOptions options, string host)
     {
         if (!options.Has("as-node-id"))
         {
@@ -242,7 +242,7 @@ internal sealed class StonithAdminTool : ClusterTool
             ?? throw new CommandFailure($"there is no node with the id {host}", NativeExit.NoSuchObject);
     }
 
-    private static long Milliseconds(NativeOptions options, string name, long fallback) => options[name] is not { } text ? fallback
+    private static long Milliseconds(GivenOptions options, string name, long fallback) => options[name] is not { } text ? fallback
         : Interval.TryParse(text, out var milliseconds) ? milliseconds
         : throw new CommandFailure(
             $"'{text}' is no time for --{name}: give seconds, or a number with a unit such as 2min", NativeExit.Usage);

@@ -17,14 +17,12 @@ internal sealed class PcsOptions
         "overwrite", "promoted", "quiet", "safe", "show-secrets", "simulate", "skip-offline", "start", "strict", "version", "watch", "yes",
     ];
 
-    private static readonly Dictionary<char, (string Name, bool HasValue)> s_short = new()
-    {
-        ['f'] = ("f", true),
-        ['u'] = ("u", true),
-        ['p'] = ("p", true),
-        ['h'] = ("help", false),
-        ['V'] = ("full", false),
-    };
+    private static readonly Option[] s_known =
+    [
+        .. s_withValue.Select(name => Option.Valued(name)), .. s_flags.Select(name => Option.Flag(name)),
+        Option.Valued("wait") with { IsOptional = true }, Option.Valued("", 'f'), Option.Valued("", 'u'), Option.Valued("", 'p'),
+        new('h', "", AliasOf: "help"), new('V', "", AliasOf: "full"),
+    ];
 
     // Understood by every command; a command's own options are listed with it.
     private static readonly string[] s_everywhere =
@@ -48,9 +46,6 @@ internal sealed class PcsOptions
     /// <summary>The value of an option; <see langword="null"/> where it was not given, empty for a flag.</summary>
     public string? this[string name] => _values.GetValueOrDefault(name);
 
-    /// <summary>All long option names, for completion.</summary>
-    public static IEnumerable<string> KnownNames => s_withValue.Concat(s_flags).Append("wait").Select(n => "--" + n);
-
     /// <summary>Whether the option was given.</summary>
     public bool Has(string name) => _values.ContainsKey(name);
 
@@ -59,30 +54,14 @@ internal sealed class PcsOptions
     public static PcsOptions Parse(IReadOnlyList<string> args)
     {
         var result = new PcsOptions();
-        for (var index = 0; index < args.Count; index++)
+        var given = OptionReader.Read(s_known, args, new PcsDialect());
+        foreach (var (name, value) in given.Given)
         {
-            var arg = args[index];
-            if (arg == "--")
-            {
-                result.Words.AddRange(args.Skip(index + 1));
-                break;
-            }
-
-            if (arg.StartsWith("--", StringComparison.Ordinal))
-            {
-                result.AddLong(arg[2..], args, ref index);
-            }
-            else if (arg.Length > 1 && arg[0] == '-' && !LooksLikeScore(arg))
-            {
-                result.AddShort(arg, args, ref index);
-            }
-            else
-            {
-                result.Words.Add(arg);
-            }
+            if (!result._values.TryAdd(name, value)) throw new CommandFailure($"{Dashed(name)} can only be used once");
         }
 
-        return result;
+        result.Words.AddRange(given.Rest);
+        return given.Error is null ? result : throw new CommandFailure(given.Error);
     }
 
     /// <summary>Refuses options that the command does not know.</summary>
@@ -111,73 +90,4 @@ internal sealed class PcsOptions
 
     /// <summary>The option as the user types it.</summary>
     public static string Dashed(string name) => name.Length == 1 ? "-" + name : "--" + name;
-
-    private static bool LooksLikeScore(string arg) =>
-        string.Equals(arg, "-INFINITY", StringComparison.OrdinalIgnoreCase) || char.IsAsciiDigit(arg[1]);
-
-    private void AddLong(string text, IReadOnlyList<string> args, ref int index)
-    {
-        var equals = text.IndexOf('=', StringComparison.Ordinal);
-        var name = equals < 0 ? text : text[..equals];
-        var value = equals < 0 ? null : text[(equals + 1)..];
-        if (name == "wait")
-        {
-            Add(name, value ?? "");
-            return;
-        }
-
-        if (s_withValue.Contains(name, StringComparer.Ordinal))
-        {
-            Add(name, value ?? ValueOf(name, args, ref index));
-            return;
-        }
-
-        if (!s_flags.Contains(name, StringComparer.Ordinal))
-        {
-            throw new CommandFailure(
-                $"option --{name} not recognized{Suggestion.For("--" + name, KnownNames)}; "
-                + "words after a bare '--' are never taken as options");
-        }
-
-        if (value is not null)
-        {
-            throw new CommandFailure($"option --{name} must not have an argument");
-        }
-
-        Add(name, "");
-    }
-
-    private void AddShort(string arg, IReadOnlyList<string> args, ref int index)
-    {
-        if (!s_short.TryGetValue(arg[1], out var option))
-        {
-            throw new CommandFailure($"option -{arg[1]} not recognized; words after a bare '--' are never taken as options");
-        }
-
-        if (!option.HasValue)
-        {
-            Add(option.Name, "");
-            return;
-        }
-
-        Add(option.Name, arg.Length > 2 ? arg[2..] : ValueOf(option.Name, args, ref index));
-    }
-
-    private static string ValueOf(string name, IReadOnlyList<string> args, ref int index)
-    {
-        if (index + 1 >= args.Count)
-        {
-            throw new CommandFailure($"option {Dashed(name)} requires argument");
-        }
-
-        return args[++index];
-    }
-
-    private void Add(string name, string value)
-    {
-        if (!_values.TryAdd(name, value))
-        {
-            throw new CommandFailure($"{Dashed(name)} can only be used once");
-        }
-    }
 }

@@ -38,51 +38,31 @@ internal sealed record ReplayOptions
     /// <param name="problem">What is wrong.</param>
     public static ReplayOptions? Parse(IReadOnlyList<string> args, DateTimeOffset clock, out string? problem)
     {
-        var options = new ReplayOptions();
-        problem = null;
-        for (int i = 0; i < args.Count && problem is null; i++)
+        Option[] known =
+        [
+            Option.Valued("from"), Option.Valued("to"), Option.Valued("node"), Option.Valued("why"),
+            Option.Flag("verbose", 'v'), Option.Flag("json"), Option.Flag("step"), Option.Flag("help", 'h'),
+        ];
+        var given = OptionReader.Read(known, args);
+        problem = given.Error ?? given.Rest switch
         {
-            var (name, value) = args[i].StartsWith("--", StringComparison.Ordinal) && args[i].Split('=', 2) is [var left, var right]
-                ? (left, right)
-                : (args[i], null);
-            if (name is "--from" or "--to" or "--node" or "--why" && value is null)
-            {
-                value = i + 1 < args.Count ? args[++i] : null;
-                if (value is null)
-                {
-                    problem = $"{name} needs a value";
-                    return null;
-                }
-            }
-
-            options = name switch
-            {
-                "--from" => options with { From = Time(value, clock, ref problem) },
-                "--to" => options with { To = Time(value, clock, ref problem) },
-                "--node" => options with { Nodes = [.. options.Nodes, .. (value ?? "").Split(',')] },
-                "--why" => options with { Why = value },
-                "--verbose" or "-v" => options with { IsVerbose = true },
-                "--json" => options with { IsJson = true },
-                "--step" => options with { IsStepwise = true },
-                "--help" or "-h" => options with { Help = true },
-                _ => WithDirectory(options, name, ref problem),
-            };
-            if (options.Help) return options;
-        }
-
-        if (problem is null && options.Directory.Length == 0)
+            [] or [""] => "say where the recording is: a manager's state directory, or any above",
+            [_, var second, ..] => $"'{second}' is one directory too many",
+            _ => null,
+        };
+        var options = new ReplayOptions
         {
-            problem = "say where the recording is: a manager's state directory, or any above";
-        }
-
-        return problem is null ? options : null;
-    }
-
-    private static ReplayOptions WithDirectory(ReplayOptions options, string word, ref string? problem)
-    {
-        if (word.StartsWith('-')) problem = $"there is no option '{word}'";
-        else if (options.Directory.Length > 0) problem = $"'{word}' is one directory too many";
-        return options with { Directory = word };
+            Directory = given.Rest.FirstOrDefault(""),
+            From = given["from"] is { } first ? Time(first, clock, ref problem) : long.MinValue,
+            To = given["to"] is { } last ? Time(last, clock, ref problem) : long.MaxValue,
+            Nodes = [.. given.All("node").SelectMany(names => names.Split(','))],
+            Why = given["why"],
+            IsVerbose = given.Has("verbose"),
+            IsJson = given.Has("json"),
+            IsStepwise = given.Has("step"),
+            Help = given.Has("help"),
+        };
+        return problem is null || options.Help ? options : null;
     }
 
     private static long Time(string? text, DateTimeOffset clock, ref string? problem)

@@ -29,61 +29,33 @@ internal sealed class ResilienceOptions
     /// <summary>Reads the arguments; a message instead of options if they are wrong.</summary>
     public static ResilienceOptions? Parse(IReadOnlyList<string> args, out string problem)
     {
-        var options = new ResilienceOptions();
-        problem = "";
-        for (int i = 0; i < args.Count; i++)
-        {
-            int equals = args[i].IndexOf('=', StringComparison.Ordinal);
-            string name = equals < 0 ? args[i] : args[i][..equals];
-            switch (name)
-            {
-                case "--help" or "-h":
-                    options.Help = true;
-                    break;
-                case "--pairs":
-                    options.Pairs = true;
-                    break;
-                case "--full":
-                    options.Full = true;
-                    break;
-                case "--file" or "-f" or "--lose" or "--quorum" or "--output-format":
-                    if (equals < 0 && ++i == args.Count)
-                    {
-                        problem = $"{name} needs a value";
-                        return null;
-                    }
-
-                    if (options.Apply(name, equals < 0 ? args[i] : args[i][(equals + 1)..]) is { } wrong)
-                    {
-                        problem = wrong;
-                        return null;
-                    }
-
-                    break;
-                default:
-                    problem = $"unknown option '{args[i]}'" + Suggestion.For(
-                        args[i], ["--file", "--full", "--help", "--lose", "--output-format", "--pairs", "--quorum"]);
-                    return null;
-            }
-        }
-
-        return options;
+        Option[] known =
+        [
+            Option.Valued("file", 'f'), Option.Flag("full"), Option.Flag("help", 'h'), Option.Valued("lose"),
+            Option.Valued("output-format"), Option.Flag("pairs"), Option.Valued("quorum"),
+        ];
+        var given = OptionReader.ReadWithoutOperands(known, args);
+        var options = new ResilienceOptions { Help = given.Has("help"), Pairs = given.Has("pairs"), Full = given.Has("full") };
+        string? wrong = null;
+        foreach (var (name, value) in given.Given) wrong ??= options.Apply(name, value);
+        problem = wrong ?? given.Error ?? "";
+        return problem.Length == 0 ? options : null;
     }
 
     private string? Apply(string name, string value)
     {
         switch (name)
         {
-            case "--file" or "-f":
+            case "file":
                 File = value;
                 return null;
-            case "--lose":
+            case "lose":
                 Sets.Add(value.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
                 return null;
-            case "--output-format":
+            case "output-format":
                 IsJson = value == "json";
                 return value is "text" or "json" ? null : $"'{value}' is no output format: text or json";
-            default:
+            case "quorum":
                 QuorumAssumption? quorum = value switch
                 {
                     "majority" => QuorumAssumption.Majority,
@@ -93,6 +65,8 @@ internal sealed class ResilienceOptions
                 };
                 Quorum = quorum ?? QuorumAssumption.Majority;
                 return quorum is null ? $"'{value}' is no assumption about quorum: majority, kept or lost" : null;
+            default:
+                return null;
         }
     }
 }

@@ -33,7 +33,7 @@ internal sealed class CfgTool : CorosyncTool
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(ToolContext context, IReadOnlyList<string> args)
     {
-        var options = PosixOptions.Parse(Name, "i:snbrRLk:a:hH", ["force"], args);
+        var options = GetoptDialect.Read(Name, "i:snbrRLk:a:hH", ["force"], args);
         if (options.Error is not null)
         {
             context.Error.WriteLine(options.Error);
@@ -64,7 +64,7 @@ internal sealed class CfgTool : CorosyncTool
         if (ring is null) return ExitFailed;
         return action switch
         {
-            "s" => await ShowLinksAsync(context, ring, Last(options, "i"), options.Given.Exists(o => o.Name == "b")),
+            "s" => await ShowLinksAsync(context, ring, Last(options, "i"), options.Has("b")),
             "n" => await ShowNodesAsync(context, ring),
             "a" => ShowAddresses(context, ring, node),
             "R" => await ReloadAsync(context, ring),
@@ -76,11 +76,11 @@ internal sealed class CfgTool : CorosyncTool
                 context,
                 ring.Administration.KillNodeAsync(node, KillReason, context.Cancellation),
                 e => $"Could not kill node (error = {Text(e)})"),
-            _ => await ShutdownAsync(context, ring, options.Given.Exists(o => o.Name == "force")),
+            _ => await ShutdownAsync(context, ring, options.Has("force")),
         };
     }
 
-    private static string? Last(PosixOptions options, string name) => options.Given.LastOrDefault(o => o.Name == name).Value;
+    private static string? Last(GivenOptions options, string name) => options.Given.LastOrDefault(o => o.Name == name).Value;
 
     private static async Task<int> ShowLinksAsync(ToolContext context, RingClient ring, string? wanted, bool isBrief)
     {

@@ -34,7 +34,7 @@ internal sealed class CmapTool : CorosyncTool
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(ToolContext context, IReadOnlyList<string> args)
     {
-        if (Request.Read(PosixOptions.Parse(Name, "hgsdDtTbqm:C:p:", [], args), out var problem) is not { } request)
+        if (Request.Read(GetoptDialect.Read(Name, "hgsdDtTbqm:C:p:", [], args), out var problem) is not { } request)
         {
             context.Error.WriteLine(problem);
             return ExitFailed;
@@ -298,7 +298,7 @@ internal sealed class CmapTool : CorosyncTool
     {
         private static readonly string[] s_clearable = ["knet", "totem", "ipc", "schedmiss", "all"];
 
-        public static Request? Read(PosixOptions options, out string problem)
+        public static Request? Read(GivenOptions options, out string problem)
         {
             problem = options.Error ?? string.Empty;
             if (options.Error is not null) return null;

@@ -25,8 +25,8 @@ internal sealed class CpgTool : CorosyncTool
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(ToolContext context, IReadOnlyList<string> args)
     {
-        var options = PosixOptions.Parse(Name, "d:enh", [], args);
-        if (options.Given.Exists(o => o.Name == "h"))
+        var options = GetoptDialect.Read(Name, "d:enh", [], args);
+        if (options.Has("h"))
         {
             context.Out.Write(Usage);
             return 0;
@@ -42,8 +42,8 @@ internal sealed class CpgTool : CorosyncTool
         if (ring is null) return 1;
         var groups = await ring.GetGroupsAsync(context.Cancellation);
         var delimiter = options.Given.LastOrDefault(o => o.Name == "d").Value is { Length: > 0 } text ? text[0] : (char?)null;
-        var escapes = !options.Given.Exists(o => o.Name == "e");
-        context.Out.Write(options.Given.Exists(o => o.Name == "n")
+        var escapes = !options.Has("e");
+        context.Out.Write(options.Has("n")
             ? NamesText(groups, delimiter, escapes)
             : MembersText(ring.Identity, groups, delimiter, escapes));
         return 0;

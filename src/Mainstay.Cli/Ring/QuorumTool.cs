@@ -35,7 +35,7 @@ internal sealed class QuorumTool : CorosyncTool
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(ToolContext context, IReadOnlyList<string> args)
     {
-        var options = PosixOptions.Parse(Name, "VHapfsmlhie:v:n:o:", [], args);
+        var options = GetoptDialect.Read(Name, "VHapfsmlhie:v:n:o:", [], args);
         if (Request.Read(options, out var problem) is not { } request)
         {
             context.Error.WriteLine(problem);
@@ -147,7 +147,7 @@ internal sealed class QuorumTool : CorosyncTool
     /// <summary>What the options amount to: the last command of them counts.</summary>
     private sealed record Request(char Command, uint Votes, uint NodeId, QuorumToolStyle Style)
     {
-        public static Request? Read(PosixOptions options, out string problem)
+        public static Request? Read(GivenOptions options, out string problem)
         {
             var request = new Request('s', 0, 0, new QuorumToolStyle());
             problem = options.Error ?? string.Empty;

@@ -14,49 +14,20 @@ internal sealed record RingArguments(string Command, IReadOnlyList<string> Opera
     /// <summary>Reads the arguments; <paramref name="problem"/> says what is wrong.</summary>
     public static RingArguments? TryParse(IReadOnlyList<string> args, out string problem)
     {
-        var words = new List<string>();
-        var options = new Dictionary<string, string>(StringComparer.Ordinal);
-        problem = string.Empty;
-        for (var i = 0; i < args.Count; i++)
-        {
-            if (!args[i].StartsWith("--", StringComparison.Ordinal))
-            {
-                words.Add(args[i]);
-                continue;
-            }
-
-            var (name, value) = args[i].Split('=', 2) is [var n, var v] ? (n, v) : (args[i], null);
-            if (name is "--help")
-            {
-                words = ["help"];
-                break;
-            }
-
-            if (name is not ("--socket" or "--output-format" or "--count" or "--repeat"))
-            {
-                problem = $"unknown option {name}";
-                return null;
-            }
-
-            value ??= ++i < args.Count ? args[i] : null;
-            if (value is null)
-            {
-                problem = $"{name} needs a value";
-                return null;
-            }
-
-            options[name] = value;
-        }
-
-        return Build(words, options, out problem);
+        Option[] known =
+            [Option.Flag("help"), Option.Valued("socket"), Option.Valued("output-format"), Option.Valued("count"), Option.Valued("repeat")];
+        var given = OptionReader.Read(known, args, new TextsDialect());
+        if (given.Has("help")) return Build(["help"], given, out problem);
+        problem = given.Error ?? "";
+        return given.Error is null ? Build(given.Rest, given, out problem) : null;
     }
 
-    private static RingArguments? Build(List<string> words, Dictionary<string, string> options, out string problem)
+    private static RingArguments? Build(List<string> words, GivenOptions options, out string problem)
     {
         var command = words.Count > 0 ? words[0] : "status";
         string[] operands = [.. words.Skip(1)];
-        var count = Number(options, "--count", 0);
-        var repeat = Number(options, "--repeat", 1);
+        var count = Number(options, "count", 0);
+        var repeat = Number(options, "repeat", 1);
         problem = (command, operands.Length) switch
         {
             ("status" or "reload" or "help", 0) => string.Empty,
@@ -69,9 +40,9 @@ internal sealed record RingArguments(string Command, IReadOnlyList<string> Opera
             ("expected", _) => "expected takes a number of votes",
             _ => $"unknown command {command}",
         };
-        if (problem.Length == 0 && options.GetValueOrDefault("--output-format", "text") is not ("text" or "json" or "json-pretty"))
+        if (problem.Length == 0 && options["output-format"] is not (null or "text" or "json" or "json-pretty"))
         {
-            problem = $"the output format {options["--output-format"]} is not one of text, json";
+            problem = $"the output format {options["output-format"]} is not one of text, json";
         }
 
         if (problem.Length == 0 && (count < 0 || repeat < 1)) problem = "--count and --repeat take a positive number";
@@ -80,15 +51,21 @@ internal sealed record RingArguments(string Command, IReadOnlyList<string> Opera
             : new RingArguments(
                 command,
                 operands,
-                options.GetValueOrDefault("--socket"),
-                options.GetValueOrDefault("--output-format", "text") != "text",
+                options["socket"],
+                options["output-format"] is not (null or "text"),
                 count,
                 repeat);
     }
 
-    private static int Number(Dictionary<string, string> options, string name, int fallback)
+    private static int Number(GivenOptions options, string name, int fallback)
     {
-        if (!options.TryGetValue(name, out var text)) return fallback;
+        if (options[name] is not { } text) return fallback;
         return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value : -1;
+    }
+
+    /// <summary>What is sent may begin with a dash.</summary>
+    private sealed class TextsDialect : OptionDialect
+    {
+        public override bool IsOperand(string word) => true;
     }
 }

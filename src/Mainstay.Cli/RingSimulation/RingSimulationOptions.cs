@@ -47,16 +47,18 @@ internal sealed record RingSimulationOptions : CampaignOptions
 
     protected override ulong DefaultCount => 1000;
 
+    protected override IReadOnlyList<string> OwnOptions => ["profile", "transport", "captures", "fuzz-decoders"];
+
     protected override CampaignOptions? Take(string name, string value) => (name, value) switch
     {
-        ("--profile", "storm") => this with { Profile = RingProfile.Storm },
-        ("--profile", "endurance") => this with { Profile = RingProfile.Endurance },
-        ("--profile", "accelerated") => this with { Profile = RingProfile.Accelerated },
-        ("--profile", "half-dead") => this with { Profile = RingProfile.HalfDead },
-        ("--transport", "plain") => this with { Transport = RingTransport.Plain },
-        ("--transport", "knet") => this with { Transport = RingTransport.Knet },
-        ("--captures", _) when Directory.Exists(value) => this with { Captures = value },
-        ("--fuzz-decoders", _) when ParseNumber(value) is >= 1 and var packets => this with { FuzzCount = packets },
+        ("profile", "storm") => this with { Profile = RingProfile.Storm },
+        ("profile", "endurance") => this with { Profile = RingProfile.Endurance },
+        ("profile", "accelerated") => this with { Profile = RingProfile.Accelerated },
+        ("profile", "half-dead") => this with { Profile = RingProfile.HalfDead },
+        ("transport", "plain") => this with { Transport = RingTransport.Plain },
+        ("transport", "knet") => this with { Transport = RingTransport.Knet },
+        ("captures", _) when Directory.Exists(value) => this with { Captures = value },
+        ("fuzz-decoders", _) when ParseNumber(value) is >= 1 and var packets => this with { FuzzCount = packets },
         _ => null,
     };
 }

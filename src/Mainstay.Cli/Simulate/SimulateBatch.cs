@@ -68,7 +68,7 @@ internal static class SimulateBatch
 
     private static SimulateRequest Request(IReadOnlyList<string> args)
     {
-        var options = NativeOptions.Parse(SimulateRequest.Known, args);
+        var options = OptionReader.Read(SimulateRequest.Known, args, new NativeDialect());
         return options.Error is null ? new SimulateRequest(options) : throw new InvalidDataException(options.Error);
     }
 

@@ -6,12 +6,12 @@ using Mainstay.Scheduler;
 namespace Mainstay.Cli.Simulate;
 
 /// <summary>What a command line of the simulator asks for (spec/scheduler-output.md section 9).</summary>
-internal sealed class SimulateRequest(NativeOptions options)
+internal sealed class SimulateRequest(GivenOptions options)
 {
     private readonly List<string> _failures = [];
 
     /// <summary>The options, with the names and letters of the reference's simulator.</summary>
-    public static IReadOnlyList<NativeOption> Known { get; } =
+    public static IReadOnlyList<Option> Known { get; } =
     [
         new('R', "run", null, "Show what the cluster would do"),
         new('S', "simulate", null, "Also carry that out on a copy, and show the result"),

@@ -23,10 +23,10 @@ internal sealed class SimulateTool : NativeTool
         "Show what the cluster would do with a configuration and its status, and after events of your choice";
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<NativeOption> Options => SimulateRequest.Known;
+    protected override IReadOnlyList<Option> Options => SimulateRequest.Known;
 
     /// <inheritdoc/>
-    protected override int Run(ToolContext context, NativeOptions options, NativeOutput output)
+    protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         if (options.Rest.Count > 0) return output.Usage($"unexpected argument '{options.Rest[0]}'");
         var request = new SimulateRequest(options);

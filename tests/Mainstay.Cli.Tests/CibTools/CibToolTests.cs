@@ -14,16 +14,16 @@ public sealed class CibToolTests : IDisposable
     [Fact]
     public void Options_are_read_in_all_their_forms()
     {
-        NativeOption[] known = [new('a', "all", null, ""), new('f', "file", "F", ""), new('V', "verbose", null, "")];
-        var options = NativeOptions.Parse(known, ["-aVfone", "-f", "two", "--file=three", "--file", "four", "rest", "--", "-x"]);
+        Option[] known = [new('a', "all", null, ""), new('f', "file", "F", ""), new('V', "verbose", null, "")];
+        var options = OptionReader.Read(known, ["-aVfone", "-f", "two", "--file=three", "--file", "four", "rest", "--", "-x"], new NativeDialect());
         Assert.Null(options.Error);
         Assert.Equal(["one", "two", "three", "four"], options.All("file"));
         Assert.True(options.Has("all") && options.Has("verbose"));
         Assert.Equal(["rest", "-x"], options.Rest);
-        Assert.Equal("Unknown option -z", NativeOptions.Parse(known, ["-z"]).Error);
-        Assert.Equal("Unknown option --zed", NativeOptions.Parse(known, ["--zed=1"]).Error);
-        Assert.Equal("Missing argument for -f", NativeOptions.Parse(known, ["-f"]).Error);
-        Assert.Equal("Option --all takes no value", NativeOptions.Parse(known, ["--all=1"]).Error);
+        Assert.Equal("Unknown option -z", OptionReader.Read(known, ["-z"], new NativeDialect()).Error);
+        Assert.Equal("Unknown option --zed", OptionReader.Read(known, ["--zed=1"], new NativeDialect()).Error);
+        Assert.Equal("Missing argument for -f", OptionReader.Read(known, ["-f"], new NativeDialect()).Error);
+        Assert.Equal("Option --all takes no value", OptionReader.Read(known, ["--all=1"], new NativeDialect()).Error);
     }
 
     [Fact]
