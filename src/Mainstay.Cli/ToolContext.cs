@@ -73,11 +73,8 @@ internal sealed class ToolContext
     /// </summary>
     public CancellationToken Cancellation => _cancellation.Value;
 
-    /// <summary>Stands in for the agents of this host; <see langword="null"/> outside tests.</summary>
-    public Agents.IAgentCatalog? Agents { get; init; }
-
-    /// <summary>Stands in for the CIB of the running cluster; <see langword="null"/> outside tests.</summary>
-    public Configuration.ICibStore? LiveCib { get; init; }
+    /// <summary>What stands in for parts of the host, such as its agents or the running cluster; empty outside tests.</summary>
+    public IReadOnlyList<object> StandIns { get; init; } = [];
 
     /// <summary>The clock that every tool tells the time by. Tests stop it at a moment of their own.</summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
@@ -91,12 +88,15 @@ internal sealed class ToolContext
     /// </summary>
     public Action DeferCollections { get; private init; } = static () => { };
 
+    /// <summary>The one of <see cref="StandIns"/> that is of a kind, or null.</summary>
+    public T? StandIn<T>()
+        where T : class => StandIns.OfType<T>().FirstOrDefault();
+
     /// <summary>The same context under another tool's name (a tool that calls another one).</summary>
     public ToolContext WithName(string invokedName) =>
         new(invokedName, Out, () => Error, () => In, Environment, () => Terminal, () => Cancellation)
         {
-            Agents = Agents,
-            LiveCib = LiveCib,
+            StandIns = StandIns,
             Clock = Clock,
             DeferCollections = DeferCollections,
         };

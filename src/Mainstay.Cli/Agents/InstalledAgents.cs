@@ -18,7 +18,7 @@ internal sealed class InstalledAgents : IAgentCatalog
     }
 
     /// <summary>The catalog of this host; agents are looked for when they are asked for.</summary>
-    public static IAgentCatalog Open(ToolContext context) => context.Agents ?? new InstalledAgents(context);
+    public static IAgentCatalog Open(ToolContext context) => context.StandIn<IAgentCatalog>() ?? new InstalledAgents(context);
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Standards() => _catalog.ListStandards();

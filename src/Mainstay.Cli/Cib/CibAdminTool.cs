@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using System.Xml.XPath;
 using Mainstay.Cib;
+using Mainstay.Cli.Configuration;
 
 namespace Mainstay.Cli.CibTools;
 

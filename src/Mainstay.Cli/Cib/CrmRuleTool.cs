@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
+using CibSource = Mainstay.Cli.Configuration.CibSource;
 
 namespace Mainstay.Cli.CibTools;
 

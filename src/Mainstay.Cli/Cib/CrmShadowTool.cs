@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Xml.Linq;
 using Mainstay.Cib;
-using CibEnvironment = Mainstay.Cli.Configuration.CibEnvironment;
+using Mainstay.Cli.Configuration;
 
 namespace Mainstay.Cli.CibTools;
 
@@ -61,9 +61,9 @@ internal sealed class CrmShadowTool : NativeTool
     /// <summary>One run of the tool.</summary>
     private sealed class ShadowRun(ToolContext context, GivenOptions options, NativeOutput output)
     {
-        private readonly string _folder = CibEnvironment.ShadowFolder(context);
+        private readonly string _folder = ShadowCopies.Folder(context);
 
-        private string? Active => CibEnvironment.Shadow(context);
+        private string? Active => ShadowCopies.Active(context);
 
         private bool IsForced => options.Has("force");
 

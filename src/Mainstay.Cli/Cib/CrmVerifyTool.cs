@@ -1,4 +1,5 @@
 using Mainstay.Cib;
+using Mainstay.Cli.Configuration;
 
 namespace Mainstay.Cli.CibTools;
 

@@ -82,7 +82,7 @@ internal sealed class CompletionTool : ITool
     {
         try
         {
-            return [.. elements(CibStores.Open(context, null).Read()).Select(name)];
+            return [.. elements(CibSource.Of(context).Read()).Select(name)];
         }
         catch (CommandFailure)
         {

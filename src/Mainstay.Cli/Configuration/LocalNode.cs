@@ -14,7 +14,7 @@ internal static class LocalNode
             return told;
         }
 
-        if (CibEnvironment.File(context, ignoreShadow: true) is not null || !File.Exists(Manager.SocketPath(context)))
+        if (!CibSource.Of(context, ignoreShadow: true).IsLive || !File.Exists(Manager.SocketPath(context)))
         {
             return HostName.Local(context);
         }

@@ -140,7 +140,7 @@ internal sealed class ExternalAgent
         List<(string Identity, Dictionary<string, string> Variables)> present;
         try
         {
-            present = [.. Operations(new LiveCibStore(_context).Read())];
+            present = [.. Operations(new CibLiveSource(_context, user: null).Read())];
             if (_watchesFencing)
             {
                 present.AddRange(Manager.Ask(_context, static (client, token) => client.GetFencingHistoryAsync(token))

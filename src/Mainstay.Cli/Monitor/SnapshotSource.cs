@@ -8,14 +8,14 @@ internal static class SnapshotSource
     /// <summary>The present state.</summary>
     public static ClusterSnapshot Read(ToolContext context, string? file, DateTimeOffset now, bool withConstraints = true)
     {
-        var store = CibStores.Open(context, file);
+        var store = CibSource.Of(context, file);
         var cib = store.Read();
         if (!store.IsLive)
         {
             return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), withConstraints: withConstraints);
         }
 
-        var (history, status) = store is LiveCibStore ? RunTime(context) : ([], null);
+        var (history, status) = RunTime(context);
         return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), isLive: true, history, status, withConstraints);
     }
 

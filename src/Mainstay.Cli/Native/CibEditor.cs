@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Cli.CibTools;
+using Mainstay.Cli.Configuration;
 
 namespace Mainstay.Cli.ClusterTools;
 
@@ -24,7 +25,7 @@ internal sealed class CibEditor
     public CibDocument Document { get; private set; }
 
     /// <summary>Whether the environment names a file or shadow copy instead of the running cluster.</summary>
-    public static bool IsFile(ToolContext context) => CibSource.Of(context) is CibFileSource;
+    public static bool IsFile(ToolContext context) => !CibSource.Of(context).IsLive;
 
     /// <summary>Reads the CIB that the environment names.</summary>
     /// <exception cref="CommandFailure">It cannot be read.</exception>

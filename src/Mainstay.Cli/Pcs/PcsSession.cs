@@ -12,7 +12,7 @@ namespace Mainstay.Cli.Pcs;
 /// <summary>What one command of the pcs grammar works with: its options, the CIB, the agents, and the streams.</summary>
 internal sealed class PcsSession
 {
-    private readonly Lazy<ICibStore> _store;
+    private readonly Lazy<CibSource> _store;
     private XDocument? _original;
     private XDocument? _cib;
     private IdPool? _ids;
@@ -24,7 +24,7 @@ internal sealed class PcsSession
     {
         Context = context;
         Options = options;
-        _store = new Lazy<ICibStore>(() => CibStores.Open(context, options.CibFile));
+        _store = new Lazy<CibSource>(() => CibSource.Of(context, options.CibFile));
     }
 
     /// <summary>Streams and environment.</summary>
@@ -37,7 +37,7 @@ internal sealed class PcsSession
     public TextWriter Out => Context.Out;
 
     /// <summary>Where the CIB comes from.</summary>
-    public ICibStore Store => _store.Value;
+    public CibSource Store => _store.Value;
 
     /// <summary>Whether the command works on the running cluster.</summary>
     public bool IsLive => Store.IsLive;
@@ -113,7 +113,7 @@ internal sealed class PcsSession
     public void RequireLive()
     {
         RefuseFileOption();
-        if (CibEnvironment.File(Context) is { } file)
+        if (Store.FilePath is { } file)
         {
             throw new CommandFailure(
                 $"this command acts on the running cluster, but you are working on '{file}': unset CIB_shadow and CIB_file first");

@@ -1,6 +1,7 @@
 using Mainstay.Cib;
 using Mainstay.Cli.CibTools;
 using Mainstay.Scheduler;
+using Mainstay.Cli.Configuration;
 
 namespace Mainstay.Cli.Planning;
 
@@ -13,7 +14,7 @@ internal sealed record PlanningInput(CibDocument Document, PlannerOptions Option
     public bool IsFile => Options.IsSanitized;
 
     /// <summary>
-    /// Reads the file that the user named, else that of <c>CIB_file</c>, else the shadow copy or the running cluster, and prepares it.
+    /// Reads the file that the user named, else what the environment means, and prepares it.
     /// </summary>
     /// <param name="context">The tool's context.</param>
     /// <param name="file">A CIB file, or null.</param>
@@ -23,8 +24,11 @@ internal sealed record PlanningInput(CibDocument Document, PlannerOptions Option
     /// </exception>
     public static PlanningInput Load(ToolContext context, string? file, string? date)
     {
-        file ??= Configuration.CibEnvironment.File(context, ignoreShadow: true);
-        var loaded = file is null ? CibSource.Of(context).Load() : CibLoad.ForPlanning(context, file);
+        var source = CibSource.Of(context);
+
+        // A shadow copy has all that the cluster has; any other file may have been cleared of secrets.
+        file ??= source.IsShadow ? null : source.FilePath;
+        var loaded = file is null ? source.Load() : CibLoad.ForPlanning(context, file);
         if (loaded.Document is not { } input)
         {
             throw new CommandFailure(loaded.Message ?? NativeExit.Text(loaded.Code), loaded.Code);

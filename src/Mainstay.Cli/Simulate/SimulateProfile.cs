@@ -3,6 +3,7 @@ using System.Globalization;
 using Mainstay.Cli.CibTools;
 using Mainstay.Cli.Planning;
 using Mainstay.Scheduler;
+using Mainstay.Cli.Configuration;
 
 namespace Mainstay.Cli.Simulate;
 

@@ -4,6 +4,7 @@ using Mainstay.Cib;
 using Mainstay.Cli.CibTools;
 using Mainstay.Cli.Planning;
 using Mainstay.Scheduler;
+using Mainstay.Cli.Configuration;
 
 namespace Mainstay.Cli.Simulate;
 

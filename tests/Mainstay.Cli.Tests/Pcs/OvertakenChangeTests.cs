@@ -15,7 +15,7 @@ public sealed class OvertakenChangeTests
         var cluster = new GrowingCluster(joins);
         var context = new ToolContext("pcs", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.OfProcess(_ => null))
         {
-            LiveCib = cluster,
+            StandIns = [cluster],
         };
 
         Assert.Equal(exitCode, ToolRegistry.Run(context, ["property", "set", "batch-limit=3"]));
@@ -23,16 +23,18 @@ public sealed class OvertakenChangeTests
         Assert.Equal(exitCode == 0, cluster.Read().Descendants("nvpair").Any());
     }
 
-    private sealed class GrowingCluster(int joins) : ICibStore
+    private sealed class GrowingCluster(int joins) : CibSource
     {
         private XDocument _cib = CibDocument.CreateEmpty().Xml;
         private int _joined;
 
-        public bool IsLive => true;
+        public override CibLoad Load() => throw new NotSupportedException("pcs changes the whole");
 
-        public XDocument Read() => new(_cib);
+        protected override CibResult Change(CibDocument document, CibRequest request, string? user) => throw new NotSupportedException();
 
-        public void Write(XDocument original, XDocument changed)
+        public override XDocument Read() => new(_cib);
+
+        public override void Write(XDocument original, XDocument changed)
         {
             if (_joined++ < joins) _cib.Descendants("nodes").Single().Add(XElement.Parse($"<node id='{_joined}' uname='n{_joined}'/>"));
             _cib = XNode.DeepEquals(original, _cib) ? changed : throw new CommandFailure("changed meanwhile", 103);

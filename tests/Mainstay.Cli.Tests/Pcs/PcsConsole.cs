@@ -50,7 +50,7 @@ internal sealed class PcsConsole : IDisposable
     {
         var output = new StringWriter();
         var error = new StringWriter();
-        var context = new ToolContext("pcs", output, error, TextReader.Null, static _ => null, TerminalFacts.Plain) { Agents = new KnownAgents() };
+        var context = new ToolContext("pcs", output, error, TextReader.Null, static _ => null, TerminalFacts.Plain) { StandIns = [new KnownAgents()] };
         var code = new PcsTool().Run(context, args);
         (Output, Error) = (output.ToString(), error.ToString());
         return code;

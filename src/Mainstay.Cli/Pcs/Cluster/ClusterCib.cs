@@ -64,7 +64,7 @@ internal static class ClusterCib
 
         var pushed = Read(session, file, scope);
         var request = options.TryGetValue("diff-against", out var original)
-            ? Difference(session, FileCibStore.Load(session.Context, original), pushed)
+            ? Difference(session, new CibFileSource(session.Context, original).Read(), pushed)
             : Replacement(session, pushed, scope);
         if (request is null)
         {
@@ -151,16 +151,14 @@ internal static class ClusterCib
 
     private static void Send(PcsSession session, CibOperationRequest request)
     {
-        if (session.IsLive)
+        if (session.Store is CibLiveSource cluster)
         {
-            var done = Manager.Ask(session.Context, (client, token) => client.ApplyAsync(request, token));
-            foreach (var ignored in done.Warnings ?? []) session.Warn(Manager.Describe(ignored));
+            foreach (var ignored in cluster.Send(request)) session.Warn(ignored);
             return;
         }
 
         var kind = request.Operation == CibOperation.Patch ? Cib.CibOperationKind.Patch : Cib.CibOperationKind.Replace;
-        var source = session.Options.CibFile is { } file ? new CibFileSource(file, session.Context.Clock) : CibSource.Of(session.Context);
-        var result = source.Apply(
+        var result = session.Store.Apply(
             CibDocument.FromRoot(new XElement(session.Cib.Root!)),
             new Cib.CibRequest(kind) { Scope = request.Scope, Input = XElement.Parse(request.Xml!) },
             session.Context.Environment("CIB_user"));
