@@ -1,3 +1,5 @@
+using Mainstay.Scheduler;
+
 namespace Mainstay.Cli.Monitor;
 
 /// <summary>A section of the status (spec/cli-crm.md section 4).</summary>
@@ -72,31 +74,16 @@ internal enum StatusSections
 }
 
 /// <summary>What crm_mon and <c>status</c> are to show.</summary>
-internal sealed record MonitorOptions
+internal sealed record MonitorOptions : ResourceTextOptions
 {
     /// <summary>Sections.</summary>
     public StatusSections Sections { get; init; } = StatusSections.Default;
 
-    /// <summary>Inactive resources too (<c>-r</c>).</summary>
-    public bool ShowInactive { get; init; }
-
     /// <summary>Resources under their nodes (<c>-n</c>).</summary>
     public bool GroupByNode { get; init; }
 
-    /// <summary>Numbers instead of names (<c>-b</c>).</summary>
-    public bool Brief { get; init; }
-
-    /// <summary>Node ids, instances of clones, replicas (<c>-R</c>).</summary>
-    public bool ShowDetail { get; init; }
-
     /// <summary>Times of operations (<c>-t</c>).</summary>
     public bool ShowTiming { get; init; }
-
-    /// <summary>Resources without their nodes.</summary>
-    public bool HideNodes { get; init; }
-
-    /// <summary>Descriptions of resources (<c>--show-description</c>, <c>-R</c>).</summary>
-    public bool ShowDescription { get; init; }
 
     /// <summary>Only this node, or nodes of this tag.</summary>
     public string? OnlyNode { get; init; }

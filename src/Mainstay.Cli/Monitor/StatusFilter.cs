@@ -4,7 +4,7 @@ using Mainstay.Scheduler;
 namespace Mainstay.Cli.Monitor;
 
 /// <summary><c>--node</c> and <c>--resource</c>: what of the status is shown; a tag stands for its members.</summary>
-internal sealed class StatusFilter
+internal sealed class StatusFilter : ResourceFilter
 {
     private readonly HashSet<string>? _nodes;
     private readonly HashSet<string>? _resources;
@@ -20,31 +20,31 @@ internal sealed class StatusFilter
     }
 
     /// <summary>Whether a node is shown.</summary>
-    public bool Shows(ClusterNode node) => _nodes is null || _nodes.Contains(node.Name);
+    public override bool Shows(ClusterNode node) => _nodes is null || _nodes.Contains(node.Name);
 
     /// <summary>
     /// Whether an instance of a clone is shown: not those that are active, but on no node that is.
     /// </summary>
-    public bool ShowsInstance(ClusterResource clone, ClusterResource instance) =>
+    public override bool ShowsInstance(ClusterResource clone, ClusterResource instance) =>
         ShowsMember(clone, instance) && (_nodes is null || IsOnShownNode(instance));
 
     /// <summary>Whether a replica is shown: not one whose container is on a node that is not.</summary>
-    public bool ShowsReplica(BundleReplica replica) =>
+    public override bool ShowsReplica(BundleReplica replica) =>
         _nodes is null || replica.Container.ActiveNodes.Any(Shows) || !ResourceStatus.IsActive(replica.Container);
 
     /// <summary>Whether something inside a group or bundle is named, so that only that part is shown.</summary>
-    public bool NamesPartsOf(ClusterResource outer) => _resources is not null && !Around(outer).Any(Names);
+    public override bool NamesPartsOf(ClusterResource outer) => _resources is not null && !Around(outer).Any(Names);
 
     /// <summary>Whether a node is shown.</summary>
     public bool ShowsNode(string name) => _nodes is null || _nodes.Contains(name);
 
     /// <summary>Whether a resource is shown: it or anything around or inside it is wanted; and it concerns a node that is shown.</summary>
-    public bool Shows(ClusterResource resource) => IsWanted(resource) && (_nodes is null || IsOnShownNode(resource));
+    public override bool Shows(ClusterResource resource) => IsWanted(resource) && (_nodes is null || IsOnShownNode(resource));
 
     /// <summary>
     /// Whether a member of a shown resource is shown: all are, unless the member itself was named. A group of a clone is shown whole.
     /// </summary>
-    public bool ShowsMember(ClusterResource outer, ClusterResource member) =>
+    public override bool ShowsMember(ClusterResource outer, ClusterResource member) =>
         _resources is null || Around(outer).Any(Names) || IsWantedInside(member)
             || outer is { Variant: ResourceVariant.Group, Parent.Variant: ResourceVariant.Clone };
 
@@ -88,11 +88,12 @@ internal sealed class StatusFilter
     private static IEnumerable<ClusterResource> Inside(ClusterResource resource) => resource.Children.SelectMany(Inside).Prepend(resource);
 
     /// <summary>Whether a primitive is shown below its node: the members of a group are, if one of them is.</summary>
-    public bool ShowsOnNode(ClusterResource primitive) =>
+    public override bool ShowsOnNode(ClusterResource primitive) =>
         IsWanted(primitive.Parent is { Variant: ResourceVariant.Group } group ? group : primitive);
 
     /// <summary>Whether a resource, or anything around or inside it, is wanted, wherever it runs.</summary>
-    public bool IsWanted(ClusterResource resource) => _resources is null || Around(resource).Any(Names) || IsWantedInside(resource);
+    public override bool IsWanted(ClusterResource resource) =>
+        _resources is null || Around(resource).Any(Names) || IsWantedInside(resource);
 
     private bool IsWantedInside(ClusterResource resource) => Names(resource) || resource.Children.Any(IsWantedInside);
 

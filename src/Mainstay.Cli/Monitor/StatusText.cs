@@ -43,7 +43,7 @@ internal sealed class StatusText
     {
         var printer = new StatusText(snapshot, options);
         printer.Summary(now);
-        var resources = new ResourceText(snapshot, options, printer._filter);
+        var resources = new ResourceText(snapshot.State, options, printer._filter);
         if (options.Shows(StatusSections.Nodes) && snapshot.State.Nodes.Any(printer._filter.Shows))
         {
             printer.Block("Node List", new NodeText(snapshot, options, printer._filter, resources).Lines());

@@ -82,6 +82,6 @@ internal static class ResourceQueries
     private static (ResourceText Text, StatusXml Elements) Printers(ResourceCall call, MonitorOptions options)
     {
         var filter = new StatusFilter(call.Snapshot, options);
-        return (new ResourceText(call.Snapshot, options, filter), new StatusXml(call.Snapshot, options, filter));
+        return (new ResourceText(call.Snapshot.State, options, filter), new StatusXml(call.Snapshot, options, filter));
     }
 }

@@ -20,7 +20,7 @@ internal sealed class ResourceListing
         _snapshot = snapshot;
         _options = options;
         _filter = filter;
-        _text = new ResourceText(snapshot, options, filter);
+        _text = new ResourceText(snapshot.State, options, filter);
     }
 
     /// <summary>The listing.</summary>

@@ -30,6 +30,15 @@ internal sealed class TextList(StringBuilder output, bool isFancy = true)
         output.Append(text).Append('\n');
     }
 
+    /// <summary>An item that is one level deeper for every two blanks before it; a heading if it ends with a colon.</summary>
+    public void Nested(string line)
+    {
+        if (!isFancy && line.EndsWith(':')) return;
+        var text = line.AsSpan().TrimStart(' ');
+        Indent(_level + ((line.Length - text.Length) / 2));
+        output.Append(text).Append('\n');
+    }
+
     public void Blank() => output.Append('\n');
 
     /// <summary>A line that is never indented.</summary>

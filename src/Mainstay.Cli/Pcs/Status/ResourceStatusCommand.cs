@@ -1,3 +1,4 @@
+using Mainstay.Scheduler;
 using Mainstay.Cli.Configuration;
 using Mainstay.Cli.Monitor;
 using Mainstay.Cli.Pcs.Stonith;
@@ -69,7 +70,7 @@ internal static class ResourceStatusCommand
             return session.Show([new ResourceListing(snapshot, options, filter).Make(title, r => isFence == (r.AgentClass == "stonith"))]);
         }
 
-        var text = new ResourceText(snapshot, options, filter);
+        var text = new ResourceText(snapshot.State, options, filter);
         var lines = text.Lines(r => isFence == (r.AgentClass == "stonith")).ToList();
         if (lines.Count == 0)
         {

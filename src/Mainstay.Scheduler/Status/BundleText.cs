@@ -1,9 +1,7 @@
-using Mainstay.Scheduler;
+namespace Mainstay.Scheduler;
 
-namespace Mainstay.Cli.Monitor;
-
-/// <summary>Bundles in the words of crm_mon.</summary>
-internal static class BundleText
+/// <summary>Bundles in the words of every status and simulation.</summary>
+public static class BundleText
 {
     /// <summary>The resources of a replica, in the order shown.</summary>
     public static IEnumerable<ClusterResource> Parts(BundleReplica replica) =>
@@ -13,7 +11,7 @@ internal static class BundleText
     public static string Name(BundleReplica replica) => (replica.Connection ?? replica.Container).Id;
 
     /// <summary>The lines of a bundle.</summary>
-    public static IEnumerable<string> Lines(ClusterResource bundle, ResourceText text, MonitorOptions options, StatusFilter filter)
+    internal static IEnumerable<string> Lines(ClusterResource bundle, ResourceText text, ResourceTextOptions options, ResourceFilter filter)
     {
         var set = bundle.Replicas.Count > 1 ? " set" : "";
         var replicas = bundle.Replicas.Where(filter.ShowsReplica).ToList();

@@ -1,18 +1,16 @@
-using Mainstay.Scheduler;
+namespace Mainstay.Scheduler;
 
-namespace Mainstay.Cli.Monitor;
-
-/// <summary>Resources in the words of crm_mon (spec/cli-crm.md section 4.1).</summary>
-internal sealed class ResourceText
+/// <summary>Resources in the words of every status and simulation (spec/cli-crm.md section 4.1).</summary>
+public sealed class ResourceText
 {
-    private readonly ClusterSnapshot _snapshot;
-    private readonly MonitorOptions _options;
-    private readonly StatusFilter _filter;
+    private readonly ClusterState _state;
+    private readonly ResourceTextOptions _options;
+    private readonly ResourceFilter _filter;
 
-    /// <summary>A printer for one snapshot.</summary>
-    public ResourceText(ClusterSnapshot snapshot, MonitorOptions options, StatusFilter filter)
+    /// <summary>A printer for one state.</summary>
+    public ResourceText(ClusterState state, ResourceTextOptions options, ResourceFilter filter)
     {
-        _snapshot = snapshot;
+        _state = state;
         _options = options;
         _filter = filter;
     }
@@ -34,11 +32,11 @@ internal sealed class ResourceText
 
     /// <summary>The lines of a node's active primitives, without the node's name.</summary>
     public IEnumerable<string> LinesOn(ClusterNode node) => ActiveOn(node).Where(HasLine).Select(r => PrimitiveStatus.Line(
-        _snapshot.State,
+        _state,
         r,
         ResourceStatus.Name(r),
         location: null,
-        new PrimitiveStatusOptions { WithPending = true, WithNode = false, WithDescription = true }));
+        new PrimitiveStatusOptions { WithPending = _options.ShowPending, WithNode = false, WithDescription = true }));
 
     /// <summary>The primitives of a node that are shown with it.</summary>
     public IEnumerable<ClusterResource> ActiveOn(ClusterNode node) =>
@@ -59,7 +57,7 @@ internal sealed class ResourceText
         foreach (var agent in primitives.GroupBy(ResourceStatus.Agent, StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal))
         {
             var nodes = agent.SelectMany(r => r.ActiveNodes).GroupBy(n => n.Name, StringComparer.Ordinal)
-                .OrderBy(g => g.Key, Mainstay.Cib.NaturalOrder.Comparer).ToList();
+                .OrderBy(g => g.Key, Cib.NaturalOrder.Comparer).ToList();
             var total = withTotal ? $"/{agent.Count()}" : "";
             foreach (var node in nodes)
             {
@@ -92,13 +90,18 @@ internal sealed class ResourceText
     /// <param name="name">The name to show.</param>
     /// <param name="location">The node to show it on.</param>
     public string Primitive(ClusterResource resource, string name, ClusterNode? location) => PrimitiveStatus.Line(
-        _snapshot.State,
+        _state,
         resource,
         name,
         _options.HideNodes ? null : location,
-        new PrimitiveStatusOptions { WithPending = true, WithNode = !_options.HideNodes, WithDescription = _options.ShowDescription });
+        new PrimitiveStatusOptions
+        {
+            WithPending = _options.ShowPending,
+            WithNode = !_options.HideNodes,
+            WithDescription = _options.ShowDescription,
+        });
 
-    private IEnumerable<ClusterResource> Listed() => _snapshot.State.Resources
+    private IEnumerable<ClusterResource> Listed() => _state.Resources
         .Where(r => !(r.IsRemoved && r.ActiveNodes.Count == 0) && _filter.IsWanted(r));
 
     private bool IsShown(ClusterResource resource) => _options.ShowInactive || ResourceStatus.IsActive(resource);
@@ -134,9 +137,9 @@ internal sealed class ResourceText
     private IEnumerable<string> Clone(ClusterResource clone)
     {
         yield return $"Clone Set: {clone.Id} [{clone.ClonedId}]{Remarks(clone)}:";
-        var status = CloneStatus.Of(_snapshot.State, clone, new CloneStatusOptions
+        var status = CloneStatus.Of(_state, clone, new CloneStatusOptions
         {
-            WithPending = true,
+            WithPending = _options.ShowPending,
             WithStopped = _options.ShowInactive,
             OneByOne = _options.ShowDetail,
             Shows = instance => _filter.ShowsInstance(clone, instance),
