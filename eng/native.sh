@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compiles the three programs to machine code, as packages have them: tools start in a fraction of the time, which agents feel that call
+# Compiles the programs to machine code, as packages have them: tools start in a fraction of the time, which agents feel that call
 # ten of them, and daemons need a third of the memory. Takes minutes the first time, so ./mainstay does without.
 # Usage: eng/native.sh [FOLDER]   (default artifacts/bin; needs the .NET SDK, gcc or clang, and zlib's headers)
 set -eu
@@ -21,7 +21,7 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
     mkdir -p "$tree"
     touch "$tree/begun"
     cp -a --parents "${sources[@]}" "$tree/"
-    for project in Ring Manager Cli; do
+    for project in Ring Manager Cli Simulator; do
         # Half of a tool's time went into placing its type tables. At a fixed address the linker does that; daemons keep a random one.
         fixed=()
         [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
@@ -40,7 +40,7 @@ if [ -z "$folder" ]; then
     done <src/Mainstay.Cli/native-tools.txt
 fi
 mkdir -p "$folder"
-for program in mainstay mainstay-ring mainstay-manager; do
+for program in mainstay mainstay-ring mainstay-manager mainstay-sim; do
     # In one step: somebody may be running the old one.
     cp "$tree/out/$program" "$folder/.$program.new"
     mv "$folder/.$program.new" "$folder/$program"

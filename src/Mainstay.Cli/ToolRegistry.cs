@@ -52,8 +52,8 @@ internal static class ToolRegistry
         ("simulate", "What the cluster would do with a configuration (crm_simulate)", static () => new Simulate.SimulateTool()),
         ("replay", "What a manager was told and did, step by step, from its flight recorder", static () => new Replay.ReplayTool()),
         ("ring", "The ring of this node: status, listen, send, expected, reload", static () => new Ring.RingTool()),
-        ("ring-sim", "Simulate rings under faults and check every guarantee", static () => new RingSimulation.RingSimulationTool()),
-        ("sim", "Simulate whole clusters under faults and check what runs", static () => new ManagerSimulation.ManagerSimulationTool()),
+        ("ring-sim", "Simulate rings under faults and check every guarantee", static () => new Simulator.SimulatorTool("ring")),
+        ("sim", "Simulate whole clusters under faults and check what runs", static () => new Simulator.SimulatorTool("cluster")),
     ];
 
     /// <summary>The first words that are commands of their own, with a few words about each.</summary>

@@ -29,7 +29,7 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Cli"] =
         [
             "Mainstay.Client", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Ring.Core",
-            "Mainstay.Manager.Core", "Mainstay.Simulator",
+            "Mainstay.Manager.Core",
         ],
     };
 

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Mainstay.Cli;
 
-namespace Mainstay.Cli;
+namespace Mainstay.Simulator.CommandLine;
 
 /// <summary>What the command lines of all simulators have in common: which seeds run, how many side by side, and how it is told.</summary>
 internal abstract record CampaignOptions

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Mainstay.Simulator.Manager;
 
-namespace Mainstay.Cli.ManagerSimulation;
+namespace Mainstay.Simulator.CommandLine;
 
 /// <summary>What <c>mainstay sim</c> prints of a campaign, for people and for programs.</summary>
 internal sealed class ManagerCampaignReport(ManagerCampaign campaign, ManagerSimulationOptions options, TimeSpan elapsed)

@@ -1,6 +1,6 @@
 using Mainstay.Simulator.Ring;
 
-namespace Mainstay.Cli.RingSimulation;
+namespace Mainstay.Simulator.CommandLine;
 
 /// <summary>The command line of <c>mainstay ring-sim</c>.</summary>
 internal sealed record RingSimulationOptions : CampaignOptions

@@ -2,10 +2,10 @@ using System.Diagnostics;
 using System.Globalization;
 using Mainstay.Simulator.Manager;
 
-namespace Mainstay.Cli.ManagerSimulation;
+namespace Mainstay.Simulator.CommandLine;
 
 /// <summary><c>mainstay sim</c>: runs the deterministic simulator of whole clusters, or repeats one run of it readably.</summary>
-internal sealed class ManagerSimulationTool : ITool
+internal static class ManagerSimulationTool
 {
     /// <summary>A run found a violation.</summary>
     private const int ExitViolation = 2;
@@ -13,29 +13,28 @@ internal sealed class ManagerSimulationTool : ITool
     /// <summary>The first failures say enough.</summary>
     private const int RecordingsMax = 10;
 
-    /// <inheritdoc/>
-    public int Run(ToolContext context, IReadOnlyList<string> args)
+    public static int Run(Terminal terminal, IReadOnlyList<string> args)
     {
         if (ManagerSimulationOptions.Parse(args, out var problem) is not { } options)
         {
-            context.Error.WriteLine($"mainstay sim: {problem}");
-            context.Error.WriteLine(ManagerSimulationOptions.Usage);
+            terminal.Error.WriteLine($"mainstay sim: {problem}");
+            terminal.Error.WriteLine(ManagerSimulationOptions.Usage);
             return 1;
         }
 
         if (options.Help)
         {
-            context.Out.WriteLine(ManagerSimulationOptions.Usage);
+            terminal.Out.WriteLine(ManagerSimulationOptions.Usage);
             return 0;
         }
 
         try
         {
-            return options.Trace ? Trace(context, options) : RunSeeds(context, options);
+            return options.Trace ? Trace(terminal, options) : RunSeeds(terminal, options);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            context.Error.WriteLine($"mainstay sim: {exception.Message}");
+            terminal.Error.WriteLine($"mainstay sim: {exception.Message}");
             return 1;
         }
     }
@@ -44,15 +43,15 @@ internal sealed class ManagerSimulationTool : ITool
         ManagerScenario.Draw(seed, options.Profile, options.Nodes, options.Time);
 
     /// <summary>One seed after the other, readably.</summary>
-    private static int Trace(ToolContext context, ManagerSimulationOptions options)
+    private static int Trace(Terminal terminal, ManagerSimulationOptions options)
     {
         var failed = 0;
-        for (var index = 0UL; index < options.Count && !context.Cancellation.IsCancellationRequested; index++)
+        for (var index = 0UL; index < options.Count && !terminal.Cancellation.IsCancellationRequested; index++)
         {
             var seed = options.Seed + index;
-            var result = Run(options, seed, context.Out);
+            var result = Run(options, seed, terminal.Out);
             failed += result.Violations.Count > 0 ? 1 : 0;
-            context.Out.WriteLine(
+            terminal.Out.WriteLine(
                 $"seed {seed}: {result.EventCount} events, {result.Failovers} failovers, history {result.HistoryHash:x16}, "
                 + $"{result.Violations.Count} violations");
         }
@@ -76,21 +75,21 @@ internal sealed class ManagerSimulationTool : ITool
         return Mainstay.Simulator.Manager.ManagerSimulation.Run(seed, Draw(options, seed), trace, isLogging: trace is not null, record);
     }
 
-    private static int RunSeeds(ToolContext context, ManagerSimulationOptions options)
+    private static int RunSeeds(Terminal terminal, ManagerSimulationOptions options)
     {
         var clock = Stopwatch.StartNew();
         var reported = TimeSpan.Zero;
         var campaign = ManagerCampaign.Run(
-            options.Seed, options.Count, options.Jobs, seed => Draw(options, seed), Finished, context.Cancellation);
+            options.Seed, options.Count, options.Jobs, seed => Draw(options, seed), Finished, terminal.Cancellation);
         var report = new ManagerCampaignReport(campaign, options, clock.Elapsed);
-        if (options.Json) report.WriteJson(context.Out);
-        else report.WriteText(context.Out);
+        if (options.Json) report.WriteJson(terminal.Out);
+        else report.WriteText(terminal.Out);
         if (options.Record.Length > 0)
         {
             foreach (var failure in campaign.Failures.Take(RecordingsMax))
             {
                 Run(options, failure.Seed, trace: null);
-                context.Error.WriteLine($"recorded: mainstay replay {Path.Combine(options.Record, $"seed-{failure.Seed}")}");
+                terminal.Error.WriteLine($"recorded: mainstay replay {Path.Combine(options.Record, $"seed-{failure.Seed}")}");
             }
         }
 
@@ -100,13 +99,13 @@ internal sealed class ManagerSimulationTool : ITool
         {
             if (result.Violations.Count > 0)
             {
-                context.Error.WriteLine($"seed {result.Seed} FAILED: {result.Violations[0]}");
-                context.Error.WriteLine($"  {options.ReplayCommand(result.Seed)}");
+                terminal.Error.WriteLine($"seed {result.Seed} FAILED: {result.Violations[0]}");
+                terminal.Error.WriteLine($"  {options.ReplayCommand(result.Seed)}");
             }
 
             if (!options.Progress || clock.Elapsed - reported < TimeSpan.FromMinutes(1)) return;
             reported = clock.Elapsed;
-            context.Error.WriteLine(
+            terminal.Error.WriteLine(
                 $"{clock.Elapsed.TotalMinutes:0} min: {sofar.RunCount} of {options.Count} seeds, {sofar.SimulatedTime.TotalDays:0} "
                 + $"cluster-days, {sofar.Failovers} failovers");
         }

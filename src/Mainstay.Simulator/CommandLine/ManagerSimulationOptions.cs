@@ -1,7 +1,7 @@
 using System.Globalization;
 using Mainstay.Simulator.Manager;
 
-namespace Mainstay.Cli.ManagerSimulation;
+namespace Mainstay.Simulator.CommandLine;
 
 /// <summary>The command line of <c>mainstay sim</c>.</summary>
 internal sealed record ManagerSimulationOptions : CampaignOptions

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Mainstay.Simulator.Ring;
 using Mainstay.Totem;
 
-namespace Mainstay.Cli.RingSimulation;
+namespace Mainstay.Simulator.CommandLine;
 
 /// <summary>What <c>mainstay ring-sim</c> prints of a campaign, for people and for programs.</summary>
 internal sealed class RingCampaignReport(RingCampaign campaign, RingSimulationOptions options, TimeSpan elapsed)

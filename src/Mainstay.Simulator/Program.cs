@@ -1,0 +1,26 @@
+using System.Runtime.InteropServices;
+using Mainstay.Cli;
+using Mainstay.Simulator.CommandLine;
+
+using var ending = new CancellationTokenSource();
+using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, End);
+using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, End);
+var terminal = new Terminal(new StreamWriter(new StandardOutputStream()) { AutoFlush = true }, Console.Error, ending.Token);
+try
+{
+    if (args is ["ring", .. var ofRing]) return RingSimulationTool.Run(terminal, ofRing);
+    if (args is ["cluster", .. var ofCluster]) return ManagerSimulationTool.Run(terminal, ofCluster);
+    terminal.Error.WriteLine("usage: mainstay-sim ring|cluster [OPTION...]; each has a --help");
+    return 64;
+}
+catch (IOException)
+{
+    // The reader of a trace went away: nobody is left to tell.
+    return 141;
+}
+
+void End(PosixSignalContext signal)
+{
+    signal.Cancel = true;
+    ending.Cancel();
+}
