@@ -1,3 +1,17 @@
+using Mainstay.Cli.Commands.Agents;
+using Mainstay.Cli.Commands.Demo;
+using Mainstay.Cli.Commands.Explain;
+using Mainstay.Cli.Commands.Explain.Replay;
+using Mainstay.Cli.Commands.Explain.Resilience;
+using Mainstay.Cli.Commands.Native;
+using Mainstay.Cli.Commands.Native.Documents;
+using Mainstay.Cli.Commands.Native.Monitor;
+using Mainstay.Cli.Commands.Native.Resources;
+using Mainstay.Cli.Commands.Native.Simulate;
+using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Cli.Commands.Ring;
+using Mainstay.Cli.Commands.Simulator;
+
 namespace Mainstay.Cli;
 
 /// <summary>
@@ -12,52 +26,55 @@ internal static class ToolRegistry
     // Functions, because a method that makes any of the tools has all their types loaded at every start.
     private static Func<ITool>? CreatorOf(string name) => name switch
     {
-        "pcs" => static () => new Pcs.PcsTool(),
-        "crm_mon" => static () => new Monitor.MonitorTool(),
-        "crm_simulate" => static () => new Simulate.SimulateTool(),
-        "corosync-quorumtool" => static () => new Ring.QuorumTool(),
-        "corosync-cfgtool" => static () => new Ring.CfgTool(),
-        "corosync-cmapctl" => static () => new Ring.CmapTool(),
-        "corosync-cpgtool" => static () => new Ring.CpgTool(),
-        "fence_mainstay_process" => static () => new Agents.ProcessFenceTool(),
-        "cibadmin" => static () => new CibTools.CibAdminTool(),
-        "crm_diff" => static () => new CibTools.CrmDiffTool(),
-        "crm_rule" => static () => new CibTools.CrmRuleTool(),
-        "crm_shadow" => static () => new CibTools.CrmShadowTool(),
-        "crm_ticket" => static () => new CibTools.CrmTicketTool(),
-        "crm_verify" => static () => new CibTools.CrmVerifyTool(),
-        "iso8601" => static () => new CibTools.Iso8601Tool(),
-        "cibsecret" => static () => new ClusterTools.CibSecretTool(),
-        "crm_attribute" => static () => new ClusterTools.CrmAttributeTool(),
-        "crm_master" => static () => new ClusterTools.CrmMasterTool(),
-        "attrd_updater" => static () => new ClusterTools.AttrdUpdaterTool(),
-        "crm_node" => static () => new ClusterTools.CrmNodeTool(),
-        "crm_resource" => static () => new ClusterTools.CrmResourceTool(),
-        "crm_standby" => static () => new ClusterTools.CrmStandbyTool(),
-        "crm_failcount" => static () => new ClusterTools.CrmFailCountTool(),
-        "crmadmin" => static () => new ClusterTools.CrmAdminTool(),
-        "stonith_admin" => static () => new ClusterTools.StonithAdminTool(),
+        "pcs" => static () => new PcsTool(Toolbox),
+        "crm_mon" => static () => new MonitorTool(),
+        "crm_simulate" => static () => new SimulateTool(),
+        "corosync-quorumtool" => static () => new QuorumTool(),
+        "corosync-cfgtool" => static () => new CfgTool(),
+        "corosync-cmapctl" => static () => new CmapTool(),
+        "corosync-cpgtool" => static () => new CpgTool(),
+        "fence_mainstay_process" => static () => new ProcessFenceTool(),
+        "cibadmin" => static () => new CibAdminTool(),
+        "crm_diff" => static () => new CrmDiffTool(),
+        "crm_rule" => static () => new CrmRuleTool(),
+        "crm_shadow" => static () => new CrmShadowTool(),
+        "crm_ticket" => static () => new CrmTicketTool(),
+        "crm_verify" => static () => new CrmVerifyTool(),
+        "iso8601" => static () => new Iso8601Tool(),
+        "cibsecret" => static () => new CibSecretTool(),
+        "crm_attribute" => static () => new CrmAttributeTool(),
+        "crm_master" => static () => new CrmMasterTool(),
+        "attrd_updater" => static () => new AttrdUpdaterTool(),
+        "crm_node" => static () => new CrmNodeTool(),
+        "crm_resource" => static () => new CrmResourceTool(),
+        "crm_standby" => static () => new CrmStandbyTool(),
+        "crm_failcount" => static () => new CrmFailCountTool(),
+        "crmadmin" => static () => new CrmAdminTool(),
+        "stonith_admin" => static () => new StonithAdminTool(),
         _ => null,
     };
 
     // One line per command of its own: mainstay WORD ...
     private static readonly (string Word, string Summary, Func<ITool> Create)[] s_words =
     [
-        ("agent", "Run, list and describe resource agents by hand", static () => new Agents.AgentTool()),
-        ("agent-service", "Service processes of the built-in agents (started by them)", static () => new Agents.AgentServiceTool()),
-        ("check", "Which services the loss of a node would stop: check resilience", static () => new Resilience.ResilienceTool()),
-        ("completion", "Completion for bash: mainstay completion bash", static () => new Completion.CompletionTool()),
-        ("demo", "A cluster of three nodes on this machine that really fails over", static () => new Demo.DemoTool()),
-        ("explain", "Why is it there, why not, what would have to change: explain web on node2", static () => new Explain.ExplainTool()),
-        ("simulate", "What the cluster would do with a configuration (crm_simulate)", static () => new Simulate.SimulateTool()),
-        ("replay", "What a manager was told and did, step by step, from its flight recorder", static () => new Replay.ReplayTool()),
-        ("ring", "The ring of this node: status, listen, send, expected, reload", static () => new Ring.RingTool()),
-        ("ring-sim", "Simulate rings under faults and check every guarantee", static () => new Simulator.SimulatorTool("ring")),
-        ("sim", "Simulate whole clusters under faults and check what runs", static () => new Simulator.SimulatorTool("cluster")),
+        ("agent", "Run, list and describe resource agents by hand", static () => new AgentTool()),
+        ("agent-service", "Service processes of the built-in agents (started by them)", static () => new AgentServiceTool()),
+        ("check", "Which services the loss of a node would stop: check resilience", static () => new ResilienceTool()),
+        ("completion", "Completion for bash: mainstay completion bash", static () => new CompletionTool()),
+        ("demo", "A cluster of three nodes on this machine that really fails over", static () => new DemoTool()),
+        ("explain", "Why is it there, why not, what would have to change: explain web on node2", static () => new ExplainTool()),
+        ("simulate", "What the cluster would do with a configuration (crm_simulate)", static () => new SimulateTool()),
+        ("replay", "What a manager was told and did, step by step, from its flight recorder", static () => new ReplayTool()),
+        ("ring", "The ring of this node: status, listen, send, expected, reload", static () => new RingTool()),
+        ("ring-sim", "Simulate rings under faults and check every guarantee", static () => new SimulatorTool("ring")),
+        ("sim", "Simulate whole clusters under faults and check what runs", static () => new SimulatorTool("cluster")),
     ];
 
     /// <summary>The first words that are commands of their own, with a few words about each.</summary>
     public static IEnumerable<(string Word, string Summary)> Words => s_words.Select(w => (w.Word, w.Summary));
+
+    /// <summary>All of this for the floors below.</summary>
+    public static Toolbox Toolbox => new(Words, Run);
 
     /// <summary>A tool by the first word of <c>mainstay WORD ...</c>, or <see langword="null"/>: then the pcs grammar has it.</summary>
     public static ITool? FindWord(string word)
@@ -96,13 +113,13 @@ internal static class ToolRegistry
             }
         }
 
-        return new Pcs.PcsTool().Run(context, args);
+        return new PcsTool(Toolbox).Run(context, args);
     }
 
     // Every native tool tells its version; those whose options are no business of getopt leave it to this place.
     private static int RunNative(ITool tool, ToolContext context, IReadOnlyList<string> args)
     {
-        if (args is ["--version"] && tool is not (Pcs.PcsTool or Monitor.MonitorTool or CibTools.NativeTool))
+        if (args is ["--version"] && tool is not (PcsTool or MonitorTool or NativeTool))
         {
             context.Out.WriteLine($"Mainstay {ProductVersion.Text}");
             return 0;

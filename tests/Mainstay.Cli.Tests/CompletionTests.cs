@@ -1,4 +1,4 @@
-using Mainstay.Cli.Completion;
+using Mainstay.Cli.Tools;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests;

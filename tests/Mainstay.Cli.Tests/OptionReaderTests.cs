@@ -1,6 +1,7 @@
-using Mainstay.Cli.CibTools;
-using Mainstay.Cli.Pcs;
-using Mainstay.Cli.Ring;
+using Mainstay.Cli.Commands.Native;
+using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Cli.Commands.Ring;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests;
 

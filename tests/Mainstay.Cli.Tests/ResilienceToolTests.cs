@@ -1,5 +1,6 @@
 using System.Text.Json;
-using Mainstay.Cli.Resilience;
+using Mainstay.Cli.Commands.Explain.Resilience;
+using Mainstay.Cli.Tools;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests;

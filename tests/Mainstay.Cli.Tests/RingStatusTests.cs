@@ -1,5 +1,6 @@
 using System.Text.Json;
-using Mainstay.Cli.Ring;
+using Mainstay.Cli.Commands.Ring;
+using Mainstay.Cli.Text.Ring;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Cli.Tests;

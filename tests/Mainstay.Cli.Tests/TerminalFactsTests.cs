@@ -1,3 +1,5 @@
+using Mainstay.Cli.Tools;
+
 namespace Mainstay.Cli.Tests;
 
 public sealed class TerminalFactsTests

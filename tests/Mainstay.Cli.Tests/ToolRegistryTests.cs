@@ -1,3 +1,4 @@
+using Mainstay.Cli.Tools;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests;

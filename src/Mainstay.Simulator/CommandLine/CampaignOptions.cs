@@ -1,5 +1,5 @@
 using System.Globalization;
-using Mainstay.Cli;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Simulator.CommandLine;
 

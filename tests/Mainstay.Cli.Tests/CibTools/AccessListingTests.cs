@@ -1,4 +1,5 @@
-using Mainstay.Cli.CibTools;
+using Mainstay.Cli.Commands.Native.Documents;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.CibTools;
 

@@ -1,5 +1,7 @@
 using Mainstay.Cib;
-using Mainstay.Cli.CibTools;
+using Mainstay.Cli.Commands.Native;
+using Mainstay.Cli.Commands.Native.Documents;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.CibTools;
 

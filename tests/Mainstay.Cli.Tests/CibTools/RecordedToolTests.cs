@@ -3,7 +3,9 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Mainstay.Cib;
-using Mainstay.Cli.CibTools;
+using Mainstay.Cli.Commands.Native.Documents;
+using Mainstay.Cli.Commands.Native.Simulate;
+using Mainstay.Cli.Tools;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.CibTools;
@@ -16,7 +18,7 @@ public sealed partial class RecordedToolTests(ITestOutputHelper output)
         ["cibadmin"] = () => new CibAdminTool(),
         ["crm_diff"] = () => new CrmDiffTool(),
         ["crm_rule"] = () => new CrmRuleTool(),
-        ["crm_simulate"] = () => new Mainstay.Cli.Simulate.SimulateTool(),
+        ["crm_simulate"] = () => new SimulateTool(),
         ["crm_ticket"] = () => new CrmTicketTool(),
         ["crm_verify"] = () => new CrmVerifyTool(),
         ["iso8601"] = () => new Iso8601Tool(),

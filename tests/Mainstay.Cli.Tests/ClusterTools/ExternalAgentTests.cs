@@ -1,5 +1,5 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Monitor;
+using Mainstay.Cli.Commands.Native.Monitor;
 
 namespace Mainstay.Cli.Tests.ClusterTools;
 

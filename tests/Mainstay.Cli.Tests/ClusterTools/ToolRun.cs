@@ -1,3 +1,5 @@
+using Mainstay.Cli.Tools;
+
 namespace Mainstay.Cli.Tests.ClusterTools;
 
 /// <summary>Runs a native tool in this process, on a private CIB file or against a fake manager.</summary>

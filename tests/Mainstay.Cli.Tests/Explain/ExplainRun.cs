@@ -1,4 +1,5 @@
-using Mainstay.Cli.Explain;
+using Mainstay.Cli.Commands.Explain;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.Explain;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Mainstay.Cli.Completion;
 using Mainstay.Cli.Tests.ClusterTools;
+using Mainstay.Cli.Tools;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Explain;

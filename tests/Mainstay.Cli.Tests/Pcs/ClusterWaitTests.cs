@@ -1,4 +1,4 @@
-using Mainstay.Cli.Pcs;
+using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Client;
 
 namespace Mainstay.Cli.Tests.Pcs;

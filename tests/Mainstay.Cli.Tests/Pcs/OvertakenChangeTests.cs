@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
-using Mainstay.Cli.Configuration;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.Pcs;
 

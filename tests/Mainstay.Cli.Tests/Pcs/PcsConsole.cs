@@ -1,7 +1,8 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Cli.Agents;
-using Mainstay.Cli.Pcs;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.Pcs;
 
@@ -51,7 +52,7 @@ internal sealed class PcsConsole : IDisposable
         var output = new StringWriter();
         var error = new StringWriter();
         var context = new ToolContext("pcs", output, error, TextReader.Null, static _ => null, TerminalFacts.Plain) { StandIns = [new KnownAgents()] };
-        var code = new PcsTool().Run(context, args);
+        var code = new PcsTool(ToolRegistry.Toolbox).Run(context, args);
         (Output, Error) = (output.ToString(), error.ToString());
         return code;
     }

@@ -1,4 +1,5 @@
-using Mainstay.Cli.Rendering;
+using Mainstay.Cli.Text.Listings;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.Rendering;
 

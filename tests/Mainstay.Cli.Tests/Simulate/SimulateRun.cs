@@ -1,3 +1,5 @@
+using Mainstay.Cli.Tools;
+
 namespace Mainstay.Cli.Tests.Simulate;
 
 /// <summary>Runs the simulator on files in a folder of its own, which holds <c>cib.xml</c>: two nodes, one resource.</summary>

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.Transcripts;
 

@@ -1,0 +1,25 @@
+using Mainstay.Agents;
+using Mainstay.Agents.Fencing;
+
+namespace Mainstay.Cli.Cluster;
+
+/// <summary>One action of an agent, run on this host as the executor runs it, without the cluster.</summary>
+internal static class AgentCall
+{
+    /// <summary>Runs it with the host's agents.</summary>
+    public static ActionResult Run(ToolContext context, ResourceAction action) => RunAsync(context, action).GetAwaiter().GetResult();
+
+    /// <summary>Runs it.</summary>
+    public static async Task<ActionResult> RunAsync(AgentRuntime runtime, ResourceAction action, CancellationToken cancellation)
+    {
+        await using var executor = new Executor(runtime, new LocalFencer(runtime));
+        executor.Submit(action);
+        return await executor.Results.ReadAsync(cancellation).ConfigureAwait(false);
+    }
+
+    private static async Task<ActionResult> RunAsync(ToolContext context, ResourceAction action)
+    {
+        await using var runtime = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(context) });
+        return await RunAsync(runtime, action, context.Cancellation).ConfigureAwait(false);
+    }
+}

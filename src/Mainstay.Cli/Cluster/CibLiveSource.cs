@@ -1,0 +1,93 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Client;
+
+namespace Mainstay.Cli.Cluster;
+
+/// <summary>The CIB of the running manager.</summary>
+internal sealed class CibLiveSource(ToolContext context, string? user) : CibSource
+{
+    private readonly ManagerClient _client = new(LocalManager.SocketPath(context), user ?? context.Environment("CIB_user"));
+
+    /// <inheritdoc/>
+    public override XDocument Read() =>
+        CibXml.Parse(LocalManager.Ask(context, static (client, token) => client.GetCibAsync(null, token)), "the running cluster");
+
+    /// <inheritdoc/>
+    public override void Write(XDocument original, XDocument changed)
+    {
+        var before = CibTree.Configuration(original);
+        var after = CibTree.Configuration(changed);
+        if (XNode.DeepEquals(before, after))
+        {
+            return;
+        }
+
+        // The manager refuses where another change came in between: nobody's work is overwritten.
+        var request = new CibOperationRequest
+        {
+            Operation = CibOperation.Replace,
+            Scope = "configuration",
+            Xml = after.ToString(SaveOptions.DisableFormatting),
+            IfVersion = Version(original),
+            Client = context.InvokedName,
+        };
+        Send(request);
+    }
+
+    /// <summary>Sends a change in the API's own form; returns its warnings.</summary>
+    /// <exception cref="CommandFailure">It was refused.</exception>
+    public IEnumerable<string> Send(CibOperationRequest request) =>
+        (LocalManager.Ask(context, (client, token) => client.ApplyAsync(request, token)).Warnings ?? []).Select(LocalManager.Describe);
+
+    /// <inheritdoc/>
+    public override CibLoad Load()
+    {
+        try
+        {
+            var text = _client.GetCibAsync(cancellationToken: context.Cancellation).GetAwaiter().GetResult();
+            return CibLoad.OfParse(CibDocument.Parse(text, "the manager's CIB"));
+        }
+        catch (ManagerException error)
+        {
+            var what = ExitCode(error) == NativeExit.Disconnected ? "Could not connect to the CIB" : "CIB API call failed";
+            return new CibLoad(null, ExitCode(error), $"{what}: {error.Message}");
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override CibResult Change(CibDocument document, CibRequest request, string? user)
+    {
+        try
+        {
+            var result = _client.ApplyAsync(
+                new CibOperationRequest
+                {
+                    Operation = Enum.Parse<CibOperation>(request.Kind.ToString()),
+                    Scope = request.Scope,
+                    XPath = request.XPath,
+                    Xml = request.Input is null ? null : CibWriter.Print(request.Input, CibPrintStyle.Compact),
+                    User = user,
+                    AllowCreate = request.AllowCreate,
+                    All = request.DeleteAll,
+                },
+                context.Cancellation).GetAwaiter().GetResult();
+            return new CibResult(CibCode.Ok, document)
+            {
+                IsChanged = true,
+                Problems = [.. (result.Warnings ?? []).Select(w => new CibProblem(CibSeverity.Warning, w.Message, w.Element, w.Id))],
+            };
+        }
+        catch (ManagerException error)
+        {
+            return new CibResult((CibCode)ExitCode(error), document) { Message = error.Message };
+        }
+    }
+
+    private static int ExitCode(ManagerException error) => error.Error.Code;
+
+    private static string Version(XDocument cib) => string.Join(
+        '.',
+        new[] { "admin_epoch", "epoch", "num_updates" }.Select(name => cib.Root?.Attribute(name)?.Value ?? "0"));
+}

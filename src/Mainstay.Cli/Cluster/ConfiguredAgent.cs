@@ -1,0 +1,38 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Cli.Cluster.Editing;
+
+namespace Mainstay.Cli.Cluster;
+
+/// <summary>Which agent a primitive has, and which parameters it may be given.</summary>
+internal static class ConfiguredAgent
+{
+    private static readonly string[] s_fenceActions = ["list", "metadata", "monitor", "off", "on", "reboot", "status", "validate"];
+
+    // Understood by the fencer itself, whatever the agent (spec/fencing.md).
+    private static readonly string[] s_fencer =
+    [
+        "pcmk_action_limit", "pcmk_delay_base", "pcmk_delay_max", "pcmk_host_argument", "pcmk_host_check", "pcmk_host_list",
+        "pcmk_host_map", "priority", "provides", "stonith-timeout",
+    ];
+
+    /// <summary>The options that every fence device has beside its agent's.</summary>
+    public static IEnumerable<string> FencerOptions => s_fencer.Concat(
+        s_fenceActions.SelectMany(a => new[] { $"pcmk_{a}_action", $"pcmk_{a}_timeout", $"pcmk_{a}_retries" }));
+
+    /// <summary>The parameters that mean something to an agent, or to the cluster for it.</summary>
+    public static HashSet<string> KnownNames(AgentId agent, AgentMetadata metadata) => metadata.Parameters.Select(p => p.Name)
+        .Concat(agent.Standard == AgentStandard.Stonith ? FencerOptions : ["trace_ra", "trace_file"]).ToHashSet(StringComparer.Ordinal);
+
+    /// <summary>The agent of a primitive, through its template where it has one.</summary>
+    public static AgentId? AgentOf(XElement primitive)
+    {
+        var source = primitive.Text("template") is { } template
+            ? primitive.Document?.Root?.Element("configuration")?.Element("resources")?.Elements("template")
+                .FirstOrDefault(t => t.Id() == template)
+            : primitive;
+        return source?.Text("class") is { } standard && source.Text("type") is { } type
+            ? AgentId.FromAttributes(standard, source.Text("provider"), type)
+            : null;
+    }
+}

@@ -1,0 +1,20 @@
+using Mainstay.Manager.Core;
+
+namespace Mainstay.Cli.Commands.Explain.Replay;
+
+/// <summary>A step as it is shown.</summary>
+/// <param name="Node">Name of the node.</param>
+/// <param name="Time">Its time.</param>
+/// <param name="Input">What the node was told, in words.</param>
+/// <param name="Outputs">What it did about it, in words.</param>
+/// <param name="Reasons">Why the resource asked about is where it is, if that was decided in this step.</param>
+/// <param name="Difference">What was recorded and what is answered now, if these differ.</param>
+internal sealed record ReplayLine(
+    string Node, CoreTime Time, string Input, IReadOnlyList<string> Outputs, IReadOnlyList<string> Reasons, ReplayDifference? Difference);
+
+/// <summary>A difference between the recording and the replay.</summary>
+/// <param name="File">The segment.</param>
+/// <param name="Number">Number of the input in the segment, from 1.</param>
+/// <param name="Recorded">What the node did then.</param>
+/// <param name="Now">What it would do now.</param>
+internal sealed record ReplayDifference(string File, long Number, string Recorded, string Now);

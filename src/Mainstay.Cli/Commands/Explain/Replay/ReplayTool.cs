@@ -1,0 +1,110 @@
+using Mainstay.Manager.Core;
+
+namespace Mainstay.Cli.Commands.Explain.Replay;
+
+/// <summary><c>mainstay replay</c>: runs what the flight recorder kept through the manager's core again.</summary>
+internal sealed class ReplayTool : ITool
+{
+    private const string Usage = """
+        Usage: mainstay replay DIR [OPTIONS]
+
+        Shows step by step what a manager was told and what it did, and proves that the same core does the same again. DIR is the
+        state directory of a manager (by default /var/lib/mainstay), or one that holds those of several nodes: these are shown together,
+        in the order of their clocks. Nothing is changed, and no cluster is needed.
+
+          --from TIME, --to TIME  only what happened then (hh:mm:ss is today; YYYY-MM-DD hh:mm:ss)
+          --node NAME[,NAME...]   only these nodes
+          --why RESOURCE          say why the resource is where it is, each time that a plan gives another answer
+          -v, --verbose           every input, and all that was done about it
+          --step                  wait for the Enter key after each step; q ends
+          --json                  one JSON object a line
+
+        Exit status: 0 all outputs are equal, 1 some differ, 64 wrong arguments, 65 a file is damaged, 66 there is no recording,
+        105 none of that node.
+
+        """;
+
+    /// <inheritdoc/>
+    public int Run(ToolContext context, IReadOnlyList<string> args)
+    {
+        if (ReplayOptions.Parse(args, context.Now, out var problem) is not { } options)
+        {
+            context.Error.WriteLine($"Error: {problem}");
+            context.Error.Write(Usage);
+            return NativeExit.Usage;
+        }
+
+        if (options.Help)
+        {
+            context.Out.Write(Usage);
+            return NativeExit.Ok;
+        }
+
+        try
+        {
+            return Replay(context, options);
+        }
+        catch (CommandFailure failure)
+        {
+            foreach (var message in failure.Messages) context.Error.WriteLine($"Error: {message}");
+            return failure.ExitCode;
+        }
+    }
+
+    private static int Replay(ToolContext context, ReplayOptions options)
+    {
+        var problems = new List<string>();
+        var recordings = RecordingFolder.Find(options.Directory, options.Nodes, problems);
+        var reasons = options.Why is { } resource ? new ResourceReasons(resource) : null;
+        List<NodeReplay> replays = [.. recordings.Select(recording => new NodeReplay(recording, options, reasons))];
+        int width = recordings.Count > 1 ? recordings.Max(recording => recording.Node.Length) : 0;
+        Show(context, options, replays, width);
+        problems.AddRange(replays.SelectMany(replay => replay.Problems));
+        foreach (string problem in problems) context.Error.WriteLine($"Error: {problem}");
+        if (replays.Find(replay => replay.OtherVersion is not null) is { OtherVersion: { } version })
+        {
+            context.Error.WriteLine(
+                $"Warning: recorded by Mainstay {version}, replayed by {FlightStart.PresentVersion}: they may decide differently");
+        }
+
+        if (reasons is { IsKnown: false })
+        {
+            context.Error.WriteLine($"Warning: no plan of this time knows a resource '{options.Why}'");
+        }
+
+        long inputs = replays.Sum(replay => replay.InputCount);
+        long outputs = replays.Sum(replay => replay.OutputCount);
+        long differences = replays.Sum(replay => replay.DifferenceCount);
+        context.Out.Write(
+            options.IsJson ? ReplayJson.Print(inputs, outputs, differences) : ReplayText.Summary(inputs, outputs, differences) + "\n");
+        if (differences > 0) return NativeExit.Error;
+        return problems.Count > 0 ? NativeExit.Data : NativeExit.Ok;
+    }
+
+    /// <summary>The steps of all nodes in the order of their clocks; ends at the first difference that says something.</summary>
+    private static void Show(ToolContext context, ReplayOptions options, List<NodeReplay> replays, int width)
+    {
+        var next = new PriorityQueue<(NodeReplay Replay, IEnumerator<ReplayLine> Lines), (long Time, int Index)>();
+        void Advance(NodeReplay replay, IEnumerator<ReplayLine> lines)
+        {
+            if (lines.MoveNext()) next.Enqueue((replay, lines), (lines.Current.Time.WallMs, replays.IndexOf(replay)));
+            else lines.Dispose();
+        }
+
+        foreach (var replay in replays) Advance(replay, replay.Run().GetEnumerator());
+        while (next.TryDequeue(out var item, out _))
+        {
+            var line = item.Lines.Current;
+            context.Out.Write(options.IsJson ? ReplayJson.Print(line) : ReplayText.Print(line, width));
+            bool isOver = line.Difference is not null && item.Replay.OtherVersion is null;
+            if (isOver || (options.IsStepwise && context.In.ReadLine() is null or "q"))
+            {
+                item.Lines.Dispose();
+                while (next.TryDequeue(out var other, out _)) other.Lines.Dispose();
+                return;
+            }
+
+            Advance(item.Replay, item.Lines);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using Mainstay.Agents;
+using Mainstay.Agents.Fencing;
+
+namespace Mainstay.Cli.Commands.Native;
+
+/// <summary>What a fence device's agent says when it is asked on this host, without the cluster.</summary>
+internal static class FenceDeviceCheck
+{
+    private const int TimeoutMs = 60_000;
+
+    /// <summary><c>stonith_admin --query DEVICE</c>: the device's monitor action.</summary>
+    public static int Run(ToolContext context, NativeOutput output, FenceDevice device, int timeoutMs)
+    {
+        var result = Ask(context, device, "monitor", timeoutMs);
+        return result.IsSuccess
+            ? output.Finish(NativeExit.Ok)
+            : output.Fail(NativeExit.Error, $"stonith_admin: the monitor action of {device.Id} failed: {Reason(result)}");
+    }
+
+    /// <summary>The hosts that a device can fence: those configured, else those that its agent lists.</summary>
+    public static IReadOnlyList<string> Targets(ToolContext context, FenceDevice device, int timeoutMs)
+    {
+        if (device.StaticTargets.Count > 0)
+        {
+            return device.StaticTargets;
+        }
+
+        var result = Ask(context, device, "list", timeoutMs);
+        return result.IsSuccess
+            ? FenceDevice.ParseTargets(result.Output)
+            : throw new CommandFailure(
+                $"{device.Id} names no hosts, and its agent cannot list them: {Reason(result)}; set pcmk_host_list", NativeExit.Error);
+    }
+
+    /// <summary>Runs an action of the agent.</summary>
+    public static FenceResult Ask(ToolContext context, FenceDevice device, string action, int timeoutMs) =>
+        AskAsync(context, device, action, timeoutMs).GetAwaiter().GetResult();
+
+    /// <summary>Why it failed.</summary>
+    public static string Reason(FenceResult result) => result.Reason.Length > 0 ? result.Reason : $"exit status {result.ExitStatus}";
+
+    private static async Task<FenceResult> AskAsync(ToolContext context, FenceDevice device, string action, int timeoutMs)
+    {
+        await using var runtime = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(context) });
+        var fencer = new LocalFencer(runtime);
+        fencer.Register(device.Id, device.Agent, device.Parameters, FenceDeviceOrigin.Api);
+        var request = new FenceRequest { DeviceId = device.Id, Action = action, TimeoutMs = timeoutMs > 0 ? timeoutMs : TimeoutMs };
+        return await fencer.RunAsync(request, context.Cancellation).ConfigureAwait(false);
+    }
+}

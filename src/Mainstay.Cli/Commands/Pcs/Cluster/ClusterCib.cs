@@ -1,0 +1,196 @@
+using System.Xml.Linq;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Client;
+using CibDocument = Mainstay.Cib.CibDocument;
+using CibPatchset = Mainstay.Cib.CibPatchset;
+
+namespace Mainstay.Cli.Commands.Pcs.Cluster;
+
+/// <summary><c>cluster cib</c> and <c>cluster cib-push</c>.</summary>
+internal static class ClusterCib
+{
+    private static readonly string[] s_scopes =
+    [
+        "acls", "alerts", "configuration", "constraints", "crm_config", "fencing-topology", "nodes", "op_defaults", "resources",
+            "rsc_defaults", "tags",
+    ];
+
+    /// <summary><c>cluster cib [FILE] [scope=SCOPE | --config]</c>.</summary>
+    public static int Get(PcsSession session, IReadOnlyList<string> args)
+    {
+        var (files, options) = Words(session, args, "scope");
+        if (files.Count > 1)
+        {
+            throw new UsageFailure();
+        }
+
+        var scope = Scope(session, options);
+        XNode node = scope is null ? session.Cib
+            : scope == "configuration" ? CibTree.Configuration(session.Cib)
+            : CibTree.FindSection(session.Cib, scope) ?? throw new CommandFailure($"unable to get cib, scope '{scope}' not present in cib");
+        var text = CibXml.Print(node);
+        if (files.Count == 0)
+        {
+            session.Out.Write(text);
+            return 0;
+        }
+
+        try
+        {
+            File.WriteAllText(files[0], text);
+            return 0;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new CommandFailure($"Unable to write to file '{files[0]}': {e.Message}");
+        }
+    }
+
+    /// <summary><c>cluster cib-push FILE [diff-against=FILE | scope=SCOPE | --config]</c>.</summary>
+    public static int Put(PcsSession session, IReadOnlyList<string> args)
+    {
+        var (files, options) = Words(session, args, "scope", "diff-against");
+        if (files is not [var file])
+        {
+            throw new UsageFailure();
+        }
+
+        var scope = Scope(session, options);
+        if (scope is not null && options.ContainsKey("diff-against"))
+        {
+            throw new CommandFailure("Cannot use both scope and diff-against");
+        }
+
+        var pushed = Read(session, file, scope);
+        var request = options.TryGetValue("diff-against", out var original)
+            ? Difference(session, new CibFileSource(session.Context, original).Read(), pushed)
+            : Replacement(session, pushed, scope);
+        if (request is null)
+        {
+            session.Info("The new CIB contains no changes: nothing to push");
+            return 0;
+        }
+
+        if (session.Options.Has("wait")) session.RequireLive();
+        Send(session, request);
+        session.Info("CIB updated");
+        if (session.Options.Has("wait"))
+        {
+            ClusterWait.UntilIdle(session, session.Options["wait"]);
+        }
+
+        return 0;
+    }
+
+    private static CibOperationRequest? Difference(PcsSession session, XDocument original, XDocument changed)
+    {
+        var patch = CibPatchset.Create(CibDocument.FromRoot(original.Root!), CibDocument.FromRoot(changed.Root!), withVersion: false);
+        return patch is null
+            ? null
+            : new CibOperationRequest
+            {
+                Operation = CibOperation.Patch,
+                Xml = patch.ToString(SaveOptions.DisableFormatting),
+                Client = session.Context.InvokedName
+            };
+    }
+
+    private static CibOperationRequest Replacement(PcsSession session, XDocument pushed, string? scope)
+    {
+        if (scope is null)
+        {
+            RefuseOlder(session, pushed);
+            return new CibOperationRequest
+            {
+                Operation = CibOperation.Replace,
+                Xml = pushed.Root!.ToString(SaveOptions.DisableFormatting),
+                Client = session.Context.InvokedName
+            };
+        }
+
+        var element = pushed.Root!.Name == scope ? pushed.Root
+            : scope == "configuration" ? CibTree.Configuration(pushed)
+            : CibTree.FindSection(pushed, scope) ?? throw new CommandFailure($"unable to push cib, scope '{scope}' not present in new cib");
+        return new CibOperationRequest
+        {
+            Operation = CibOperation.Replace,
+            Scope = scope,
+            Xml = element.ToString(SaveOptions.DisableFormatting),
+            Client = session.Context.InvokedName,
+        };
+    }
+
+    private static void RefuseOlder(PcsSession session, XDocument pushed)
+    {
+        var live = CibDocument.FromRoot(new XElement(session.Cib.Root!)).Version;
+        var file = CibDocument.FromRoot(new XElement(pushed.Root!)).Version;
+        if (file.CompareTo(live) < 0)
+        {
+            throw new CommandFailure(
+                $"Unable to push to the CIB because it has changed since the file was made (file {file}, cluster {live}); "
+                + "use diff-against=ORIGINAL to apply your changes only, or --config to overwrite the configuration");
+        }
+    }
+
+    /// <summary>A whole CIB, or with a scope also that section alone, as <c>cluster cib scope=</c> writes it.</summary>
+    private static XDocument Read(PcsSession session, string file, string? scope)
+    {
+        try
+        {
+            var (content, title) = (InputFile.Read(session.Context, file), InputFile.Title(file));
+            return scope is not null && Cib.CibReader.Read(content, title).Document is { } section && section.Root!.Name == scope
+                ? section
+                : CibXml.Load(content, title);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new CommandFailure($"unable to load cib from '{file}': {e.Message}");
+        }
+    }
+
+    private static void Send(PcsSession session, CibOperationRequest request)
+    {
+        if (session.Store is CibLiveSource cluster)
+        {
+            foreach (var ignored in cluster.Send(request)) session.Warn(ignored);
+            return;
+        }
+
+        var kind = request.Operation == CibOperation.Patch ? Cib.CibOperationKind.Patch : Cib.CibOperationKind.Replace;
+        var result = session.Store.Apply(
+            CibDocument.FromRoot(new XElement(session.Cib.Root!)),
+            new Cib.CibRequest(kind) { Scope = request.Scope, Input = XElement.Parse(request.Xml!) },
+            session.Context.Environment("CIB_user"));
+        if (!result.IsOk) throw new CommandFailure([$"unable to push cib: {result.Message}", .. result.Problems.Select(p => p.ToString())]);
+        foreach (var ignored in result.Problems) session.Warn(ignored.ToString());
+    }
+
+    private static (List<string> Files, Dictionary<string, string> Options) Words(PcsSession session, IReadOnlyList<string> args,
+        params string[] allowed)
+    {
+        var isOption = args.ToLookup(a =>
+            a.StartsWith("scope=", StringComparison.Ordinal) || a.StartsWith("diff-against=", StringComparison.Ordinal));
+        var options = PcsArguments.Pairs(isOption[true]);
+        PcsArguments.CheckNames(options.Keys, allowed, "");
+        return ([.. isOption[false]], options);
+    }
+
+    private static string? Scope(PcsSession session, Dictionary<string, string> options)
+    {
+        if (session.Options.Has("config"))
+        {
+            return options.ContainsKey("scope") ? throw new CommandFailure("Cannot use both --config and scope") : "configuration";
+        }
+
+        if (!options.TryGetValue("scope", out var scope))
+        {
+            return null;
+        }
+
+        return s_scopes.Contains(scope, StringComparer.Ordinal)
+            ? scope
+            : throw new CommandFailure(
+                $"invalid CIB scope '{scope}', use {PcsArguments.Quoted(s_scopes)}{Suggestion.For(scope, s_scopes)}");
+    }
+}

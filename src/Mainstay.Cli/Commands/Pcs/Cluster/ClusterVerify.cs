@@ -1,0 +1,26 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Commands.Pcs.Stonith;
+
+namespace Mainstay.Cli.Commands.Pcs.Cluster;
+
+/// <summary><c>cluster verify</c>: the schema's rules, values without effect, and the fencing levels.</summary>
+internal static class ClusterVerify
+{
+    /// <summary><c>cluster verify [--full]</c>: exit code 1 where anything is wrong.</summary>
+    public static int Run(PcsSession session, IReadOnlyList<string> args)
+    {
+        var document = CibDocument.FromRoot(new XElement(session.Cib.Root!));
+        var ineffective = IneffectiveSettings.Find(document.Root).ToLookup(p => p.Severity == CibSeverity.Error);
+        foreach (var doubt in ineffective[false].Concat(HostVerification.Check(session.Context, document))) session.Warn(doubt.ToString());
+        var problems = CibValidator.Validate(document).Concat(ineffective[true]).Select(p => p.ToString()).ToList();
+        if (!session.Options.Has("full") && problems.Count > 5)
+        {
+            problems = [.. problems.Take(5), $"{problems.Count - 5} more: use --full to see all"];
+        }
+
+        problems.AddRange(FencingLevels.Problems(session.Cib));
+        return problems.Count > 0 ? throw new CommandFailure(["invalid cib:", .. problems]) : 0;
+    }
+}

@@ -1,0 +1,98 @@
+using System.Text;
+using Mainstay.Ring.Core.Configuration;
+
+namespace Mainstay.Cli.Commands.Pcs.Cluster;
+
+/// <summary>A section of corosync.conf: keys and sections in their order (spec/corosync-conf.md section 1).</summary>
+internal sealed class CorosyncConf
+{
+    private CorosyncConf(string name) => Name = name;
+
+    /// <summary>An empty file.</summary>
+    public static CorosyncConf CreateEmpty() => new("");
+
+    /// <summary>Name of the section; empty for the file.</summary>
+    public string Name { get; }
+
+    /// <summary>Keys and values; a later one wins.</summary>
+    public List<KeyValuePair<string, string>> Keys { get; } = [];
+
+    /// <summary>Sections inside.</summary>
+    public List<CorosyncConf> Sections { get; } = [];
+
+    /// <summary>The value of a key, or <see langword="null"/>.</summary>
+    public string? this[string key] => Keys.LastOrDefault(k => k.Key == key).Value;
+
+    /// <summary>Reads a file.</summary>
+    /// <exception cref="CommandFailure">A line is none of the grammar's; the message names it.</exception>
+    public static CorosyncConf Parse(byte[] content, string source, Action<string> warn)
+    {
+        if (content.Length == 0) throw new CommandFailure($"'{source}' is empty: copy it from another node, or use 'cluster setup'");
+        var open = new Stack<CorosyncConf>([new CorosyncConf("")]);
+        foreach (var line in CorosyncConfSyntax.Read(content, out _))
+        {
+            var place = $"'{source}', line {line.Number}";
+            switch (line.Kind)
+            {
+                case ConfLineKind.Open: open.Push(open.Peek().Add(line.Text)); break;
+                case ConfLineKind.Key: open.Peek().Keys.Add(new(line.Text, line.Value)); break;
+                case ConfLineKind.Close when open.Count > 1: open.Pop(); break;
+                case ConfLineKind.Close: throw new CommandFailure($"Unable to parse {place}: '}}' closes no section");
+                case ConfLineKind.Warning: warn($"{place}: {line.Text}"); break;
+                default: throw new CommandFailure($"Unable to parse {place}: {line.Text}");
+            }
+        }
+
+        return open.Count == 1 ? open.Pop()
+            : throw new CommandFailure($"Unable to parse '{source}': section '{open.Peek().Name}' is not closed");
+    }
+
+    /// <summary>The first section of that name, or <see langword="null"/>.</summary>
+    public CorosyncConf? Find(string name) => Sections.Find(s => s.Name == name);
+
+    /// <summary>The first section of that name, made where it is missing.</summary>
+    public CorosyncConf Require(string name) => Find(name) ?? Add(name);
+
+    /// <summary>Adds a section at the end.</summary>
+    public CorosyncConf Add(string name)
+    {
+        var section = new CorosyncConf(name);
+        Sections.Add(section);
+        return section;
+    }
+
+    /// <summary>Sets a key, in its place where it exists; an empty or missing value removes it.</summary>
+    public void Set(string key, string? value)
+    {
+        var index = Keys.FindIndex(k => k.Key == key);
+        Keys.RemoveAll(k => k.Key == key);
+        if (!string.IsNullOrEmpty(value))
+        {
+            Keys.Insert(index < 0 ? Keys.Count : index, new(key, value));
+        }
+    }
+
+    /// <summary>The file's text.</summary>
+    public string Print()
+    {
+        var text = new StringBuilder();
+        Print(text, 0);
+        return text.ToString();
+    }
+
+    private void Print(StringBuilder text, int depth)
+    {
+        var indent = new string(' ', 4 * depth);
+        foreach (var (key, value) in Keys)
+        {
+            text.Append($"{indent}{key}: {value}\n");
+        }
+
+        foreach (var (index, section) in Sections.Index())
+        {
+            text.Append(index > 0 || Keys.Count > 0 ? "\n" : "").Append($"{indent}{section.Name} {{\n");
+            section.Print(text, depth + 1);
+            text.Append($"{indent}}}\n");
+        }
+    }
+}

@@ -1,0 +1,30 @@
+using System.Xml.Linq;
+using Mainstay.Cli.Cluster.Editing;
+
+namespace Mainstay.Cli.Commands.Pcs.Resources;
+
+/// <summary>With <c>--wait</c> a command answers for the outcome: a cluster at rest may as well have given up.</summary>
+internal static class AwaitedState
+{
+    /// <summary>A new resource is meant to run, unless it, or what holds it, is disabled or left alone.</summary>
+    public static void CheckNew(PcsSession session, XElement primitive)
+    {
+        var isHeldBack = primitive.AncestorsAndSelf().Elements("meta_attributes").Elements("nvpair").Any(
+            pair => (pair.Text("name"), pair.Text("value")?.ToLowerInvariant())
+                is ("target-role", "stopped") or ("is-managed", "false") or ("clone-max" or "clone-node-max", "0"));
+        if (!isHeldBack) Check(session, [primitive.Id()], isRunning: true);
+    }
+
+    /// <summary>Fails where the user has waited and a resource is not as it was meant to be.</summary>
+    public static void Check(PcsSession session, IEnumerable<string> ids, bool isRunning)
+    {
+        if (!session.Options.Has("wait") || session.Options.Has("dry-run")) return;
+        var state = isRunning ? "not running on any node" : "still running";
+        List<string> problems =
+        [
+            .. ids.Where(id => session.ActiveNodes(session.Resource(id)).Count > 0 != isRunning)
+                .Select(id => $"resource '{id}' is {state}: 'mainstay explain {id}' says why"),
+        ];
+        if (problems.Count > 0) throw new CommandFailure(problems);
+    }
+}

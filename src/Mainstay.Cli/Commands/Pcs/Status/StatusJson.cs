@@ -1,0 +1,63 @@
+using System.Text.Json.Nodes;
+using Mainstay.Cli.Cluster;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Cli.Commands.Pcs.Status;
+
+/// <summary>The status as JSON: what automation asks for most and pcs does not have (spec/cli-pcs.md section 19).</summary>
+internal static class StatusJson
+{
+    /// <summary>The document.</summary>
+    public static string Document(ClusterSnapshot snapshot, string clusterName)
+    {
+        var state = snapshot.State;
+        return Json.Print(Json.Object(
+            ("cluster_name", clusterName),
+            ("dc", state.Dc?.Name),
+            ("quorate", state.HasQuorum),
+            ("nodes", Json.Array(state.Nodes.Select(n => Json.Object(
+                ("name", n.Name),
+                ("id", n.Id),
+                ("kind", n.Kind.ToString().ToLowerInvariant()),
+                ("state", NodeStatus.Text(n)),
+                ("online", n.Online),
+                ("unclean", n.Unclean),
+                ("standby", n.Standby),
+                ("maintenance", n.Maintenance),
+                ("attributes", Json.Object(
+                    [.. NodeStatus.Attributes(n).Select(a => (a.Key, (JsonNode?)a.Value))])))))),
+            ("resources", Json.Array(state.Resources.Where(r => !r.IsImplicit).Select(Resource))),
+            ("unsupported", Json.Array(snapshot.Unsupported.Select(u => Json.Object(("resource", u.Id), ("reason", u.Message))))),
+            ("failures", Json.Array(state.FailedOperations.Where(f => !f.IsMaskableProbe).Select(f => Json.Object(
+                ("resource", f.ResourceId),
+                ("operation", f.Task),
+                ("interval_ms", f.IntervalMs),
+                ("node", f.Node.Name),
+                ("exit_code", f.ExitStatus),
+                ("exit_text", ResultText.ExitStatus(f.ExitStatus)),
+                ("reason", f.ExitReason),
+                ("time", f.LastChange))))),
+            ("fencing_problems", Json.Array(snapshot.FencingProblems.Select(p => Json.Object(
+                ("node", p.Node),
+                ("action", p.Action),
+                ("failures", p.Failures),
+                ("reason", p.Reason),
+                ("next_try", p.NextTry))))),
+            ("planning_problem", snapshot.PlanningProblem is { } planning
+                ? Json.Object(
+                    ("node", planning.Node), ("failures", planning.Failures), ("since", planning.Since), ("reason", planning.Reason))
+                : null)));
+    }
+
+    private static JsonObject Resource(ClusterResource r) => Json.Object(
+        ("id", r.Id),
+        ("type", r.Variant.ToString().ToLowerInvariant()),
+        ("agent", r.Variant == ResourceVariant.Primitive ? ResourceStatus.Agent(r) : null),
+        ("role", r.Variant == ResourceVariant.Primitive ? ResourceStatus.RoleName(r) : null),
+        ("nodes", Json.Array(r.ActiveNodes.Select(n => JsonValue.Create(n.Name)))),
+        ("managed", r.IsManaged),
+        ("disabled", ResourceStatus.IsDisabled(r)),
+        ("failed", r.IsFailed),
+        ("blocked", r.IsBlocked),
+        ("members", Json.Array(r.Children.Select(Resource))));
+}
