@@ -39,7 +39,7 @@ internal sealed class StonithResources(LocalFencer fencer)
     private async Task<RunOutcome> MonitorAsync(ResourceAction action, TimeSpan? timeout, CancellationToken cancellationToken)
     {
         var result = await fencer.RunAsync(
-            new FenceRequest
+            new DeviceCall
             {
                 DeviceId = action.ResourceId,
                 Action = "monitor",

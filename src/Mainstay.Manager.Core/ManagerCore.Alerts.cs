@@ -8,7 +8,7 @@ public sealed partial class ManagerCore
     private string? _alertSource;
 
     /// <summary>Tells the shell which alerts there are, where they may have changed.</summary>
-    private void ConfigureAlerts(Outbox outbox)
+    private void ConfigureAlerts(CoreOutbox outbox)
     {
         var source = _state is { } state ? state.Data.Configuration : _stored.Xml;
         if (!source.Contains("<alert ", StringComparison.Ordinal)) source = null;
@@ -20,7 +20,7 @@ public sealed partial class ManagerCore
     /// <summary>
     /// The nodes that came and went since the last word of the ring; the first one says how things are, not that they changed.
     /// </summary>
-    private void ObserveNodes(IReadOnlyList<uint> members, Outbox outbox)
+    private void ObserveNodes(IReadOnlyList<uint> members, CoreOutbox outbox)
     {
         var last = _observedNodes;
         _observedNodes = [.. members];
@@ -54,7 +54,7 @@ public sealed partial class ManagerCore
         _observed[action.TransitionKey] = new ObservedAction(action, code);
     }
 
-    private void ObserveResult(ActionOutcome outcome, Outbox outbox)
+    private void ObserveResult(ActionOutcome outcome, CoreOutbox outbox)
     {
         if (!_observed.TryGetValue(outcome.TransitionKey, out var observed)) return;
         var isCancelled = outcome.Status == 1;

@@ -15,7 +15,7 @@ public sealed partial class ManagerCore
         _isReceiving || _attributeWaits.Count == 0 ? long.MaxValue : _attributeWaits.Values.Min(wait => wait.DeadlineMs);
 
     /// <summary>The attributes that this node joins with. A wish to leave was the last manager's own.</summary>
-    public void HandleInherited(CoreTime now, IReadOnlyList<AttributeView> attributes, Outbox outbox)
+    public void HandleInherited(CoreTime now, IReadOnlyList<AttributeView> attributes, CoreOutbox outbox)
     {
         Advance(now);
         foreach (var attribute in attributes.Where(attribute => attribute.Name != "shutdown"))
@@ -26,10 +26,10 @@ public sealed partial class ManagerCore
         var text = attributes is [{ Name: StartState.Attribute } wish]
             ? $"This node joins with standby={wish.Value}, as PCMK_node_start_state says"
             : "The attributes of this node's last manager are taken over";
-        outbox.Add(new Trace(TraceKind.Attribute, text, _identity.NodeName));
+        outbox.Add(new Trace(TraceTopic.Attribute, text, _identity.NodeName));
     }
 
-    private void Request(SetAttribute request, Outbox outbox)
+    private void Request(SetAttribute request, CoreOutbox outbox)
     {
         var change = request.Change;
         if (change.IsPattern && !ReplicatedState.IsValidPattern(change.Name))
@@ -43,10 +43,10 @@ public sealed partial class ManagerCore
         Send(new AttributeCommand(Await(request.Id), change, request.DampeningMs) { Time = _now.WallMs }, outbox);
     }
 
-    private void Request(WriteAttributes request, Outbox outbox) =>
+    private void Request(WriteAttributes request, CoreOutbox outbox) =>
         Send(new WriteAttributesCommand(Await(request.Id), Name: null, ChangedAt: 0) { Time = _now.WallMs }, outbox);
 
-    private void WriteDampened(ReplicatedState state, Outbox outbox)
+    private void WriteDampened(ReplicatedState state, CoreOutbox outbox)
     {
         var dampenings = state.Data.Dampenings;
         foreach (var name in _attributeWaits.Keys.Where(name => dampenings.GetValueOrDefault(name) is not { ChangedAt: > 0 }).ToList())

@@ -21,7 +21,7 @@ public sealed partial class ManagerCore
     private readonly OrdinalMap<long> _deadlines = [];
     private readonly SortedDictionary<uint, long> _lostManagers = [];
     private uint _lastCoordinator;
-    private QuorumView? _reportedQuorum;
+    private RingQuorum? _reportedQuorum;
     private long _reportedMembership;
     private string _bootstrapped = "";
     private int _undelivered;
@@ -59,7 +59,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>Handles every deadline that has passed.</summary>
-    public void HandleTimeout(CoreTime now, Outbox outbox)
+    public void HandleTimeout(CoreTime now, CoreOutbox outbox)
     {
         Advance(now);
         if (_timers.TryExpire(CoreTimer.StoreRetry, now.MonotonicMs) && _state is not null) StoreGoal(outbox);
@@ -87,7 +87,7 @@ public sealed partial class ManagerCore
     /// Does what the coordinator has to do about everything handled so far. The shell calls it once after a batch of inputs: several
     /// changes then make one plan.
     /// </summary>
-    public void Settle(CoreTime now, Outbox outbox)
+    public void Settle(CoreTime now, CoreOutbox outbox)
     {
         Advance(now);
         if (Mode == ReplicaMode.Member && !_isReceiving && _state is { } state)
@@ -104,12 +104,12 @@ public sealed partial class ManagerCore
         AnswerIdle(outbox);
     }
 
-    private void NoticeCoordinator(ReplicatedState state, Outbox outbox)
+    private void NoticeCoordinator(ReplicatedState state, CoreOutbox outbox)
     {
         if (state.Coordinator == _lastCoordinator) return;
         _lastCoordinator = state.Coordinator;
         outbox.Add(new Trace(
-            TraceKind.Coordinator, $"{state.NodeName(state.Coordinator)} coordinates the cluster", state.NodeName(state.Coordinator)));
+            TraceTopic.Coordinator, $"{state.NodeName(state.Coordinator)} coordinates the cluster", state.NodeName(state.Coordinator)));
         _engine.Reset();
         _delayedUntilMs = null;
         _returned.Admit();
@@ -121,7 +121,7 @@ public sealed partial class ManagerCore
         _timers.Set(CoreTimer.StartGrace, _now.MonotonicMs + Options(state).Milliseconds("dc-deadtime"));
     }
 
-    private void Coordinate(ReplicatedState state, Outbox outbox)
+    private void Coordinate(ReplicatedState state, CoreOutbox outbox)
     {
         ReportQuorum(state, outbox);
         if (!state.Data.Quorum.IsCurrent || _exchange is not null) return;
@@ -150,7 +150,7 @@ public sealed partial class ManagerCore
         section?.Descendants().Any(element => element.Name.LocalName == "rule" || element.Value("id-ref") is not null) == true;
 
     /// <summary>Quorum becomes part of the agreed order, once the ring's word is of the present membership.</summary>
-    private void ReportQuorum(ReplicatedState state, Outbox outbox)
+    private void ReportQuorum(ReplicatedState state, CoreOutbox outbox)
     {
         if (_ringQuorum is not { } quorum || _isQuorumOld) return;
         foreach (var member in state.Data.MemberOrder)
@@ -174,7 +174,7 @@ public sealed partial class ManagerCore
     /// <summary>
     /// Members belong into the configuration's node list, and tools expect the manager's own options there (spec/manager.md section 13).
     /// </summary>
-    private void Bootstrap(ReplicatedState state, Outbox outbox)
+    private void Bootstrap(ReplicatedState state, CoreOutbox outbox)
     {
         if (!state.MayWrite || state.Data.Durability is not { IsActive: true, Prepared: null, Queue.Count: 0 }) return;
         var hasWatchdog = SelfFencing.HasWatchdog(state);
@@ -196,7 +196,7 @@ public sealed partial class ManagerCore
         }
     }
 
-    private void RunTransition(ReplicatedState state, Outbox outbox)
+    private void RunTransition(ReplicatedState state, CoreOutbox outbox)
     {
         // What this coordinator said and the ring has not delivered yet is not in the state: a plan now would not know of it.
         if (_undelivered > 0) return;
@@ -209,7 +209,7 @@ public sealed partial class ManagerCore
         if (isPlanDue && !Plan(state, options, outbox)) return;
         foreach (var command in _engine.Fire(state, policy, _now.WallMs)) Send(command, outbox);
         var isComplete = _engine.TryComplete(state, out var outcome);
-        if (isComplete) outbox.Add(new Trace(TraceKind.Transition, outcome, Subject: _engine.Id.ToString(CultureInfo.InvariantCulture)));
+        if (isComplete) outbox.Add(new Trace(TraceTopic.Transition, outcome, Subject: _engine.Id.ToString(CultureInfo.InvariantCulture)));
         if (_returned.IsWaiting && _engine.IsAtRest) AdmitReturned();
         else if (!isComplete) return;
         if (_undelivered > 0 || _engine.NeedsPlan(state, _now.MonotonicMs))
@@ -229,7 +229,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>Makes a new plan; false where that failed or has to wait.</summary>
-    private bool Plan(ReplicatedState state, ClusterOptionValues options, Outbox outbox)
+    private bool Plan(ReplicatedState state, ClusterOptionValues options, CoreOutbox outbox)
     {
         if (_planRetryMs > _now.MonotonicMs || IsDelayed(state, options)) return false;
         var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: true);
@@ -249,7 +249,7 @@ public sealed partial class ManagerCore
             var pause = count < state.Data.MemberOrder.Count ? 0 : Math.Min(PlanRetryMaxMs, PlanRetryMs << Math.Min(count, 6));
             _planRetryMs = _now.MonotonicMs + pause;
             _timers.Set(CoreTimer.Recheck, _planRetryMs);
-            outbox.Add(new Trace(TraceKind.Transition, $"The scheduler failed: {exception}") { Level = TraceLevel.Error });
+            outbox.Add(new Trace(TraceTopic.Transition, $"The scheduler failed: {exception}") { Level = TraceLevel.Error });
             var failed = new PlanFailedCommand(state.Data.Position, exception.Message) { Time = _now.WallMs, Lineage = state.Data.Lineage };
             Send(failed, outbox);
             return false;
@@ -289,7 +289,7 @@ public sealed partial class ManagerCore
         return lost;
     }
 
-    private void SendTransition(ReplicatedState state, int actionCount, bool isRunning, string? summary, Outbox outbox)
+    private void SendTransition(ReplicatedState state, int actionCount, bool isRunning, string? summary, CoreOutbox outbox)
     {
         // Said to all so that everyone can tell whether the cluster is idle.
         Send(
@@ -316,7 +316,7 @@ public sealed partial class ManagerCore
         _deadlines[action.TransitionKey] = _now.MonotonicMs + limit;
     }
 
-    private void CoordinatorTimeouts(ReplicatedState state, bool isDigestDue, Outbox outbox)
+    private void CoordinatorTimeouts(ReplicatedState state, bool isDigestDue, CoreOutbox outbox)
     {
         if (isDigestDue) Send(new DigestCommand(state.Data.Position) { Time = _now.WallMs }, outbox);
         FencingTimeouts(state, outbox);

@@ -7,7 +7,7 @@ public sealed partial class ManagerCore
     /// <param name="now">The time; never before that of the last input.</param>
     /// <param name="input">The input.</param>
     /// <param name="outbox">Receives the outputs.</param>
-    public void Handle(CoreTime now, CoreInput input, Outbox outbox)
+    public void Handle(CoreTime now, CoreInput input, CoreOutbox outbox)
     {
         _inputCount++;
         switch (input)

@@ -52,7 +52,7 @@ public sealed partial class ManagerCore
         return since;
     }
 
-    private void CatchUp(Outbox outbox)
+    private void CatchUp(CoreOutbox outbox)
     {
         if (_echo is not { Length: 0 } || Mode != ReplicaMode.Member) return;
         _echo = string.Create(CultureInfo.InvariantCulture, $"{_identity.Incarnation}:{++_exchangeCount}");
@@ -88,7 +88,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>Keeps account of whether this node waits for others; calls the roll where it has waited too long.</summary>
-    private void WatchOthers(Outbox outbox)
+    private void WatchOthers(CoreOutbox outbox)
     {
         if (Mode == ReplicaMode.Disconnected || _group.Count < 2) return;
         if (!IsSomethingOwed()) _owedSince = long.MaxValue;
@@ -118,7 +118,7 @@ public sealed partial class ManagerCore
         return !state.Data.Quorum.IsCurrent || state.Data.Transition.IsRunning || state.Data.Transition.Base < state.Data.LastTrigger;
     }
 
-    private void TakeRollCall(RollCallCommand command, Outbox outbox)
+    private void TakeRollCall(RollCallCommand command, CoreOutbox outbox)
     {
         _owedSince = _now.MonotonicMs;
         var called = _group.Where(id => !_absent.Contains(id) && _protocols.GetValueOrDefault(id, HelloCommand.CurrentProtocol) > 0);
@@ -126,14 +126,14 @@ public sealed partial class ManagerCore
         Send(new PresentCommand(command.Nonce) { Time = _now.WallMs }, outbox);
     }
 
-    private void TakeAbsence(AbsentCommand command, Outbox outbox)
+    private void TakeAbsence(AbsentCommand command, CoreOutbox outbox)
     {
         if (_rollCall is not { } call || call.Nonce != command.Nonce || !call.Missing.Remove(command.NodeId)) return;
         if (call.Missing.Count == 0) _rollCall = null;
         _absent.Add(command.NodeId);
         _exchange?.Hellos.Remove(command.NodeId);
         outbox.Add(new Trace(
-            TraceKind.Node,
+            TraceTopic.Node,
             $"The manager of {NameOf(command.NodeId)} does not answer: the others go on without it",
             NameOf(command.NodeId))
         {
@@ -153,7 +153,7 @@ public sealed partial class ManagerCore
         else if (!exchange.IsDecided && HasAllHellos(exchange)) Decide(exchange, outbox);
     }
 
-    private void ComeBack(Outbox outbox)
+    private void ComeBack(CoreOutbox outbox)
     {
         // The others have forgotten them: also that this node has asked for leave to shut down.
         KeepOwnAttributes();

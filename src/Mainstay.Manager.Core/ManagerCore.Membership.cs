@@ -18,7 +18,7 @@ public sealed partial class ManagerCore
     /// <summary>Changes of the configuration that wait until the state is known that they are made on.</summary>
     private readonly List<(uint Sender, ConfigureCommand Command)> _postponed = [];
     private OrdinalMap<NodeAttribute> _ownAttributes = [];
-    private QuorumView? _ringQuorum;
+    private RingQuorum? _ringQuorum;
 
     /// <summary>A node has left the ring since its last word on quorum.</summary>
     private bool _isQuorumOld;
@@ -39,12 +39,12 @@ public sealed partial class ManagerCore
     /// <param name="left">Who went, and why.</param>
     /// <param name="outbox">Receives the outputs.</param>
     public void HandleMembership(
-        CoreTime now, IReadOnlyList<uint> members, IReadOnlyList<uint> joined, IReadOnlyList<Departure> left, Outbox outbox)
+        CoreTime now, IReadOnlyList<uint> members, IReadOnlyList<uint> joined, IReadOnlyList<Departure> left, CoreOutbox outbox)
     {
         Advance(now);
         _group.Clear();
         foreach (var id in members) _group.Add(id);
-        Invariant.Check(_group.Contains(_identity.NodeId), "a process that is told of a group is in it");
+        CoreInvariant.Check(_group.Contains(_identity.NodeId), "a process that is told of a group is in it");
         if (Mode == ReplicaMode.Disconnected)
         {
             Mode = ReplicaMode.Joining;
@@ -72,7 +72,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>Quorum or the ring's membership changed.</summary>
-    public void HandleQuorum(CoreTime now, QuorumView quorum, Outbox outbox)
+    public void HandleQuorum(CoreTime now, RingQuorum quorum, CoreOutbox outbox)
     {
         Advance(now);
         _ringQuorum = quorum;
@@ -90,10 +90,10 @@ public sealed partial class ManagerCore
     /// The connection to the ring broke: the node is no member any more. Its resources go on until it is fenced or joins again; whoever
     /// waits for an answer does not know what became of the request.
     /// </summary>
-    public void HandleDisconnected(CoreTime now, string reason, Outbox outbox)
+    public void HandleDisconnected(CoreTime now, string reason, CoreOutbox outbox)
     {
         Advance(now);
-        outbox.Add(new Trace(TraceKind.Node, $"This node is no member of the cluster any more: {reason}", _identity.NodeName)
+        outbox.Add(new Trace(TraceTopic.Node, $"This node is no member of the cluster any more: {reason}", _identity.NodeName)
         {
             Level = TraceLevel.Error,
         });
@@ -127,7 +127,7 @@ public sealed partial class ManagerCore
             AnswerCodes.Disconnected, "The connection to the ring broke; whether the request took effect is not known."), outbox);
     }
 
-    private void Depart(IReadOnlyList<Departure> left, Outbox outbox)
+    private void Depart(IReadOnlyList<Departure> left, CoreOutbox outbox)
     {
         if (_isReceiving)
         {
@@ -139,9 +139,9 @@ public sealed partial class ManagerCore
         }
     }
 
-    private void ApplyDepartures(IReadOnlyList<Departure> left, Outbox outbox)
+    private void ApplyDepartures(IReadOnlyList<Departure> left, CoreOutbox outbox)
     {
-        Invariant.Check(_state is not null, "a member has a state");
+        CoreInvariant.Check(_state is not null, "a member has a state");
         foreach (var departure in left)
         {
             if (departure.Reason == DepartureReason.ProcessDown) _lostManagers[departure.NodeId] = _now.MonotonicMs;
@@ -152,7 +152,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>The lowest node id that answers speaks for all; the others wait for it.</summary>
-    private void RestartExchange(Outbox outbox)
+    private void RestartExchange(CoreOutbox outbox)
     {
         _exchange ??= new Exchange("");
         _exchange.Invalidate();
@@ -160,7 +160,7 @@ public sealed partial class ManagerCore
         StartExchange(outbox);
     }
 
-    private void StartExchange(Outbox outbox)
+    private void StartExchange(CoreOutbox outbox)
     {
         var nonce = string.Create(CultureInfo.InvariantCulture, $"{_identity.Incarnation}:{++_exchangeCount}");
         Send(new SyncStartCommand(nonce, [.. _absent]) { Time = _now.WallMs }, outbox);
@@ -170,14 +170,14 @@ public sealed partial class ManagerCore
     /// Until it is decided which state is kept, members hold several, and one command could be refused on the one and take effect on the
     /// other. Returns whether the command is for each member's own state all the same.
     /// </summary>
-    private bool IsForEachState(uint sender, Command command, Outbox outbox)
+    private bool IsForEachState(uint sender, Command command, CoreOutbox outbox)
     {
         switch (command)
         {
             case DispatchCommand:
                 // Nobody would know of an action that begins now: the next plan orders it.
                 return false;
-            case ConfigureCommand change when _postponed.Count < Limits.ConfigurationQueueMax:
+            case ConfigureCommand change when _postponed.Count < CoreLimits.ConfigurationQueueMax:
                 _postponed.Add((sender, change));
                 return false;
             case ConfigureCommand change:
@@ -186,7 +186,7 @@ public sealed partial class ManagerCore
             case ResultCommand or AttributeCommand or CleanupCommand when _exchange is { } exchange:
                 // Said of a node after its own word. Too much of it: everyone says anew what it holds.
                 exchange.Since.Add(command);
-                if (exchange.Since.Count == Limits.BacklogMax) RestartExchange(outbox);
+                if (exchange.Since.Count == CoreLimits.BacklogMax) RestartExchange(outbox);
                 return true;
             default:
                 return true;
@@ -196,7 +196,7 @@ public sealed partial class ManagerCore
     /// <summary>
     /// Who has just come, or has been left out, has not heard all that the others postpone: its sender says it again, for all.
     /// </summary>
-    private void RepeatPostponed(Outbox outbox)
+    private void RepeatPostponed(CoreOutbox outbox)
     {
         foreach (var (sender, command) in _postponed)
         {
@@ -206,7 +206,7 @@ public sealed partial class ManagerCore
         _postponed.Clear();
     }
 
-    private void BeginExchange(uint sender, SyncStartCommand start, Outbox outbox)
+    private void BeginExchange(uint sender, SyncStartCommand start, CoreOutbox outbox)
     {
         if (start.Absent?.Contains(_identity.NodeId) == true)
         {
@@ -276,7 +276,7 @@ public sealed partial class ManagerCore
         foreach (var (name, value) in own.Attributes) _ownAttributes[name] = value;
     }
 
-    private void TakeHello(HelloCommand hello, Outbox outbox)
+    private void TakeHello(HelloCommand hello, CoreOutbox outbox)
     {
         if (_exchange is not { IsValid: true } exchange || exchange.Nonce != hello.Nonce || exchange.IsDecided) return;
         if (!_group.Contains(hello.NodeId) || _absent.Contains(hello.NodeId)) return;
@@ -288,7 +288,7 @@ public sealed partial class ManagerCore
     /// <summary>Everyone in the group has said what it holds, but for those who do not answer.</summary>
     private bool HasAllHellos(Exchange exchange) => _group.All(id => _absent.Contains(id) || exchange.Hellos.ContainsKey(id));
 
-    private void Decide(Exchange exchange, Outbox outbox)
+    private void Decide(Exchange exchange, CoreOutbox outbox)
     {
         var choice = ExchangeChoice.Make([.. exchange.Hellos.Values]);
         exchange.IsDecided = true;
@@ -301,7 +301,7 @@ public sealed partial class ManagerCore
             if (Mode == ReplicaMode.Member && !_isReceiving)
             {
                 outbox.Add(new Trace(
-                    TraceKind.Replication,
+                    TraceTopic.Replication,
                     $"This node's state gives way to that of {choice.Donor.NodeName}; a transfer is under way",
                     _identity.NodeName)
                 {
@@ -345,7 +345,7 @@ public sealed partial class ManagerCore
         return new ReplicatedState(document, _stored, _directory);
     }
 
-    private void TakeSnapshot(SnapshotCommand snapshot, Outbox outbox)
+    private void TakeSnapshot(SnapshotCommand snapshot, CoreOutbox outbox)
     {
         if (_exchange is not { IsDecided: true } exchange || exchange.Nonce != snapshot.Nonce) return;
         _exchange = null;
@@ -353,7 +353,7 @@ public sealed partial class ManagerCore
         var restored = ReplicatedState.TryRestore(snapshot.State, _directory);
         if (restored is null)
         {
-            outbox.Add(new Trace(TraceKind.Replication, "The state received cannot be read; asking again") { Level = TraceLevel.Warning });
+            outbox.Add(new Trace(TraceTopic.Replication, "The state received cannot be read; asking again") { Level = TraceLevel.Warning });
             StartExchange(outbox);
             return;
         }
@@ -362,7 +362,7 @@ public sealed partial class ManagerCore
         _isReceiving = false;
         Mode = ReplicaMode.Member;
         outbox.Add(new Trace(
-            TraceKind.Replication, $"This node has the cluster's state, configuration version {restored.Version}", _identity.NodeName));
+            TraceTopic.Replication, $"This node has the cluster's state, configuration version {restored.Version}", _identity.NodeName));
         BecomeMember(outbox);
         if (restored.Data.Durability.Goal > 0) StoreGoal(outbox);
         foreach (var item in _backlog)
@@ -384,7 +384,7 @@ public sealed partial class ManagerCore
         _lastCoordinator = 0;
     }
 
-    private void BecomeMember(Outbox outbox)
+    private void BecomeMember(CoreOutbox outbox)
     {
         _engine.Reset();
         _deadlines.Clear();
@@ -396,7 +396,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>Configuration changes of this node that the state in force knows nothing of: a partition's history was given up.</summary>
-    private void DropOrphanedRequests(Outbox outbox)
+    private void DropOrphanedRequests(CoreOutbox outbox)
     {
         var waiting = new SortedSet<string>(StringComparer.Ordinal);
         var durability = _state?.Data.Durability ?? new DurabilityState();
@@ -416,13 +416,13 @@ public sealed partial class ManagerCore
         }
     }
 
-    private void AnswerAll(Refused refusal, Outbox outbox)
+    private void AnswerAll(Refused refusal, CoreOutbox outbox)
     {
         foreach (var id in _requests.Values) outbox.Add(new Respond(id, refusal));
         _requests.Clear();
     }
 
-    private void ReportDigest(DigestCommand command, Outbox outbox)
+    private void ReportDigest(DigestCommand command, CoreOutbox outbox)
     {
         if (Mode != ReplicaMode.Member || _isReceiving || _state is not { } state) return;
         _digestRound = command.Round;
@@ -438,7 +438,7 @@ public sealed partial class ManagerCore
     /// <summary>
     /// The coordinator's digest is the measure; a replica that differs asks for an exchange, in which the majority's state wins.
     /// </summary>
-    private void CompareDigest(DigestReportCommand report, Outbox outbox)
+    private void CompareDigest(DigestReportCommand report, CoreOutbox outbox)
     {
         if (Mode != ReplicaMode.Member || report.Round != _digestRound || _state?.Coordinator != report.NodeId) return;
 
@@ -449,7 +449,7 @@ public sealed partial class ManagerCore
         if (_digestNonce == nonce) return;
         _digestNonce = nonce;
         outbox.Add(new Trace(
-            TraceKind.Replication,
+            TraceTopic.Replication,
             "The state of this node differs from the coordinator's: a replica is wrong; exchanging states",
             _identity.NodeName)
         {

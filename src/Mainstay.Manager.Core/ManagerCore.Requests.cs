@@ -13,7 +13,7 @@ public sealed partial class ManagerCore
     private string? _storageError;
 
     /// <summary>A request of the API on this node. The answer comes as <see cref="Respond"/>, at once or later.</summary>
-    public void HandleRequest(CoreTime now, Request request, Outbox outbox)
+    public void HandleRequest(CoreTime now, Request request, CoreOutbox outbox)
     {
         Advance(now);
         _asking = request.User;
@@ -21,7 +21,7 @@ public sealed partial class ManagerCore
         _asking = null;
     }
 
-    private void Answer(Request request, Outbox outbox)
+    private void Answer(Request request, CoreOutbox outbox)
     {
         switch (request)
         {
@@ -76,7 +76,7 @@ public sealed partial class ManagerCore
         return key;
     }
 
-    private void Request(ChangeCib request, ReplicatedState state, Outbox outbox)
+    private void Request(ChangeCib request, ReplicatedState state, CoreOutbox outbox)
     {
         if (request.IsDryRun)
         {
@@ -88,7 +88,7 @@ public sealed partial class ManagerCore
         Send(new ConfigureCommand(Await(request.Id), _identity.NodeName, [request.Change]) { Time = _now.WallMs }, outbox);
     }
 
-    private void Request(CleanUp request, ReplicatedState state, Outbox outbox)
+    private void Request(CleanUp request, ReplicatedState state, CoreOutbox outbox)
     {
         if (request.Resource is { } resource && !IsKnownResource(state, resource))
         {
@@ -121,7 +121,7 @@ public sealed partial class ManagerCore
         state.Configuration.Section("resources")?.Descendants().Any(element => element.Id() == id) == true
         || state.Data.Nodes.Values.Any(node => node.History.ContainsKey(id));
 
-    private void Request(FenceNode request, ReplicatedState state, Outbox outbox)
+    private void Request(FenceNode request, ReplicatedState state, CoreOutbox outbox)
     {
         var isKnown = state.FindNode(request.Target) is not null
             || _directory.Values.Any(node => node.Name.Equals(request.Target, StringComparison.OrdinalIgnoreCase));
@@ -152,7 +152,7 @@ public sealed partial class ManagerCore
             outbox);
     }
 
-    private void Request(ConfirmFenced request, Outbox outbox)
+    private void Request(ConfirmFenced request, CoreOutbox outbox)
     {
         if (!request.Force)
         {
@@ -166,7 +166,7 @@ public sealed partial class ManagerCore
         Send(new FenceConfirmCommand(key, key, request.Target, _identity.NodeName, request.Client) { Time = _now.WallMs }, outbox);
     }
 
-    private void Request(ShutDown request, ReplicatedState state, Outbox outbox)
+    private void Request(ShutDown request, ReplicatedState state, CoreOutbox outbox)
     {
         if (!_timers.IsSet(CoreTimer.ShutdownEscalation))
         {
@@ -182,7 +182,7 @@ public sealed partial class ManagerCore
         Send(new AttributeCommand(Await(request.Id), change) { Time = _now.WallMs }, outbox);
     }
 
-    private void AnswerIdle(Outbox outbox)
+    private void AnswerIdle(CoreOutbox outbox)
     {
         if (_idleWaiters.Count == 0) return;
         var isIdle = Mode == ReplicaMode.Member && !_isReceiving && _exchange is null && _state?.IsIdle == true;
@@ -194,7 +194,7 @@ public sealed partial class ManagerCore
         }
     }
 
-    private void StoreGoal(Outbox outbox)
+    private void StoreGoal(CoreOutbox outbox)
     {
         if (_state is not { } state) return;
         var durability = state.Data.Durability;
@@ -207,7 +207,7 @@ public sealed partial class ManagerCore
         outbox.Add(new StoreRevision(_storeTicket, _storing.Term, _storing.Promised, VersionOf(_storing.Xml).ToString(), _storing.Xml));
     }
 
-    private void RegisterDevices(Outbox outbox)
+    private void RegisterDevices(CoreOutbox outbox)
     {
         if (_state is not { } state) return;
         var devices = DeviceCatalog.For(state.Configuration, _identity.NodeName, _now.EpochSeconds);

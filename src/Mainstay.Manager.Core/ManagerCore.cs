@@ -24,7 +24,7 @@ public enum ReplicaMode
 public sealed partial class ManagerCore : IManagerViews
 {
     private readonly ManagerIdentity _identity;
-    private readonly SortedDictionary<uint, ConfiguredNode> _directory = [];
+    private readonly SortedDictionary<uint, ListedNode> _directory = [];
     private readonly ITransitionPlanner _planner;
     private readonly CommandCodec _codec = new();
     private readonly LocalExecutor _executor;
@@ -44,9 +44,9 @@ public sealed partial class ManagerCore : IManagerViews
     /// <param name="stored">What is on this node's disk; null where there is nothing.</param>
     /// <param name="planner">The scheduler.</param>
     public ManagerCore(
-        ManagerIdentity identity, IReadOnlyList<ConfiguredNode> nodes, StoredConfiguration? stored, ITransitionPlanner planner)
+        ManagerIdentity identity, IReadOnlyList<ListedNode> nodes, StoredConfiguration? stored, ITransitionPlanner planner)
     {
-        Invariant.Check(identity.NodeId != 0, "a node has an id");
+        CoreInvariant.Check(identity.NodeId != 0, "a node has an id");
         _identity = identity;
         foreach (var node in nodes) _directory[node.NodeId] = node;
         _storing = _stored = stored ?? new StoredConfiguration(0, CibDocument.CreateEmpty().ToXml(CibPrintStyle.Compact));
@@ -67,13 +67,13 @@ public sealed partial class ManagerCore : IManagerViews
     private bool IsCoordinator => Mode == ReplicaMode.Member && _state?.Coordinator == _identity.NodeId;
 
     /// <summary>The ring delivered a message.</summary>
-    public void HandleMessage(CoreTime now, uint sender, ReadOnlySpan<byte> payload, Outbox outbox)
+    public void HandleMessage(CoreTime now, uint sender, ReadOnlySpan<byte> payload, CoreOutbox outbox)
     {
         Advance(now);
         if (!_codec.TryDecode(sender, payload, out var command))
         {
             MessagesDropped++;
-            outbox.Add(new Trace(TraceKind.Replication, $"A message of node {sender} is not understood and dropped")
+            outbox.Add(new Trace(TraceTopic.Replication, $"A message of node {sender} is not understood and dropped")
             {
                 Level = TraceLevel.Warning,
             });
@@ -84,7 +84,7 @@ public sealed partial class ManagerCore : IManagerViews
     }
 
     /// <summary>The node's own disk has (or refuses) a revision.</summary>
-    public void HandleStored(CoreTime now, long ticket, string? error, Outbox outbox)
+    public void HandleStored(CoreTime now, long ticket, string? error, CoreOutbox outbox)
     {
         Advance(now);
         if (_state is not { } state || ticket != _storeTicket) return;
@@ -93,7 +93,7 @@ public sealed partial class ManagerCore : IManagerViews
         if (error is not null || _storageError is not null)
         {
             outbox.Add(new Trace(
-                TraceKind.Storage, error is null ? "The disk takes writes again" : $"The disk refuses the configuration: {error}")
+                TraceTopic.Storage, error is null ? "The disk takes writes again" : $"The disk refuses the configuration: {error}")
             {
                 Level = error is null ? TraceLevel.Information : TraceLevel.Error,
             });
@@ -106,7 +106,7 @@ public sealed partial class ManagerCore : IManagerViews
     }
 
     /// <summary>An action run by this node ended, or a recurring one has a new result.</summary>
-    public void HandleActionResult(CoreTime now, ActionOutcome outcome, Outbox outbox)
+    public void HandleActionResult(CoreTime now, ActionOutcome outcome, CoreOutbox outbox)
     {
         Advance(now);
         ObserveResult(outcome, outbox);
@@ -117,19 +117,19 @@ public sealed partial class ManagerCore : IManagerViews
     /// Actions that this node's last manager began and whose results are still to come. Told before the ring is joined: the cluster then
     /// waits for them as for any other action under way.
     /// </summary>
-    public void HandleAdopted(CoreTime now, IReadOnlyList<RunAction> actions, Outbox outbox)
+    public void HandleAdopted(CoreTime now, IReadOnlyList<RunAction> actions, CoreOutbox outbox)
     {
         Advance(now);
         foreach (var action in actions)
         {
             ObserveStart(_executor.Adopt(action, now.WallMs));
             var text = $"The {action.Name} of {action.ResourceId}, begun by this node's last manager, is still under way";
-            outbox.Add(new Trace(TraceKind.Resource, text, _identity.NodeName, action.ResourceId));
+            outbox.Add(new Trace(TraceTopic.Resource, text, _identity.NodeName, action.ResourceId));
         }
     }
 
     /// <summary>The local fencer's devices for a target.</summary>
-    public void HandleFenceOffers(CoreTime now, string fenceId, IReadOnlyList<DeviceOffer> offers, Outbox outbox)
+    public void HandleFenceOffers(CoreTime now, string fenceId, IReadOnlyList<DeviceOffer> offers, CoreOutbox outbox)
     {
         Advance(now);
         if (Mode == ReplicaMode.Disconnected) return;
@@ -137,7 +137,7 @@ public sealed partial class ManagerCore : IManagerViews
     }
 
     /// <summary>A device run by this node ended.</summary>
-    public void HandleFenceResult(CoreTime now, string fenceId, int attempt, FenceOutcome outcome, Outbox outbox)
+    public void HandleFenceResult(CoreTime now, string fenceId, int attempt, DeviceOutcome outcome, CoreOutbox outbox)
     {
         Advance(now);
         if (Mode == ReplicaMode.Disconnected) return;
@@ -146,12 +146,12 @@ public sealed partial class ManagerCore : IManagerViews
 
     private void Advance(CoreTime now)
     {
-        Invariant.Check(now.MonotonicMs >= _now.MonotonicMs, "time does not go back");
+        CoreInvariant.Check(now.MonotonicMs >= _now.MonotonicMs, "time does not go back");
         if (Mode == ReplicaMode.Member && now.MonotonicMs - _now.MonotonicMs >= PatienceMs + RollCallMs) _echo ??= "";
         _now = now;
     }
 
-    private void Send(Command command, Outbox outbox)
+    private void Send(Command command, CoreOutbox outbox)
     {
         // Whatever a request makes this node say, it says for the user who made the request.
         if (_asking is { } user) command = command with { User = user };
@@ -162,7 +162,7 @@ public sealed partial class ManagerCore : IManagerViews
     /// <summary>What the coordinator has ordered changes the facts that its next plan is made from; notices about plans do not.</summary>
     private static bool HoldsPlans(Command command) => command.Lineage is not null && command is not TransitionCommand;
 
-    private void Deliver(uint sender, Command command, Outbox outbox)
+    private void Deliver(uint sender, Command command, CoreOutbox outbox)
     {
         HearOf(sender);
         if (sender == _identity.NodeId && HoldsPlans(command) && _undelivered > 0) _undelivered--;
@@ -201,7 +201,7 @@ public sealed partial class ManagerCore : IManagerViews
         if (_isReceiving)
         {
             _backlog.Add(new BacklogItem(sender, command, Departures: null));
-            if (_backlog.Count > Limits.BacklogMax) RestartExchange(outbox);
+            if (_backlog.Count > CoreLimits.BacklogMax) RestartExchange(outbox);
         }
         else if (Mode == ReplicaMode.Member)
         {
@@ -209,21 +209,21 @@ public sealed partial class ManagerCore : IManagerViews
         }
     }
 
-    private void Apply(uint sender, Command command, Outbox outbox)
+    private void Apply(uint sender, Command command, CoreOutbox outbox)
     {
-        Invariant.Check(_state is not null, "a member has a state");
+        CoreInvariant.Check(_state is not null, "a member has a state");
         _state.Apply(sender, command, _effects);
         CarryOut(outbox);
     }
 
-    private void CarryOut(Outbox outbox)
+    private void CarryOut(CoreOutbox outbox)
     {
         // Effects are carried out in order; none of them applies a command, so the list does not grow meanwhile.
         foreach (var effect in _effects) CarryOut(effect, outbox);
         _effects.Clear();
     }
 
-    private void CarryOut(Effect effect, Outbox outbox)
+    private void CarryOut(Effect effect, CoreOutbox outbox)
     {
         switch (effect)
         {
@@ -276,14 +276,14 @@ public sealed partial class ManagerCore : IManagerViews
         }
     }
 
-    private void OnDispatched(InFlightAction action, Outbox outbox)
+    private void OnDispatched(InFlightAction action, CoreOutbox outbox)
     {
         ArmDeadline(action);
         if (action.NodeId != _identity.NodeId || HoldsBack(action)) return;
         if (action.Class != "stonith" && LocalRest.Begins(action.Task)) OrderFeeding(isStarting: true, outbox);
         ObserveStart(action);
         var text = $"Requesting local execution of {action.Task} operation for {action.ResourceId}";
-        outbox.Add(new Trace(TraceKind.Resource, text, _identity.NodeName, action.ResourceId));
+        outbox.Add(new Trace(TraceTopic.Resource, text, _identity.NodeName, action.ResourceId));
         if (_executor.Supersede(action, _now.WallMs) is { } superseded) Send(superseded, outbox);
         if (_executor.Start(action, _now.WallMs, outbox) is { } result) Send(result, outbox);
     }

@@ -43,7 +43,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 
     public ManagerDaemon(
         ManagerIdentity identity,
-        IReadOnlyList<ConfiguredNode> nodes,
+        IReadOnlyList<ListedNode> nodes,
         ManagerArguments arguments,
         StoredConfiguration? stored,
         ConfigurationStore store,
@@ -149,7 +149,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public void CarryOut(Output output)
+    public void CarryOut(CoreOutput output)
     {
         switch (output)
         {

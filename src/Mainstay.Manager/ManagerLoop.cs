@@ -10,7 +10,7 @@ namespace Mainstay.Manager;
 internal interface IOutputSink
 {
     /// <summary>Carries out one output.</summary>
-    void CarryOut(Output output);
+    void CarryOut(CoreOutput output);
 }
 
 /// <summary>
@@ -28,7 +28,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
 
     private readonly Channel<Posted> _posted = Channel.CreateUnbounded<Posted>(new UnboundedChannelOptions { SingleReader = true });
     private readonly ConcurrentDictionary<long, TaskCompletionSource<RequestAnswer>> _waiting = new();
-    private readonly Outbox _outbox = new();
+    private readonly CoreOutbox _outbox = new();
     private readonly long _origin = Stopwatch.GetTimestamp();
     private Task<bool>? _arriving;
     private long _lastRequest;

@@ -38,7 +38,7 @@ catch (Exception exception) when (exception is IOException or UnauthorizedAccess
     return ExitCodes.Usage;
 }
 
-await using var runLock = RunLock.TryTake(arguments.RunDirectory);
+await using var runLock = ManagerLock.TryTake(arguments.RunDirectory);
 if (runLock is null)
 {
     await Console.Error.WriteLineAsync(
@@ -89,8 +89,8 @@ Func<CancellationToken, Task<IRing>> connect = arguments.UsesCorosync
 try
 {
     var ring = await RingStart.InsistAsync(connect, logger, starting.Token);
-    var nodeLockFile = arguments.UsesCorosync ? "/run/corosync.manager" : RunLock.OfRing(socket);
-    await using var nodeLock = RunLock.TryLock(nodeLockFile);
+    var nodeLockFile = arguments.UsesCorosync ? "/run/corosync.manager" : ManagerLock.OfRing(socket);
+    await using var nodeLock = ManagerLock.TryLock(nodeLockFile);
     if (nodeLock is null)
     {
         await Console.Error.WriteLineAsync(
@@ -111,7 +111,7 @@ try
     logger.Starting(version, identity.NodeName, identity.NodeId, arguments.StateDirectory);
     await using var running = new ManagerDaemon(
         identity,
-        [.. ring.Identity.Nodes.Select(node => new ConfiguredNode(node.NodeId, node.Name, node.Votes))],
+        [.. ring.Identity.Nodes.Select(node => new ListedNode(node.NodeId, node.Name, node.Votes))],
         arguments,
         stored,
         store,

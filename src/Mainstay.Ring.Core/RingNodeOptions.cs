@@ -4,7 +4,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core;
 
-/// <summary>What a <see cref="RingNode"/> is made of.</summary>
+/// <summary>What a <see cref="RingCore"/> is made of.</summary>
 public sealed record RingNodeOptions
 {
     /// <summary>Options of the protocol.</summary>

@@ -4,7 +4,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core;
 
-/// <summary>What a <see cref="RingNode"/> tells its shell beside network outputs.</summary>
+/// <summary>What a <see cref="RingCore"/> tells its shell beside network outputs.</summary>
 public enum RingOutputKind : byte
 {
     /// <summary>The client's own join was delivered.</summary>
@@ -19,7 +19,7 @@ public enum RingOutputKind : byte
     /// <summary>The client's group changed: <see cref="RingOutput.Change"/>.</summary>
     GroupChanged,
 
-    /// <summary>Membership, votes or quorum changed: <see cref="RingNode.Quorum"/> as it is now, for all clients.</summary>
+    /// <summary>Membership, votes or quorum changed: <see cref="RingCore.Quorum"/> as it is now, for all clients.</summary>
     QuorumChanged,
 
     /// <summary>A line for the log: <see cref="RingOutput.Priority"/>, <see cref="RingOutput.Text"/>.</summary>
@@ -101,7 +101,7 @@ public sealed record QuorumView(
     RingId Ring, bool IsQuorate, IReadOnlyList<uint> Members, uint Votes, uint ExpectedVotes, uint Needed);
 
 /// <summary>
-/// Outputs of a <see cref="RingNode"/>: <see cref="Network"/> in its own order, then the <see cref="Outputs"/> for clients and process in
+/// Outputs of a <see cref="RingCore"/>: <see cref="Network"/> in its own order, then the <see cref="Outputs"/> for clients and process in
 /// theirs. Owned, drained and cleared by the caller; memory is reused.
 /// </summary>
 public sealed class RingOutbox

@@ -3,7 +3,6 @@ using Mainstay.Ring.Client;
 using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Services;
 using Mainstay.Totem;
-using RingNode = Mainstay.Ring.Core.RingNode;
 
 namespace Mainstay.Ring;
 
@@ -48,7 +47,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
 
     private static readonly TimeSpan s_trimPeriod = TimeSpan.FromSeconds(10);
 
-    private readonly RingNode _node;
+    private readonly RingCore _node;
     private readonly RingOutbox _outbox;
     private readonly IDaemonRequests _daemon;
     private readonly RingLog _log;
@@ -62,7 +61,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
     private bool _isCutShort;
     private int _lastNumber;
 
-    public ClientServer(string path, RingNode node, RingOutbox outbox, IDaemonRequests daemon, RingLog log)
+    public ClientServer(string path, RingCore node, RingOutbox outbox, IDaemonRequests daemon, RingLog log)
     {
         _path = path;
         _node = node;

@@ -6,7 +6,6 @@ using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Configuration;
 using Mainstay.Ring.Links;
 using Mainstay.Totem;
-using RingNode = Mainstay.Ring.Core.RingNode;
 
 namespace Mainstay.Ring;
 
@@ -26,7 +25,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
     private readonly RingArguments _arguments;
     private readonly RingLog _log;
     private readonly RingStore _store;
-    private readonly RingNode _node;
+    private readonly RingCore _node;
     private readonly RingOutbox _outbox = new();
     private readonly ClientServer _clients;
     private readonly Loopback _loopback = new();
@@ -59,7 +58,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _interfaces = new InterfaceWatch();
 
         // Multicast has no probes: nobody is given up for want of an answer to one.
-        _node = new RingNode(WithProcess(options), _link is MulticastLink ? null : _link);
+        _node = new RingCore(WithProcess(options), _link is MulticastLink ? null : _link);
         _clients = new ClientServer(arguments.SocketPath, _node, _outbox, this, log);
         Identity = Describe(configuration);
         _errands = new Errands();

@@ -1,9 +1,9 @@
 using System.Globalization;
+using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Configuration;
 using Mainstay.Ring.Core.Map;
 using Mainstay.Ring.Links;
 using Mainstay.Totem;
-using RingNode = Mainstay.Ring.Core.RingNode;
 
 namespace Mainstay.Ring;
 
@@ -31,7 +31,7 @@ internal sealed class RingStatisticsMap(LoopMeter meter)
     }
 
     /// <summary>Reads all sources.</summary>
-    public void Refresh(Instant now, RingNode node, ILinkReport links, IReadOnlyList<ClientConnection> clients, long closedClients)
+    public void Refresh(Instant now, RingCore node, ILinkReport links, IReadOnlyList<ClientConnection> clients, long closedClients)
     {
         var current = new SortedDictionary<string, MapValue>(StringComparer.Ordinal);
         foreach (var (key, value) in RingStatisticsKeys.Of(now, node)) current[key] = value;

@@ -2,7 +2,6 @@ using Mainstay.Ring.Client;
 using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Services;
 using Mainstay.Totem;
-using RingNode = Mainstay.Ring.Core.RingNode;
 
 namespace Mainstay.Ring;
 
@@ -30,7 +29,7 @@ internal static class RingViews
         view.DeviceName);
 
     /// <summary>Counters of protocol and services by name.</summary>
-    public static SortedDictionary<string, long> Counters(RingNode node)
+    public static SortedDictionary<string, long> Counters(RingCore node)
     {
         var totem = node.Statistics;
         var counters = new SortedDictionary<string, long>(StringComparer.Ordinal)
@@ -75,7 +74,7 @@ internal static class RingViews
     }
 
     /// <summary>What is known of who runs Mainstay, and who is held out: milliseconds left, and why, by node.</summary>
-    public static void AddDetection(SortedDictionary<string, long> counters, RingNode node, Instant now)
+    public static void AddDetection(SortedDictionary<string, long> counters, RingCore node, Instant now)
     {
         counters["totem.uniform"] = node.IsUniform ? 1 : 0;
         foreach (var held in node.HeldOutAt(now))

@@ -214,7 +214,7 @@ public sealed class LocalFencerTests : IAsyncDisposable
         "d", "fence_t", parameters.ToDictionary(p => p.Name, p => p.Value, StringComparer.Ordinal), FenceDeviceOrigin.Configuration);
 
     private Task<FenceResult> RunAsync(string action, string target) => _shop.Fencer.RunAsync(
-        new FenceRequest { DeviceId = "d", Action = action, Target = target, TimeoutMs = 20_000 }, CancellationToken.None);
+        new DeviceCall { DeviceId = "d", Action = action, Target = target, TimeoutMs = 20_000 }, CancellationToken.None);
 
     private async Task<List<string>> EligibleAsync(params string[] targets)
     {

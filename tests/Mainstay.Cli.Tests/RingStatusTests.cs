@@ -75,7 +75,7 @@ public sealed class RingStatusTests
     [InlineData("dance")]
     public void Wrong_arguments_are_refused(params string[] args)
     {
-        Assert.Null(RingArguments.TryParse(args, out var problem));
+        Assert.Null(RingOptions.TryParse(args, out var problem));
         Assert.NotEmpty(problem);
     }
 }

@@ -24,7 +24,7 @@ public sealed class AttributeTests
     }
 
     private static void Set(
-        SimCluster cluster, int node, string? value, long? dampening = null, DampeningUse use = DampeningUse.Always, string name = "load")
+        SimCluster cluster, int node, string? value, long? dampening = null, DampeningMode use = DampeningMode.Always, string name = "load")
     {
         var change = new AttributeChange { Name = name, Value = value, DampeningUse = use };
         Assert.IsType<Accepted>(Ask(cluster[node], cluster, id => new SetAttribute(id, change, dampening)));
@@ -107,7 +107,7 @@ public sealed class AttributeTests
         Assert.Equal("node1=2", Known(cluster, 2));
         Set(cluster, 1, "2", dampening: 30_000);
         Assert.Equal("node1=1", Shown(cluster, 2));
-        Set(cluster, 2, null, dampening: 0, DampeningUse.Alone);
+        Set(cluster, 2, null, dampening: 0, DampeningMode.Alone);
         Assert.Equal("node1=2", Shown(cluster, 2));
         Set(cluster, 2, "5");
         Assert.Equal("node1=2 node2=5", Shown(cluster, 2));
@@ -117,12 +117,12 @@ public sealed class AttributeTests
     public void With_an_update_the_dampening_counts_for_a_new_attribute_only()
     {
         var cluster = Start();
-        Set(cluster, 1, "1", dampening: 6_000, DampeningUse.WhereNew);
+        Set(cluster, 1, "1", dampening: 6_000, DampeningMode.WhereNew);
         Assert.Equal("", Shown(cluster, 2));
-        Set(cluster, 1, "2", dampening: 60_000, DampeningUse.WhereNew);
+        Set(cluster, 1, "2", dampening: 60_000, DampeningMode.WhereNew);
         cluster.RunFor(6_100);
         Assert.Equal("node1=2", Shown(cluster, 2));
-        var change = new AttributeChange { Name = "nobody", DampeningUse = DampeningUse.Alone };
+        var change = new AttributeChange { Name = "nobody", DampeningUse = DampeningMode.Alone };
         var refused = Assert.IsType<Refused>(Ask(cluster[1], cluster, id => new SetAttribute(id, change, 5_000)));
         Assert.Equal(AnswerCodes.Configuration, refused.Code);
     }

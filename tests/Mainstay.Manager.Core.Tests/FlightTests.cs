@@ -84,7 +84,7 @@ public sealed class FlightTests
     [Fact]
     public void Whatever_may_be_an_input_or_an_output_can_be_written()
     {
-        Type[] roots = [typeof(CoreInput), typeof(Output), typeof(Request), typeof(RequestAnswer)];
+        Type[] roots = [typeof(CoreInput), typeof(CoreOutput), typeof(Request), typeof(RequestAnswer)];
         foreach (var type in typeof(CoreInput).Assembly.GetTypes().Where(type => !type.IsAbstract))
         {
             if (Array.Find(roots, root => type.IsSubclassOf(root)) is not { } root) continue;

@@ -9,7 +9,7 @@ public sealed class InputTests
     public void Every_method_that_takes_an_input_has_its_record()
     {
         var methods = typeof(ManagerCore).GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
-            .Where(method => method.Name != nameof(ManagerCore.Handle) && method.GetParameters().Any(p => p.ParameterType == typeof(Outbox)))
+            .Where(method => method.Name != nameof(ManagerCore.Handle) && method.GetParameters().Any(p => p.ParameterType == typeof(CoreOutbox)))
             .Select(method => method.Name.Replace("Handle", "", StringComparison.Ordinal) + "Input");
         var records = typeof(CoreInput).Assembly.GetTypes().Where(type => type.BaseType == typeof(CoreInput)).Select(type => type.Name);
 

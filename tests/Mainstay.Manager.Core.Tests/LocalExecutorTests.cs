@@ -4,7 +4,7 @@ namespace Mainstay.Manager.Core.Tests;
 public sealed class LocalExecutorTests
 {
     private readonly LocalExecutor _executor = new("node1", 1);
-    private readonly Outbox _outbox = new();
+    private readonly CoreOutbox _outbox = new();
 
     [Fact]
     public void A_monitor_that_is_scheduled_again_answers_under_both_keys()

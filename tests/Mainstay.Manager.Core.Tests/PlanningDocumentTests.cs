@@ -5,10 +5,10 @@ namespace Mainstay.Manager.Core.Tests;
 /// <summary>What the scheduler is given instead of what stands in the configuration.</summary>
 public sealed class PlanningDocumentTests
 {
-    private static readonly SortedDictionary<uint, ConfiguredNode> Ring = new()
+    private static readonly SortedDictionary<uint, ListedNode> Ring = new()
     {
-        [1] = new ConfiguredNode(1, "n1", 1),
-        [2] = new ConfiguredNode(2, "n2", 1),
+        [1] = new ListedNode(1, "n1", 1),
+        [2] = new ListedNode(2, "n2", 1),
     };
 
     [Theory]

@@ -159,7 +159,7 @@ public sealed class ReplicationTests
     public void Rubbish_on_the_ring_is_counted_and_dropped()
     {
         var cluster = Start(1);
-        var outbox = new Outbox();
+        var outbox = new CoreOutbox();
         foreach (var text in (string[])["", "MS", "{}", "MS\u0001\0aaaaaaaaaaaaaaaaaaaaaaaaaaaa"])
         {
             cluster[1].Core.HandleMessage(cluster.Time, 1, System.Text.Encoding.Latin1.GetBytes(text), outbox);

@@ -15,7 +15,7 @@ public sealed class FlightRecorderTests
     {
         Version = "1.2.3",
         Identity = new ManagerIdentity(1, "node1", "run", "cluster"),
-        Nodes = [new ConfiguredNode(1, "node1", 1)],
+        Nodes = [new ListedNode(1, "node1", 1)],
     };
 
     [Fact]
@@ -27,7 +27,7 @@ public sealed class FlightRecorderTests
             Assert.True(recorder.WantsStart);
             recorder.Begin(Start);
             Assert.False(recorder.WantsStart);
-            recorder.Add(new CoreTime(5, 1005, 3600), new DisconnectedInput("gone"), [new Trace(TraceKind.Node, "alone")], failure: null);
+            recorder.Add(new CoreTime(5, 1005, 3600), new DisconnectedInput("gone"), [new Trace(TraceTopic.Node, "alone")], failure: null);
             recorder.Add(new CoreTime(7, 1007, 3600), new TimeoutInput(), [], "System.Exception: a defect\n   at somewhere");
         }
 
@@ -127,7 +127,7 @@ public sealed class FlightRecorderTests
         await using (var recorder = new FlightRecorder(folder["flight"], Megabyte, NullLogger.Instance, new FakeTimeProvider()))
         {
             // Its list cannot be read: like a full disk, that shows when the file is there already.
-            recorder.Begin(Start with { Nodes = default(ImmutableArray<ConfiguredNode>) });
+            recorder.Begin(Start with { Nodes = default(ImmutableArray<ListedNode>) });
         }
 
         Assert.Empty(Directory.GetFiles(folder["flight"]));

@@ -36,7 +36,7 @@ public sealed class ManagerDaemonTests
             var identity = new ManagerIdentity(1, "node1", Guid.NewGuid().ToString(), "loop");
             _daemon = new ManagerDaemon(
                 identity,
-                [new ConfiguredNode(1, "node1", 1)],
+                [new ListedNode(1, "node1", 1)],
                 arguments,
                 store.Load(),
                 store,
@@ -223,9 +223,9 @@ public sealed class ManagerDaemonTests
     public void A_second_manager_in_the_same_run_directory_is_refused()
     {
         using var folder = new TemporaryFolder();
-        using var first = RunLock.TryTake(folder.Path);
+        using var first = ManagerLock.TryTake(folder.Path);
         Assert.NotNull(first);
-        Assert.Null(RunLock.TryTake(folder.Path));
+        Assert.Null(ManagerLock.TryTake(folder.Path));
     }
 
     [Fact]

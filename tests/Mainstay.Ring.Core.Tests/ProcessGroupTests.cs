@@ -48,7 +48,7 @@ public sealed class ProcessGroupTests
         ring.Join(1, 1, "g", 1);
         ring.Join(2, 1, "g", 2);
         ring.Run(100);
-        var text = new string('x', RingNode.MessageSizeMax - 1) + "y";
+        var text = new string('x', RingCore.MessageSizeMax - 1) + "y";
         Assert.Equal(RequestResult.Accepted, ring.Send(1, 1, text));
         Assert.Equal(RequestResult.OutOfRange, ring.Send(1, 1, text + "z"));
         ring.Run(3000);

@@ -6,8 +6,8 @@ namespace Mainstay.Ring.Core.Tests;
 public sealed class RefusedRequestTests
 {
     [Theory]
-    [InlineData(MessagePart.First, RingNode.MessageSizeMax, 10, RequestResult.Accepted)]
-    [InlineData(MessagePart.First, RingNode.MessageSizeMax + 1, 10, RequestResult.OutOfRange)]
+    [InlineData(MessagePart.First, RingCore.MessageSizeMax, 10, RequestResult.Accepted)]
+    [InlineData(MessagePart.First, RingCore.MessageSizeMax + 1, 10, RequestResult.OutOfRange)]
     [InlineData(MessagePart.First, 10, PartialMessages.TotalSizeMax, RequestResult.Accepted)]
     [InlineData(MessagePart.First, 10, PartialMessages.TotalSizeMax + 1, RequestResult.OutOfRange)]
     [InlineData((MessagePart)0, 10, 10, RequestResult.OutOfRange)]
@@ -23,8 +23,8 @@ public sealed class RefusedRequestTests
     }
 
     [Theory]
-    [InlineData(RingNode.MessageSizeMax, RequestResult.Accepted)]
-    [InlineData(RingNode.MessageSizeMax + 1, RequestResult.OutOfRange)]
+    [InlineData(RingCore.MessageSizeMax, RequestResult.Accepted)]
+    [InlineData(RingCore.MessageSizeMax + 1, RequestResult.OutOfRange)]
     public void A_message_has_its_size(int size, RequestResult expected)
     {
         var ring = new VirtualRing([1]);

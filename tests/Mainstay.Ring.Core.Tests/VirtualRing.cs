@@ -6,7 +6,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core.Tests;
 
-/// <summary>Several <see cref="RingNode"/>s joined by a perfect virtual network with virtual time; every event of every client is
+/// <summary>Several <see cref="RingCore"/>s joined by a perfect virtual network with virtual time; every event of every client is
 /// kept.</summary>
 internal sealed class VirtualRing
 {
@@ -34,7 +34,7 @@ internal sealed class VirtualRing
         foreach (var id in ids) Boot(id);
     }
 
-    public RingNode this[uint id] => _members[id].Node;
+    public RingCore this[uint id] => _members[id].Node;
 
     /// <summary>Settings of a plain majority of nodes with one vote each.</summary>
     public static QuorumSettings Majority(uint nodes) =>
@@ -76,7 +76,7 @@ internal sealed class VirtualRing
                 IReadOnlyList<string>>(_ids.ToDictionary(i => i, i => (IReadOnlyList<string>)[$"10.0.0.{i}"])),
         };
         var contact = new Contact();
-        var node = new RingNode(options, contact);
+        var node = new RingCore(options, contact);
         var member = new Member(node, options, contact) { StoredSequence = stored };
         _poweredOff.Remove(id);
         _members[id] = member;
@@ -315,7 +315,7 @@ internal sealed class VirtualRing
         public int AnsweredPermille(NodeId node) => Answered.GetValueOrDefault(node.Value, -1);
     }
 
-    private sealed class Member(RingNode node, RingNodeOptions options, Contact contact)
+    private sealed class Member(RingCore node, RingNodeOptions options, Contact contact)
     {
         public Contact Contact { get; } = contact;
 
@@ -323,7 +323,7 @@ internal sealed class VirtualRing
 
         public RingNodeOptions Options { get; } = options;
 
-        public RingNode Node { get; } = node;
+        public RingCore Node { get; } = node;
 
         public RingOutbox Outbox { get; } = new();
 

@@ -2,7 +2,6 @@ using Mainstay.Ring.Client;
 using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Configuration;
 using Mainstay.Totem;
-using RingNode = Mainstay.Ring.Core.RingNode;
 
 namespace Mainstay.Ring.Tests;
 
@@ -28,7 +27,7 @@ public sealed class ClientServerTests : IDisposable
             StoredRingSequence = 0,
             PeerPatience = TimeSpan.FromSeconds(1),
         };
-        _server = new ClientServer(Path.Combine(_folder, "ring.sock"), new RingNode(options, null), new RingOutbox(), new Daemon(), _log);
+        _server = new ClientServer(Path.Combine(_folder, "ring.sock"), new RingCore(options, null), new RingOutbox(), new Daemon(), _log);
     }
 
     [Fact]

@@ -31,7 +31,7 @@ public enum FenceTargetCheck
 }
 
 /// <summary>An order to run a device.</summary>
-public sealed record FenceRequest
+public sealed record DeviceCall
 {
     /// <summary>The device.</summary>
     public required string DeviceId { get; init; }
@@ -49,7 +49,7 @@ public sealed record FenceRequest
     public int DelayMs { get; init; }
 }
 
-/// <summary>What came of a <see cref="FenceRequest"/>.</summary>
+/// <summary>What came of a <see cref="DeviceCall"/>.</summary>
 public sealed record FenceResult
 {
     /// <summary>How the execution went. A failed agent is <see cref="ExecutionStatus.Error"/>.</summary>

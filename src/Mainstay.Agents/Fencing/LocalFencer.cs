@@ -124,7 +124,7 @@ public sealed class LocalFencer
     /// </summary>
     /// <param name="request">What to do.</param>
     /// <param name="cancellationToken">Kills the agent; the result says so.</param>
-    public async Task<FenceResult> RunAsync(FenceRequest request, CancellationToken cancellationToken)
+    public async Task<FenceResult> RunAsync(DeviceCall request, CancellationToken cancellationToken)
     {
         RegisteredDevice? entry;
         lock (_gate) entry = _devices.Find(d => d.Device.Id == request.DeviceId);
@@ -192,7 +192,7 @@ public sealed class LocalFencer
         _runtime.Catalog.GetMetadataAsync(
         new AgentId(AgentStandard.Stonith, string.Empty, device.Agent), refresh: false, cancellationToken);
 
-    private async Task DelayAsync(FenceDevice device, FenceRequest request, CancellationToken cancellationToken)
+    private async Task DelayAsync(FenceDevice device, DeviceCall request, CancellationToken cancellationToken)
     {
         if (request.DelayMs < 0) return;
         var (floor, ceiling) = device.DelayFor(request.Target);
@@ -204,7 +204,7 @@ public sealed class LocalFencer
 
     private async Task<FenceResult> RunAttemptsAsync(
         FenceDevice device,
-        FenceRequest request,
+        DeviceCall request,
         string command,
         AgentMetadata? metadata,
         TimeSpan timeout,
@@ -306,7 +306,7 @@ public sealed class LocalFencer
     private async Task<bool> HasStatusAsync(FenceDevice device, string target, int timeoutMs, CancellationToken cancellationToken)
     {
         var result = await RunAsync(
-            new FenceRequest { DeviceId = device.Id, Action = "status", Target = target, TimeoutMs = timeoutMs }, cancellationToken);
+            new DeviceCall { DeviceId = device.Id, Action = "status", Target = target, TimeoutMs = timeoutMs }, cancellationToken);
         if (result.Status == ExecutionStatus.Done) return true;
         if (result.ExitStatus != 1)
         {
@@ -345,7 +345,7 @@ public sealed class LocalFencer
         // The caller holds the table's lock: nothing of this runs under it.
         await Task.Yield();
         var result = await RunAsync(
-            new FenceRequest { DeviceId = entry.Device.Id, Action = "list", TimeoutMs = timeoutMs }, CancellationToken.None);
+            new DeviceCall { DeviceId = entry.Device.Id, Action = "list", TimeoutMs = timeoutMs }, CancellationToken.None);
         if (!result.IsSuccess) return entry.Targets;
         entry.SetTargets(FenceDevice.ParseTargets(result.Output), _runtime.Elapsed());
         return entry.Targets;

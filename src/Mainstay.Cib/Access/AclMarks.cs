@@ -29,12 +29,12 @@ internal sealed class AclMarks
     public static AclMarks Of(CibDocument rules, XElement root, CibUser user)
     {
         var marks = new AclMarks();
-        var model = new CibModel(rules);
-        foreach (var target in model.AclTargets.Where(target => Concerns(target, user)))
+        List<XElement> entries = [.. rules.Section("acls")?.Elements() ?? []];
+        foreach (var id in entries.Where(entry => Concerns(entry, user)).Elements("role").Select(role => role.Id()).OfType<string>())
         {
-            foreach (var permission in target.Roles.SelectMany(model.Permissions))
+            foreach (var permission in entries.Find(entry => entry.Is("acl_role") && entry.Id() == id)?.Elements("acl_permission") ?? [])
             {
-                marks.Apply(permission, root);
+                marks.Apply(new CibAclPermission(permission), root);
             }
         }
 
@@ -70,8 +70,11 @@ internal sealed class AclMarks
         return false;
     }
 
-    private static bool Concerns(CibAclTarget target, CibUser user)
-        => target.IsGroup ? user.Groups.Contains(target.Name, StringComparer.Ordinal) : target.Name == user.Name;
+    private static bool Concerns(XElement entry, CibUser user)
+    {
+        var name = entry.Value("name") ?? entry.Id() ?? "";
+        return entry.Is("acl_group") ? user.Groups.Contains(name, StringComparer.Ordinal) : entry.Is("acl_target") && name == user.Name;
+    }
 
     private void Apply(CibAclPermission permission, XElement root)
     {

@@ -133,7 +133,7 @@ public sealed class RecordedOperation
                     SetExecutionStatus(IntegerText.TryReadLeading(value, out long execution) ? execution : -2);
                     break;
                 case "transition-key":
-                    TargetResult = TransitionKey.TryRead(value, out var key) ? key.TargetResult : -1;
+                    TargetResult = RecordedKey.TryRead(value, out var key) ? key.TargetResult : -1;
                     break;
                 default:
                     break;
@@ -164,7 +164,7 @@ public sealed class RecordedOperation
                     SetExitStatus(PackedText.Integer(value, -1));
                     break;
                 case 14 when name.SequenceEqual("transition-key"u8):
-                    TargetResult = TransitionKey.ReadTarget(value);
+                    TargetResult = RecordedKey.ReadTarget(value);
                     break;
                 default:
                     break;
@@ -183,13 +183,13 @@ public sealed class RecordedOperation
 /// <param name="Transition">Number of the transition.</param>
 /// <param name="TargetResult">The exit status that means success.</param>
 /// <param name="Uuid">Who made the transition.</param>
-public readonly record struct TransitionKey(int Transition, int TargetResult, string Uuid)
+public readonly record struct RecordedKey(int Transition, int TargetResult, string Uuid)
 {
     /// <summary>Reads the text of a key.</summary>
     /// <param name="text">The text.</param>
     /// <param name="key">The key.</param>
     /// <returns>Whether the text is a key.</returns>
-    public static bool TryRead(string? text, out TransitionKey key)
+    public static bool TryRead(string? text, out RecordedKey key)
     {
         key = default;
         var parts = text?.Split(':', 4);
@@ -199,7 +199,7 @@ public readonly record struct TransitionKey(int Transition, int TargetResult, st
             return false;
         }
 
-        key = new TransitionKey(transition, target, parts[3]);
+        key = new RecordedKey(transition, target, parts[3]);
         return true;
     }
 
@@ -207,7 +207,7 @@ public readonly record struct TransitionKey(int Transition, int TargetResult, st
     /// <param name="text">The text.</param>
     /// <param name="key">The key.</param>
     /// <returns>Whether the text contains a key.</returns>
-    public static bool TryReadMagic(string? text, out TransitionKey key)
+    public static bool TryReadMagic(string? text, out RecordedKey key)
     {
         key = default;
         int separator = text?.IndexOf(';', StringComparison.Ordinal) ?? -1;

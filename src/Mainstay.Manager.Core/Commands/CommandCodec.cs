@@ -22,14 +22,14 @@ internal sealed class CommandCodec
     public List<ReadOnlyMemory<byte>> Encode(Command command)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(command, CommandJson.Default.Command);
-        Invariant.Check(json.Length <= Limits.CommandSizeMax, "a command is larger than its receivers take");
-        var count = Math.Max(1, (json.Length + Limits.FragmentSizeMax - 1) / Limits.FragmentSizeMax);
+        CoreInvariant.Check(json.Length <= CoreLimits.CommandSizeMax, "a command is larger than its receivers take");
+        var count = Math.Max(1, (json.Length + CoreLimits.FragmentSizeMax - 1) / CoreLimits.FragmentSizeMax);
         var number = _nextNumber++;
         var fragments = new List<ReadOnlyMemory<byte>>(count);
         for (var index = 0; index < count; index++)
         {
-            var part = json.AsSpan(index * Limits.FragmentSizeMax);
-            if (part.Length > Limits.FragmentSizeMax) part = part[..Limits.FragmentSizeMax];
+            var part = json.AsSpan(index * CoreLimits.FragmentSizeMax);
+            if (part.Length > CoreLimits.FragmentSizeMax) part = part[..CoreLimits.FragmentSizeMax];
             var bytes = new byte[HeaderSize + part.Length];
             bytes[0] = (byte)'M';
             bytes[1] = (byte)'S';
@@ -55,7 +55,7 @@ internal sealed class CommandCodec
         var number = BinaryPrimitives.ReadUInt64LittleEndian(message[4..]);
         var index = BinaryPrimitives.ReadInt32LittleEndian(message[12..]);
         var count = BinaryPrimitives.ReadInt32LittleEndian(message[16..]);
-        if (count < 1 || index < 0 || index >= count || count > Limits.CommandSizeMax / Limits.FragmentSizeMax) return false;
+        if (count < 1 || index < 0 || index >= count || count > CoreLimits.CommandSizeMax / CoreLimits.FragmentSizeMax) return false;
         var body = message[HeaderSize..];
         if (count == 1) return TryParse(body, out command);
 

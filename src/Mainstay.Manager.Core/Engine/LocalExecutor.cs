@@ -66,7 +66,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// <summary>
     /// Carries out a dispatched action, unless it is under way already. Returns the result where it is known at once.
     /// </summary>
-    public ResultCommand? Start(InFlightAction action, long wallMs, Outbox outbox)
+    public ResultCommand? Start(InFlightAction action, long wallMs, CoreOutbox outbox)
     {
         if (action.Task == "cancel") return Cancel(action, wallMs, outbox);
         if (_unanswered.Contains(action.TransitionKey)) return null;
@@ -122,7 +122,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     }
 
     /// <summary>Forgets a resource.</summary>
-    public void Forget(string resource, Outbox outbox)
+    public void Forget(string resource, CoreOutbox outbox)
     {
         _own.History.Remove(resource);
         DropAnswered(action => action.ResourceId == resource && action.IntervalMs > 0);
@@ -170,7 +170,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     private static long Number(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value : 0;
 
-    private ResultCommand Cancel(InFlightAction action, long wallMs, Outbox outbox)
+    private ResultCommand Cancel(InFlightAction action, long wallMs, CoreOutbox outbox)
     {
         var operation = action.Attribute("CRM_meta_operation") ?? "monitor";
         var interval = Number(action.Attribute("CRM_meta_interval"));
@@ -197,7 +197,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         known.IntervalMs > 0 && known.ResourceId == resource && known.Task == operation && known.IntervalMs == interval;
 
     /// <summary>Recurring actions end before anything changes the resource (spec/agents.md section 6.1).</summary>
-    private void CancelRecurring(string resource, Outbox outbox)
+    private void CancelRecurring(string resource, CoreOutbox outbox)
     {
         var recurring = _known.Values.Where(action => action.IntervalMs > 0 && action.ResourceId == resource).ToList();
         foreach (var action in recurring) outbox.Add(new CancelAction(resource, action.Task, Clamp(action.IntervalMs)));

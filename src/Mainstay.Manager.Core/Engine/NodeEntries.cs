@@ -14,7 +14,7 @@ internal static class NodeEntries
     /// Gives each entry whose name the ring knows the ring's id, and removes what is left twice. Entries of unknown names stay.
     /// </summary>
     /// <returns>Whether anything was changed.</returns>
-    public static bool Align(XElement? nodes, SortedDictionary<uint, ConfiguredNode> directory)
+    public static bool Align(XElement? nodes, SortedDictionary<uint, ListedNode> directory)
     {
         if (nodes is null) return false;
         var isChanged = false;
@@ -42,7 +42,7 @@ internal static class NodeEntries
     }
 
     /// <summary>An id that now is another node's: the entry of a name that the ring no longer has.</summary>
-    private static bool DropStrangers(XElement nodes, SortedDictionary<uint, ConfiguredNode> directory)
+    private static bool DropStrangers(XElement nodes, SortedDictionary<uint, ListedNode> directory)
     {
         var isChanged = false;
         foreach (var node in nodes.Elements("node").ToList())

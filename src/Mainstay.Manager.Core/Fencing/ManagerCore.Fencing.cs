@@ -51,7 +51,7 @@ public sealed partial class ManagerCore
         return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing);
     }
 
-    private void FencingTimeouts(ReplicatedState state, Outbox outbox)
+    private void FencingTimeouts(ReplicatedState state, CoreOutbox outbox)
     {
         foreach (var id in _fenceDeadlines.Where(pair => pair.Value <= _now.MonotonicMs).Select(pair => pair.Key).ToList())
         {
@@ -82,7 +82,7 @@ public sealed partial class ManagerCore
         }
     }
 
-    private void DirectFencing(ReplicatedState state, Outbox outbox)
+    private void DirectFencing(ReplicatedState state, CoreOutbox outbox)
     {
         ArmPauses(state);
         foreach (var stale in _fenceDeadlines.Keys.Where(id => !state.Data.Fencing.ContainsKey(id)).ToList()) _fenceDeadlines.Remove(stale);
@@ -140,7 +140,7 @@ public sealed partial class ManagerCore
         return ((long)attempt.TimeoutMs + delayMax + Math.Max(0, attempt.DelayMs)) * FenceGuardPercent / 100;
     }
 
-    private void ExpireFencing(FencingOperation operation, Outbox outbox)
+    private void ExpireFencing(FencingOperation operation, CoreOutbox outbox)
     {
         Command command = operation.Running is { } running
             ? new FenceDoneCommand(
@@ -152,7 +152,7 @@ public sealed partial class ManagerCore
         Send(command, outbox);
     }
 
-    private void OnFenceFinished(FenceFinished finished, Outbox outbox)
+    private void OnFenceFinished(FenceFinished finished, CoreOutbox outbox)
     {
         var entry = finished.Entry;
 
@@ -169,13 +169,13 @@ public sealed partial class ManagerCore
             100, $"This node was fenced ({entry.Action}) by {entry.Delegate ?? "another node"} but still runs; it stops here."));
     }
 
-    private void Query(FencingOperation operation, Outbox outbox)
+    private void Query(FencingOperation operation, CoreOutbox outbox)
     {
         var isSelf = operation.Target.Equals(_identity.NodeName, StringComparison.OrdinalIgnoreCase);
         outbox.Add(new FindDevices(operation.Id, operation.Target, operation.Action, operation.TimeoutMs, AllowSelf: isSelf));
     }
 
-    private static void RunDevice(FencingOperation operation, FenceAttempt attempt, Outbox outbox) => outbox.Add(new RunFence(
+    private static void RunDevice(FencingOperation operation, FenceAttempt attempt, CoreOutbox outbox) => outbox.Add(new RunFence(
         operation.Id, attempt.Number, attempt.Device, attempt.Action, operation.Target, attempt.TimeoutMs, attempt.DelayMs));
 
     private List<FencingTrouble> FencingTroubles(ReplicatedState state)

@@ -28,7 +28,7 @@ public sealed partial class ManagerCore
     private bool _isLapsed;
 
     /// <summary>The node's watchdog is found, opened, or not to be had.</summary>
-    public void HandleWatchdog(CoreTime now, WatchdogFacts facts, Outbox outbox)
+    public void HandleWatchdog(CoreTime now, WatchdogFacts facts, CoreOutbox outbox)
     {
         Advance(now);
         _watchdog = facts;
@@ -56,7 +56,7 @@ public sealed partial class ManagerCore
 
     private void ReadWatchdogOption(ReplicatedState state) => _watchdogOption = SelfFencing.Option(Options(state));
 
-    private void KeepWatchdog(Outbox outbox)
+    private void KeepWatchdog(CoreOutbox outbox)
     {
         if (_ringQuorum is { } quorum && !_pulses.IsConfirmed)
         {
@@ -91,7 +91,7 @@ public sealed partial class ManagerCore
 
     private NodeRecord? OwnRecord => _state?.Data.Nodes.GetValueOrDefault(_identity.NodeId);
 
-    private void SendPulse(Outbox outbox)
+    private void SendPulse(CoreOutbox outbox)
     {
         _pulseAt = _now.MonotonicMs + SelfFencing.PulseMs;
         if (_promise is not { } promise || Mode == ReplicaMode.Disconnected || _isCondemned) return;
@@ -134,13 +134,13 @@ public sealed partial class ManagerCore
     private bool IsAtRest => !_isUnsure && LocalRest.IsAtRest(_executor);
 
     /// <summary>The manager ends, and nobody counts on this node any more.</summary>
-    private void LeaveWatchdog(Outbox outbox)
+    private void LeaveWatchdog(CoreOutbox outbox)
     {
         ReleaseWatchdog(outbox);
         _isWatchdogLeft = true;
     }
 
-    private void OrderFeeding(bool isStarting, Outbox outbox)
+    private void OrderFeeding(bool isStarting, CoreOutbox outbox)
     {
         if (_isWatchdogLeft) return;
         var deadline = _pulses.DeadlineMs;
@@ -163,13 +163,13 @@ public sealed partial class ManagerCore
         outbox.Add(_feeding);
     }
 
-    private void ReleaseWatchdog(Outbox outbox)
+    private void ReleaseWatchdog(CoreOutbox outbox)
     {
         if (_feeding is not null) outbox.Add(new ReleaseWatchdog());
         _feeding = null;
     }
 
-    private void TellOfLapse(bool isLapsed, Outbox outbox)
+    private void TellOfLapse(bool isLapsed, CoreOutbox outbox)
     {
         if (isLapsed == _isLapsed) return;
         _isLapsed = isLapsed;
@@ -177,7 +177,7 @@ public sealed partial class ManagerCore
             ? "No majority has answered for too long: the watchdog resets this node within "
                 + $"{_watchdog.TimeoutMs / 1000} s unless its resources have stopped"
             : "The watchdog is fed again";
-        outbox.Add(new Trace(TraceKind.Fencing, text, _identity.NodeName));
+        outbox.Add(new Trace(TraceTopic.Fencing, text, _identity.NodeName));
     }
 
     /// <summary>
@@ -192,7 +192,7 @@ public sealed partial class ManagerCore
         return true;
     }
 
-    private void RunHeldBack(Outbox outbox)
+    private void RunHeldBack(CoreOutbox outbox)
     {
         if (_heldBack.Count == 0 || !HoldsLease || _echo is not null) return;
 
@@ -222,7 +222,7 @@ public sealed partial class ManagerCore
         return (heard ?? wait.SinceMs) + wait.WaitMs;
     }
 
-    private void EndSelfFencing(Outbox outbox)
+    private void EndSelfFencing(CoreOutbox outbox)
     {
         foreach (var (id, wait) in _selfFencing.ToList())
         {

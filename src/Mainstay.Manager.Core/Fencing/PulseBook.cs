@@ -74,7 +74,7 @@ internal sealed class PulseBook(uint self)
     /// Finds the newest pulse that a majority has heard. A node on the ring whose manager is not in the group has no say, but passes the
     /// token: it was there when this node got a pulse of its own that it had sent after another one had come back.
     /// </summary>
-    public void Confirm(QuorumView quorum, SortedDictionary<uint, ConfiguredNode> directory, SortedSet<uint> group)
+    public void Confirm(RingQuorum quorum, SortedDictionary<uint, ListedNode> directory, SortedSet<uint> group)
     {
         if (!quorum.IsQuorate || !_heard.TryGetValue(self, out var own)) return;
         var numbers = new List<(long Number, uint Votes)>();

@@ -4,7 +4,7 @@ namespace Mainstay.Manager.Core;
 /// An event that alert agents hear of (spec/manager.md section 19). Said on every node that observes it: node and fencing events on all
 /// members, a resource's where its action ran, an attribute's where it was written to the CIB.
 /// </summary>
-public abstract record Alert : Output;
+public abstract record Alert : CoreOutput;
 
 /// <summary>A node came onto the ring or went from it.</summary>
 /// <param name="NodeId">Its id.</param>
@@ -52,4 +52,4 @@ public sealed record AttributeAlert(uint NodeId, string Node, string Name, strin
 
 /// <summary>The alerts to follow from now on.</summary>
 /// <param name="Configuration">The configuration that has them (references lead anywhere in it); null: there are none.</param>
-public sealed record ConfigureAlerts(string? Configuration) : Output;
+public sealed record ConfigureAlerts(string? Configuration) : CoreOutput;

@@ -27,7 +27,7 @@ public sealed record ManagerIdentity(uint NodeId, string NodeName, string Incarn
 }
 
 /// <summary>A node of the ring's node list.</summary>
-public sealed record ConfiguredNode(uint NodeId, string Name, uint Votes);
+public sealed record ListedNode(uint NodeId, string Name, uint Votes);
 
 /// <summary>What a node found on its disk at start.</summary>
 /// <param name="Term">Term the revision was stored in: of two revisions the one with the higher (term, version) is newer; 0 for an
@@ -58,7 +58,7 @@ public readonly record struct Departure(uint NodeId, DepartureReason Reason);
 /// <param name="Votes">Votes present.</param>
 /// <param name="ExpectedVotes">Votes expected in the whole cluster.</param>
 /// <param name="Quorum">Votes needed.</param>
-public sealed record QuorumView(bool IsQuorate, IReadOnlyList<uint> Members, uint Votes, uint ExpectedVotes, uint Quorum);
+public sealed record RingQuorum(bool IsQuorate, IReadOnlyList<uint> Members, uint Votes, uint ExpectedVotes, uint Quorum);
 
 /// <summary>How an agent's action ended on this node.</summary>
 public sealed record ActionOutcome
@@ -104,4 +104,4 @@ public sealed record DeviceOffer(
 /// <summary>What came of one run of a fence device.</summary>
 /// <param name="IsSuccess">Whether the device says it is done.</param>
 /// <param name="Reason">Why not; empty on success.</param>
-public sealed record FenceOutcome(bool IsSuccess, string Reason);
+public sealed record DeviceOutcome(bool IsSuccess, string Reason);

@@ -32,7 +32,7 @@ public sealed record MessageInput(uint Sender, ReadOnlyMemory<byte> Payload) : C
 public sealed record MembershipInput(IReadOnlyList<uint> Members, IReadOnlyList<uint> Joined, IReadOnlyList<Departure> Left) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleQuorum"/>.</summary>
-public sealed record QuorumInput(QuorumView Quorum) : CoreInput;
+public sealed record QuorumInput(RingQuorum Quorum) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleDisconnected"/>.</summary>
 public sealed record DisconnectedInput(string Reason) : CoreInput;
@@ -52,7 +52,7 @@ public sealed record AdoptedInput(IReadOnlyList<RunAction> Actions) : CoreInput;
 public sealed record FenceOffersInput(string FenceId, IReadOnlyList<DeviceOffer> Offers) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleFenceResult"/>.</summary>
-public sealed record FenceResultInput(string FenceId, int Attempt, FenceOutcome Outcome) : CoreInput;
+public sealed record FenceResultInput(string FenceId, int Attempt, DeviceOutcome Outcome) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleRequest"/>.</summary>
 public sealed record RequestInput(Request Request) : CoreInput;

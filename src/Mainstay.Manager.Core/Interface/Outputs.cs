@@ -23,10 +23,10 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(ResourceAlert), nameof(ResourceAlert))]
 [JsonDerivedType(typeof(AttributeAlert), nameof(AttributeAlert))]
 [JsonDerivedType(typeof(ConfigureAlerts), nameof(ConfigureAlerts))]
-public abstract record Output;
+public abstract record CoreOutput;
 
 /// <summary>Multicast to the group in agreed order.</summary>
-public sealed record Multicast(ReadOnlyMemory<byte> Payload) : Output;
+public sealed record Multicast(ReadOnlyMemory<byte> Payload) : CoreOutput;
 
 /// <summary>
 /// Make a revision durable (write, fsync, rename, fsync of the directory), then call <see cref="ManagerCore.HandleStored"/>. A newer ticket
@@ -37,10 +37,10 @@ public sealed record Multicast(ReadOnlyMemory<byte> Payload) : Output;
 /// <param name="Promised">Promise to store with it.</param>
 /// <param name="Version">Version triple as text.</param>
 /// <param name="Xml">The document without status.</param>
-public sealed record StoreRevision(long Ticket, long Term, long Promised, string Version, string Xml) : Output;
+public sealed record StoreRevision(long Ticket, long Term, long Promised, string Version, string Xml) : CoreOutput;
 
 /// <summary>Run a resource action on this node; every result goes to <see cref="ManagerCore.HandleActionResult"/>.</summary>
-public sealed record RunAction : Output
+public sealed record RunAction : CoreOutput
 {
     /// <summary>Call number, increasing.</summary>
     public required int CallId { get; init; }
@@ -80,36 +80,36 @@ public sealed record RunAction : Output
 }
 
 /// <summary>Cancel a recurring action on this node.</summary>
-public sealed record CancelAction(string ResourceId, string Name, int IntervalMs) : Output;
+public sealed record CancelAction(string ResourceId, string Name, int IntervalMs) : CoreOutput;
 
 /// <summary>Forget a resource on this node: cancel what recurs or waits, drop remembered parameters.</summary>
-public sealed record ForgetResource(string ResourceId) : Output;
+public sealed record ForgetResource(string ResourceId) : CoreOutput;
 
 /// <summary>A fence device this node may use.</summary>
 public sealed record DeviceConfiguration(string Id, string Agent, IReadOnlyDictionary<string, string> Parameters);
 
 /// <summary>The devices this node may use now, all of them, by id.</summary>
-public sealed record RegisterDevices(IReadOnlyList<DeviceConfiguration> Devices) : Output;
+public sealed record RegisterDevices(IReadOnlyList<DeviceConfiguration> Devices) : CoreOutput;
 
 /// <summary>
 /// Find out which local devices can act on a target; answer with <see cref="ManagerCore.HandleFenceOffers"/>. With AllowSelf this node is
 /// the target and may act on itself: it does so only where nobody else can.
 /// </summary>
-public sealed record FindDevices(string FenceId, string Target, string Action, int TimeoutMs, bool AllowSelf) : Output;
+public sealed record FindDevices(string FenceId, string Target, string Action, int TimeoutMs, bool AllowSelf) : CoreOutput;
 
 /// <summary>Run a device; answer with <see cref="ManagerCore.HandleFenceResult"/>.</summary>
 public sealed record RunFence(
-    string FenceId, int Attempt, string Device, string Action, string Target, int TimeoutMs, int DelayMs) : Output;
+    string FenceId, int Attempt, string Device, string Action, string Target, int TimeoutMs, int DelayMs) : CoreOutput;
 
 /// <summary>Answer a request.</summary>
-public sealed record Respond(long RequestId, RequestAnswer Answer) : Output;
+public sealed record Respond(long RequestId, RequestAnswer Answer) : CoreOutput;
 
 /// <summary>Something happened that people or subscribers want to know.</summary>
 /// <param name="Kind">Kind of event.</param>
 /// <param name="Text">A sentence.</param>
 /// <param name="Node">Node concerned, by name.</param>
 /// <param name="Subject">Resource, attribute, version or action concerned.</param>
-public sealed record Trace(TraceKind Kind, string Text, string? Node = null, string? Subject = null) : Output
+public sealed record Trace(TraceTopic Kind, string Text, string? Node = null, string? Subject = null) : CoreOutput
 {
     /// <summary>How important it is.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -132,10 +132,10 @@ public enum TraceLevel
 /// <summary>Leave the group and end the process.</summary>
 /// <param name="ExitCode">0 after an orderly shutdown, 100 when it must stay down.</param>
 /// <param name="Reason">A sentence for the log.</param>
-public sealed record EndProcess(int ExitCode, string Reason) : Output;
+public sealed record EndProcess(int ExitCode, string Reason) : CoreOutput;
 
 /// <summary>Kinds of <see cref="Trace"/>.</summary>
-public enum TraceKind
+public enum TraceTopic
 {
     /// <summary>The configuration changed.</summary>
     Cib,
@@ -169,19 +169,19 @@ public enum TraceKind
 }
 
 /// <summary>Receives the outputs of one step, in order.</summary>
-public sealed class Outbox
+public sealed class CoreOutbox
 {
-    private readonly List<Output> _items = [];
+    private readonly List<CoreOutput> _items = [];
 
     /// <summary>The outputs so far.</summary>
-    public IReadOnlyList<Output> Items => _items;
+    public IReadOnlyList<CoreOutput> Items => _items;
 
     /// <summary>The outputs after the first ones: what a step has added. Valid until the next change.</summary>
     /// <param name="count">Outputs there were before.</param>
-    public ReadOnlySpan<Output> After(int count) => CollectionsMarshal.AsSpan(_items)[count..];
+    public ReadOnlySpan<CoreOutput> After(int count) => CollectionsMarshal.AsSpan(_items)[count..];
 
     /// <summary>Appends an output.</summary>
-    public void Add(Output output) => _items.Add(output);
+    public void Add(CoreOutput output) => _items.Add(output);
 
     /// <summary>Forgets all outputs; the shell does so once it has carried them out.</summary>
     public void Clear() => _items.Clear();

@@ -110,7 +110,7 @@ public sealed record AttributeChange
     public bool IsUtilization { get; init; }
 
     /// <summary>What a dampening given with the change is for.</summary>
-    public DampeningUse DampeningUse { get; init; }
+    public DampeningMode DampeningUse { get; init; }
 
     /// <summary><see cref="Name"/> is a regular expression.</summary>
     public bool IsPattern { get; init; }
@@ -120,7 +120,7 @@ public sealed record AttributeChange
 }
 
 /// <summary>What a dampening given with a change of an attribute is for (spec/manager.md section 14.2).</summary>
-public enum DampeningUse
+public enum DampeningMode
 {
     /// <summary>The attribute has it from now on.</summary>
     Always,

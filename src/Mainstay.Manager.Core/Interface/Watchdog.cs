@@ -36,7 +36,7 @@ public sealed record WatchdogInput(WatchdogFacts Facts) : CoreInput;
 /// </summary>
 /// <param name="UntilMs">On the monotonic scale of the core.</param>
 /// <param name="IsIdle">Nothing runs here that another node must not run too.</param>
-public sealed record FeedWatchdog(long UntilMs, bool IsIdle) : Output;
+public sealed record FeedWatchdog(long UntilMs, bool IsIdle) : CoreOutput;
 
 /// <summary>Close the watchdog so that it does not reset the node.</summary>
-public sealed record ReleaseWatchdog : Output;
+public sealed record ReleaseWatchdog : CoreOutput;

@@ -68,7 +68,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(ReplicaMode))]
 [JsonSerializable(typeof(StateSnapshot))]
 [JsonSerializable(typeof(StoredConfiguration))]
-[JsonSerializable(typeof(QuorumView))]
+[JsonSerializable(typeof(RingQuorum))]
 [JsonSerializable(typeof(WatchdogFacts))]
 [JsonSerializable(typeof(FeedWatchdog))]
 [JsonSerializable(typeof(ManagerCore.ObservedAction))]

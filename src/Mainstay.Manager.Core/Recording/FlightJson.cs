@@ -8,7 +8,7 @@ namespace Mainstay.Manager.Core;
 [JsonSourceGenerationOptions(DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, IncludeFields = true)]
 [JsonSerializable(typeof(FlightStart))]
 [JsonSerializable(typeof(CoreInput))]
-[JsonSerializable(typeof(Output))]
+[JsonSerializable(typeof(CoreOutput))]
 internal sealed partial class FlightJsonContext : JsonSerializerContext;
 
 /// <summary>How the parts of a recording are written as JSON.</summary>

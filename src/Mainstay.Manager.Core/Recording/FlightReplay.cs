@@ -4,7 +4,7 @@ namespace Mainstay.Manager.Core;
 /// <param name="Step">The recorded step.</param>
 /// <param name="Outputs">Outputs of this time.</param>
 /// <param name="Difference">What differs from the recording; null where nothing does.</param>
-public sealed record ReplayedStep(FlightStep Step, IReadOnlyList<Output> Outputs, FlightDifference? Difference);
+public sealed record ReplayedStep(FlightStep Step, IReadOnlyList<CoreOutput> Outputs, FlightDifference? Difference);
 
 /// <summary>The first difference between what a recorded core answered and what this one does.</summary>
 /// <param name="Recorded">What it was; null where there was no such output, empty for a multicast.</param>
@@ -16,7 +16,7 @@ public sealed record FlightDifference(string? Recorded, string? Now, ulong SentD
 /// <summary>Runs a recording through a core like the one that it was made of, and compares the outputs of every step.</summary>
 public sealed class FlightReplay
 {
-    private readonly Outbox _outbox = new();
+    private readonly CoreOutbox _outbox = new();
     private readonly ManagerCore _core;
 
     /// <summary>Makes the core as it was where the segment begins.</summary>
@@ -51,13 +51,13 @@ public sealed class FlightReplay
             failure = OutputDigest.FirstLine(exception.ToString());
         }
 
-        List<Output> outputs = [.. _outbox.Items];
+        List<CoreOutput> outputs = [.. _outbox.Items];
         InputCount++;
         OutputCount += outputs.Count;
         return new ReplayedStep(step, outputs, Compare(step.Outputs, outputs) ?? Compare(step.Failure, failure));
     }
 
-    private static FlightDifference? Compare(IReadOnlyList<FlightOutput> recorded, List<Output> outputs)
+    private static FlightDifference? Compare(IReadOnlyList<FlightOutput> recorded, List<CoreOutput> outputs)
     {
         for (var index = 0; index < Math.Max(recorded.Count, outputs.Count); index++)
         {

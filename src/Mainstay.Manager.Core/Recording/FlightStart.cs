@@ -16,7 +16,7 @@ public sealed record FlightStart
     public required ManagerIdentity Identity { get; init; }
 
     /// <summary>The ring's node list.</summary>
-    public required IReadOnlyList<ConfiguredNode> Nodes { get; init; }
+    public required IReadOnlyList<ListedNode> Nodes { get; init; }
 
     /// <summary>What was on the node's disk; null where there was nothing.</summary>
     public StoredConfiguration? Stored { get; init; }

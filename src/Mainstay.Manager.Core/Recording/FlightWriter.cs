@@ -35,7 +35,7 @@ public sealed class FlightWriter : IDisposable
     /// <param name="input">The input.</param>
     /// <param name="outputs">What the core answered to this input alone.</param>
     /// <param name="failure">What the core threw, or null.</param>
-    public void Add(CoreTime now, CoreInput input, ReadOnlySpan<Output> outputs, string? failure = null)
+    public void Add(CoreTime now, CoreInput input, ReadOnlySpan<CoreOutput> outputs, string? failure = null)
     {
         WriteTime(now);
         WriteInput(input);
@@ -61,7 +61,7 @@ public sealed class FlightWriter : IDisposable
         {
             var isPacked = BrotliEncoder.TryCompress(
                 raw, buffer.AsSpan(FlightFormat.HeaderSize), out var size, FlightFormat.Quality, FlightFormat.Window);
-            Invariant.Check(isPacked, "the greatest packed length is enough");
+            CoreInvariant.Check(isPacked, "the greatest packed length is enough");
             BinaryPrimitives.WriteInt32LittleEndian(buffer, size);
             BinaryPrimitives.WriteInt32LittleEndian(buffer.AsSpan(4), raw.Length);
             BinaryPrimitives.WriteUInt32LittleEndian(

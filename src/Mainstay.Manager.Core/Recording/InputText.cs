@@ -16,7 +16,7 @@ public sealed class InputText
     private readonly CommandCodec _codec = new();
 
     /// <summary>For a core that knows these nodes.</summary>
-    public InputText(IEnumerable<ConfiguredNode> nodes)
+    public InputText(IEnumerable<ListedNode> nodes)
     {
         foreach (var node in nodes) _names[node.NodeId] = node.Name;
     }

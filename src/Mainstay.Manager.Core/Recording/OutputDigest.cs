@@ -9,7 +9,7 @@ internal static class OutputDigest
 {
     private const int TextLengthMax = 300;
 
-    public static FlightOutput Of(Output output)
+    public static FlightOutput Of(CoreOutput output)
     {
         switch (output)
         {
@@ -18,9 +18,9 @@ internal static class OutputDigest
             case Trace trace:
                 // A defect is reported with its stack trace, which depends on how the program was built.
                 var first = trace with { Text = FirstLine(trace.Text) };
-                return new FlightOutput(Hash(JsonSerializer.SerializeToUtf8Bytes(first, FlightJson.Plain.Output)), Describe(first));
+                return new FlightOutput(Hash(JsonSerializer.SerializeToUtf8Bytes(first, FlightJson.Plain.CoreOutput)), Describe(first));
             default:
-                return new FlightOutput(Hash(JsonSerializer.SerializeToUtf8Bytes(output, FlightJson.Plain.Output)), Describe(output));
+                return new FlightOutput(Hash(JsonSerializer.SerializeToUtf8Bytes(output, FlightJson.Plain.CoreOutput)), Describe(output));
         }
     }
 
@@ -38,7 +38,7 @@ internal static class OutputDigest
         return end < 0 ? text : text[..end];
     }
 
-    private static string Describe(Output output)
+    private static string Describe(CoreOutput output)
     {
         var text = OutputText.Describe(output);
         return text.Length <= TextLengthMax ? text : text[..TextLengthMax];

@@ -6,7 +6,7 @@ namespace Mainstay.Manager.Core;
 public static class OutputText
 {
     /// <summary>The words.</summary>
-    public static string Describe(Output output) => output switch
+    public static string Describe(CoreOutput output) => output switch
     {
         Multicast multicast => $"sends {Number(multicast.Payload.Length)} bytes",
         StoreRevision store => $"stores configuration {store.Version} in term {Number(store.Term)}",

@@ -37,7 +37,7 @@ internal sealed record FenceFinished(FencingEntry Entry, string Incarnation) : E
 internal sealed record AttributeWritten(uint NodeId, string Node, string Name, string? Value) : Effect;
 
 /// <summary>Something to report.</summary>
-internal sealed record Noted(TraceKind Kind, string Text, string? Node = null, string? Subject = null) : Effect
+internal sealed record Noted(TraceTopic Kind, string Text, string? Node = null, string? Subject = null) : Effect
 {
     public TraceLevel Level { get; init; }
 }

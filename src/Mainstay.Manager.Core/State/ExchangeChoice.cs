@@ -9,7 +9,7 @@ internal sealed record ExchangeChoice(HelloCommand Donor, SortedSet<uint> Keeper
     /// </summary>
     public static ExchangeChoice Make(IReadOnlyList<HelloCommand> hellos)
     {
-        Invariant.Check(hellos.Count > 0, "an exchange has participants");
+        CoreInvariant.Check(hellos.Count > 0, "an exchange has participants");
         var shares = new SortedDictionary<string, int>(StringComparer.Ordinal);
         foreach (var hello in hellos)
         {

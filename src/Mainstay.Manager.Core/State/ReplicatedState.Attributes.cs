@@ -46,7 +46,7 @@ internal sealed partial class ReplicatedState
             return;
         }
 
-        if (change.DampeningUse == DampeningUse.Alone && !change.IsPattern && !IsKnown(change.Name))
+        if (change.DampeningUse == DampeningMode.Alone && !change.IsPattern && !IsKnown(change.Name))
         {
             var refused = new Refused(AnswerCodes.Configuration, $"There is no attribute '{change.Name}' whose dampening could change.");
             Answer(command.Request, refused, effects);
@@ -55,11 +55,11 @@ internal sealed partial class ReplicatedState
 
         foreach (var name in nodes.SelectMany(node => SelectNames(node, change, isSeen)).Distinct(StringComparer.Ordinal).ToList())
         {
-            var isWanted = change.DampeningUse != DampeningUse.WhereNew || !IsKnown(name);
+            var isWanted = change.DampeningUse != DampeningMode.WhereNew || !IsKnown(name);
             if (command.DampeningMs is { } delay && isWanted) SetDelay(name, delay);
         }
 
-        if (change.DampeningUse != DampeningUse.Alone)
+        if (change.DampeningUse != DampeningMode.Alone)
         {
             foreach (var node in nodes)
             {
@@ -116,7 +116,7 @@ internal sealed partial class ReplicatedState
         }
 
         effects?.Add(new Noted(
-            TraceKind.Attribute, $"Setting {name}[{node.Name}]: {old ?? "(unset)"} -> {wanted ?? "(unset)"}", node.Name, name));
+            TraceTopic.Attribute, $"Setting {name}[{node.Name}]: {old ?? "(unset)"} -> {wanted ?? "(unset)"}", node.Name, name));
         if (kind.IsPrivate) return;
         if (name == "shutdown" && node.IsShuttingDown) DoubtMigrationsTo(node);
         if (Data.Dampenings.TryGetValue(name, out var dampening))

@@ -14,7 +14,7 @@ namespace Mainstay.Manager.Core;
 /// </content>
 internal sealed partial class ReplicatedState
 {
-    /// <summary>The answer where <see cref="Limits.ConfigurationQueueMax"/> changes wait.</summary>
+    /// <summary>The answer where <see cref="CoreLimits.ConfigurationQueueMax"/> changes wait.</summary>
     public static readonly Refused TooManyChanges = new(AnswerCodes.Error, "Too many configuration changes wait; try again.");
 
     /// <summary>The revision every member is to have on disk now.</summary>
@@ -106,7 +106,7 @@ internal sealed partial class ReplicatedState
             return;
         }
 
-        if (durability.Queue.Count >= Limits.ConfigurationQueueMax)
+        if (durability.Queue.Count >= CoreLimits.ConfigurationQueueMax)
         {
             Answer(command.Request, TooManyChanges, effects);
             return;
@@ -189,7 +189,7 @@ internal sealed partial class ReplicatedState
         if (command.Error is not null)
         {
             effects.Add(new Noted(
-                TraceKind.Storage,
+                TraceTopic.Storage,
                 $"Node {NodeName(command.NodeId)} cannot store the configuration: {command.Error}",
                 NodeName(command.NodeId))
             {
@@ -231,14 +231,14 @@ internal sealed partial class ReplicatedState
         {
             durability.Prepared = null;
             var parsed = CibDocument.Parse(prepared.Configuration);
-            Invariant.Check(parsed.Document is not null, "a prepared configuration can be read");
+            CoreInvariant.Check(parsed.Document is not null, "a prepared configuration can be read");
             if (Data.FencingTroubles.Count > 0 && FencingSetup.HasChanged(_configuration, parsed.Document)) TryFencingAgain();
             _configuration = parsed.Document;
             Data.Configuration = prepared.Configuration;
             Data.NumUpdates = _configuration.Version.NumUpdates;
             Trigger();
             effects.Add(new ConfigurationChanged());
-            effects.Add(new Noted(TraceKind.Cib, $"The configuration has version {Version}", Subject: Version.ToString()));
+            effects.Add(new Noted(TraceTopic.Cib, $"The configuration has version {Version}", Subject: Version.ToString()));
             foreach (var request in prepared.Requests) Answer(request.Request, new CibChanged(request.Version, request.IsChanged), effects);
         }
 

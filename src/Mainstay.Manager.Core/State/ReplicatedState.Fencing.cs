@@ -46,7 +46,7 @@ internal sealed partial class ReplicatedState
         Data.Fencing[operation.Id] = operation;
         effects.Add(new FenceQueried(operation));
         effects.Add(new Noted(
-            TraceKind.Fencing,
+            TraceTopic.Fencing,
             $"Requesting fencing ({operation.Action}) of {operation.Target} for {operation.Client}@{operation.Origin}",
             operation.Target)
         {
@@ -219,7 +219,7 @@ internal sealed partial class ReplicatedState
 
         // The coordinator plans again when the pause is over.
         effects.Add(new Noted(
-            TraceKind.Fencing,
+            TraceTopic.Fencing,
             $"Fencing ({operation.Action}) of {operation.Target} has failed {failure.Count} times: {failure.Reason}. "
             + $"The next attempt is in {failure.PauseMs / 1000} s",
             operation.Target)
@@ -254,7 +254,7 @@ internal sealed partial class ReplicatedState
             if (operation.Running is { Device: not SelfFencing.Device } || operation.Waiting.Count > 0) continue;
             Data.Fencing.Remove(operation.Id);
             effects.Add(new Noted(
-                TraceKind.Fencing, $"Fencing ({operation.Action}) of {node.Name} is not needed any more: it has joined", node.Name));
+                TraceTopic.Fencing, $"Fencing ({operation.Action}) of {node.Name} is not needed any more: it has joined", node.Name));
         }
     }
 
@@ -302,7 +302,7 @@ internal sealed partial class ReplicatedState
         Data.FencingHistory.RemoveAll(entry =>
             command.Target is null || entry.Target.Equals(command.Target, StringComparison.OrdinalIgnoreCase));
         effects.Add(new Noted(
-            TraceKind.Fencing, $"The fencing history of {command.Target ?? "all nodes"} is cleaned up", command.Target));
+            TraceTopic.Fencing, $"The fencing history of {command.Target ?? "all nodes"} is cleaned up", command.Target));
         Answer(command.Request, new Accepted(), effects);
     }
 
@@ -332,16 +332,16 @@ internal sealed partial class ReplicatedState
     private void Remember(FencingEntry entry, string incarnation, List<Effect> effects)
     {
         Data.FencingHistory.Add(entry);
-        if (Data.FencingHistory.Count > Limits.FencingHistoryMax)
+        if (Data.FencingHistory.Count > CoreLimits.FencingHistoryMax)
         {
-            Data.FencingHistory.RemoveRange(0, Data.FencingHistory.Count - Limits.FencingHistoryTrimmed);
+            Data.FencingHistory.RemoveRange(0, Data.FencingHistory.Count - CoreLimits.FencingHistoryTrimmed);
         }
 
         effects.Add(new FenceFinished(entry, incarnation));
         var outcome = entry.State == "success" ? "OK" : entry.Reason;
         var by = entry.Delegate ?? "unknown node";
         effects.Add(new Noted(
-            TraceKind.Fencing,
+            TraceTopic.Fencing,
             $"Operation {entry.Action} of {entry.Target} by {by} for {entry.Client}@{entry.Origin}: {outcome}",
             entry.Target)
         {

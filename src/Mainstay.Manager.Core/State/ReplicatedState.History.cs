@@ -62,7 +62,7 @@ internal sealed partial class ReplicatedState
         if (action is not null) effects.Add(new ActionEnded(action, isAsWanted, text));
         var isFound = record is { Operation: "monitor", IntervalMs: 0, Status: 0, ExitCode: 0 or 8 or 190 or 191 };
         var level = isFailed && !isFound ? TraceLevel.Warning : TraceLevel.Information;
-        effects.Add(new Noted(TraceKind.Resource, text, node.Name, command.ResourceId) { Level = level });
+        effects.Add(new Noted(TraceTopic.Resource, text, node.Name, command.ResourceId) { Level = level });
     }
 
     public static bool IsFailed(OperationRecord record)

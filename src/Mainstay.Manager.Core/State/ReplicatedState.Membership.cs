@@ -24,7 +24,7 @@ internal sealed partial class ReplicatedState
             DropInFlight(node.Id);
             ForgetFencer(node.Id);
             DropQueueOf(node);
-            effects.Add(new Noted(TraceKind.Node, DepartureText(node, departure.Reason), node.Name)
+            effects.Add(new Noted(TraceTopic.Node, DepartureText(node, departure.Reason), node.Name)
             {
                 Level = node.IsExpectedDown ? TraceLevel.Information : TraceLevel.Warning,
             });
@@ -72,7 +72,7 @@ internal sealed partial class ReplicatedState
 
         foreach (var node in Data.Nodes.Values)
         {
-            if (node.IsMember && !present.Contains(node.Id)) Invariant.Check(false, "a member that is gone has departed");
+            if (node.IsMember && !present.Contains(node.Id)) CoreInvariant.Check(false, "a member that is gone has departed");
         }
 
         StatusChanged();
@@ -125,7 +125,7 @@ internal sealed partial class ReplicatedState
             node.IsMember = true;
             node.PeerSince = hello.Seconds;
             if (node.RingSince == 0) node.RingSince = hello.Seconds;
-            effects.Add(new Noted(TraceKind.Node, $"Node {node.Name} has joined", node.Name));
+            effects.Add(new Noted(TraceTopic.Node, $"Node {node.Name} has joined", node.Name));
         }
 
         DropInFlight(node.Id);
@@ -157,7 +157,7 @@ internal sealed partial class ReplicatedState
         if (hadQuorum != command.IsQuorate)
         {
             effects.Add(new Noted(
-                TraceKind.Quorum,
+                TraceTopic.Quorum,
                 command.IsQuorate ? "The partition has quorum" : "The partition has no quorum",
                 Subject: $"{command.Votes} of {command.ExpectedVotes} votes")
             {

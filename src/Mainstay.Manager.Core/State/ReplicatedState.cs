@@ -15,7 +15,7 @@ internal sealed partial class ReplicatedState
     private ClusterOptionValues? _options;
     private CibDocument _configuration;
 
-    public ReplicatedState(CibDocument configuration, StoredConfiguration stored, SortedDictionary<uint, ConfiguredNode> directory)
+    public ReplicatedState(CibDocument configuration, StoredConfiguration stored, SortedDictionary<uint, ListedNode> directory)
     {
         Directory = directory;
         _configuration = configuration;
@@ -27,7 +27,7 @@ internal sealed partial class ReplicatedState
         };
     }
 
-    private ReplicatedState(StateSnapshot data, CibDocument configuration, SortedDictionary<uint, ConfiguredNode> directory)
+    private ReplicatedState(StateSnapshot data, CibDocument configuration, SortedDictionary<uint, ListedNode> directory)
     {
         Directory = directory;
         Data = data;
@@ -37,7 +37,7 @@ internal sealed partial class ReplicatedState
     public StateSnapshot Data { get; }
 
     /// <summary>The ring's node list: names and votes.</summary>
-    public SortedDictionary<uint, ConfiguredNode> Directory { get; }
+    public SortedDictionary<uint, ListedNode> Directory { get; }
 
     /// <summary>The committed configuration, without status. Not to be changed by its readers.</summary>
     public CibDocument Configuration => _configuration;
@@ -68,7 +68,7 @@ internal sealed partial class ReplicatedState
         && Data.Durability is { Prepared: null, Queue.Count: 0 };
 
     /// <summary>Restores a state from another member's snapshot; null where it cannot be read.</summary>
-    public static ReplicatedState? TryRestore(StateSnapshot data, SortedDictionary<uint, ConfiguredNode> directory)
+    public static ReplicatedState? TryRestore(StateSnapshot data, SortedDictionary<uint, ListedNode> directory)
     {
         var parsed = CibDocument.Parse(data.Configuration);
         return parsed.Document is { } document ? new ReplicatedState(data, document, directory) : null;
@@ -83,7 +83,7 @@ internal sealed partial class ReplicatedState
     {
         var bytes = JsonSerializer.SerializeToUtf8Bytes(Data, CommandJson.Default.StateSnapshot);
         var copy = JsonSerializer.Deserialize(bytes, CommandJson.Default.StateSnapshot);
-        Invariant.Check(copy is not null, "a state can be read back");
+        CoreInvariant.Check(copy is not null, "a state can be read back");
         return copy;
     }
 
@@ -156,13 +156,13 @@ internal sealed partial class ReplicatedState
         if (command.IsRunning && isNew)
         {
             effects.Add(new Noted(
-                TraceKind.Transition,
+                TraceTopic.Transition,
                 $"Transition {command.Id} with {command.ActionCount} actions: {command.Summary}",
                 Subject: command.Id.ToString()));
         }
         else if (wasRunning && !command.IsRunning)
         {
-            effects.Add(new Noted(TraceKind.Transition, $"Transition {command.Id} is complete", Subject: command.Id.ToString()));
+            effects.Add(new Noted(TraceTopic.Transition, $"Transition {command.Id} is complete", Subject: command.Id.ToString()));
         }
     }
 
@@ -174,7 +174,7 @@ internal sealed partial class ReplicatedState
         Data.MemberOrder.Remove(sender);
         Data.MemberOrder.Add(sender);
         effects.Add(new Noted(
-            TraceKind.Transition,
+            TraceTopic.Transition,
             $"The scheduler failed on {NodeName(sender)}, nothing is recovered meanwhile: {command.Reason}",
             NodeName(sender))
         {
@@ -188,6 +188,6 @@ internal sealed partial class ReplicatedState
         node.IsExpectedDown = true;
         StatusChanged();
         effects.Add(new ShutdownPermitted(command.NodeId));
-        effects.Add(new Noted(TraceKind.Node, $"Node {node.Name} may shut down", node.Name));
+        effects.Add(new Noted(TraceTopic.Node, $"Node {node.Name} may shut down", node.Name));
     }
 }

@@ -15,14 +15,14 @@ internal sealed class AlertDispatcher(Func<AlertCall, Task<string?>> run, TimePr
     /// <summary>Time beyond the longest limit of a running agent that the end of the manager allows for its end.</summary>
     private static readonly TimeSpan EndReserve = TimeSpan.FromSeconds(5);
 
-    private readonly Channel<(Output Output, DateTimeOffset Time)> _inputs =
-        Channel.CreateUnbounded<(Output, DateTimeOffset)>(new UnboundedChannelOptions { SingleReader = true });
+    private readonly Channel<(CoreOutput Output, DateTimeOffset Time)> _inputs =
+        Channel.CreateUnbounded<(CoreOutput, DateTimeOffset)>(new UnboundedChannelOptions { SingleReader = true });
     private readonly ConcurrentDictionary<(string Alert, string Recipient), AlertLane> _lanes = new();
     private AlertBook _book = AlertBook.Read(configuration: null);
     private long _sequence;
 
     /// <summary>Takes an <see cref="Alert"/> or new <see cref="ConfigureAlerts"/>; never blocks.</summary>
-    public void Take(Output output) => _inputs.Writer.TryWrite((output, time.GetUtcNow()));
+    public void Take(CoreOutput output) => _inputs.Writer.TryWrite((output, time.GetUtcNow()));
 
     /// <summary>Runs until <see cref="EndAsync"/>.</summary>
     public async Task RunAsync()

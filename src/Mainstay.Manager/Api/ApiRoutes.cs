@@ -216,7 +216,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
             IsUtilization = update.IsUtilization,
             IsPattern = update.IsPattern,
             AllNodes = update.AllNodes,
-            DampeningUse = (Core.DampeningUse)update.DampeningUse,
+            DampeningUse = (Core.DampeningMode)update.DampeningUse,
         };
         _ = await AskAsync<Accepted>(context, id => new SetAttribute(id, change, update.DampeningMs)).ConfigureAwait(false);
     }

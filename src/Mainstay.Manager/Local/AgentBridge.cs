@@ -82,7 +82,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
     public async Task FenceAsync(RunFence fence, CancellationToken stopping)
     {
         var result = await fencer.RunAsync(
-            new FenceRequest
+            new DeviceCall
             {
                 DeviceId = fence.Device,
                 Action = fence.Action,
@@ -92,7 +92,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
             },
             stopping).ConfigureAwait(false);
         var reason = result.Reason.Length > 0 ? result.Reason : $"exit status {result.ExitStatus.ToString(CultureInfo.InvariantCulture)}";
-        var outcome = new FenceOutcome(result.IsSuccess, result.IsSuccess ? "" : reason);
+        var outcome = new DeviceOutcome(result.IsSuccess, result.IsSuccess ? "" : reason);
         loop.Post(new FenceResultInput(fence.FenceId, fence.Attempt, outcome));
     }
 

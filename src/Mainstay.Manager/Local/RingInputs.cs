@@ -27,7 +27,7 @@ internal sealed class RingInputs(ManagerLoop loop) : IRingListener
                 loop.Post(new MembershipInput(members, joined, left));
                 break;
             case RingQuorumChange quorum:
-                var view = new QuorumView(quorum.IsQuorate, quorum.Members, quorum.Votes, quorum.ExpectedVotes, quorum.Quorum);
+                var view = new RingQuorum(quorum.IsQuorate, quorum.Members, quorum.Votes, quorum.ExpectedVotes, quorum.Quorum);
                 loop.Post(new QuorumInput(view));
                 break;
             default:

@@ -89,7 +89,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
     /// <param name="input">The input.</param>
     /// <param name="outputs">What the core answered to it.</param>
     /// <param name="failure">What the core threw, or null.</param>
-    public void Add(CoreTime now, CoreInput input, ReadOnlySpan<Output> outputs, string? failure)
+    public void Add(CoreTime now, CoreInput input, ReadOnlySpan<CoreOutput> outputs, string? failure)
     {
         var size = SizeOf(input, outputs);
         _isOpen &= !_hasFailed && Interlocked.Read(ref _queuedBytes) <= QueueBytesMax;
@@ -119,7 +119,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
         }
     }
 
-    private static long SizeOf(CoreInput input, ReadOnlySpan<Output> outputs)
+    private static long SizeOf(CoreInput input, ReadOnlySpan<CoreOutput> outputs)
     {
         long size = input is MessageInput message ? message.Payload.Length : 0;
         foreach (var output in outputs)
@@ -278,5 +278,6 @@ internal sealed class FlightRecorder : IAsyncDisposable
     }
 
     /// <summary>The beginning of a segment, or a step.</summary>
-    private readonly record struct Item(FlightStart? Start, CoreTime Now, CoreInput? Input, Output[] Outputs, string? Failure, long Size);
+    private readonly record struct Item(
+        FlightStart? Start, CoreTime Now, CoreInput? Input, CoreOutput[] Outputs, string? Failure, long Size);
 }

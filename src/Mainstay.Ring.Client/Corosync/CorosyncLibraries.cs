@@ -38,7 +38,7 @@ internal struct CpgAddress
 
 /// <summary>A piece of memory to send.</summary>
 [StructLayout(LayoutKind.Sequential)]
-internal unsafe struct IoVector
+internal unsafe struct CpgVector
 {
     public void* Base;
     public nuint Length;
@@ -126,7 +126,7 @@ internal static unsafe partial class CorosyncLibraries
     public static partial CorosyncResult CpgLeave(ulong handle, CpgName* group);
 
     [LibraryImport(Cpg, EntryPoint = "cpg_mcast_joined")]
-    public static partial CorosyncResult CpgMulticast(ulong handle, int guarantee, IoVector* vectors, uint count);
+    public static partial CorosyncResult CpgMulticast(ulong handle, int guarantee, CpgVector* vectors, uint count);
 
     [LibraryImport(Cpg, EntryPoint = "cpg_local_get")]
     public static partial CorosyncResult CpgLocalNode(ulong handle, out uint nodeId);

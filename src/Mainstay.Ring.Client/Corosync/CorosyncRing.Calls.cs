@@ -83,7 +83,7 @@ public sealed unsafe partial class CorosyncRing
     {
         fixed (byte* bytes = &MemoryMarshal.GetReference(payload))
         {
-            var vector = new IoVector { Base = bytes, Length = (nuint)payload.Length };
+            var vector = new CpgVector { Base = bytes, Length = (nuint)payload.Length };
             return CorosyncLibraries.CpgMulticast(_groups, CorosyncLibraries.AgreedOrder, &vector, 1);
         }
     }

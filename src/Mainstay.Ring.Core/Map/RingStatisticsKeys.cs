@@ -10,7 +10,7 @@ public static class RingStatisticsKeys
     /// <summary>Keys of <c>stats.srp</c> and <c>stats.pg</c>.</summary>
     /// <param name="now">The time.</param>
     /// <param name="node">The node.</param>
-    public static IEnumerable<KeyValuePair<string, MapValue>> Of(Instant now, RingNode node)
+    public static IEnumerable<KeyValuePair<string, MapValue>> Of(Instant now, RingCore node)
     {
         var totem = node.Statistics;
         var sinceToken = totem.LastTokenReceived.IsNever

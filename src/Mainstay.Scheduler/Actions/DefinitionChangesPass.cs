@@ -52,7 +52,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
         list.Add(resource);
     }
 
-    private void CheckResource(ClusterResource resource, ClusterNode node, ResourceHistory history)
+    private void CheckResource(ClusterResource resource, ClusterNode node, SortedHistory history)
     {
         if (resource.IsRemoved)
         {
@@ -78,7 +78,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
         CheckEntries(resource, node, history);
     }
 
-    private void CheckEntries(ClusterResource resource, ClusterNode node, ResourceHistory history)
+    private void CheckEntries(ClusterResource resource, ClusterNode node, SortedHistory history)
     {
         var entries = history.Sorted;
         var (start, stop) = StartStop.Find(entries);

@@ -94,9 +94,9 @@ internal sealed partial class Assigner
     private sealed class SiblingSet
     {
         private readonly Dictionary<ClusterNode, ClusterResource> _active = [];
-        private NodeSet _probed;
+        private NodeMask _probed;
 
-        public ref NodeSet Probed => ref _probed;
+        public ref NodeMask Probed => ref _probed;
 
         /// <summary>The first one that is active on a node, or null.</summary>
         public ClusterResource? ActiveOn(ClusterNode node) => _active.GetValueOrDefault(node);

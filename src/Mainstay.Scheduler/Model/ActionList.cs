@@ -80,7 +80,7 @@ internal sealed class ActionList : IReadOnlyList<PlanAction>
     /// <summary>The actions of one key; there may be many, such as probes of many nodes.</summary>
     private sealed class Bucket(ActionKey key, int capacity)
     {
-        private NodeSet _nodes;
+        private NodeMask _nodes;
 
         public ActionKey Key { get; } = key;
 

@@ -6,7 +6,7 @@ namespace Mainstay.Scheduler;
 public sealed class ClusterNode
 {
     private bool? _hasFailures;
-    private Dictionary<string, ResourceHistory>? _historiesById;
+    private Dictionary<string, SortedHistory>? _historiesById;
 
     internal ClusterNode(int index, string id, string name, NodeKind kind)
     {
@@ -96,7 +96,7 @@ public sealed class ClusterNode
     internal List<ClusterResource> Running { get; } = [];
 
     /// <summary>What the node recorded, in document order; null before it was looked for.</summary>
-    internal List<ResourceHistory>? Histories { get; set; }
+    internal List<SortedHistory>? Histories { get; set; }
 
     internal int Priority { get; set; }
 
@@ -111,12 +111,12 @@ public sealed class ClusterNode
     internal DigestCache Digests { get; } = new();
 
     /// <summary>The first history recorded under a name, or null.</summary>
-    internal ResourceHistory? FindHistory(string id)
+    internal SortedHistory? FindHistory(string id)
     {
         if (Histories is null) return null;
         if (_historiesById is null)
         {
-            _historiesById = new Dictionary<string, ResourceHistory>(Histories.Count, StringComparer.Ordinal);
+            _historiesById = new Dictionary<string, SortedHistory>(Histories.Count, StringComparer.Ordinal);
             foreach (var history in Histories) _historiesById.TryAdd(history.Id, history);
         }
 

@@ -6,7 +6,7 @@ namespace Mainstay.Scheduler;
 /// <content>What the passes of the scheduler keep per resource.</content>
 public sealed partial class ClusterResource
 {
-    private NodeSet _probed;
+    private NodeMask _probed;
 
     internal int Index { get; }
 
@@ -101,7 +101,7 @@ public sealed partial class ClusterResource
     internal List<ClusterNode> Active { get; } = [];
 
     /// <summary>Nodes that recorded whether the resource is active there.</summary>
-    internal ref NodeSet Probed => ref _probed;
+    internal ref NodeMask Probed => ref _probed;
 
     internal ClusterNode? MigrationSource { get; set; }
 

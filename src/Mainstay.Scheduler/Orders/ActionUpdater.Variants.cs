@@ -133,7 +133,7 @@ internal sealed partial class ActionUpdater
             ActionFlags.Runnable => "unrunnable",
             _ => "unmigrateable",
         };
-        action.SetReason(ReasonText.Because(change, cause), false);
+        action.SetReason(DueToText.Because(change, cause), false);
     }
 
     private Changed UpdateCollective(
@@ -233,7 +233,7 @@ internal sealed partial class ActionUpdater
 }
 
 /// <summary>Texts of reasons (spec/scheduler-output.md section 6).</summary>
-internal static class ReasonText
+internal static class DueToText
 {
     private static readonly TaskNames Names = new();
 

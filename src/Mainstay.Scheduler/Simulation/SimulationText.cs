@@ -61,7 +61,7 @@ public static class SimulationText
     private static void WriteStatus(TextList output, string title, ClusterState state, SimulationTextOptions options, bool showPending)
     {
         output.Heading(title);
-        var status = new StatusText(state, output, showPending);
+        var status = new SimulationStatusText(state, output, showPending);
         status.Write();
         if (options.ShowAttributes) status.WriteAttributes();
         if (options.ShowFailCounts) status.WriteFailCounts();

@@ -93,7 +93,7 @@ public sealed class ActionParameters
         return result;
     }
 
-    private static bool IsOf(ResourceHistory history, ClusterResource resource) =>
+    private static bool IsOf(SortedHistory history, ClusterResource resource) =>
         history.Id == resource.HistoryName || ClusterResource.WithoutInstanceNumber(history.Id) == resource.BaseName;
 
     private bool NeedsRestart(string name) => _recorded?.ForceRestart is not { } names || OperationDigest.ListContains(names, name);

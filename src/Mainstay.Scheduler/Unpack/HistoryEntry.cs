@@ -3,7 +3,7 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>Execution status of a recorded operation (spec/scheduler-history.md section 6).</summary>
-internal enum ExecutionStatus
+internal enum RecordedStatus
 {
     Pending = -1,
     Done = 0,
@@ -33,7 +33,7 @@ internal sealed class HistoryEntry(RecordedOperation record, TaskKind task, stri
     public int ExitStatus => record.ExitStatus;
 
     /// <summary>Execution status, or null if missing or out of range.</summary>
-    public ExecutionStatus? Status => (ExecutionStatus?)record.ExecutionStatus;
+    public RecordedStatus? Status => (RecordedStatus?)record.ExecutionStatus;
 
     /// <summary>The exit status that would have been success, -1 if not known.</summary>
     public int TargetResult => record.TargetResult;
@@ -122,7 +122,7 @@ internal sealed class HistoryEntry(RecordedOperation record, TaskKind task, stri
 
     private static int CompareByTransition(HistoryEntry a, HistoryEntry b)
     {
-        if (!TransitionKey.TryReadMagic(a.Magic, out var first) || !TransitionKey.TryReadMagic(b.Magic, out var second)) return 0;
+        if (!RecordedKey.TryReadMagic(a.Magic, out var first) || !RecordedKey.TryReadMagic(b.Magic, out var second)) return 0;
         if (!string.Equals(first.Uuid, second.Uuid, StringComparison.OrdinalIgnoreCase) || first.Transition == second.Transition)
         {
             if (b.CallId == -1) return -1;
@@ -135,7 +135,7 @@ internal sealed class HistoryEntry(RecordedOperation record, TaskKind task, stri
 }
 
 /// <summary>What one node recorded about one resource.</summary>
-internal sealed class ResourceHistory(RecordedResource record, ClusterNode node, HistoryEntry[] entries)
+internal sealed class SortedHistory(RecordedResource record, ClusterNode node, HistoryEntry[] entries)
 {
     private HistoryEntry[]? _sorted;
 
@@ -151,7 +151,7 @@ internal sealed class ResourceHistory(RecordedResource record, ClusterNode node,
     /// <summary>Entries from the oldest to the newest.</summary>
     public HistoryEntry[] Sorted => _sorted ??= Sort();
 
-    public static ResourceHistory Read(RecordedResource record, ClusterNode node, TaskNames tasks)
+    public static SortedHistory Read(RecordedResource record, ClusterNode node, TaskNames tasks)
     {
         var operations = record.Operations;
         var entries = new HistoryEntry[operations.Count];
@@ -160,7 +160,7 @@ internal sealed class ResourceHistory(RecordedResource record, ClusterNode node,
             entries[i] = new HistoryEntry(operations[i], tasks.Parse(operations[i].Operation), node.Id);
         }
 
-        return new ResourceHistory(record, node, entries);
+        return new SortedHistory(record, node, entries);
     }
 
     private HistoryEntry[] Sort()

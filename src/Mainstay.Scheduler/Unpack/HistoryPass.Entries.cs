@@ -5,13 +5,13 @@ internal sealed partial class HistoryPass
 {
     private struct Result
     {
-        public ExecutionStatus Status;
+        public RecordedStatus Status;
         public int ExitStatus;
         public bool IsExpired;
     }
 
-    private static bool IsMaskable(HistoryEntry entry, ExecutionStatus status, int exitStatus) =>
-        entry.IsProbe && (exitStatus is 5 or 2 || status == ExecutionStatus.NotInstalled);
+    private static bool IsMaskable(HistoryEntry entry, RecordedStatus status, int exitStatus) =>
+        entry.IsProbe && (exitStatus is 5 or 2 || status == RecordedStatus.NotInstalled);
 
     private void UnpackEntry(ResourceRun run, HistoryEntry entry)
     {
@@ -21,7 +21,7 @@ internal sealed partial class HistoryPass
             return;
         }
 
-        if (entry.Status is not { } status || status == ExecutionStatus.Cancelled || entry.ExitStatus < 0) return;
+        if (entry.Status is not { } status || status == RecordedStatus.Cancelled || entry.ExitStatus < 0) return;
         var result = new Result { Status = status, ExitStatus = entry.ExitStatus };
         result.IsExpired = IsExpired(run, entry);
         Remap(run, entry, ref result);
@@ -37,16 +37,16 @@ internal sealed partial class HistoryPass
 
         switch (result.Status)
         {
-            case ExecutionStatus.Pending:
+            case RecordedStatus.Pending:
                 HandlePending(run, entry);
                 return;
-            case ExecutionStatus.Done:
+            case RecordedStatus.Done:
                 ApplySuccess(run, entry, result.ExitStatus, entry.ExitStatus);
                 return;
-            case ExecutionStatus.NotInstalled:
+            case RecordedStatus.NotInstalled:
                 HandleNotInstalled(run, entry, result);
                 return;
-            case ExecutionStatus.NotConnected:
+            case RecordedStatus.NotConnected:
                 if (run.Node is { IsRemoteOrGuest: true, Connection: { IsManaged: true } connection })
                 {
                     connection.IsFailed = true;
@@ -70,20 +70,20 @@ internal sealed partial class HistoryPass
         if (original != result.ExitStatus && !result.IsExpired && (!run.Node.ShuttingDown || run.Node.Online)) AddFailed(run, entry);
 
         if (!run.IsBundled && IsMaskable(entry, result.Status, result.ExitStatus)
-            && (result.Status != ExecutionStatus.Done || result.ExitStatus != 7))
+            && (result.Status != RecordedStatus.Done || result.ExitStatus != 7))
         {
-            result.Status = ExecutionStatus.Done;
+            result.Status = RecordedStatus.Done;
             result.ExitStatus = 7;
         }
 
-        if (result.Status is not (ExecutionStatus.Done or ExecutionStatus.Error))
+        if (result.Status is not (RecordedStatus.Done or RecordedStatus.Error))
         {
-            if (result.Status is ExecutionStatus.NoFenceDevice or ExecutionStatus.NoSecrets) result.Status = ExecutionStatus.HardError;
+            if (result.Status is RecordedStatus.NoFenceDevice or RecordedStatus.NoSecrets) result.Status = RecordedStatus.HardError;
             return;
         }
 
         bool isExpected = entry.TargetResult >= 0 && result.ExitStatus == entry.TargetResult;
-        result.Status = isExpected ? ExecutionStatus.Done : ExecutionStatus.Error;
+        result.Status = isExpected ? RecordedStatus.Done : RecordedStatus.Error;
         RemapByExitStatus(run, entry, ref result, isExpected);
     }
 
@@ -93,35 +93,35 @@ internal sealed partial class HistoryPass
         switch (result.ExitStatus)
         {
             case 0:
-                if (entry.IsProbe && entry.TargetResult == 7) result.Status = ExecutionStatus.Done;
+                if (entry.IsProbe && entry.TargetResult == 7) result.Status = RecordedStatus.Done;
                 break;
             case 7:
                 if (!entry.IsProbe && entry.TargetResult != 7 && resource.IsManaged) break;
-                result.Status = ExecutionStatus.Done;
+                result.Status = RecordedStatus.Done;
                 resource.CurrentRole = Role.Stopped;
                 run.OnFail = OnFail.Ignore;
                 resource.NextRole = Role.Unknown;
                 break;
             case 8:
-                if (entry.IsProbe && !isExpected) result.Status = ExecutionStatus.Done;
+                if (entry.IsProbe && !isExpected) result.Status = RecordedStatus.Done;
                 if (!result.IsExpired || isExpected) resource.CurrentRole = Role.Promoted;
                 break;
             case 9:
                 if (!result.IsExpired) resource.CurrentRole = Role.Promoted;
-                result.Status = ExecutionStatus.Error;
+                result.Status = RecordedStatus.Error;
                 break;
             case 6:
-                result.Status = ExecutionStatus.FatalError;
+                result.Status = RecordedStatus.FatalError;
                 break;
             case 3 when entry.IntervalMs > 0:
-                result.Status = ExecutionStatus.NotSupported;
+                result.Status = RecordedStatus.NotSupported;
                 break;
             case 2 or 3 or 4 or 5:
                 if (!result.IsExpired) BlockIfUnrecoverable(run, entry);
-                result.Status = ExecutionStatus.HardError;
+                result.Status = RecordedStatus.HardError;
                 break;
             default:
-                if (result.Status == ExecutionStatus.Done) result.Status = ExecutionStatus.Error;
+                if (result.Status == RecordedStatus.Done) result.Status = RecordedStatus.Error;
                 break;
         }
     }
@@ -254,8 +254,8 @@ internal sealed partial class HistoryPass
         }
 
         ProcessFailure(run, entry, result, strategy, role);
-        if (result.Status is not (ExecutionStatus.HardError or ExecutionStatus.FatalError)) return;
-        var where = result.Status == ExecutionStatus.HardError ? run.Node : null;
+        if (result.Status is not (RecordedStatus.HardError or RecordedStatus.FatalError)) return;
+        var where = result.Status == RecordedStatus.HardError ? run.Node : null;
         resource.BanTarget.AddLocation(state, where, -Scores.Infinity);
         state.Reasons?.Banned(resource.BanTarget, where, entry, resource, run.Node);
     }
@@ -321,7 +321,7 @@ internal sealed partial class HistoryPass
             entry.Operation,
             entry.IntervalMs,
             entry.ExitStatus,
-            (int)(entry.Status ?? ExecutionStatus.Done),
+            (int)(entry.Status ?? RecordedStatus.Done),
             entry.CallId,
             entry.ExitReason,
             entry.LastChange,

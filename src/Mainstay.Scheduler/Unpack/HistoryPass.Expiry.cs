@@ -6,7 +6,7 @@ internal sealed partial class HistoryPass
     private bool IsExpired(ResourceRun run, HistoryEntry entry)
     {
         var (resource, node) = (run.Resource, run.Node);
-        if (entry.Status == ExecutionStatus.NotInstalled) return false;
+        if (entry.Status == RecordedStatus.NotInstalled) return false;
         bool isExpired = false;
         if (resource.FailureTimeout > 0 && entry.LastChange is { } changed)
         {
@@ -98,7 +98,7 @@ internal sealed partial class HistoryPass
         {
             var entry = entries[i];
             if (i < start || (start < stop && i <= stop)) continue;
-            if (entry.IntervalMs == 0 || entry.Status == ExecutionStatus.Pending) continue;
+            if (entry.IntervalMs == 0 || entry.Status == RecordedStatus.Pending) continue;
             actions.Custom(run.Resource, new ActionKey(entry.Task, entry.IntervalMs), run.Node, true);
         }
     }
@@ -118,7 +118,7 @@ internal static class StartStop
             var entry = entries[i];
             switch (entry.Task)
             {
-                case TaskKind.Stop when entry.Status == ExecutionStatus.Done:
+                case TaskKind.Stop when entry.Status == RecordedStatus.Done:
                     stop = i;
                     break;
                 case TaskKind.Start or TaskKind.MigrateFrom:

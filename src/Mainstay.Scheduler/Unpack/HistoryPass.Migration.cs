@@ -16,7 +16,7 @@ internal sealed partial class HistoryPass
             if (entry.Task != task) continue;
             if (source is not null && !string.Equals(entry.MigrateSource, source, StringComparison.OrdinalIgnoreCase)) continue;
             if (target is not null && !string.Equals(entry.MigrateTarget, target, StringComparison.OrdinalIgnoreCase)) continue;
-            if (onlySuccess && (entry.ExitStatus != 0 || entry.Status != ExecutionStatus.Done)) continue;
+            if (onlySuccess && (entry.ExitStatus != 0 || entry.Status != RecordedStatus.Done)) continue;
             return entry;
         }
 
@@ -41,7 +41,7 @@ internal sealed partial class HistoryPass
     private bool NotRunningAfter(ClusterResource resource, ClusterNode? node, HistoryEntry than)
     {
         var monitor = Array.Find(Entries(resource, node), e => e.Task == TaskKind.Monitor);
-        return monitor is { ExitStatus: 7, Status: ExecutionStatus.Done } && HistoryEntry.Compare(monitor, than) > 0;
+        return monitor is { ExitStatus: 7, Status: RecordedStatus.Done } && HistoryEntry.Compare(monitor, than) > 0;
     }
 
     private bool NewerState(ClusterResource resource, ClusterNode? node, HistoryEntry? to, HistoryEntry? from)
@@ -65,7 +65,7 @@ internal sealed partial class HistoryPass
         if (from is not null && sourceNewer) return;
         bool targetNewer = NewerState(resource, target, entry, from);
         if (sourceNewer && targetNewer) return;
-        if (from is { ExitStatus: 0, Status: ExecutionStatus.Done })
+        if (from is { ExitStatus: 0, Status: RecordedStatus.Done })
         {
             resource.CurrentRole = Role.Stopped;
             resource.DanglingSources.Insert(0, source);
@@ -74,7 +74,7 @@ internal sealed partial class HistoryPass
 
         resource.CurrentRole = Role.Started;
         bool activeOnTarget = !targetNewer && target is { Online: true };
-        if (from is not null && from.Status != ExecutionStatus.Pending)
+        if (from is not null && from.Status != RecordedStatus.Pending)
         {
             if (activeOnTarget) AddActive(resource, target!, true);
             else FailMigration(resource);

@@ -39,7 +39,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         foreach (var container in _containersToStop) actions.Custom(container, TaskKind.Stop, container.CurrentNode(), false);
     }
 
-    private ClusterResource? UnpackResource(ResourceHistory history)
+    private ClusterResource? UnpackResource(SortedHistory history)
     {
         if (history.Entries.Length == 0)
         {
@@ -72,7 +72,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         return resource;
     }
 
-    private void ReadShutdownLock(ClusterResource resource, ResourceHistory history)
+    private void ReadShutdownLock(ClusterResource resource, SortedHistory history)
     {
         if (!state.Options.ShutdownLock) return;
         if (!IntegerText.TryReadLeading(history.Record.Text("shutdown-lock"), out long locked) || locked <= 0) return;
@@ -87,7 +87,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         resource.LockTime = locked;
     }
 
-    private ClusterResource? FindResource(ResourceHistory history)
+    private ClusterResource? FindResource(SortedHistory history)
     {
         string id = history.Id;
         ClusterResource? parent = null;
@@ -168,7 +168,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
     }
 
     /// <summary>A resource that only history knows (section 8.2).</summary>
-    private ClusterResource AddRemoved(ResourceHistory history)
+    private ClusterResource AddRemoved(SortedHistory history)
     {
         var resource = resources.Unpack(history.Record.ToElement("primitive"), null, null)!;
         resource.IsRemoved = true;
@@ -202,7 +202,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
 
         public ClusterNode Node => History.Node;
 
-        public ResourceHistory History { get; private set; } = null!; // as above
+        public SortedHistory History { get; private set; } = null!; // as above
 
         public Role SavedRole { get; private set; }
 
@@ -214,7 +214,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
 
         public bool IsBundled => Resource.IsBundled;
 
-        public void Begin(ClusterResource resource, ResourceHistory history)
+        public void Begin(ClusterResource resource, SortedHistory history)
         {
             Resource = resource;
             History = history;

@@ -36,7 +36,7 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
             {
                 foreach (var resource in RecordedResource.ReadAll(recorded))
                 {
-                    (node.Histories ??= []).Add(ResourceHistory.Read(resource, node, state.Tasks));
+                    (node.Histories ??= []).Add(SortedHistory.Read(resource, node, state.Tasks));
                 }
             }
         }

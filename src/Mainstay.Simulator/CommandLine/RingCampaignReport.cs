@@ -18,7 +18,7 @@ internal sealed class RingCampaignReport(RingCampaign campaign, RingSimulationOp
 
     /// <summary>The command that repeats one run, readably.</summary>
     public static string ReplayCommand(ulong seed, RingSimulationOptions options) =>
-        $"mainstay ring-sim --profile {Name(options.Profile)}{(options.Transport == RingTransport.Knet ? " --transport knet" : "")} "
+        $"mainstay ring-sim --profile {Name(options.Profile)}{(options.Transport == SimTransport.Knet ? " --transport knet" : "")} "
         + $"--seed {seed} --trace";
 
     public void WriteText(TextWriter output)
@@ -35,7 +35,7 @@ internal sealed class RingCampaignReport(RingCampaign campaign, RingSimulationOp
         }
 
         output.WriteLine(
-            $"profile {Name(options.Profile)}{(options.Transport == RingTransport.Knet ? " on knet" : "")}, "
+            $"profile {Name(options.Profile)}{(options.Transport == SimTransport.Knet ? " on knet" : "")}, "
             + $"seeds {options.Seed} to {options.Seed + campaign.RunCount - 1}: {campaign.RunCount} runs, "
             + $"{campaign.Failures.Count} with violations; history {campaign.HistoryHash:x16}");
         output.WriteLine(
@@ -57,7 +57,7 @@ internal sealed class RingCampaignReport(RingCampaign campaign, RingSimulationOp
         {
             writer.WriteStartObject();
             writer.WriteString("profile", Name(options.Profile));
-            writer.WriteString("transport", options.Transport == RingTransport.Knet ? "knet" : "plain");
+            writer.WriteString("transport", options.Transport == SimTransport.Knet ? "knet" : "plain");
             writer.WriteNumber("firstSeed", options.Seed);
             writer.WriteNumber("runs", campaign.RunCount);
             writer.WriteString("history", campaign.HistoryHash.ToString("x16"));

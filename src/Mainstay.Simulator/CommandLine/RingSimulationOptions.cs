@@ -32,7 +32,7 @@ internal sealed record RingSimulationOptions : CampaignOptions
 
     public RingProfile Profile { get; init; } = RingProfile.Storm;
 
-    public RingTransport Transport { get; init; }
+    public SimTransport Transport { get; init; }
 
     /// <summary>Packets for the decoders; 0 = simulate rings.</summary>
     public ulong FuzzCount { get; init; }
@@ -55,8 +55,8 @@ internal sealed record RingSimulationOptions : CampaignOptions
         ("profile", "endurance") => this with { Profile = RingProfile.Endurance },
         ("profile", "accelerated") => this with { Profile = RingProfile.Accelerated },
         ("profile", "half-dead") => this with { Profile = RingProfile.HalfDead },
-        ("transport", "plain") => this with { Transport = RingTransport.Plain },
-        ("transport", "knet") => this with { Transport = RingTransport.Knet },
+        ("transport", "plain") => this with { Transport = SimTransport.Plain },
+        ("transport", "knet") => this with { Transport = SimTransport.Knet },
         ("captures", _) when Directory.Exists(value) => this with { Captures = value },
         ("fuzz-decoders", _) when ParseNumber(value) is >= 1 and var packets => this with { FuzzCount = packets },
         _ => null,

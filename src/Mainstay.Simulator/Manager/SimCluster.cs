@@ -26,7 +26,7 @@ internal sealed class SimCluster
             Nodes.Add(new SimNode(this, (uint)id) { Disk = new StoredConfiguration(0, configuration) });
         }
 
-        Directory = [.. Nodes.Select(node => new ConfiguredNode(node.Id, node.Name, 1))];
+        Directory = [.. Nodes.Select(node => new ListedNode(node.Id, node.Name, 1))];
         Add(new OwnershipChecker());
         Add(new ActionChecker());
     }
@@ -88,7 +88,7 @@ internal sealed class SimCluster
 
     public SimNode this[int id] => Nodes[id - 1];
 
-    public IReadOnlyList<ConfiguredNode> Directory { get; }
+    public IReadOnlyList<ListedNode> Directory { get; }
 
     public T Add<T>(T checker)
         where T : ManagerChecker

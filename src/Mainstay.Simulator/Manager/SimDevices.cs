@@ -88,9 +88,9 @@ internal sealed class SimDevices(SimCluster cluster)
             if (target is not null && isActing && !isFabric) Switch(target, fence.Action);
             var outcome = mood switch
             {
-                DeviceMood.Works or DeviceMood.Slow or DeviceMood.Lies => new FenceOutcome(IsSuccess: true, ""),
-                DeviceMood.Hangs => new FenceOutcome(IsSuccess: false, "timed out"),
-                _ => new FenceOutcome(IsSuccess: false, "login denied"),
+                DeviceMood.Works or DeviceMood.Slow or DeviceMood.Lies => new DeviceOutcome(IsSuccess: true, ""),
+                DeviceMood.Hangs => new DeviceOutcome(IsSuccess: false, "timed out"),
+                _ => new DeviceOutcome(IsSuccess: false, "login denied"),
             };
             _failures = outcome.IsSuccess ? 0 : _failures + 1;
             if (target is not null) cluster.Tell(checker => checker.Fenced(node, target, fence.Action, mood, outcome.IsSuccess));

@@ -129,7 +129,7 @@ internal sealed partial class SimNode
     private void CarryOut()
     {
         if (_outbox.Items.Count == 0) return;
-        Output[] outputs = [.. _outbox.Items];
+        CoreOutput[] outputs = [.. _outbox.Items];
         _outbox.Clear();
         var run = Run;
         _isCarryingOut = true;
@@ -143,7 +143,7 @@ internal sealed partial class SimNode
         _isCarryingOut = false;
     }
 
-    private void CarryOut(Output output)
+    private void CarryOut(CoreOutput output)
     {
         switch (output)
         {

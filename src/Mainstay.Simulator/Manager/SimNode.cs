@@ -12,7 +12,7 @@ internal sealed partial class SimNode
     private const int BatchMax = 256;
 
     private readonly SimCluster _cluster;
-    private readonly Outbox _outbox = new();
+    private readonly CoreOutbox _outbox = new();
     private readonly Queue<CoreInput> _held = new();
     private readonly Dictionary<long, Action<RequestAnswer>> _asked = [];
     private readonly List<Action> _resumed = [];

@@ -105,7 +105,7 @@ internal sealed class SimRing(SimCluster cluster)
     private SimQuorum QuorumOf(List<SimNode> nodes)
     {
         var votes = (uint)nodes.Count;
-        return new SimQuorum(new QuorumView(votes >= Quorum, Ids(nodes), votes, (uint)cluster.Nodes.Count, (uint)Quorum));
+        return new SimQuorum(new RingQuorum(votes >= Quorum, Ids(nodes), votes, (uint)cluster.Nodes.Count, (uint)Quorum));
     }
 
     private void SendNext(SimNode sender, int run)
@@ -160,4 +160,4 @@ internal sealed record SimMessage(long Order, uint Sender, byte[] Payload) : Sim
 internal sealed record SimMembership(List<uint> Members, List<uint> Joined, List<Departure> Left) : SimDelivery;
 
 /// <summary>The ring's membership or quorum has changed.</summary>
-internal sealed record SimQuorum(QuorumView Quorum) : SimDelivery;
+internal sealed record SimQuorum(RingQuorum Quorum) : SimDelivery;

@@ -45,7 +45,7 @@ public sealed class RingCampaign
     /// <summary>Runs seeds of rings whose datagrams go as they are.</summary>
     public static RingCampaign Run(
         RingProfile profile, ulong firstSeed, ulong count, int jobs, Action<RingCampaign, RingSimulationResult>? finished,
-            CancellationToken cancellation) => Run(profile, firstSeed, count, jobs, RingTransport.Plain, finished, cancellation);
+            CancellationToken cancellation) => Run(profile, firstSeed, count, jobs, SimTransport.Plain, finished, cancellation);
 
     /// <summary>Runs seeds.</summary>
     /// <param name="profile">How scenarios are drawn.</param>
@@ -60,7 +60,7 @@ public sealed class RingCampaign
         ulong firstSeed,
         ulong count,
         int jobs,
-        RingTransport transport,
+        SimTransport transport,
         Action<RingCampaign, RingSimulationResult>? finished,
         CancellationToken cancellation)
     {

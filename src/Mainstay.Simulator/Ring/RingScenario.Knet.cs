@@ -3,7 +3,7 @@ using Mainstay.Knet;
 namespace Mainstay.Simulator.Ring;
 
 /// <summary>What carries the ring's packets in a simulation.</summary>
-public enum RingTransport
+public enum SimTransport
 {
     /// <summary>Datagrams as they are, one path between two nodes.</summary>
     Plain,
@@ -79,8 +79,8 @@ public sealed partial record RingScenario
     public KnetScenario? Knet { get; init; }
 
     /// <summary>Draws the scenario of a seed.</summary>
-    public static RingScenario Draw(ulong seed, RingProfile profile, RingTransport transport) =>
-        transport == RingTransport.Knet ? WithKnet(Draw(seed, profile), seed) : Draw(seed, profile);
+    public static RingScenario Draw(ulong seed, RingProfile profile, SimTransport transport) =>
+        transport == SimTransport.Knet ? WithKnet(Draw(seed, profile), seed) : Draw(seed, profile);
 
     /// <summary>Adds the knet layer from a stream of its own: everything else of a seed stays what it is without.</summary>
     private static RingScenario WithKnet(RingScenario scenario, ulong seed)

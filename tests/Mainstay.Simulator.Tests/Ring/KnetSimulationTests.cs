@@ -17,7 +17,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
             firstSeed: 1,
             SeedCount,
             Environment.ProcessorCount,
-            RingTransport.Knet,
+            SimTransport.Knet,
             finished: null,
             TestContext.Current.CancellationToken);
         Assert.True(
@@ -54,7 +54,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
     [InlineData(8)]
     public void The_same_seed_is_the_same_history_on_knet_too(ulong seed)
     {
-        var scenario = RingScenario.Draw(seed, RingProfile.Storm, RingTransport.Knet);
+        var scenario = RingScenario.Draw(seed, RingProfile.Storm, SimTransport.Knet);
         Assert.Equal(RingSimulation.Run(seed, scenario).HistoryHash, RingSimulation.Run(seed, scenario).HistoryHash);
     }
 
@@ -67,14 +67,14 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
     [InlineData(751)]
     [InlineData(1443)]
     public void Full_packets_are_recovered(ulong seed) =>
-        Assert.Empty(RingSimulation.Run(seed, RingScenario.Draw(seed, RingProfile.Storm, RingTransport.Knet)).Violations);
+        Assert.Empty(RingSimulation.Run(seed, RingScenario.Draw(seed, RingProfile.Storm, SimTransport.Knet)).Violations);
 
     /// <summary>
     /// Pings that were lost while there were faults were counted against a sound member of the ring that formed afterwards: it was held out.
     /// </summary>
     [Fact]
     public void What_was_lost_before_a_ring_stood_is_not_held_against_its_members() =>
-        Assert.Empty(RingSimulation.Run(2721, RingScenario.Draw(2721, RingProfile.Storm, RingTransport.Knet)).Violations);
+        Assert.Empty(RingSimulation.Run(2721, RingScenario.Draw(2721, RingProfile.Storm, SimTransport.Knet)).Violations);
 
     /// <summary>
     /// One of two links goes down and up again and again. A link that had come back was given ten times the patience before it counted as

@@ -231,7 +231,7 @@ public sealed class RingSimulationTests(ITestOutputHelper output)
     /// <summary>A member stood still while another restarted; later it took that one's packets for copies, until the token was lost.</summary>
     [Fact]
     public void Who_restarted_while_a_member_stood_still_is_heard_on_knet() =>
-        Assert.Empty(RingSimulation.Run(404, RingScenario.Draw(404, RingProfile.Accelerated, RingTransport.Knet)).Violations);
+        Assert.Empty(RingSimulation.Run(404, RingScenario.Draw(404, RingProfile.Accelerated, SimTransport.Knet)).Violations);
 
     /// <summary>The scenario that failed under seed 23077, whose delays are drawn otherwise by now.</summary>
     [Fact]

@@ -69,7 +69,8 @@ internal sealed class CrmFailCountTool : ClusterTool
     }
 
     private static IEnumerable<FailCount> Counts(ToolContext context, string node) =>
-        FailCounts.Read(CibEditor.Open(context).Document.Xml).Where(count => count.Node.Equals(node, StringComparison.OrdinalIgnoreCase));
+        FailCountTable.Read(CibEditor.Open(context).Document.Xml).Where(
+            count => count.Node.Equals(node, StringComparison.OrdinalIgnoreCase));
 
     private static int Delete(ToolContext context, GivenOptions options, NativeOutput output, string resource, string node)
     {

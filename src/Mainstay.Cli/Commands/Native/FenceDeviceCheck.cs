@@ -44,7 +44,7 @@ internal static class FenceDeviceCheck
         await using var runtime = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(context) });
         var fencer = new LocalFencer(runtime);
         fencer.Register(device.Id, device.Agent, device.Parameters, FenceDeviceOrigin.Api);
-        var request = new FenceRequest { DeviceId = device.Id, Action = action, TimeoutMs = timeoutMs > 0 ? timeoutMs : TimeoutMs };
+        var request = new DeviceCall { DeviceId = device.Id, Action = action, TimeoutMs = timeoutMs > 0 ? timeoutMs : TimeoutMs };
         return await fencer.RunAsync(request, context.Cancellation).ConfigureAwait(false);
     }
 }

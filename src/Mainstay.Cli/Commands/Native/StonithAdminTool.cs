@@ -6,7 +6,6 @@ using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Client;
-using ApiFenceRequest = Mainstay.Client.FenceRequest;
 
 namespace Mainstay.Cli.Commands.Native;
 
@@ -207,7 +206,7 @@ internal sealed class StonithAdminTool : ClusterTool
 
     private static int Fence(ToolContext context, GivenOptions options, NativeOutput output, string host, string action)
     {
-        var request = new ApiFenceRequest
+        var request = new Client.FenceRequest
         {
             Action = action,
             TimeoutMs = Milliseconds(options, "timeout", DefaultTimeoutMs),

@@ -7,7 +7,7 @@ namespace Mainstay.Cli.Commands.Ring;
 internal static class RingGroupCommands
 {
     /// <summary>Prints what the group delivers, one line each.</summary>
-    public static async Task<int> ListenAsync(ToolContext context, RingClient ring, RingArguments arguments, CancellationToken stopping)
+    public static async Task<int> ListenAsync(ToolContext context, RingClient ring, RingOptions arguments, CancellationToken stopping)
     {
         await ring.JoinAsync(arguments.Operands[0], stopping);
         var left = arguments.Count;
@@ -23,7 +23,7 @@ internal static class RingGroupCommands
 
     /// <summary>Sends texts, or with <c>-</c> the lines of standard input, and waits until the own messages came back in agreed
     /// order.</summary>
-    public static async Task<int> SendAsync(ToolContext context, RingClient ring, RingArguments arguments, CancellationToken stopping)
+    public static async Task<int> SendAsync(ToolContext context, RingClient ring, RingOptions arguments, CancellationToken stopping)
     {
         await ring.JoinAsync(arguments.Operands[0], stopping);
         var self = new GroupMember(ring.Identity.LocalNodeId, (uint)Environment.ProcessId);
@@ -49,7 +49,7 @@ internal static class RingGroupCommands
         return 0;
     }
 
-    private static async Task<long> SendTextsAsync(RingClient ring, RingArguments arguments, CancellationToken stopping)
+    private static async Task<long> SendTextsAsync(RingClient ring, RingOptions arguments, CancellationToken stopping)
     {
         for (var round = 0; round < arguments.Repeat; round++)
         {

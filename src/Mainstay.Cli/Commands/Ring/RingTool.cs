@@ -27,7 +27,7 @@ internal sealed class RingTool : ITool
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
-        if (RingArguments.TryParse(args, out var problem) is not { } arguments)
+        if (RingOptions.TryParse(args, out var problem) is not { } arguments)
         {
             context.Error.WriteLine($"mainstay ring: {problem}");
             context.Error.WriteLine(Usage);
@@ -55,7 +55,7 @@ internal sealed class RingTool : ITool
         }
     }
 
-    private static async Task<int> RunAsync(ToolContext context, RingArguments arguments)
+    private static async Task<int> RunAsync(ToolContext context, RingOptions arguments)
     {
         var stopping = arguments.Command is "listen" ? context.Cancellation : CancellationToken.None;
         await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(context, arguments.Socket), stopping);

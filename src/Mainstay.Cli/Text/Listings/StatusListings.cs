@@ -107,7 +107,7 @@ internal sealed class StatusListings
             Cell[] cells =
             [
                 node.Name + kind,
-                new Cell(NodeStatus.Text(node), ToneOf(node)),
+                new Cell(NodeWords.Text(node), ToneOf(node)),
                 new Cell($"{active}", active == 0 ? Tone.Faint : Tone.Plain),
             ];
             var features = node is { Online: true, Kind: NodeKind.Cluster } ? ClusterSnapshot.FeatureSet(node) : "";
@@ -122,7 +122,7 @@ internal sealed class StatusListings
         var listing = new Listing("Node attributes", "Node", "Attribute", "Value") { TextColumns = new HashSet<int> { 2 } };
         foreach (var node in _snapshot.State.Nodes.Where(n => n.Online && _filter.Shows(n)))
         {
-            foreach (var (name, value) in NodeStatus.Attributes(node))
+            foreach (var (name, value) in NodeWords.Attributes(node))
             {
                 listing.Add(node.Name, name, value);
             }
@@ -134,7 +134,7 @@ internal sealed class StatusListings
     private Listing Failcounts()
     {
         var listing = new Listing("Fail counts", "Resource", "Node", "Operation", "Count");
-        foreach (var count in FailCounts.Read(_snapshot.Cib)
+        foreach (var count in FailCountTable.Read(_snapshot.Cib)
             .Where(c => _filter.ShowsNode(c.Node) && _filter.ShowsHistory(_snapshot, c.Resource)))
         {
             var operation = count.Operation

@@ -8,7 +8,7 @@ namespace Mainstay.Cli.Text.Status;
 /// <summary>What a node recorded of its resources, as far as it is shown.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="Resources">Its resources, in the order of the status section.</param>
-internal sealed record NodeHistory(ClusterNode Node, IReadOnlyList<ResourceHistory> Resources)
+internal sealed record NodeHistory(ClusterNode Node, IReadOnlyList<ShownHistory> Resources)
 {
     /// <summary>The history of the nodes that are online, in the order of the status section.</summary>
     /// <param name="snapshot">The cluster.</param>
@@ -25,7 +25,7 @@ internal sealed record NodeHistory(ClusterNode Node, IReadOnlyList<ResourceHisto
 
             var resources = state.Elements("lrm").Elements("lrm_resources").Elements("lrm_resource")
                 .Where(history => filter.ShowsHistory(snapshot, history.Id()))
-                .Select(history => ResourceHistory.Read(snapshot.State, node, history))
+                .Select(history => ShownHistory.Read(snapshot.State, node, history))
                 .Where(history => withOperations ? history.Operations.Count > 0 : history.FailCount > 0);
             yield return new NodeHistory(node, [.. resources]);
         }
@@ -38,14 +38,14 @@ internal sealed record NodeHistory(ClusterNode Node, IReadOnlyList<ResourceHisto
 /// <param name="FailCount">Recorded failures.</param>
 /// <param name="LastFailure">When it failed last (seconds since 1970), or 0.</param>
 /// <param name="Operations">What was done, in the order of calls; a probe that found nothing is not told.</param>
-internal sealed record ResourceHistory(
+internal sealed record ShownHistory(
     string Name, ClusterResource? Resource, int FailCount, long LastFailure, IReadOnlyList<XElement> Operations)
 {
     /// <summary>The failures after which the resource has to leave the node.</summary>
     public int MigrationThreshold => Mainstay.Cib.Score.Parse(Resource?.Meta["migration-threshold"], Mainstay.Cib.Score.Infinity).Value;
 
     /// <summary>Reads a history.</summary>
-    public static ResourceHistory Read(ClusterState state, ClusterNode node, XElement history)
+    public static ShownHistory Read(ClusterState state, ClusterNode node, XElement history)
     {
         var resource = state.FindByHistory(history.Id());
         var (count, last) = resource is null ? (0, 0) : state.Failures(resource, node);
@@ -53,7 +53,7 @@ internal sealed record ResourceHistory(
             .Where(operation => operation.Text("operation") is { } task && task != "notify"
                 && !(IsProbe(operation) && operation.Text("rc-code") == "7"))
             .OrderBy(operation => int.TryParse(operation.Text("call-id"), out var call) && call >= 0 ? call : int.MaxValue);
-        return new ResourceHistory(
+        return new ShownHistory(
             resource is null ? history.Id() : ResourceStatus.Name(resource), resource, count, last, [.. operations]);
     }
 

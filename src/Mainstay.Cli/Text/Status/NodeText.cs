@@ -25,9 +25,9 @@ internal sealed class NodeText
     {
         var nodes = _snapshot.State.Nodes.Where(_filter.Shows)
             .Where(n => !(_options is { Brief: true, GroupByNode: true } && n.ActiveResources.Count == 0))
-            .ToLookup(n => _options.GroupByNode || _options.ShowDetail || NodeStatus.IsUnusual(n));
+            .ToLookup(n => _options.GroupByNode || _options.ShowDetail || NodeWords.IsUnusual(n));
         return nodes[true].SelectMany(Single)
-            .Concat(NodeStatus.Lists(nodes[false]).Select(l => $"{l.Key}: [ {string.Join(' ', l.Value)} ]"));
+            .Concat(NodeWords.Lists(nodes[false]).Select(l => $"{l.Key}: [ {string.Join(' ', l.Value)} ]"));
     }
 
     /// <summary>A node's name, with its id in detailed views.</summary>
@@ -54,7 +54,7 @@ internal sealed class NodeText
     private IEnumerable<string> Single(ClusterNode node)
     {
         var features = _options.ShowDetail && ClusterSnapshot.FeatureSet(node) is { } set ? $", feature set {set}" : "";
-        yield return $"{NodeStatus.Kind(node)} {Name(_snapshot, node, _options.ShowDetail)}: {NodeStatus.Text(node)}{features}"
+        yield return $"{NodeWords.Kind(node)} {Name(_snapshot, node, _options.ShowDetail)}: {NodeWords.Text(node)}{features}"
             + (_options.GroupByNode ? ":" : "");
         if (!_options.GroupByNode)
         {

@@ -25,7 +25,7 @@ internal sealed class StatusSectionText
     {
         foreach (var node in _snapshot.State.Nodes.Where(n => n.Online && _filter.Shows(n)))
         {
-            var shown = NodeStatus.Attributes(node).ToList();
+            var shown = NodeWords.Attributes(node).ToList();
             if (shown.Count == 0)
             {
                 continue;
@@ -114,7 +114,7 @@ internal sealed class StatusSectionText
         };
     }
 
-    private static string Counts(ResourceHistory history)
+    private static string Counts(ShownHistory history)
     {
         var failures = history.FailCount == 0 ? "" : $" fail-count={history.FailCount}";
         var last = history.LastFailure == 0 ? "" : $" last-failure='{LocalTime.Text(history.LastFailure)}'";
@@ -134,7 +134,7 @@ internal sealed class StatusSectionText
                 + $" rc={rc} ({ResultText.ExitStatus(rc)})";
         }
 
-        return $"({operation.Text("call-id")}) {ResourceHistory.Task(operation)}{(details.Length > 0 ? ":" : "")}{details}";
+        return $"({operation.Text("call-id")}) {ShownHistory.Task(operation)}{(details.Length > 0 ? ":" : "")}{details}";
     }
 
     private static string Short(FailedOperation f)

@@ -26,7 +26,7 @@ internal sealed class StatusSectionXml
     {
         var nodes = _snapshot.State.Nodes.Where(n => n.Online && _filter.Shows(n))
             .Select(n => Make("node", ("name", n.Name)).With(
-                NodeStatus.Attributes(n).Select(a =>
+                NodeWords.Attributes(n).Select(a =>
                     Make("attribute", ("name", a.Key), ("value", a.Value), ("expected", Connectivity.Expected(_snapshot, n, a.Key))))))
             .Where(e => e.HasElements)
             .ToList();
@@ -103,7 +103,7 @@ internal sealed class StatusSectionXml
         return element;
     }
 
-    private static XElement History(ResourceHistory history, bool withOperations)
+    private static XElement History(ShownHistory history, bool withOperations)
     {
         var isOrphan = history.Resource is null;
         return Make(
@@ -123,7 +123,7 @@ internal sealed class StatusSectionXml
         return Make(
             "operation_history",
             ("call", o.Text("call-id")),
-            ("task", ResourceHistory.Task(o)),
+            ("task", ShownHistory.Task(o)),
             ("rc", rc),
             ("rc_text", ResultText.ExitStatus(rc)),
             ("interval", o.Text("interval") is { } ms && ms != "0" ? ms + "ms" : null),

@@ -78,7 +78,7 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayOptions options,
         }
     }
 
-    private static bool IsNews(Output output) => output is Trace or RunFence or EndProcess;
+    private static bool IsNews(CoreOutput output) => output is Trace or RunFence or EndProcess;
 
     private static string? Beginning(Segment segment)
     {

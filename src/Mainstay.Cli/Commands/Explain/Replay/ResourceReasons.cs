@@ -20,7 +20,7 @@ internal sealed class ResourceReasons(string resource)
     public IReadOnlyList<string> After(ReplayedStep step, WitnessedPlanner planner, IManagerViews views, string node)
     {
         if (planner.Take() is { } planned) return Explain(planned.Cib, planned.Now);
-        bool isNewTransition = step.Outputs.Any(output => output is Trace { Kind: TraceKind.Transition });
+        bool isNewTransition = step.Outputs.Any(output => output is Trace { Kind: TraceTopic.Transition });
         return isNewTransition && views.GetStatus().Coordinator != node ? Explain(views.GetCib(), step.Step.Now.Local) : [];
     }
 

@@ -50,11 +50,11 @@ internal sealed class CrmResourceTool : ClusterTool
             "get-parameter" => ParameterCommands.Get(ResourceCall.Open(context, options, output), command.Value),
             "delete" => ResourceEdits.Delete(context, options, output),
             "restart" => ResourceEdits.Restart(ResourceCall.Open(context, options, output), Timeout(options)),
-            "locate" => ResourceQueries.Locate(ResourceCall.Open(context, options, output)),
-            "query-xml" or "query-xml-raw" => ResourceQueries.Xml(ResourceCall.Open(context, options, output)),
-            "constraints" or "stack" => ConstraintListing.Print(
+            "locate" => QueryCommands.Locate(ResourceCall.Open(context, options, output)),
+            "query-xml" or "query-xml-raw" => QueryCommands.Xml(ResourceCall.Open(context, options, output)),
+            "constraints" or "stack" => ConstraintQuery.Print(
                 ResourceCall.Open(context, options, output), command.Name == "stack" || options.Has("recursive")),
-            "list-raw" => ResourceQueries.Raw(ResourceCall.Open(context, options, output, needsResource: false)),
+            "list-raw" => QueryCommands.Raw(ResourceCall.Open(context, options, output, needsResource: false)),
             "list-operations" or "list-all-operations" => OperationListing.Print(
                 ResourceCall.Open(context, options, output, needsResource: false)),
             "validate" or "force-check" or "force-start" or "force-stop" or "force-promote" or "force-demote" =>
@@ -62,8 +62,8 @@ internal sealed class CrmResourceTool : ClusterTool
                     context, options, output, command, options.Has("timeout") ? (int)Timeout(options).TotalMilliseconds : 0),
             "fail" => FailCommand.Run(ResourceCall.Open(context, options, output)),
             "why" => WhyCommand.Run(ResourceCall.Open(context, options, output, needsResource: false)),
-            "digests" => DigestCommand.Run(ResourceCall.Open(context, options, output)),
-            "list" or null => ResourceQueries.List(ResourceCall.Open(context, options, output, needsResource: false)),
+            "digests" => DigestListing.Run(ResourceCall.Open(context, options, output)),
+            "list" or null => QueryCommands.List(ResourceCall.Open(context, options, output, needsResource: false)),
             _ => throw new InvalidOperationException($"--{command.Name} is a command without code"),
         };
     }

@@ -51,7 +51,7 @@ internal static class OperationListing
         }
 
         var primitive = call.State.FindByHistory(id);
-        var head = primitive is null ? id : ResourceQueries.Line(call, primitive);
+        var head = primitive is null ? id : QueryCommands.Line(call, primitive);
         foreach (var operation in operations)
         {
             string Text(string attribute) => CibElements.Value(operation, attribute) ?? "";

@@ -124,7 +124,7 @@ internal static class ParameterCommands
     {
         var resource = Redirected(call, name, verb);
         var dependents = call.Options.Has("meta") && call.Options.Has("recursive")
-            ? ConstraintListing.Dependents(call.Cib, CibTree.Id(resource))
+            ? ConstraintQuery.Dependents(call.Cib, CibTree.Id(resource))
                 .Select(id => CibTree.FindResource(call.Cib, id)).OfType<XElement>()
             : [];
         return [.. dependents.Prepend(resource).SelectMany(target => WithMembers(call, target, name))];

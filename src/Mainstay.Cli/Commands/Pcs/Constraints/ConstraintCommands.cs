@@ -40,9 +40,9 @@ internal static class ConstraintCommands
         new("constraint ticket", "[config] [--full]", ListOptions, (s, a) =>
             ConstraintListing.ConfigKind(s, a, "rsc_ticket"), IsGroup: true),
         new("constraint ticket config", "[--full]", ListOptions, (s, a) => ConstraintListing.ConfigKind(s, a, "rsc_ticket")),
-        new("constraint ticket add", "TICKET [ROLE] RESOURCE [loss-policy=fence|stop|freeze|demote] [id=ID]", "wait", Ticket.Add),
-        new("constraint ticket set", ConstraintSets.Usage, "wait", Ticket.Set),
-        new("constraint ticket delete|remove", "TICKET RESOURCE", "wait", Ticket.Delete),
+        new("constraint ticket add", "TICKET [ROLE] RESOURCE [loss-policy=fence|stop|freeze|demote] [id=ID]", "wait", TicketCommand.Add),
+        new("constraint ticket set", ConstraintSets.Usage, "wait", TicketCommand.Set),
+        new("constraint ticket delete|remove", "TICKET RESOURCE", "wait", TicketCommand.Delete),
         new("constraint delete|remove", "ID...", "wait", ConstraintRemoval.Delete),
         new("constraint ref", "RESOURCE...", "", ConstraintRemoval.References),
     ];

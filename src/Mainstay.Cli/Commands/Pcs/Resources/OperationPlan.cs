@@ -13,9 +13,9 @@ internal static class OperationPlan
     /// <param name="given">What the user gave, unchecked.</param>
     /// <param name="metadata">The agent's description, or <see langword="null"/>.</param>
     /// <param name="isFenceDevice">Fence devices get a monitor only.</param>
-    public static List<OperationSettings> Make(
+    public static List<GivenOperation> Make(
         PcsSession session,
-        IReadOnlyList<OperationSettings> given,
+        IReadOnlyList<GivenOperation> given,
         AgentMetadata? metadata,
         bool isFenceDevice)
     {
@@ -30,14 +30,14 @@ internal static class OperationPlan
         operations.AddRange(advised);
         if (operations.All(o => o.Name != "monitor"))
         {
-            operations.Add(new OperationSettings("monitor", new(StringComparer.Ordinal) { ["interval"] = "60s" }));
+            operations.Add(new GivenOperation("monitor", new(StringComparer.Ordinal) { ["interval"] = "60s" }));
         }
 
         return [.. operations.OrderBy(o => o.Name, StringComparer.Ordinal)];
     }
 
     /// <summary>Refuses the name of an action that the agent does not have.</summary>
-    public static void CheckNames(PcsSession session, IEnumerable<OperationSettings> given, AgentMetadata? metadata)
+    public static void CheckNames(PcsSession session, IEnumerable<GivenOperation> given, AgentMetadata? metadata)
     {
         if (metadata is null || metadata.Actions.Count == 0)
         {
@@ -54,7 +54,7 @@ internal static class OperationPlan
         }
     }
 
-    private static IEnumerable<OperationSettings> Advised(AgentMetadata? metadata, bool isFenceDevice, bool monitorOnly)
+    private static IEnumerable<GivenOperation> Advised(AgentMetadata? metadata, bool isFenceDevice, bool monitorOnly)
     {
         foreach (var action in metadata?.Actions ?? [])
         {
@@ -71,7 +71,7 @@ internal static class OperationPlan
             Add(options, "role", action.Role switch { "Master" => "Promoted", "Slave" => "Unpromoted", var role => role });
             Add(options, "start-delay", action.StartDelay is "0" or "0s" ? "" : action.StartDelay);
             Add(options, "OCF_CHECK_LEVEL", action.Depth is "0" ? "" : action.Depth);
-            yield return new OperationSettings(action.Name, options);
+            yield return new GivenOperation(action.Name, options);
         }
     }
 
@@ -83,7 +83,7 @@ internal static class OperationPlan
         }
     }
 
-    private static void RefuseClashes(List<OperationSettings> operations)
+    private static void RefuseClashes(List<GivenOperation> operations)
     {
         var clashes = operations.GroupBy(o => (o.Name, o.IntervalMs)).Where(g => g.Count() > 1)
             .Select(g => $"{g.Key.Name} with intervals {string.Join(", ", g.Select(o => o.Options["interval"]))}")
@@ -95,7 +95,7 @@ internal static class OperationPlan
     }
 
     // An agent may advise two monitors of one interval; the later one moves to the next free second.
-    private static void MoveClashes(PcsSession session, List<OperationSettings> advised)
+    private static void MoveClashes(PcsSession session, List<GivenOperation> advised)
     {
         var taken = new HashSet<(string, long)>();
         foreach (var operation in advised)

@@ -180,7 +180,7 @@ internal static class ResourceCreate
         {
             var groups = PcsArguments.Groups(words, isFenceDevice ? ["op", "meta"] : s_keywords);
             Attributes = PcsArguments.Pairs(groups[0].Words);
-            Operations = [.. groups.Where(g => g.Keyword == "op").SelectMany(g => OperationSettings.Parse(g.Words))];
+            Operations = [.. groups.Where(g => g.Keyword == "op").SelectMany(g => GivenOperation.Parse(g.Words))];
             var cloneIndex = groups.FindIndex(g => g.Keyword is "clone" or "promotable");
             var metaIndex = groups.FindIndex(g => g.Keyword == "meta");
             var meta = PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []);
@@ -213,7 +213,7 @@ internal static class ResourceCreate
 
         public Dictionary<string, string> Attributes { get; }
 
-        public List<OperationSettings> Operations { get; }
+        public List<GivenOperation> Operations { get; }
 
         public Dictionary<string, string> Meta { get; }
 

@@ -29,7 +29,7 @@ internal static class ResourceOperations
         }
 
         var primitive = Primitive(session, args[0]);
-        var raw = new OperationSettings(args[1], PcsArguments.Pairs(args.Skip(2)));
+        var raw = new GivenOperation(args[1], PcsArguments.Pairs(args.Skip(2)));
         var agent = ConfiguredAgent.AgentOf(primitive);
         OperationPlan.CheckNames(session, [raw], agent is null ? null : session.Agents.Describe(agent));
         var operation = raw.Check(session);
@@ -95,7 +95,7 @@ internal static class ResourceOperations
                 + (resource.Descendants("primitive").FirstOrDefault() is { } inner ? $" (such as '{inner.Id()}')" : ""));
     }
 
-    private static void RefuseDuplicate(PcsSession session, XElement primitive, OperationSettings operation)
+    private static void RefuseDuplicate(PcsSession session, XElement primitive, GivenOperation operation)
     {
         var sameName = primitive.Elements("operations").Elements("op").Where(o => o.Text("name") == operation.Name).ToList();
         var sameInterval = sameName

@@ -19,7 +19,7 @@ internal static class ResourceUpdate
         var groups = PcsArguments.Groups(args.Skip(1), "op", "meta");
         var attributes = PcsArguments.Pairs(groups[0].Words);
         var meta = PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []);
-        var operations = groups.Where(g => g.Keyword == "op").SelectMany(g => OperationSettings.Parse(g.Words)).ToList();
+        var operations = groups.Where(g => g.Keyword == "op").SelectMany(g => GivenOperation.Parse(g.Words)).ToList();
         if (resource.Name == "primitive")
         {
             UpdatePrimitive(session, resource, attributes, operations);
@@ -101,7 +101,7 @@ internal static class ResourceUpdate
         PcsSession session,
         XElement primitive,
         Dictionary<string, string> attributes,
-        List<OperationSettings> operations)
+        List<GivenOperation> operations)
     {
         var agent = ConfiguredAgent.AgentOf(primitive);
         var metadata = agent is null || attributes.Count + operations.Count == 0 ? null : session.Agents.Describe(agent);
@@ -118,7 +118,7 @@ internal static class ResourceUpdate
         }
     }
 
-    private static void ReplaceOperation(PcsSession session, XElement primitive, OperationSettings operation)
+    private static void ReplaceOperation(PcsSession session, XElement primitive, GivenOperation operation)
     {
         var block = ResourceOperations.Block(primitive);
         var old = block.Elements("op").FirstOrDefault(o => o.Text("name") == operation.Name);

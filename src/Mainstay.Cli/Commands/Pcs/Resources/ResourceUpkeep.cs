@@ -19,7 +19,7 @@ internal static class ResourceUpkeep
     {
         var words = args is ["show", ..] ? args.Skip(1).ToList() : [.. args];
         var (resource, options) = Parse(words);
-        var counts = FailCounts.Read(session.Cib)
+        var counts = FailCountTable.Read(session.Cib)
             .Where(c => resource is null || c.Resource == resource)
             .Where(c => !options.TryGetValue("node", out var n) || c.Node == n)
             .Where(c => !options.TryGetValue("operation", out var o) || c.Operation == o)

@@ -19,13 +19,13 @@ internal static class StatusJson
                 ("name", n.Name),
                 ("id", n.Id),
                 ("kind", n.Kind.ToString().ToLowerInvariant()),
-                ("state", NodeStatus.Text(n)),
+                ("state", NodeWords.Text(n)),
                 ("online", n.Online),
                 ("unclean", n.Unclean),
                 ("standby", n.Standby),
                 ("maintenance", n.Maintenance),
                 ("attributes", Json.Object(
-                    [.. NodeStatus.Attributes(n).Select(a => (a.Key, (JsonNode?)a.Value))])))))),
+                    [.. NodeWords.Attributes(n).Select(a => (a.Key, (JsonNode?)a.Value))])))))),
             ("resources", Json.Array(state.Resources.Where(r => !r.IsImplicit).Select(Resource))),
             ("unsupported", Json.Array(snapshot.Unsupported.Select(u => Json.Object(("resource", u.Id), ("reason", u.Message))))),
             ("failures", Json.Array(state.FailedOperations.Where(f => !f.IsMaskableProbe).Select(f => Json.Object(

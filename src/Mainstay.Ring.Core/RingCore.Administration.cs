@@ -6,7 +6,7 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Core;
 
 /// <content>Requests of administrators and of the quorum device: services cmap, cfg and votequorum.</content>
-public sealed partial class RingNode
+public sealed partial class RingCore
 {
     /// <summary>How long clients may take to answer a shutdown request where <c>cfg.shutdown_timeout</c> says nothing.</summary>
     private const uint ShutdownTimeoutDefault = 5000;

@@ -4,7 +4,7 @@ using Mainstay.Cli.Cluster.Editing;
 namespace Mainstay.Cli.Commands.Pcs.Constraints;
 
 /// <summary><c>constraint ticket</c>.</summary>
-internal static class Ticket
+internal static class TicketCommand
 {
     private static readonly string[] s_policies = ["demote", "fence", "freeze", "stop"];
 

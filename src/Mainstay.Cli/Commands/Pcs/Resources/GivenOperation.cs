@@ -7,7 +7,7 @@ namespace Mainstay.Cli.Commands.Pcs.Resources;
 /// <summary>An operation of a resource: reading it from words, checking it, writing it.</summary>
 /// <param name="Name">start, stop, monitor ...</param>
 /// <param name="Options">Its attributes; <c>OCF_CHECK_LEVEL</c> becomes an instance attribute.</param>
-internal sealed record OperationSettings(string Name, Dictionary<string, string> Options)
+internal sealed record GivenOperation(string Name, Dictionary<string, string> Options)
 {
     /// <summary>The names that an operation may have (spec/cli-pcs.md section 6).</summary>
     public static readonly string[] OptionNames =
@@ -22,7 +22,7 @@ internal sealed record OperationSettings(string Name, Dictionary<string, string>
     public long IntervalMs => DurationText.Milliseconds(Options.GetValueOrDefault("interval", "0")) ?? 0;
 
     /// <summary>Reads <c>ACTION k=v... ACTION k=v...</c>.</summary>
-    public static List<OperationSettings> Parse(IEnumerable<string> words)
+    public static List<GivenOperation> Parse(IEnumerable<string> words)
     {
         var result = new List<(string Name, List<string> Words)>();
         foreach (var word in words)
@@ -49,11 +49,11 @@ internal sealed record OperationSettings(string Name, Dictionary<string, string>
             }
         }
 
-        return [.. result.Select(r => new OperationSettings(r.Name, PcsArguments.Pairs(r.Words)))];
+        return [.. result.Select(r => new GivenOperation(r.Name, PcsArguments.Pairs(r.Words)))];
     }
 
     /// <summary>Checks names and values, and brings roles into their present spelling.</summary>
-    public OperationSettings Check(PcsSession session)
+    public GivenOperation Check(PcsSession session)
     {
         PcsArguments.CheckNames(Options.Keys, OptionNames, "resource operation ");
         var options = new Dictionary<string, string>(Options, StringComparer.Ordinal);
@@ -85,7 +85,7 @@ internal sealed record OperationSettings(string Name, Dictionary<string, string>
             options["interval"] = Name == "monitor" ? "60s" : "0s";
         }
 
-        return new OperationSettings(Name, options);
+        return new GivenOperation(Name, options);
     }
 
     /// <summary>The <c>op</c> element.</summary>

@@ -3,7 +3,7 @@ using System.Numerics;
 namespace Mainstay.Scheduler;
 
 /// <summary>A set of nodes by their dense numbers.</summary>
-internal struct NodeSet
+internal struct NodeMask
 {
     private ulong[]? _words;
 

@@ -1,7 +1,7 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>The status of nodes and resources as text (spec/scheduler-output.md section 5).</summary>
-internal sealed partial class StatusText(ClusterState state, TextList output, bool showPending)
+internal sealed partial class SimulationStatusText(ClusterState state, TextList output, bool showPending)
 {
     public void Write()
     {
@@ -18,12 +18,12 @@ internal sealed partial class StatusText(ClusterState state, TextList output, bo
 
     private void WriteNodes()
     {
-        foreach (var node in state.NodeList.Where(NodeStatus.IsUnusual))
+        foreach (var node in state.NodeList.Where(NodeWords.IsUnusual))
         {
-            output.Item($"{NodeStatus.Kind(node)} {node.Name}: {NodeStatus.Text(node)}");
+            output.Item($"{NodeWords.Kind(node)} {node.Name}: {NodeWords.Text(node)}");
         }
 
-        foreach (var (title, nodes) in NodeStatus.Lists(state.NodeList.Where(node => !NodeStatus.IsUnusual(node))))
+        foreach (var (title, nodes) in NodeWords.Lists(state.NodeList.Where(node => !NodeWords.IsUnusual(node))))
         {
             output.Item($"[ {string.Join(' ', nodes)} ]", title);
         }

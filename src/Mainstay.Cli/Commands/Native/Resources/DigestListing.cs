@@ -5,7 +5,7 @@ using Mainstay.Scheduler;
 namespace Mainstay.Cli.Commands.Native.Resources;
 
 /// <summary><c>crm_resource --digests</c>: those of a resource's parameters on a node, with other values where they are given.</summary>
-internal static class DigestCommand
+internal static class DigestListing
 {
     /// <summary>Prints them.</summary>
     public static int Run(ResourceCall call)

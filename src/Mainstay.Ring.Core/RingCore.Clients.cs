@@ -5,7 +5,7 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Core;
 
 /// <content>Requests of local clients, and process-group messages delivered to them.</content>
-public sealed partial class RingNode
+public sealed partial class RingCore
 {
     private enum ClientState
     {

@@ -14,7 +14,7 @@ public enum RequestResult : byte
     Accepted,
 
     /// <summary>Not now (the ring is forming, its queue is full, or the process's leave is under way): ask again when
-    /// <see cref="RingNode.AcceptsRequests"/> says so, and something was delivered since.</summary>
+    /// <see cref="RingCore.AcceptsRequests"/> says so, and something was delivered since.</summary>
     Busy,
 
     /// <summary>The client is in no group, or in one already, or its process is in that group through another connection.</summary>
@@ -45,7 +45,7 @@ public enum MessagePart : byte
 /// The caller's duties are those of <see cref="TotemRing"/>: outputs of <see cref="RingOutbox.Network"/> in their order (a ring sequence is
 /// stored before anything after it is sent), multicasts and tokens to oneself brought back as datagrams, timeouts on time.
 /// </remarks>
-public sealed partial class RingNode
+public sealed partial class RingCore
 {
     /// <summary>Longest message of a client, in bytes.</summary>
     public const int MessageSizeMax = 1024 * 1024;
@@ -84,7 +84,7 @@ public sealed partial class RingNode
     /// <summary>Makes a stopped node; <see cref="Start"/> brings it up.</summary>
     /// <param name="options">What it is made of.</param>
     /// <param name="contact">What the links hear; without it only the timeouts tell that a member is gone.</param>
-    public RingNode(RingNodeOptions options, IPeerContact? contact = null)
+    public RingCore(RingNodeOptions options, IPeerContact? contact = null)
     {
         _options = options;
         _contact = contact;

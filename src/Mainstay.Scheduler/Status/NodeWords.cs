@@ -1,7 +1,7 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>What is said of a node in the status (spec/scheduler-output.md section 5.1).</summary>
-public static class NodeStatus
+public static class NodeWords
 {
     private static readonly string[] s_hiddenAttributes = ["fail-count", "last-failure", "shutdown", "terminate", "standby", "#"];
     private static readonly string[] s_titles = ["Online", "OFFLINE", "RemoteOnline", "RemoteOFFLINE", "GuestOnline"];

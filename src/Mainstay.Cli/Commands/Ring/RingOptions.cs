@@ -9,10 +9,10 @@ namespace Mainstay.Cli.Commands.Ring;
 /// <param name="IsJson"><c>--output-format json</c>.</param>
 /// <param name="Count"><c>--count</c>: messages to wait for; 0 is without end.</param>
 /// <param name="Repeat"><c>--repeat</c>: how often each text is sent.</param>
-internal sealed record RingArguments(string Command, IReadOnlyList<string> Operands, string? Socket, bool IsJson, int Count, int Repeat)
+internal sealed record RingOptions(string Command, IReadOnlyList<string> Operands, string? Socket, bool IsJson, int Count, int Repeat)
 {
     /// <summary>Reads the arguments; <paramref name="problem"/> says what is wrong.</summary>
-    public static RingArguments? TryParse(IReadOnlyList<string> args, out string problem)
+    public static RingOptions? TryParse(IReadOnlyList<string> args, out string problem)
     {
         Option[] known =
             [Option.Flag("help"), Option.Valued("socket"), Option.Valued("output-format"), Option.Valued("count"), Option.Valued("repeat")];
@@ -22,7 +22,7 @@ internal sealed record RingArguments(string Command, IReadOnlyList<string> Opera
         return given.Error is null ? Build(given.Rest, given, out problem) : null;
     }
 
-    private static RingArguments? Build(List<string> words, GivenOptions options, out string problem)
+    private static RingOptions? Build(List<string> words, GivenOptions options, out string problem)
     {
         var command = words.Count > 0 ? words[0] : "status";
         string[] operands = [.. words.Skip(1)];
@@ -48,7 +48,7 @@ internal sealed record RingArguments(string Command, IReadOnlyList<string> Opera
         if (problem.Length == 0 && (count < 0 || repeat < 1)) problem = "--count and --repeat take a positive number";
         return problem.Length > 0
             ? null
-            : new RingArguments(
+            : new RingOptions(
                 command,
                 operands,
                 options["socket"],

@@ -6,7 +6,7 @@ using Mainstay.Scheduler;
 namespace Mainstay.Cli.Commands.Native.Resources;
 
 /// <summary>Where resources are and what they are made of.</summary>
-internal static class ResourceQueries
+internal static class QueryCommands
 {
     private static readonly MonitorOptions s_list = new() { ShowInactive = true, HideNodes = true, ShowDescription = true };
 

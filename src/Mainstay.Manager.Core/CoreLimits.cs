@@ -1,7 +1,7 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>Bounds of the core.</summary>
-internal static class Limits
+internal static class CoreLimits
 {
     /// <summary>Bytes of one multicast; the ring takes 1 MiB.</summary>
     public const int FragmentSizeMax = 512 * 1024;

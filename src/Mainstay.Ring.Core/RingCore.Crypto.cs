@@ -4,7 +4,7 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Core;
 
 /// <content>Change of crypto at run time (spec/knet-wire.md section 2.1, spec/ring-wire.md section 4.4).</content>
-public sealed partial class RingNode
+public sealed partial class RingCore
 {
     /// <summary>
     /// This node understands new crypto settings from now on. Its own message, delivered in the agreed order, is its sign to use them:

@@ -11,7 +11,7 @@ namespace Mainstay.Cli.Cluster.Editing;
 internal sealed record FailCount(string Node, string Resource, string Operation, long IntervalMs, string Value);
 
 /// <summary>Reads fail counts: transient attributes <c>fail-count-RSC#OP_INTERVAL</c>.</summary>
-internal static class FailCounts
+internal static class FailCountTable
 {
     private const string Prefix = "fail-count-";
 

@@ -1,7 +1,7 @@
 namespace Mainstay.Scheduler;
 
 /// <content>The sections that are shown on demand (spec/scheduler-output.md section 5.3).</content>
-internal sealed partial class StatusText
+internal sealed partial class SimulationStatusText
 {
     /// <summary>The attributes of the nodes that are online.</summary>
     public void WriteAttributes()
@@ -10,7 +10,7 @@ internal sealed partial class StatusText
         output.Heading("Node Attributes");
         foreach (var node in state.NodeList.Where(n => n.Online))
         {
-            var shown = NodeStatus.Attributes(node).ToList();
+            var shown = NodeWords.Attributes(node).ToList();
             if (shown.Count == 0) continue;
             output.Heading("Node: " + node.Name);
             foreach (var (name, value) in shown) output.Item($"{name,-32}\t: {value,-10}");

@@ -10,7 +10,7 @@ namespace Mainstay.Ring.Core;
 /// Knowing who runs this implementation, and finding out early who is gone (docs/ring.md, "Failure detection"). The first is agreed
 /// state: every such node joins a process group of this name, which Corosync's nodes see and do not mind.
 /// </content>
-public sealed partial class RingNode
+public sealed partial class RingCore
 {
     private static readonly byte[] s_ownGroup = Encoding.ASCII.GetBytes("mainstay/ring");
 

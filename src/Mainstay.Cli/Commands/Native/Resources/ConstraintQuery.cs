@@ -5,7 +5,7 @@ using Mainstay.Cli.Text.Status;
 namespace Mainstay.Cli.Commands.Native.Resources;
 
 /// <summary><c>crm_resource --constraints</c> and <c>--stack</c>: what a resource is placed by, and along with what.</summary>
-internal sealed class ConstraintListing
+internal sealed class ConstraintQuery
 {
     private readonly XDocument _cib;
     private readonly NativeOutput _output;
@@ -13,7 +13,7 @@ internal sealed class ConstraintListing
     private readonly bool _isRecursive;
     private readonly XElement _list = new("constraints");
 
-    private ConstraintListing(ResourceCall call, bool isRecursive)
+    private ConstraintQuery(ResourceCall call, bool isRecursive)
     {
         _cib = call.Cib;
         _output = call.Output;
@@ -24,7 +24,7 @@ internal sealed class ConstraintListing
     /// <summary>Prints the constraints of the resource; with recursion those of everything it is colocated with.</summary>
     public static int Print(ResourceCall call, bool isRecursive)
     {
-        var listing = new ConstraintListing(call, isRecursive);
+        var listing = new ConstraintQuery(call, isRecursive);
         var id = CibTree.Id(call.Options.Has("force") ? call.Resource : CibTree.Outermost(call.Resource));
         listing.Locations(id, "");
         listing.Colocations(id, "", ofDependents: true, [id]);

@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace Mainstay.Manager.Core;
 
 /// <summary>Checks that stay on in production: a violated one is a programming error and ends the process.</summary>
-internal static class Invariant
+internal static class CoreInvariant
 {
     public static void Check([DoesNotReturnIf(false)] bool condition, string claim)
     {

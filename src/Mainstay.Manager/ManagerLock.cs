@@ -4,7 +4,7 @@ using System.Text;
 namespace Mainstay.Manager;
 
 /// <summary>The lock on a run directory: one manager each. The kernel drops it with the process, however that ends.</summary>
-internal static class RunLock
+internal static class ManagerLock
 {
     /// <summary>Takes the lock; null where another process has it.</summary>
     public static FileStream? TryTake(string directory) => TryLock(Path.Combine(directory, "manager.pid"));

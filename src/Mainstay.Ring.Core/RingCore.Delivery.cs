@@ -6,7 +6,7 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Core;
 
 /// <content>What the ring delivers: configurations, synchronisation, service messages.</content>
-public sealed partial class RingNode
+public sealed partial class RingCore
 {
     private void HandleConfiguration(Instant now, ConfigurationChange change, RingOutbox outbox)
     {
