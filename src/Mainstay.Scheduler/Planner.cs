@@ -70,7 +70,8 @@ public sealed class Plan
     {
         if (!primitive.IsManaged) return primitive.CurrentNode();
         if (primitive.AssignedNode is not { } node || primitive.NextRole is Role.Stopped or Role.Unknown) return null;
-        bool goesOn = primitive.Active.Contains(node) && !primitive.Actions.Exists(a => a is { Task: TaskKind.Stop, IsRequired: true }
+        bool goesOn = primitive.Active.Contains(node)
+            && !primitive.Transition.Actions.Exists(a => a is { Task: TaskKind.Stop, IsRequired: true }
             && a.Node == node);
         return goesOn || ActionStore.First(primitive, TaskKind.Start, node) is not { IsRunnable: false } ? node : null;
     }

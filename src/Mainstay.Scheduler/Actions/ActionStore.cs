@@ -68,7 +68,7 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
     /// <summary>All actions of a resource with a key, oldest first; those without node adopt the node asked for.</summary>
     public static List<PlanAction> All(ClusterResource resource, ActionKey key, ClusterNode? node)
     {
-        if (resource.Actions.WithKey(key) is not { } actions) return [];
+        if (resource.Transition.Actions.WithKey(key) is not { } actions) return [];
         var found = new List<PlanAction>(node is null ? actions.Count : 1);
         AllInto(found, actions, node);
         return found;
@@ -78,7 +78,7 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
     public static void AllInto(List<PlanAction> found, ClusterResource resource, ActionKey key)
     {
         found.Clear();
-        if (resource.Actions.WithKey(key) is { } actions) AllInto(found, actions, null);
+        if (resource.Transition.Actions.WithKey(key) is { } actions) AllInto(found, actions, null);
     }
 
     private static void AllInto(List<PlanAction> found, List<PlanAction> actions, ClusterNode? node)
@@ -103,10 +103,10 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
     /// <summary>The newest action with a task, on a node if one is given.</summary>
     public static PlanAction? First(ClusterResource resource, TaskKind task, ClusterNode? node)
     {
-        if (!resource.Actions.MayHaveTask(task)) return null;
-        for (int i = resource.Actions.Count - 1; i >= 0; i--)
+        if (!resource.Transition.Actions.MayHaveTask(task)) return null;
+        for (int i = resource.Transition.Actions.Count - 1; i >= 0; i--)
         {
-            var action = resource.Actions[i];
+            var action = resource.Transition.Actions[i];
             if (action.Task == task && (node is null || action.Node == node)) return action;
         }
 
@@ -116,7 +116,7 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
     /// <summary>The newest action with a key, on a node if one is given.</summary>
     public static PlanAction? First(ClusterResource resource, ActionKey key, ClusterNode? node)
     {
-        if (resource.Actions.WithKey(key) is not { } actions) return null;
+        if (resource.Transition.Actions.WithKey(key) is not { } actions) return null;
         for (int i = actions.Count - 1; i >= 0; i--)
         {
             if (node is null || actions[i].Node == node) return actions[i];
@@ -127,9 +127,9 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
 
     public static PlanAction? Existing(ClusterResource resource, ActionKey key, ClusterNode? node)
     {
-        if (node is not null && resource.Actions.TryOldest(key, node, out var oldest)) return oldest;
+        if (node is not null && resource.Transition.Actions.TryOldest(key, node, out var oldest)) return oldest;
         PlanAction? found = null;
-        foreach (var action in resource.Actions.WithKey(key) ?? [])
+        foreach (var action in resource.Transition.Actions.WithKey(key) ?? [])
         {
             if (node is not null && action.Node is null) action.Node = node;
             if (node is null || action.Node == node) found ??= action;
@@ -144,7 +144,7 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
         if (optional) action.Set(ActionFlags.Optional);
         if (key.Task == TaskKind.LrmDelete) action.Set(ActionFlags.OnDc);
         Add(action);
-        resource.Actions.Add(action);
+        resource.Transition.Actions.Add(action);
         _meta.Fill(action);
         return action;
     }

@@ -60,7 +60,7 @@ internal sealed partial class CreateActionsPass
             if (instance.IsActiveAnywhere) AnyActive = true;
             bool starting = false;
             bool stopping = false;
-            foreach (var action in instance.Actions)
+            foreach (var action in instance.Transition.Actions)
             {
                 if (action.IsOptional) continue;
                 if (action.Task == TaskKind.Start && action.IsRunnable) starting = true;
@@ -80,7 +80,7 @@ internal sealed partial class CreateActionsPass
         foreach (var instance in clone.ChildList) Create(instance);
         foreach (var primitive in clone.Primitives())
         {
-            foreach (var action in primitive.Actions)
+            foreach (var action in primitive.Transition.Actions)
             {
                 if (action.IsOptional) continue;
                 anyPromoting |= action.Task == TaskKind.Promote;

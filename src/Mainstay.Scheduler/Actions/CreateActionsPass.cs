@@ -74,7 +74,7 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
     }
 
     private static bool CanMigrate(ClusterResource resource, ClusterNode? current) =>
-        resource is { AllowsMigration: true, IsManaged: true, IsFailed: false, IsStartPending: false }
+        resource is { Settings.AllowsMigration: true, IsManaged: true, IsFailed: false, IsStartPending: false }
         && current is { Unclean: false } && resource.AssignedNode is { Unclean: false };
 
     private static void DecideMultiplyActive(ClusterResource resource, Transition transition)
@@ -96,23 +96,23 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
         }
         else
         {
-            isMultiplyActive = (resource.NeedsFencing ? all : clean) > 1;
+            isMultiplyActive = (resource.Settings.NeedsFencing ? all : clean) > 1;
         }
 
         if (!isMultiplyActive)
         {
-            resource.IsStopUnexpected = false;
+            resource.Transition.IsStopUnexpected = false;
             return;
         }
 
-        switch (resource.MultipleActive)
+        switch (resource.Settings.MultipleActive)
         {
             case MultipleActivePolicy.StopStart:
                 transition.NeedStop = true;
                 break;
             case MultipleActivePolicy.StopUnexpected:
                 transition.NeedStop = true;
-                resource.IsStopUnexpected = true;
+                resource.Transition.IsStopUnexpected = true;
                 break;
             default:
                 break;
@@ -140,7 +140,7 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
     /// <summary>From the current role down to Stopped, and up again on the assigned node.</summary>
     private void Restart(ClusterResource resource, Transition transition)
     {
-        resource.IsRestarting = true;
+        resource.Transition.IsRestarting = true;
         var role = resource.CurrentRole;
         while (role != Role.Stopped)
         {
@@ -158,7 +158,7 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
             role = next;
         }
 
-        resource.IsRestarting = false;
+        resource.Transition.IsRestarting = false;
     }
 
     private void Transit(ClusterResource resource)
@@ -194,7 +194,7 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
     }
 
     private static bool IsExpectedNode(ClusterResource resource, ClusterNode? node) =>
-        resource is { IsRestarting: true, IsStopUnexpected: true, NextRole: > Role.Stopped } && node is not null
+        resource is { Transition.IsRestarting: true, Transition.IsStopUnexpected: true, NextRole: > Role.Stopped } && node is not null
             && node == resource.AssignedNode;
 
     private void Stop(ClusterResource resource, bool optional)
@@ -211,9 +211,10 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
 
             var stop = actions.Custom(resource, TaskKind.Stop, node, nodeOptional);
             if (resource.AssignedNode is null) stop.SetReason("node availability", true);
-            else if (resource is { IsRestarting: true, IsStopUnexpected: true }) stop.SetReason("being multiply active", true);
+            else if (resource is { Transition.IsRestarting: true, Transition.IsStopUnexpected: true }) stop.SetReason(
+                "being multiply active", true);
             if (!resource.IsManaged) stop.Clear(ActionFlags.Runnable);
-            if (!resource.NeedsUnfencing) continue;
+            if (!resource.Settings.NeedsUnfencing) continue;
             var unfence = Fencing.Action(state, actions, node, "on", true, null, false);
             RelationStore.Relate(stop, unfence, OrderFlags.ThenImpliesFirst);
         }

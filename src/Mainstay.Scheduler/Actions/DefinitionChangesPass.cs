@@ -131,7 +131,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
     {
         if (entry.IntervalMs > 0)
         {
-            bool isConfigured = resource.Operations.Exists(op =>
+            bool isConfigured = resource.Settings.Operations.Exists(op =>
                 op.Enabled && op.Task == entry.Task && op.IntervalMs == entry.IntervalMs && op.Id is not null);
             if (!isConfigured)
             {
@@ -193,7 +193,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
             return;
         }
 
-        resource.IsReload = true;
+        resource.Transition.IsReload = true;
         var reload = actions.Custom(resource, TaskKind.ReloadAgent, node, false);
         reload.SetReason(Changed, false);
         orders.Add(reload, resource, TaskKind.Stop, OrderFlags.Ordered | OrderFlags.ThenCancelsFirst);

@@ -91,9 +91,9 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
 
     private static void OrderStarts(ClusterResource resource, PlanAction fence, ClusterNode node)
     {
-        for (int i = resource.Actions.Count - 1; i >= 0; i--)
+        for (int i = resource.Transition.Actions.Count - 1; i >= 0; i--)
         {
-            var action = resource.Actions[i];
+            var action = resource.Transition.Actions[i];
             if (action.Needs == ActionNeeds.Fencing)
             {
                 RelationStore.Relate(fence, action, OrderFlags.Ordered);
@@ -115,7 +115,7 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
     private void OrderStops(ClusterResource resource, PlanAction fence, ClusterNode node)
     {
         var top = resource.Top;
-        bool isImplicit = resource.NeedsFencing || node.IsGuest;
+        bool isImplicit = resource.Settings.NeedsFencing || node.IsGuest;
         foreach (var stop in ActionStore.All(resource, TaskKind.Stop, node))
         {
             if (stop.Node != node) continue;
@@ -126,7 +126,7 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
                 RelationStore.Relate(fence, ActionStore.First(top, TaskKind.Stop, null), OrderFlags.GuestAllowed);
             }
 
-            if (resource.IsNotified) _notifications.CreateAfterFencing(resource, stop, fence);
+            if (resource.Settings.IsNotified) _notifications.CreateAfterFencing(resource, stop, fence);
         }
 
         foreach (var demote in ActionStore.All(resource, TaskKind.Demote, node))

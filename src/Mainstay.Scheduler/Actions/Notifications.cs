@@ -43,9 +43,9 @@ internal sealed class Notifications(ClusterState state, ActionStore actions, Ord
     /// <summary>Section 15.1: the pseudo-actions around one task and its completion.</summary>
     public void CreatePseudo(ClusterResource clone, TaskKind task, PlanAction action, PlanAction completion)
     {
-        if (!clone.IsNotified) return;
+        if (!clone.Settings.IsNotified) return;
         var set = new NotificationSet { Task = task };
-        clone.NotificationSets.Add(set);
+        clone.Transition.NotificationSets.Add(set);
         set.Pre = Pseudo(clone, task, NotifyPhase.Pre, task, action.IsOptional);
         set.Pre.Set(ActionFlags.Runnable);
         set.ConfirmedPre = Pseudo(clone, task, NotifyPhase.ConfirmedPre, task, action.IsOptional);
@@ -67,7 +67,7 @@ internal sealed class Notifications(ClusterState state, ActionStore actions, Ord
     /// <summary>The order of a promotable clone's notifications.</summary>
     public void OrderPromotable(ClusterResource clone)
     {
-        if (!clone.IsNotified) return;
+        if (!clone.Settings.IsNotified) return;
         var start = Find(clone, TaskKind.Start);
         var stop = Find(clone, TaskKind.Stop);
         var promote = Find(clone, TaskKind.Promote);
@@ -79,7 +79,8 @@ internal sealed class Notifications(ClusterState state, ActionStore actions, Ord
         orders.Add(demote?.ConfirmedPost, stop?.Pre, OrderFlags.Ordered);
     }
 
-    private static NotificationSet? Find(ClusterResource clone, TaskKind task) => clone.NotificationSets.Find(s => s.Task == task);
+    private static NotificationSet? Find(ClusterResource clone, TaskKind task) =>
+        clone.Transition.NotificationSets.Find(s => s.Task == task);
 
     private void AddPost(ClusterResource resource, NotificationSet set, TaskKind completionTask, PlanAction completion)
     {
@@ -158,7 +159,7 @@ internal sealed class Notifications(ClusterState state, ActionStore actions, Ord
         }
 
         if (!withActions) return;
-        foreach (var action in primitive.Actions)
+        foreach (var action in primitive.Transition.Actions)
         {
             if (action.IsOptional || action.Node is not { } node) continue;
             if (!action.IsRunnable && (action.Task != TaskKind.Stop || !node.Unclean)) continue;
@@ -193,7 +194,7 @@ internal sealed class Notifications(ClusterState state, ActionStore actions, Ord
 
     private void CreateFor(ClusterResource primitive, NotificationSet set, List<NotifyEntry>? taskList)
     {
-        foreach (var action in primitive.Actions)
+        foreach (var action in primitive.Transition.Actions)
         {
             if (action.IsOptional || action.Node is null) continue;
             if (action.Task is not (TaskKind.Start or TaskKind.Stop or TaskKind.Promote or TaskKind.Demote)) continue;
@@ -250,7 +251,7 @@ internal sealed class Notifications(ClusterState state, ActionStore actions, Ord
         RelationStore.Relate(notify, confirmed, OrderFlags.Ordered);
         if (phase != NotifyPhase.Post) return;
         notify.Priority = Scores.Infinity;
-        foreach (var monitor in primitive.Actions)
+        foreach (var monitor in primitive.Transition.Actions)
         {
             if (monitor.Task != TaskKind.Cancel && monitor.Key.IntervalMs > 0) RelationStore.Relate(confirmed, monitor, OrderFlags.Ordered);
         }

@@ -19,8 +19,8 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
         action.Meta.Share(Settings(resource, action.Key).Pairs);
         if (action.Task is TaskKind.Start or TaskKind.Promote)
         {
-            if (resource.NeedsFencing) action.Needs = ActionNeeds.Fencing;
-            else if (resource.NeedsQuorum) action.Needs = ActionNeeds.Quorum;
+            if (resource.Settings.NeedsFencing) action.Needs = ActionNeeds.Fencing;
+            else if (resource.Settings.NeedsQuorum) action.Needs = ActionNeeds.Quorum;
         }
     }
 
@@ -31,7 +31,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
         var found = ByTask(resource, key.Task, key.IntervalMs);
         if (found is null && key.Task is TaskKind.MigrateTo or TaskKind.MigrateFrom)
         {
-            found = resource.Operations.Find(op => op.Name == "migrate" && op.IntervalMs == 0);
+            found = resource.Settings.Operations.Find(op => op.Name == "migrate" && op.IntervalMs == 0);
         }
 
         return found;
@@ -42,7 +42,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
 
     private OperationSettings Settings(ClusterResource resource, ActionKey key)
     {
-        var known = resource.OperationSettings ??= KnownOf(resource.Config);
+        var known = resource.Transition.OperationSettings ??= KnownOf(resource.Config);
         foreach (var one in known)
         {
             if (one.Key == key) return one;
@@ -117,7 +117,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
 
     private static OperationConfig? ByTask(ClusterResource resource, TaskKind task, uint interval)
     {
-        foreach (var op in resource.Operations)
+        foreach (var op in resource.Settings.Operations)
         {
             if (op.Task == task && op.IntervalMs == interval) return op;
         }
@@ -129,7 +129,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
     private static string? ProbeTimeout(ClusterResource resource)
     {
         OperationConfig? smallest = null;
-        foreach (var op in resource.Operations)
+        foreach (var op in resource.Settings.Operations)
         {
             if (op is not { Task: TaskKind.Monitor, Enabled: true, IntervalMs: > 0 }) continue;
             if (smallest is null || op.IntervalMs < smallest.IntervalMs) smallest = op;
@@ -145,7 +145,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
         else meta.Remove("interval");
 
         string? timeout = meta.GetValueOrDefault("timeout");
-        if (resource.IsFenceDevice && (key.Task == TaskKind.Start || isProbe)
+        if (resource.Settings.IsFenceDevice && (key.Task == TaskKind.Start || isProbe)
             && config.Parameters(resource, null)["pcmk_monitor_timeout"] is { } deviceTimeout)
         {
             timeout = deviceTimeout;
@@ -200,7 +200,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
 
     private static void InheritDemotePolicy(ClusterResource resource, TextMap meta)
     {
-        foreach (var op in resource.Operations)
+        foreach (var op in resource.Settings.Operations)
         {
             if (op.Task != TaskKind.Monitor || !op.Enabled || op.IntervalMs == 0) continue;
             if (ConfigReader.ParseRole(op.Role) != Role.Promoted) continue;
@@ -240,7 +240,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
     public static Role FailureRole(ClusterResource resource, TaskKind task, OnFail strategy)
     {
         if (strategy == OnFail.Stop) return Role.Stopped;
-        if (strategy == OnFail.ResetRemote && resource.ReconnectInterval != 0) return Role.Stopped;
+        if (strategy == OnFail.ResetRemote && resource.Settings.ReconnectInterval != 0) return Role.Stopped;
         return task == TaskKind.Promote ? Role.Unpromoted : Role.Started;
     }
 }

@@ -38,7 +38,7 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
         if (!state.Options.StartupProbes) return false;
         if (node.IsRemoteOrGuest)
         {
-            if (resource.IsFenceDevice || resource.IsRemoteConnection) return false;
+            if (resource.Settings.IsFenceDevice || resource.IsRemoteConnection) return false;
             if (node.IsGuest && !resource.IsBundle && resource.Primitives().Any(p => p.Launched.Exists(l => l.IsRemoteConnection)))
             {
                 return false;
@@ -107,9 +107,9 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
         // Asking is allowed for unmanaged resources too.
         var top = resource.Top;
         if (!top.IsClone) top = resource;
-        if (!top.IsClone && !resource.Actions.MayHaveTask(TaskKind.Monitor))
+        if (!top.IsClone && !resource.Transition.Actions.MayHaveTask(TaskKind.Monitor))
         {
-            resource.Actions.Reserve(new ActionKey(TaskKind.Monitor), Expected(resource));
+            resource.Transition.Actions.Reserve(new ActionKey(TaskKind.Monitor), Expected(resource));
         }
 
         var probe = actions.Custom(resource, TaskKind.Monitor, node, false);

@@ -17,7 +17,7 @@ internal sealed class RecurringActions(ClusterState state, ActionStore actions, 
             start = actions.Custom(resource, TaskKind.Start, resource.AssignedNode, true);
         }
 
-        foreach (var op in resource.Operations)
+        foreach (var op in resource.Settings.Operations)
         {
             if (!IsUsable(resource, op, out var role)) continue;
             if (role == Role.Stopped)
@@ -42,7 +42,7 @@ internal sealed class RecurringActions(ClusterState state, ActionStore actions, 
             return false;
         }
 
-        foreach (var other in resource.Operations)
+        foreach (var other in resource.Settings.Operations)
         {
             if (other != op && other.Task == op.Task && other.IntervalMs == op.IntervalMs) return false;
         }

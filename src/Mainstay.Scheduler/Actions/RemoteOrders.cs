@@ -22,7 +22,7 @@ internal static class RemoteConnections
         {
             if (host is { Unclean: true }) return RemoteConnectionState.Failed;
             if (!connection.IsFailed) return RemoteConnectionState.Stopped;
-            bool mayComeBack = connection.NextRole == Role.Stopped && connection.ReconnectInterval != 0
+            bool mayComeBack = connection.NextRole == Role.Stopped && connection.Settings.ReconnectInterval != 0
                 && remote.RemoteFenced && remote.Attributes.GetValueOrDefault("shutdown") is null or "0";
             return mayComeBack ? RemoteConnectionState.Unknown : RemoteConnectionState.Failed;
         }
@@ -74,7 +74,7 @@ internal sealed class RemoteOrdersPass(ClusterState state, ActionStore actions, 
         if (action.Node is not { IsRemoteOrGuest: true, Connection: { } connection } node || action.IsPseudo) return;
         if (action.Task == TaskKind.Start)
         {
-            foreach (var stop in resource.Actions)
+            foreach (var stop in resource.Transition.Actions)
             {
                 if (stop.Task == TaskKind.Stop && stop.Node != node) orders.Add(connection, TaskKind.Start, stop, OrderFlags.Ordered);
             }

@@ -19,7 +19,7 @@ internal static class Unfencing
         ClusterState state, ActionStore actions, OrderStore orders, ClusterResource resource, ClusterNode node, PlanAction action,
             OrderFlags flags)
     {
-        if (!(resource.IsFenceDevice && state.IsUnfencingUsed) && !resource.NeedsUnfencing) return;
+        if (!(resource.Settings.IsFenceDevice && state.IsUnfencingUsed) && !resource.Settings.NeedsUnfencing) return;
         var on = Fencing.Action(state, actions, node, "on", true, null, false);
         RelationStore.Relate(on, action, flags);
         string? since = node.Attributes.GetValueOrDefault("#node-unfenced");
@@ -32,7 +32,7 @@ internal static class Unfencing
     /// <summary>Requires unfencing of a node. A resource given must be a fence device to matter.</summary>
     public static void Trigger(ClusterState state, ActionStore actions, ClusterResource? resource, ClusterNode node, string reason)
     {
-        if (!state.IsUnfencingUsed || resource is { IsFenceDevice: false }) return;
+        if (!state.IsUnfencingUsed || resource is { Settings.IsFenceDevice: false }) return;
         if (node.IsOnlineAndClean && !node.ShuttingDown) Fencing.Action(state, actions, node, "on", false, reason, false);
     }
 }

@@ -32,5 +32,5 @@ internal static class UnfencingDigests
     }
 
     private static bool IsUnfencingDevice(ClusterResource resource) =>
-        resource.IsFenceDevice && string.Equals(resource.Meta["provides"], "unfencing", StringComparison.OrdinalIgnoreCase);
+        resource.Settings.IsFenceDevice && string.Equals(resource.Meta["provides"], "unfencing", StringComparison.OrdinalIgnoreCase);
 }

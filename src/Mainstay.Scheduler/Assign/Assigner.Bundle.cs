@@ -6,7 +6,7 @@ internal sealed partial class Assigner
     // There is no guard against a second request: it repeats the dump and the changes of tables (section 10.4).
     private ClusterNode? AssignBundle(ClusterResource bundle, bool stopIfFail)
     {
-        bundle.IsAssigning = true;
+        bundle.Placement.IsAssigning = true;
         Dump(bundle, "pcmk__bundle_assign", true);
         var settings = bundle.Bundle!;
         var order = new InstanceOrder(this);
@@ -27,8 +27,8 @@ internal sealed partial class Assigner
             Assign(clone, null, stopIfFail);
         }
 
-        bundle.IsAssigning = false;
-        bundle.IsUnassigned = false;
+        bundle.Placement.IsAssigning = false;
+        bundle.Placement.IsUnassigned = false;
         return null;
     }
 
@@ -63,9 +63,9 @@ internal sealed partial class Assigner
         }
 
         var clone = child.Parent!;
-        bool wasAssigning = clone.IsAssigning;
-        clone.IsAssigning = true;
+        bool wasAssigning = clone.Placement.IsAssigning;
+        clone.Placement.IsAssigning = true;
         Assign(child, bundleNode, stopIfFail);
-        clone.IsAssigning = wasAssigning;
+        clone.Placement.IsAssigning = wasAssigning;
     }
 }

@@ -5,9 +5,9 @@ internal sealed partial class Assigner
 {
     private ClusterNode? AssignClone(ClusterResource clone, ClusterNode? preferred, bool stopIfFail)
     {
-        if (!clone.IsUnassigned || clone.IsAssigning) return null;
+        if (!clone.Placement.IsUnassigned || clone.Placement.IsAssigning) return null;
         if (clone.IsPromotable) AddPromotionScores(clone);
-        clone.IsAssigning = true;
+        clone.Placement.IsAssigning = true;
         foreach (var constraint in Colocations.ThisWith(clone)) Assign(constraint.Primary, preferred, stopIfFail);
         foreach (var constraint in Colocations.WithThis(clone)) MergeDependent(constraint, clone);
         Dump(clone, "pcmk__clone_assign", true);
@@ -15,8 +15,8 @@ internal sealed partial class Assigner
         clone.ChildList = MergeSort.Sort(clone.ChildList, order.Compare);
         AssignInstances(clone, clone.ChildList, clone.Clone!.Max, clone.Clone.NodeMax);
         if (clone.IsPromotable) ChoosePromoted(clone);
-        clone.IsUnassigned = false;
-        clone.IsAssigning = false;
+        clone.Placement.IsUnassigned = false;
+        clone.Placement.IsAssigning = false;
         return null;
     }
 
@@ -35,7 +35,7 @@ internal sealed partial class Assigner
         foreach (var instance in instances)
         {
             if (assigned >= max) break;
-            if (!instance.IsUnassigned || EarlyTarget(collective, instance, optimal) is not { } current) continue;
+            if (!instance.Placement.IsUnassigned || EarlyTarget(collective, instance, optimal) is not { } current) continue;
             if (!TryAssignEarly(collective, instance, current, max - assigned, perNode)) continue;
             table.AddCount(current, 1);
             assigned++;
@@ -43,7 +43,7 @@ internal sealed partial class Assigner
 
         foreach (var instance in instances)
         {
-            if (!instance.IsUnassigned) continue;
+            if (!instance.Placement.IsUnassigned) continue;
             if (assigned >= max)
             {
                 instance.AddLocation(state, null, -Scores.Infinity);
@@ -79,7 +79,7 @@ internal sealed partial class Assigner
             if (chosen is null)
             {
                 // Members that found no node stay assigned to none, as in the reference: only the instance is tried again.
-                instance.IsUnassigned = true;
+                instance.Placement.IsUnassigned = true;
                 return false;
             }
 
@@ -94,7 +94,7 @@ internal sealed partial class Assigner
         foreach (var resource in instance.SelfAndDescendants())
         {
             if (resource.IsPrimitive) Undo(resource);
-            resource.IsUnassigned = true;
+            resource.Placement.IsUnassigned = true;
         }
     }
 

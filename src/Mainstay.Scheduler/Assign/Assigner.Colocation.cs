@@ -19,7 +19,7 @@ internal sealed partial class Assigner
 
     private int ApplyToGroup(ClusterResource group, ClusterResource primary, ColocationConstraint constraint)
     {
-        if (group.IsColocatedGroup)
+        if (group.Settings.IsColocatedGroup)
         {
             int delta = ApplyColocation(group.ChildList[0], primary, constraint);
             group.Priority = Scores.Add(delta, group.Priority);
@@ -38,16 +38,16 @@ internal sealed partial class Assigner
 
     private int WithPrimitive(ClusterResource dependent, ClusterResource primary, ColocationConstraint constraint)
     {
-        if (primary.IsUnassigned) return 0;
+        if (primary.Placement.IsUnassigned) return 0;
         var dependentHolder = RoleHolder(dependent);
         var primaryHolder = RoleHolder(primary);
         if (constraint.DependentRole >= Role.Unpromoted && dependentHolder.Parent is { IsPromotable: true }
-            && !dependentHolder.IsUnassigned)
+            && !dependentHolder.Placement.IsUnassigned)
         {
             return RoleEffect(dependent, primary, constraint);
         }
 
-        if (!dependent.IsUnassigned) return 0;
+        if (!dependent.Placement.IsUnassigned) return 0;
         if (constraint.DependentRole != Role.Unknown && constraint.DependentRole != dependentHolder.NextRole) return 0;
         if (constraint.PrimaryRole != Role.Unknown && constraint.PrimaryRole != primaryHolder.NextRole) return 0;
         LocationEffect(dependent, primary, constraint);
@@ -114,8 +114,8 @@ internal sealed partial class Assigner
 
     private int WithGroup(ClusterResource dependent, ClusterResource primary, ColocationConstraint constraint)
     {
-        if (primary.IsUnassigned) return 0;
-        if (primary.IsColocatedGroup)
+        if (primary.Placement.IsUnassigned) return 0;
+        if (primary.Settings.IsColocatedGroup)
         {
             var member = constraint.Score >= Scores.Infinity ? primary.ChildList[^1] : primary.ChildList[0];
             return ApplyColocation(dependent, member, constraint);
@@ -129,10 +129,10 @@ internal sealed partial class Assigner
 
     private int WithClone(ClusterResource dependent, ClusterResource primary, ColocationConstraint constraint)
     {
-        if (primary.IsUnassigned) return 0;
+        if (primary.Placement.IsUnassigned) return 0;
         if (primary.IsPromotable && constraint.PrimaryRole != Role.Unknown)
         {
-            if (dependent.IsUnassigned)
+            if (dependent.Placement.IsUnassigned)
             {
                 WithPromotable(dependent, primary, constraint);
                 return 0;
@@ -208,7 +208,7 @@ internal sealed partial class Assigner
                 }
             }
 
-            int assigned = instance.Primitives().First(p => p.AssignedNode == node).AssignedScore;
+            int assigned = instance.Primitives().First(p => p.AssignedNode == node).Placement.AssignedScore;
             found.RemoveAll(f => f.Node == node);
             found.Add((node, assigned));
         }
@@ -236,7 +236,7 @@ internal sealed partial class Assigner
 
     private int WithBundle(ClusterResource dependent, ClusterResource primary, ColocationConstraint constraint)
     {
-        if (primary.IsUnassigned) return 0;
+        if (primary.Placement.IsUnassigned) return 0;
         if (constraint.Dependent.IsCloneOrBundle)
         {
             var container = CompatibleContainer(dependent, primary);
@@ -299,7 +299,7 @@ internal sealed partial class Assigner
     private static InstanceMap InstancesByNode(ClusterResource collective, bool current)
     {
         object list = collective.IsBundle ? collective.Bundle! : collective.ChildList;
-        var known = current ? collective.ActiveInstances : collective.AssignedInstances;
+        var known = current ? collective.Placement.ActiveInstances : collective.Placement.AssignedInstances;
         if (known is not null && known.IsCurrent(collective.Family, list)) return known;
         var map = new InstanceMap(collective.Family, list);
         foreach (var instance in collective.Instances())
@@ -310,8 +310,8 @@ internal sealed partial class Assigner
             }
         }
 
-        if (current) collective.ActiveInstances = map;
-        else collective.AssignedInstances = map;
+        if (current) collective.Placement.ActiveInstances = map;
+        else collective.Placement.AssignedInstances = map;
         return map;
     }
 

@@ -54,8 +54,8 @@ internal sealed partial class Assigner
             }
 
             _merges.Pop();
-            step.Source.IsMerging = false;
-            if (step.Group is { } group) group.IsMerging = false;
+            step.Source.Placement.IsMerging = false;
+            if (step.Group is { } group) group.Placement.IsMerging = false;
             Settle(step.Work, step.Flags);
             if (_merges.TryPeek(out var before)) before.Work = step.Work;
             else nodes = step.Work;
@@ -69,14 +69,14 @@ internal sealed partial class Assigner
         ClusterResource source, ClusterResource target, ref NodeTable? nodes, ColocationConstraint? constraint, MergeFactor factor,
             MergeFlags flags)
     {
-        if (source.IsMerging) return false;
+        if (source.Placement.IsMerging) return false;
         ClusterResource? group = null;
         if (source.IsGroup)
         {
             if (source.ChildList.Count == 0) return false;
             group = source;
             source = nodes is null ? group.ChildList[^1] : group.ChildList[0];
-            if (source.IsMerging) return false;
+            if (source.Placement.IsMerging) return false;
         }
 
         NodeTable work;
@@ -102,8 +102,8 @@ internal sealed partial class Assigner
             return false;
         }
 
-        source.IsMerging = true;
-        if (group is not null) group.IsMerging = true;
+        source.Placement.IsMerging = true;
+        if (group is not null) group.Placement.IsMerging = true;
         _merges.Push(new MergeStep(source, group, target, work, further, factor, flags));
         return true;
     }
@@ -180,9 +180,9 @@ internal sealed partial class Assigner
         }
 
         var table = source.Table.Copy();
-        for (int i = group.Locations.Count - 1; i >= 0; i--)
+        for (int i = group.Constraints.Locations.Count - 1; i >= 0; i--)
         {
-            var location = group.Locations[i];
+            var location = group.Constraints.Locations[i];
             if (location.RoleFilter != Role.Unknown && location.RoleFilter != source.NextRole) continue;
             foreach (var (node, score) in location.Nodes)
             {
@@ -214,7 +214,7 @@ internal sealed partial class Assigner
 
     private bool AllowsDoubleNegative(ColocationConstraint constraint, int best)
     {
-        if (constraint.Primary.Stickiness >= -best || !Colocations.Influences(constraint)) return false;
+        if (constraint.Primary.Settings.Stickiness >= -best || !Colocations.Influences(constraint)) return false;
         int possible = 0;
         foreach (var node in state.NodeList)
         {

@@ -10,9 +10,13 @@ internal sealed partial class Assigner
 
     private ClusterNode? AssignPrimitive(ClusterResource resource, ClusterNode? preferred, bool stopIfFail)
     {
-        if (resource.Parent is { IsAssigning: false } parent && resource.IsUnassigned) Assign(parent, preferred, stopIfFail);
-        if (!resource.IsUnassigned) return resource.AssignedNode;
-        if (resource.IsAssigning) return null;
+        if (resource.Parent is { Placement.IsAssigning: false } parent && resource.Placement.IsUnassigned)
+        {
+            Assign(parent, preferred, stopIfFail);
+        }
+
+        if (!resource.Placement.IsUnassigned) return resource.AssignedNode;
+        if (resource.Placement.IsAssigning) return null;
         int floor = _assignments.Count;
         Begin(resource, preferred, stopIfFail);
         while (_assignments.Count > floor)
@@ -28,7 +32,7 @@ internal sealed partial class Assigner
 
     private void Begin(ClusterResource resource, ClusterNode? preferred, bool stopIfFail)
     {
-        resource.IsAssigning = true;
+        resource.Placement.IsAssigning = true;
         state.Reasons?.Verify(resource);
         _assignments.Push(new Assignment(resource, preferred, stopIfFail));
     }
@@ -62,9 +66,9 @@ internal sealed partial class Assigner
             assignment.Backup = resource.Table.Copy();
         }
 
-        if (!assignment.IsWaiting && constraint.Primary is { IsUnassigned: true } primary)
+        if (!assignment.IsWaiting && constraint.Primary is { Placement.IsUnassigned: true } primary)
         {
-            if (primary is { IsPrimitive: true, Parent: null, IsAssigning: false })
+            if (primary is { IsPrimitive: true, Parent: null, Placement.IsAssigning: false })
             {
                 assignment.IsWaiting = true;
                 Begin(primary, null, true);
@@ -111,7 +115,7 @@ internal sealed partial class Assigner
             Choose(resource, preferred, stopIfFail);
         }
 
-        resource.IsAssigning = false;
+        resource.Placement.IsAssigning = false;
         _summaries.Changed(resource);
         if (resource.IsRemoteConnection) UpdateRemoteNode(resource);
     }

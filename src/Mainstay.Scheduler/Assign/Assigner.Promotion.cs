@@ -9,8 +9,8 @@ internal sealed partial class Assigner
 
     private void AddPromotionScores(ClusterResource clone)
     {
-        if (clone.HasPromotionScores) return;
-        clone.HasPromotionScores = true;
+        if (clone.Placement.HasPromotionScores) return;
+        clone.Placement.HasPromotionScores = true;
         foreach (var instance in clone.ChildList)
         {
             foreach (var node in state.NodeList)
@@ -56,7 +56,7 @@ internal sealed partial class Assigner
             && string.Equals(instance.Meta["container-attribute-target"], "host", StringComparison.OrdinalIgnoreCase);
         if (!onHost) return node.Attributes.GetValueOrDefault(attribute);
         var container = node.Connection?.Launcher;
-        var host = instance.IsUnassigned ? container?.CurrentNode() : container?.AssignedNode;
+        var host = instance.Placement.IsUnassigned ? container?.CurrentNode() : container?.AssignedNode;
         return host?.Attributes.GetValueOrDefault(attribute);
     }
 
@@ -121,7 +121,11 @@ internal sealed partial class Assigner
         var order = new InstanceOrder(this);
         clone.ChildList = MergeSort.Sort(clone.ChildList, (a, b) =>
         {
-            if (a.PromotionPriority != b.PromotionPriority) return b.PromotionPriority.CompareTo(a.PromotionPriority);
+            if (a.Placement.PromotionPriority != b.Placement.PromotionPriority)
+            {
+                return b.Placement.PromotionPriority.CompareTo(a.Placement.PromotionPriority);
+            }
+
             var roleA = a.State(true);
             var roleB = b.State(true);
             return roleA != roleB ? roleB.CompareTo(roleA) : order.Compare(a, b);
@@ -147,7 +151,7 @@ internal sealed partial class Assigner
             }
         }
 
-        instance.PromotionPriority = instance.Priority;
+        instance.Placement.PromotionPriority = instance.Priority;
         if (instance.AssignedLocation() is not { } node) return;
         var next = instance.State(false);
         if (next is Role.Started or Role.Unknown)
@@ -170,12 +174,12 @@ internal sealed partial class Assigner
             state.Reasons?.PromotionColocated(instance, constraint, before);
         }
 
-        instance.PromotionPriority = next == Role.Promoted ? Scores.Infinity : instance.Priority;
+        instance.Placement.PromotionPriority = next == Role.Promoted ? Scores.Infinity : instance.Priority;
     }
 
     private void AddPromotedLocations(ClusterResource owner, ClusterResource instance, ClusterNode node)
     {
-        foreach (var location in owner.Locations)
+        foreach (var location in owner.Constraints.Locations)
         {
             if (location.RoleFilter != Role.Promoted) continue;
             foreach (var (each, score) in location.Nodes)
@@ -190,11 +194,15 @@ internal sealed partial class Assigner
 
     private void SetPromotionPriorities(ClusterResource clone)
     {
-        clone.IsMerging = true;
+        clone.Placement.IsMerging = true;
         foreach (var instance in clone.ChildList)
         {
-            if (instance.PromotionPriority < 0 || instance.AssignedLocation() is not { } node) continue;
-            if (clone.Table.Contains(node)) clone.Table.SetScore(node, Scores.Add(instance.PromotionPriority, clone.Table.Score(node)));
+            if (instance.Placement.PromotionPriority < 0 || instance.AssignedLocation() is not { } node) continue;
+            if (clone.Table.Contains(node))
+            {
+                clone.Table.SetScore(node, Scores.Add(instance.Placement.PromotionPriority, clone.Table.Score(node)));
+            }
+
             state.Reasons?.PromotionCounted(clone, instance, node);
         }
 
@@ -213,14 +221,14 @@ internal sealed partial class Assigner
             state.Reasons?.WithDependent(clone, constraint);
         }
 
-        if (clone.Tickets.Exists(t => t.Role == Role.Promoted && t.Ticket.IsLost)) BanTable(clone);
+        if (clone.Constraints.Tickets.Exists(t => t.Role == Role.Promoted && t.Ticket.IsLost)) BanTable(clone);
         foreach (var instance in clone.ChildList)
         {
             SetFinalPriority(clone, instance);
             state.Reasons?.PromotionDecided(clone, instance);
         }
 
-        clone.IsMerging = false;
+        clone.Placement.IsMerging = false;
     }
 
     private void BanTable(ClusterResource clone)
@@ -239,22 +247,23 @@ internal sealed partial class Assigner
     private static void SetFinalPriority(ClusterResource clone, ClusterResource instance)
     {
         var node = instance.AssignedLocation();
-        if (!instance.IsManaged && instance.State(false) == Role.Promoted) instance.PromotionPriority = Scores.Infinity;
-        else if (node is null) instance.PromotionPriority = -Scores.Infinity;
-        else if (instance.PromotionPriority >= 0 && clone.Table.Contains(node)) instance.PromotionPriority = clone.Table.Score(node);
+        if (!instance.IsManaged && instance.State(false) == Role.Promoted) instance.Placement.PromotionPriority = Scores.Infinity;
+        else if (node is null) instance.Placement.PromotionPriority = -Scores.Infinity;
+        else if (instance.Placement.PromotionPriority >= 0
+            && clone.Table.Contains(node)) instance.Placement.PromotionPriority = clone.Table.Score(node);
     }
 
     private void DumpPromotion(ClusterResource instance)
     {
         if (!RecordsScores) return;
         state.PlacementRecords.Add(
-            new PlacementRecord.Promotion(instance.Id, instance.AssignedLocation()?.Name, instance.PromotionPriority));
+            new PlacementRecord.Promotion(instance.Id, instance.AssignedLocation()?.Name, instance.Placement.PromotionPriority));
     }
 
     private bool TryPromote(ClusterResource clone, ClusterResource instance, int promoted)
     {
         var node = instance.AssignedLocation();
-        bool isEligible = instance.PromotionPriority >= 0
+        bool isEligible = instance.Placement.PromotionPriority >= 0
             && (promoted < clone.Clone!.PromotedMax || !clone.IsManaged) && CanBePromoted(clone, instance);
         if (!isEligible)
         {

@@ -28,7 +28,7 @@ internal sealed partial class Assigner
 
         foreach (var node in usable)
         {
-            if (!CanHold(node, resource.Utilization)) BanOverloaded(resource, node, resource.Utilization);
+            if (!CanHold(node, resource.Settings.Utilization)) BanOverloaded(resource, node, resource.Settings.Utilization);
         }
 
         return best;
@@ -77,7 +77,7 @@ internal sealed partial class Assigner
         }
 
         var group = resource.IsGroup ? resource : resource.Parent is { IsGroup: true } parent ? parent : null;
-        if (group is { } own && (own.IsColocatedGroup || own.Parent is { IsClone: true }))
+        if (group is { } own && (own.Settings.IsColocatedGroup || own.Parent is { IsClone: true }))
         {
             foreach (var member in own.ChildList)
             {
@@ -111,7 +111,7 @@ internal sealed partial class Assigner
         var dependentHolder = RoleHolder(dependent);
         var primaryHolder = RoleHolder(primary);
         if (constraint.DependentRole >= Role.Unpromoted && dependentHolder.Parent is { IsPromotable: true }
-            && !dependentHolder.IsUnassigned)
+            && !dependentHolder.Placement.IsUnassigned)
         {
             return false;
         }
@@ -129,11 +129,11 @@ internal sealed partial class Assigner
 
     private static void AddNeed(ClusterResource resource, ResourceList all, Amounts need)
     {
-        if (!resource.IsUnassigned) return;
+        if (!resource.Placement.IsUnassigned) return;
         switch (resource.Variant)
         {
             case ResourceVariant.Primitive:
-                foreach (var (name, amount) in resource.Utilization) need[name] = need.GetValueOrDefault(name) + amount;
+                foreach (var (name, amount) in resource.Settings.Utilization) need[name] = need.GetValueOrDefault(name) + amount;
                 break;
             case ResourceVariant.Group:
                 if (resource.ChildList.Exists(all.Contains)) return;

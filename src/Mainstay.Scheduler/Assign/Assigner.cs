@@ -115,7 +115,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         if (!force && node is { IsGuest: true } && resource.Table.Score(node) < 0) node = null;
         state.Reasons?.Placed(resource, node);
         Undo(resource);
-        resource.IsUnassigned = false;
+        resource.Placement.IsUnassigned = false;
         if (node is null)
         {
             if (stopIfFail) StopBecauseUnassigned(resource);
@@ -123,19 +123,19 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         }
 
         resource.AssignedNode = node;
-        resource.AssignedScore = resource.IsManaged && resource.Table.TryScore(node, out int score) ? score : node.BaseScore;
+        resource.Placement.AssignedScore = resource.IsManaged && resource.Table.TryScore(node, out int score) ? score : node.BaseScore;
         node.AssignedCount++;
         Consume(node, resource, -1);
         if (RecordsUtilization && !resource.IsRemoved)
         {
-            state.PlacementRecords.Add(new PlacementRecord.Utilization(resource.Id, node.Name, [.. resource.Utilization]));
+            state.PlacementRecords.Add(new PlacementRecord.Utilization(resource.Id, node.Name, [.. resource.Settings.Utilization]));
         }
     }
 
     private static void StopBecauseUnassigned(ClusterResource resource)
     {
         resource.NextRole = Role.Stopped;
-        foreach (var action in resource.Actions)
+        foreach (var action in resource.Transition.Actions)
         {
             if (action.Task == TaskKind.Stop)
             {
@@ -173,12 +173,12 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         node.AssignedCount--;
         Consume(node, resource, 1);
         resource.AssignedNode = null;
-        resource.IsUnassigned = true;
+        resource.Placement.IsUnassigned = true;
     }
 
     private static void Consume(ClusterNode node, ClusterResource resource, int sign)
     {
-        foreach (var (name, amount) in resource.Utilization)
+        foreach (var (name, amount) in resource.Settings.Utilization)
         {
             if (node.Utilization.TryGetValue(name, out int left)) node.Utilization[name] = left + (sign * amount);
         }
@@ -204,9 +204,13 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
 
     private ClusterNode? AssignGroup(ClusterResource group, ClusterNode? preferred, bool stopIfFail)
     {
-        if (!group.IsUnassigned) return group.IsColocatedGroup ? group.ChildList.Find(m => m.AssignedNode is not null)?.AssignedNode : null;
-        if (group.IsAssigning || group.ChildList.Count == 0) return null;
-        group.IsAssigning = true;
+        if (!group.Placement.IsUnassigned)
+        {
+            return group.Settings.IsColocatedGroup ? group.ChildList.Find(m => m.AssignedNode is not null)?.AssignedNode : null;
+        }
+
+        if (group.Placement.IsAssigning || group.ChildList.Count == 0) return null;
+        group.Placement.IsAssigning = true;
         group.CurrentRole = group.ChildList[0].CurrentRole;
         Dump(group, "pcmk__group_assign", true);
         ClusterNode? chosen = null;
@@ -217,8 +221,8 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         }
 
         group.NextRole = group.ChildList[0].NextRole;
-        group.IsAssigning = false;
-        group.IsUnassigned = false;
-        return group.IsColocatedGroup ? chosen : null;
+        group.Placement.IsAssigning = false;
+        group.Placement.IsUnassigned = false;
+        return group.Settings.IsColocatedGroup ? chosen : null;
     }
 }

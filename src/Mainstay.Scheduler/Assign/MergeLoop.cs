@@ -43,7 +43,7 @@ internal sealed class MergeLoop
     public bool TrySum(int first, out NodeChange[]? changes)
     {
         changes = null;
-        if (_members[first == 0 ? _members.Count - 1 : first - 1].IsMerging) return false;
+        if (_members[first == 0 ? _members.Count - 1 : first - 1].Placement.IsMerging) return false;
         var sum = Sum.Nothing;
         if (!TryAdd(ref sum, 1, 0, _leaves, first, _members.Count) || !TryAdd(ref sum, 1, 0, _leaves, 0, first)) return false;
         changes = sum.Changes;

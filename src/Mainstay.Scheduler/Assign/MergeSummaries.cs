@@ -165,7 +165,7 @@ internal sealed class MergeSummaries(ClusterState state)
 
     private Summary Begin(ClusterResource source, Kind kind)
     {
-        var summary = new Summary { IsBuilding = true, IsUsable = IsStable(source) && !source.IsMerging };
+        var summary = new Summary { IsBuilding = true, IsUsable = IsStable(source) && !source.Placement.IsMerging };
         if (summary.IsUsable)
         {
             summary.IsUsable = TryOwn(state, source, kind, out var own);

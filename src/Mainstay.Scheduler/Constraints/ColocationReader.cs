@@ -37,7 +37,7 @@ internal sealed class ColocationReader(ClusterState state, ConfigReader config, 
     private static string? NodeAttribute(XElement element) => element.Value("node-attribute") is { } name && name != "#uname" ? name : null;
 
     private static bool Influence(XElement element, ClusterResource dependent) =>
-        CibBoolean.Parse(element.Value("influence")) ?? dependent.IsCritical;
+        CibBoolean.Parse(element.Value("influence")) ?? dependent.Settings.IsCritical;
 
     private static Role ReadRole(string? text)
     {

@@ -11,8 +11,8 @@ internal static class Colocations
     {
         if (constraint.Score == 0) return;
         state.Reasons?.Read(constraint);
-        Insert(constraint.Dependent.ThisWith, constraint, ComparePrimary);
-        Insert(constraint.Primary.WithThis, constraint, CompareDependent);
+        Insert(constraint.Dependent.Constraints.ThisWith, constraint, ComparePrimary);
+        Insert(constraint.Primary.Constraints.WithThis, constraint, CompareDependent);
         if (constraint.Score > -Scores.Infinity) return;
 
         // What must not run together must not overlap in time either (spec/scheduler-ordering.md section 5.5).
@@ -103,26 +103,26 @@ internal static class Colocations
         switch (resource.Variant)
         {
             case ResourceVariant.Primitive:
-                AddList(list, resource.WithThis, CompareDependent);
+                AddList(list, resource.Constraints.WithThis, CompareDependent);
                 if (resource.Parent is { } parent) CollectWithThis(parent, origin, list);
                 break;
             case ResourceVariant.Group:
                 if (origin != resource && origin != resource.ChildList[^1]) return;
-                AddList(list, resource.WithThis, CompareDependent);
+                AddList(list, resource.Constraints.WithThis, CompareDependent);
                 if (resource.Parent is { } clone) CollectWithThis(clone, origin, list);
-                if (!resource.IsColocatedGroup) return;
+                if (!resource.Settings.IsColocatedGroup) return;
                 foreach (var member in resource.ChildList)
                 {
-                    if (member != origin) AddExplicit(list, member.WithThis, CompareDependent);
+                    if (member != origin) AddExplicit(list, member.Constraints.WithThis, CompareDependent);
                 }
 
                 break;
             case ResourceVariant.Clone:
-                AddList(list, resource.WithThis, CompareDependent);
+                AddList(list, resource.Constraints.WithThis, CompareDependent);
                 if (resource.Parent is { } bundle) CollectWithThis(bundle, origin, list);
                 break;
             default:
-                if (BundleApplies(resource, origin)) AddList(list, resource.WithThis, CompareDependent);
+                if (BundleApplies(resource, origin)) AddList(list, resource.Constraints.WithThis, CompareDependent);
                 break;
         }
     }
@@ -132,18 +132,18 @@ internal static class Colocations
         switch (resource.Variant)
         {
             case ResourceVariant.Primitive:
-                AddList(list, resource.ThisWith, ComparePrimary);
+                AddList(list, resource.Constraints.ThisWith, ComparePrimary);
                 if (resource.Parent is { } parent) CollectThisWith(parent, origin, list);
                 break;
             case ResourceVariant.Group:
                 CollectGroupThisWith(resource, origin, list);
                 break;
             case ResourceVariant.Clone:
-                AddList(list, resource.ThisWith, ComparePrimary);
+                AddList(list, resource.Constraints.ThisWith, ComparePrimary);
                 if (resource.Parent is { } bundle) CollectThisWith(bundle, origin, list);
                 break;
             default:
-                if (BundleApplies(resource, origin)) AddList(list, resource.ThisWith, ComparePrimary);
+                if (BundleApplies(resource, origin)) AddList(list, resource.Constraints.ThisWith, ComparePrimary);
                 break;
         }
     }
@@ -152,12 +152,12 @@ internal static class Colocations
     {
         if (origin == group || origin == group.ChildList[0])
         {
-            AddList(list, group.ThisWith, ComparePrimary);
+            AddList(list, group.Constraints.ThisWith, ComparePrimary);
             if (group.Parent is { } clone) CollectThisWith(clone, origin, list);
-            if (!group.IsColocatedGroup) return;
+            if (!group.Settings.IsColocatedGroup) return;
             foreach (var member in group.ChildList)
             {
-                if (member != origin) AddExplicit(list, member.ThisWith, ComparePrimary);
+                if (member != origin) AddExplicit(list, member.Constraints.ThisWith, ComparePrimary);
             }
 
             return;
@@ -167,7 +167,7 @@ internal static class Colocations
         {
             if (member == origin) return;
             if (member.IsManaged) continue;
-            foreach (var constraint in group.ThisWith)
+            foreach (var constraint in group.Constraints.ThisWith)
             {
                 if (constraint.Score == Scores.Infinity) Insert(list, constraint, ComparePrimary);
             }
@@ -182,7 +182,7 @@ internal static class Colocations
         var clone = bundle.Bundle!.InnerClone;
         if (clone is null) return false;
         if (origin == clone) return clone.IsPromotable && clone.Clone!.RolesStarted;
-        return origin.Parent == clone && clone.IsPromotable && !origin.IsUnassigned;
+        return origin.Parent == clone && clone.IsPromotable && !origin.Placement.IsUnassigned;
     }
 
     /// <summary>Whether the dependent's wishes count for the primary (section 8.4).</summary>

@@ -30,11 +30,11 @@ internal sealed class CriteriaPass(ClusterState state, ActionStore actions)
             if (health == 0) continue;
             foreach (var resource in state.ResourceList)
             {
-                if (health < 0 && resource.AllowsUnhealthyNodes) continue;
+                if (health < 0 && resource.Settings.AllowsUnhealthyNodes) continue;
                 var constraint = new LocationConstraint { Id = "node-health", Resource = resource };
                 constraint.Nodes.Add((node, health));
                 state.Locations.Add(constraint);
-                resource.Locations.Add(constraint);
+                resource.Constraints.Locations.Add(constraint);
             }
         }
     }
@@ -68,7 +68,7 @@ internal sealed class CriteriaPass(ClusterState state, ActionStore actions)
             return;
         }
 
-        if (resource.IsFenceDevice || resource.IsRemoteConnection) return;
+        if (resource.Settings.IsFenceDevice || resource.IsRemoteConnection) return;
         if (resource.LockNode is { } locked)
         {
             if (resource.IsActiveAnywhere)
@@ -97,10 +97,10 @@ internal sealed class CriteriaPass(ClusterState state, ActionStore actions)
     private void ApplyStickiness(ClusterResource resource)
     {
         foreach (var child in resource.ChildList) ApplyStickiness(child);
-        if (!resource.IsPrimitive || !resource.IsManaged || resource.Stickiness < 1 || resource.Active.Count != 1) return;
+        if (!resource.IsPrimitive || !resource.IsManaged || resource.Settings.Stickiness < 1 || resource.Active.Count != 1) return;
         var node = resource.Active[0];
         if (!state.Options.Symmetric && !resource.Table.Contains(node)) return;
-        resource.AddLocation(state, node, resource.Stickiness);
+        resource.AddLocation(state, node, resource.Settings.Stickiness);
         state.Reasons?.Sticks(resource, node);
     }
 
@@ -131,15 +131,15 @@ internal static class FailureThreshold
     public static bool IsReached(ClusterState state, ClusterResource resource, ClusterNode node, out ClusterResource banned)
     {
         banned = resource.BanTarget;
-        if (resource.MigrationThreshold == 0 || resource.IsFailureIgnored) return false;
+        if (resource.Settings.MigrationThreshold == 0 || resource.IsFailureIgnored) return false;
         if (!node.HasFailures) return false;
-        foreach (var action in resource.Actions)
+        foreach (var action in resource.Transition.Actions)
         {
             if (action.Task == TaskKind.ClearFailCount && action.Node == node) return false;
         }
 
         int count = FailCounts.Effective(state, resource, node, true, out _);
-        return count > 0 && resource.MigrationThreshold - count <= 0;
+        return count > 0 && resource.Settings.MigrationThreshold - count <= 0;
     }
 }
 
@@ -158,7 +158,7 @@ internal readonly struct LocationPass(ReasonRecorder? reasons)
                 bool isFirst = true;
                 foreach (var member in resource.ChildList)
                 {
-                    ApplyTo(constraint, member, isFirst || !resource.IsColocatedGroup);
+                    ApplyTo(constraint, member, isFirst || !resource.Settings.IsColocatedGroup);
                     isFirst = false;
                 }
 
@@ -184,7 +184,7 @@ internal readonly struct LocationPass(ReasonRecorder? reasons)
 
         if (bundle.Bundle.InnerClone is not { } clone || constraint.RoleFilter != Role.Promoted) return;
         Apply(constraint, clone);
-        clone.Locations.Add(constraint);
+        clone.Constraints.Locations.Add(constraint);
     }
 
     private void ApplyTo(LocationConstraint constraint, ClusterResource resource, bool withScore)

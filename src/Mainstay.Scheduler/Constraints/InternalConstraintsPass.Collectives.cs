@@ -14,7 +14,11 @@ internal sealed partial class InternalConstraintsPass
             orders.Add(clone, TaskKind.Started, clone, TaskKind.Promote, Blocks);
         }
 
-        if (clone.IsOrdered) clone.ChildList = MergeSort.Sort(clone.ChildList, (a, b) => a.InstanceNumber.CompareTo(b.InstanceNumber));
+        if (clone.Settings.IsOrdered)
+        {
+            clone.ChildList = MergeSort.Sort(clone.ChildList, (a, b) => a.InstanceNumber.CompareTo(b.InstanceNumber));
+        }
+
         for (int i = 0; i < clone.ChildList.Count; i++)
         {
             var instance = clone.ChildList[i];
@@ -23,7 +27,7 @@ internal sealed partial class InternalConstraintsPass
             orders.Add(instance, TaskKind.Start, clone, TaskKind.Started, ThenGraphed);
             orders.Add(clone, TaskKind.Stop, instance, TaskKind.Stop, FirstGraphed);
             orders.Add(instance, TaskKind.Stop, clone, TaskKind.Stopped, ThenGraphed);
-            if (!clone.IsOrdered) continue;
+            if (!clone.Settings.IsOrdered) continue;
             for (int j = i + 1; j < clone.ChildList.Count; j++)
             {
                 orders.Add(instance, TaskKind.Start, clone.ChildList[j], TaskKind.Start, Ordered);
@@ -55,14 +59,14 @@ internal sealed partial class InternalConstraintsPass
             orders.Add(instance, TaskKind.Demote, instance, TaskKind.Promote, Ordered);
             orders.Add(clone, TaskKind.Promote, instance, TaskKind.Promote, Ordered);
             orders.Add(instance, TaskKind.Promote, clone, TaskKind.Promoted, Ordered);
-            if (clone.IsOrdered && previous is not null)
+            if (clone.Settings.IsOrdered && previous is not null)
             {
                 orders.Add(previous, TaskKind.Promote, instance, TaskKind.Promote, Ordered);
             }
 
             orders.Add(clone, TaskKind.Demote, instance, TaskKind.Demote, FirstGraphed);
             orders.Add(instance, TaskKind.Demote, clone, TaskKind.Demoted, ThenGraphed);
-            if (clone.IsOrdered && previous is not null)
+            if (clone.Settings.IsOrdered && previous is not null)
             {
                 orders.Add(instance, TaskKind.Demote, previous, TaskKind.Demote, Ordered);
             }

@@ -47,10 +47,10 @@ internal sealed partial class InternalConstraintsPass(ClusterState state, Action
         }
 
         orders.Add(resource, TaskKind.LrmDelete, resource, TaskKind.Monitor, OrderFlags.IfOnSameNode | OrderFlags.ThenCancelsFirst);
-        if (resource.NeedsUnfencing && !resource.IsFenceDevice) Unfencing.Order(state, actions, orders, resource);
-        if (state.Options.Placement != PlacementStrategy.Default && resource.Utilization.Count > 0) AddLoadStopped(resource);
+        if (resource.Settings.NeedsUnfencing && !resource.Settings.IsFenceDevice) Unfencing.Order(state, actions, orders, resource);
+        if (state.Options.Placement != PlacementStrategy.Default && resource.Settings.Utilization.Count > 0) AddLoadStopped(resource);
         if (resource.Launcher is { } launcher) AddLaunched(resource, launcher);
-        if (resource.IsRemoteConnection || resource.IsFenceDevice)
+        if (resource.IsRemoteConnection || resource.Settings.IsFenceDevice)
         {
             foreach (var node in state.NodeList.Where(n => n is { IsRemoteOrGuest: true, Connection: not null }
                 && resource.Table.Contains(n)))
@@ -143,14 +143,14 @@ internal sealed partial class InternalConstraintsPass(ClusterState state, Action
         foreach (var member in group.ChildList)
         {
             Add(member);
-            if (previous is not null && group.IsColocatedGroup)
+            if (previous is not null && group.Settings.IsColocatedGroup)
             {
-                Colocate("#group-members", member, previous, Scores.Infinity, member.IsCritical);
+                Colocate("#group-members", member, previous, Scores.Infinity, member.Settings.IsCritical);
             }
 
             AddGroupMember(group, member, previous is null, isPromotable);
-            if (group.IsOrdered && previous is not null) AddOrderedMember(group, member, previous, lastActive, isPromotable);
-            if (!group.IsOrdered)
+            if (group.Settings.IsOrdered && previous is not null) AddOrderedMember(group, member, previous, lastActive, isPromotable);
+            if (!group.Settings.IsOrdered)
             {
                 orders.Add(group, TaskKind.Start, member, TaskKind.Start, ImpliesThen | Blocks | FirstGraphed);
                 if (isPromotable) orders.Add(group, TaskKind.Promote, member, TaskKind.Promote, ImpliesThen | Blocks | FirstGraphed);
@@ -165,7 +165,7 @@ internal sealed partial class InternalConstraintsPass(ClusterState state, Action
     {
         var down = FirstGraphed;
         var postDown = ThenGraphed;
-        if (group.IsOrdered && isFirst)
+        if (group.Settings.IsOrdered && isFirst)
         {
             down |= Ordered;
             postDown = ImpliesThen;

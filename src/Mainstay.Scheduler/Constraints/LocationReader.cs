@@ -144,7 +144,7 @@ internal sealed class LocationReader(ClusterState state, ConfigReader config)
             Discovery = discovery,
         };
         state.Locations.Add(constraint);
-        resource.Locations.Add(constraint);
+        resource.Constraints.Locations.Add(constraint);
         if (discovery == DiscoveryMode.Exclusive) resource.HasExclusiveProbes = true;
         return constraint;
     }

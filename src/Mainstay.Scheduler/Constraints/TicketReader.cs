@@ -50,7 +50,7 @@ internal sealed class TicketReader(ClusterState state, ConfigReader config, Acti
             Role = role,
             LossPolicy = policy,
         };
-        resource.Tickets.Add(constraint);
+        resource.Constraints.Tickets.Add(constraint);
         state.Reasons?.Read(constraint);
         if (ticket.IsLost) Apply(constraint, resource);
     }

@@ -24,7 +24,7 @@ internal sealed partial class ActionReasons
         foreach (var member in collective.SelfAndDescendants())
         {
             if (member == collective || !member.IsPrimitive) continue;
-            var acting = member.Actions.Find(a => a.Task == task && a is { IsRequired: true, Key.Phase: NotifyPhase.None });
+            var acting = member.Transition.Actions.Find(a => a.Task == task && a is { IsRequired: true, Key.Phase: NotifyPhase.None });
             if (acting is null) continue;
             reasons.Add(new Reason(ReasonKind.MembersAct)
             {
@@ -181,7 +181,7 @@ internal sealed partial class ActionReasons
         }
         else if (action.Resource is { Parent: { IsGroup: true } group })
         {
-            var sibling = group.ChildList.SelectMany(m => m.Actions)
+            var sibling = group.ChildList.SelectMany(m => m.Transition.Actions)
                 .FirstOrDefault(a => a != action && a is { IsRunnable: false, Key.Phase: 0 });
             if (sibling is null) return;
             reasons.Add(OfOrder(ReasonKind.OrderBlocks, action, new FlagChange(ActionFlags.Runnable, sibling, IsColocation: false)));
@@ -194,7 +194,7 @@ internal sealed partial class ActionReasons
         var task = TaskNames.Base(action.Task);
         foreach (var member in collective.Primitives())
         {
-            var own = member.Actions.Find(a => a.Task == task && a.Key.Phase == NotifyPhase.None && !a.IsRunnable);
+            var own = member.Transition.Actions.Find(a => a.Task == task && a.Key.Phase == NotifyPhase.None && !a.IsRunnable);
             var found = own is not null ? ObstaclesOf(own) : WhyNotRunning(member);
             if (found.Count == 0) continue;
             reasons.Add(new Reason(ReasonKind.MembersAct) { Resource = member, Operation = own is null ? null : state.Tasks.KeyText(own) });

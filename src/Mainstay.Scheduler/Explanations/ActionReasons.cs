@@ -95,7 +95,7 @@ internal sealed partial class ActionReasons(ClusterState state, CibDocument cib,
             if (node is not null && NodeReasons.Unavailability(state, cib, node) is { } gone) reasons.Add(gone);
         }
 
-        if (resource.Active.Count > 1 || resource.IsStopUnexpected || resource.DanglingSources.Contains(node!))
+        if (resource.Active.Count > 1 || resource.Transition.IsStopUnexpected || resource.DanglingSources.Contains(node!))
         {
             reasons.Add(new Reason(ReasonKind.MultipleActive)
             {
@@ -114,13 +114,13 @@ internal sealed partial class ActionReasons(ClusterState state, CibDocument cib,
     private void AddRestartCauses(ClusterResource resource, ClusterNode node, List<Reason> reasons)
     {
         reasons.AddRange(recorder.FailuresOf(resource).Where(f => f.Node == node || f.Node == resource.RemoteNode));
-        var changed = resource.Actions.Find(a => a.Reason == "resource definition change");
+        var changed = resource.Transition.Actions.Find(a => a.Reason == "resource definition change");
         if (changed is not null || (resource.IsStartPending && ActionStore.First(resource, TaskKind.Delete, node) is not null))
         {
             reasons.Add(new Reason(ReasonKind.DefinitionChanged) { Resource = resource, Place = recorder.PlaceOf(resource.Config) });
         }
 
-        if (resource.Launcher is { } launcher && launcher.Actions.Exists(a => a is { Task: TaskKind.Stop, IsRequired: true }))
+        if (resource.Launcher is { } launcher && launcher.Transition.Actions.Exists(a => a is { Task: TaskKind.Stop, IsRequired: true }))
         {
             reasons.Add(new Reason(ReasonKind.Container) { Resource = launcher });
         }
@@ -132,7 +132,7 @@ internal sealed partial class ActionReasons(ClusterState state, CibDocument cib,
 
         if (reasons.Count == 0 && resource.IsFailed) reasons.Add(new Reason(ReasonKind.Failure) { Resource = resource, Node = node });
         if (reasons.Count == 0 && resource.IsBlocked) reasons.Add(recorder.WhyUnmanaged(resource, node));
-        if (reasons.Count == 0 && resource.Actions.Exists(a => a is { Task: TaskKind.Start, IsRequired: true }))
+        if (reasons.Count == 0 && resource.Transition.Actions.Exists(a => a is { Task: TaskKind.Start, IsRequired: true }))
         {
             reasons.Add(new Reason(ReasonKind.Restart) { Resource = resource, Node = node });
         }
@@ -225,7 +225,7 @@ internal sealed partial class ActionReasons(ClusterState state, CibDocument cib,
     {
         for (var r = action.Resource; r is not null; r = r.Parent)
         {
-            foreach (var constraint in r.ThisWith)
+            foreach (var constraint in r.Constraints.ThisWith)
             {
                 if (constraint.Primary == cause.Resource || constraint.Primary.IsAncestorOf(cause.Resource!))
                 {

@@ -209,13 +209,14 @@ internal sealed partial class ReasonRecorder
     /// <summary>The promotion score of an instance was added to the clone's score of its node.</summary>
     public void PromotionCounted(ClusterResource clone, ClusterResource instance, ClusterNode node)
     {
-        var reason = new Reason(ReasonKind.PromotionScore) { Resource = instance, Node = node, Score = instance.PromotionPriority };
+        int score = instance.Placement.PromotionPriority;
+        var reason = new Reason(ReasonKind.PromotionScore) { Resource = instance, Node = node, Score = score };
         Settle(clone, node, reason, false);
     }
 
     public void PromotionForbidden(ClusterResource clone)
     {
-        var ticket = clone.Tickets.Find(t => t.Role == Role.Promoted && t.Ticket.IsLost)!;
+        var ticket = clone.Constraints.Tickets.Find(t => t.Role == Role.Promoted && t.Ticket.IsLost)!;
         foreach (var resource in clone.SelfAndDescendants()) Compare(resource, OfTicket(ticket));
     }
 
@@ -226,8 +227,8 @@ internal sealed partial class ReasonRecorder
         var node = instance.AssignedLocation();
         var trace = _promotions[instance.Index] ??= new PromotionTrace(instance);
         trace.Node = node;
-        trace.Score = instance.PromotionPriority;
-        if (node is null || instance.PromotionPriority < 0) return;
+        trace.Score = instance.Placement.PromotionPriority;
+        if (node is null || instance.Placement.PromotionPriority < 0) return;
         trace.CloneChanges = [.. Trace(clone).Changes.Where(c => c.Node == node)];
     }
 }

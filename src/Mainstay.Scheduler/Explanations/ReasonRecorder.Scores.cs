@@ -50,7 +50,7 @@ internal sealed partial class ReasonRecorder
 
     private Reason OfEntry(ReasonKind kind, HistoryEntry entry, ClusterResource resource, ClusterNode node) => new(kind)
     {
-        Place = PlaceOf(resource.Operations.Find(o => o.Task == entry.Task && o.IntervalMs == entry.IntervalMs)?.Xml),
+        Place = PlaceOf(resource.Settings.Operations.Find(o => o.Task == entry.Task && o.IntervalMs == entry.IntervalMs)?.Xml),
         Resource = resource,
         Node = node,
         Operation = entry.Key,
@@ -118,7 +118,7 @@ internal sealed partial class ReasonRecorder
     }
 
     public void Sticks(ClusterResource resource, ClusterNode node) =>
-        AddBelow(resource, node, resource.Stickiness, Meta(ReasonKind.Stickiness, resource, "resource-stickiness"));
+        AddBelow(resource, node, resource.Settings.Stickiness, Meta(ReasonKind.Stickiness, resource, "resource-stickiness"));
 
     public void ThresholdReached(ClusterResource banned, ClusterResource resource, ClusterNode node)
     {
@@ -127,7 +127,7 @@ internal sealed partial class ReasonRecorder
         {
             Node = node,
             Value = Scores.Text(count),
-            Limit = Scores.Text(resource.MigrationThreshold),
+            Limit = Scores.Text(resource.Settings.MigrationThreshold),
         });
     }
 

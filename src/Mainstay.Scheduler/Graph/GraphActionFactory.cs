@@ -50,7 +50,7 @@ internal sealed class GraphActionFactory(ClusterState state, ConfigReader config
     public void LookUp(PlanAction action)
     {
         if (!ConcernsParameters(action)) return;
-        if (action.Resource is { HasParameterRules: false, ParameterCache: not null }) return;
+        if (action.Resource is { Settings.HasParameterRules: false, Settings.ParameterCache: not null }) return;
         config.Parameters(action.Resource!, action.Node);
     }
 
@@ -199,7 +199,7 @@ internal sealed class GraphActionFactory(ClusterState state, ConfigReader config
     private static void AddCloneMeta(AttributeMap map, ClusterResource resource, CloneSettings clone)
     {
         map["CRM_meta_globally_unique"] = resource.IsUnique ? "true" : "false";
-        map["CRM_meta_notify"] = resource.IsNotified ? "true" : "false";
+        map["CRM_meta_notify"] = resource.Settings.IsNotified ? "true" : "false";
         map["CRM_meta_clone_max"] = Text(clone.Max);
         map["CRM_meta_clone_node_max"] = Text(clone.NodeMax);
         if (!resource.IsPromotable) return;

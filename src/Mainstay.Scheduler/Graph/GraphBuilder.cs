@@ -70,8 +70,9 @@ internal sealed class GraphBuilder(ClusterState state, ConfigReader config, Acti
                 foreach (var member in resource.ChildList) AddResource(member);
                 break;
             case ResourceVariant.Clone:
-                for (int i = resource.Actions.Count - 1; i >= 0; i--) CollectiveFlags.Of(resource, resource.Actions[i], null);
-                if (resource.IsNotified) _notifications.CreateReal(resource);
+                for (int i = resource.Transition.Actions.Count - 1; i >= 0; i--) CollectiveFlags.Of(
+                    resource, resource.Transition.Actions[i], null);
+                if (resource.Settings.IsNotified) _notifications.CreateReal(resource);
                 foreach (var instance in resource.ChildList) AddResource(instance);
                 AddOwn(resource);
                 break;
@@ -94,7 +95,7 @@ internal sealed class GraphBuilder(ClusterState state, ConfigReader config, Acti
 
     private void AddOwn(ClusterResource resource)
     {
-        for (int i = resource.Actions.Count - 1; i >= 0; i--) Consider(resource.Actions[i]);
+        for (int i = resource.Transition.Actions.Count - 1; i >= 0; i--) Consider(resource.Transition.Actions[i]);
     }
 
     private void AddMaintenance()

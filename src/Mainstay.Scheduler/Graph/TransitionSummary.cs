@@ -75,7 +75,7 @@ internal sealed class TransitionSummary(ClusterState state)
         facts.Start = ActionStore.Existing(resource, new ActionKey(TaskKind.Start), facts.Next);
         var stopNode = facts.Start is { IsRunnable: true } ? facts.Current : null;
         facts.Stop = ActionStore.Existing(resource, new ActionKey(TaskKind.Stop), stopNode);
-        if (facts.Stop is null && resource.IsStopUnexpected)
+        if (facts.Stop is null && resource.Transition.IsStopUnexpected)
         {
             facts.Stop = ActionStore.Existing(resource, new ActionKey(TaskKind.Stop), null);
         }
@@ -94,7 +94,7 @@ internal sealed class TransitionSummary(ClusterState state)
         {
             Add("Migrate", resource, current, next, start, null);
         }
-        else if (resource.IsReload)
+        else if (resource.Transition.IsReload)
         {
             Add("Reload", resource, current, next, start, null);
         }
@@ -142,7 +142,7 @@ internal sealed class TransitionSummary(ClusterState state)
         {
             Add("Move", resource, current, next, stop, null);
         }
-        else if (resource.IsReload)
+        else if (resource.Transition.IsReload)
         {
             Add("Reload", resource, current, next, start, null);
         }

@@ -7,6 +7,7 @@ namespace Mainstay.Scheduler;
 /// A resource: a primitive, or a group, clone or bundle with the resources it consists of. Instances of clones are resources
 /// of their own, named <c>NAME:NUMBER</c>.
 /// </summary>
+[ChangedBy(Passes.Unpack)]
 public sealed partial class ClusterResource
 {
     internal ClusterResource(int index, string id, ResourceVariant variant, XElement config)
@@ -42,15 +43,18 @@ public sealed partial class ClusterResource
     public NvTable Meta { get; internal set; } = new();
 
     /// <summary>Role by the recorded history.</summary>
+    [ChangedBy(Passes.Unpack | Passes.Assign | Passes.Graph)]
     public Role CurrentRole { get; internal set; } = Role.Stopped;
 
     /// <summary>Role wanted or decided; Unknown until decided.</summary>
+    [ChangedBy(Passes.Unpack | Passes.Assign | Passes.Actions)]
     public Role NextRole { get; internal set; } = Role.Unknown;
 
     /// <summary>Nodes where the resource is active, in the order in which history showed it.</summary>
     public IReadOnlyList<ClusterNode> ActiveNodes => Active;
 
     /// <summary>Node the resource was assigned to, or null.</summary>
+    [ChangedBy(Passes.Assign)]
     public ClusterNode? AssignedNode
     {
         get;
@@ -62,15 +66,18 @@ public sealed partial class ClusterResource
     }
 
     /// <summary>True if the cluster may start and stop the resource.</summary>
+    [ChangedBy(Passes.Unpack | Passes.Constraints | Passes.Assign)]
     public bool IsManaged { get; internal set; } = true;
 
     /// <summary>True if a failure forbids any further action.</summary>
+    [ChangedBy(Passes.Unpack | Passes.Constraints)]
     public bool IsBlocked { get; internal set; }
 
     /// <summary>True if the resource or its node is in maintenance.</summary>
     public bool IsInMaintenance { get; internal set; }
 
     /// <summary>True if the resource's last operation failed.</summary>
+    [ChangedBy(Passes.Unpack | Passes.Actions)]
     public bool IsFailed { get; internal set; }
 
     /// <summary>True if the failure has no consequence (<c>on-fail=ignore</c>).</summary>
@@ -98,6 +105,7 @@ public sealed partial class ClusterResource
     public ClusterNode? PendingNode { get; internal set; }
 
     /// <summary>Node the resource is locked to by a shutdown, or null.</summary>
+    [ChangedBy(Passes.Unpack | Passes.Constraints)]
     public ClusterNode? LockNode { get; internal set; }
 
     /// <summary>Replicas of a bundle; empty for other resources.</summary>

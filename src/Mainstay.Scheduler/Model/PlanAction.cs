@@ -133,7 +133,7 @@ internal sealed class PlanAction
             _ => TaskKind.Notified,
         };
         if (resource is null) return;
-        resource.Actions.NoteTask(_task);
+        resource.Transition.Actions.NoteTask(_task);
         resource.Family.ActionChanges++;
     }
 
@@ -154,7 +154,7 @@ internal sealed class PlanAction
         {
             _task = value;
             if (_resource is not { } resource) return;
-            resource.Actions.NoteTask(value);
+            resource.Transition.Actions.NoteTask(value);
             resource.Family.ActionChanges++;
         }
     }
@@ -173,7 +173,7 @@ internal sealed class PlanAction
         {
             _node = value;
             if (_resource is not { } resource) return;
-            resource.Actions.NoteNode(this);
+            resource.Transition.Actions.NoteNode(this);
             resource.Family.ActionChanges++;
         }
     }

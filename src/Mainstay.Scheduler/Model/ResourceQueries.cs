@@ -34,7 +34,7 @@ internal static class ResourceQueries
         if (nodes.Count == 0) return null;
         if (resource is { MigrationSource: { } source, MigrationTarget: not null } && nodes.Contains(source)) return source;
         if (resource.MigrationSource is not null) return nodes[0];
-        if (resource.NeedsFencing) return nodes[0];
+        if (resource.Settings.NeedsFencing) return nodes[0];
         foreach (var node in nodes)
         {
             if (node.IsOnlineAndClean) return node;

@@ -50,7 +50,7 @@ internal sealed partial class ActionUpdater
     }
 
     private void EnterDependent(ClusterResource dependent, PlanAction cause, TaskKind task) =>
-        _blocks.Push(new BlockStep(cause) { Dependent = dependent, Task = task, Next = dependent.Actions.Count - 1 });
+        _blocks.Push(new BlockStep(cause) { Dependent = dependent, Task = task, Next = dependent.Transition.Actions.Count - 1 });
 
     private void BlockNextAction(BlockStep step, ClusterResource dependent)
     {
@@ -63,7 +63,7 @@ internal sealed partial class ActionUpdater
 
         for (; step.Next >= 0; step.Next--)
         {
-            var action = dependent.Actions[step.Next];
+            var action = dependent.Transition.Actions[step.Next];
             if (action.Task != step.Task || !action.IsRunnable) continue;
             action.Clear(ActionFlags.Runnable);
             reasons?.Cleared(action, ActionFlags.Runnable, step.Cause, isColocation: true);

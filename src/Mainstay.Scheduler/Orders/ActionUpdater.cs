@@ -92,7 +92,7 @@ internal sealed partial class ActionUpdater(ClusterState state, Assigner assigne
     {
         if ((relation.Flags & OrderFlags.ThenCancelsFirst) == 0 || !then.IsRequired || relation.Action.Resource is not { } resource) return;
         relation.Action.Set(ActionFlags.Optional);
-        if (relation.Action.Task == TaskKind.ReloadAgent) resource.IsReload = false;
+        if (relation.Action.Task == TaskKind.ReloadAgent) resource.Transition.IsReload = false;
     }
 
     private Changed UpdateRelation(PlanAction then, int index)
@@ -125,8 +125,8 @@ internal sealed partial class ActionUpdater(ClusterState state, Assigner assigne
         };
         if (task == TaskKind.None) return first;
         // A bundle has no such notifications itself, so that it is not remapped if its contents have (section 9.1).
-        bool isNotified = (resource.IsNotified && (resource.IsClone || resource.IsInBundle))
-            || resource.Bundle?.InnerClone?.Primitives().First().IsNotified == true;
+        bool isNotified = (resource.Settings.IsNotified && (resource.IsClone || resource.IsInBundle))
+            || resource.Bundle?.InnerClone?.Primitives().First().Settings.IsNotified == true;
         var key = isNotified ? new ActionKey(task, 0, NotifyPhase.ConfirmedPost) : new ActionKey(task);
         return ActionStore.First(resource, key, null) ?? first;
     }

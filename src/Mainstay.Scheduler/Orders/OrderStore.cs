@@ -81,17 +81,17 @@ internal sealed class OrderStore(ClusterState state)
     private void AddMigrationEquivalents(Ordering ordering)
     {
         if (ordering is not { First: { } first, Then: { } then } || first == then) return;
-        if (!first.AllowsMigration && !then.AllowsMigration) return;
+        if (!first.Settings.AllowsMigration && !then.Settings.AllowsMigration) return;
         if (first.IsAncestorOf(then) || then.IsAncestorOf(first)) return;
         if (ordering.FirstKey.Phase != NotifyPhase.None || ordering.ThenKey.Phase != NotifyPhase.None) return;
         var tasks = (ordering.FirstKey.Task, ordering.ThenKey.Task);
-        if (!then.AllowsMigration) return;
+        if (!then.Settings.AllowsMigration) return;
         var flags = OrderFlags.Ordered;
-        if (first.AllowsMigration) flags |= OrderFlags.IfFirstUnmigratable;
+        if (first.Settings.AllowsMigration) flags |= OrderFlags.IfFirstUnmigratable;
         switch (tasks)
         {
             case (TaskKind.Start, TaskKind.Start):
-                if (first.AllowsMigration) Equivalent(first, TaskKind.MigrateFrom, then, TaskKind.MigrateTo, OrderFlags.Ordered);
+                if (first.Settings.AllowsMigration) Equivalent(first, TaskKind.MigrateFrom, then, TaskKind.MigrateTo, OrderFlags.Ordered);
                 Equivalent(first, TaskKind.Start, then, TaskKind.MigrateTo, flags);
                 break;
             case (TaskKind.Stop, TaskKind.Stop):

@@ -53,8 +53,8 @@ internal sealed class ProbeOrders(ClusterState state, Assigner assigner)
     }
 
     private static bool IsRestarted(PlanAction action) => action is { Resource: { IsPrimitive: true } resource }
-        && ((action.Task == TaskKind.Start && resource.Actions.MayHaveTask(TaskKind.Stop))
-            || (action.Task == TaskKind.Promote && resource.Actions.MayHaveTask(TaskKind.Demote)));
+        && ((action.Task == TaskKind.Start && resource.Transition.Actions.MayHaveTask(TaskKind.Stop))
+            || (action.Task == TaskKind.Promote && resource.Transition.Actions.MayHaveTask(TaskKind.Demote)));
 
     private void OrderAfterProbes(ClusterResource resource)
     {

@@ -10,7 +10,7 @@ internal static class FenceCoverage
     {
         var gaps = new List<FencingGap>();
         if (!state.Options.FencingEnabled) return gaps;
-        var devices = state.AllResources.FindAll(r => r is { IsPrimitive: true, IsFenceDevice: true, IsRemoved: false });
+        var devices = state.AllResources.FindAll(r => r is { IsPrimitive: true, Settings.IsFenceDevice: true, IsRemoved: false });
         var usable = new List<ClusterResource>();
         foreach (var instances in devices.GroupBy(d => d.BaseName, StringComparer.Ordinal))
         {

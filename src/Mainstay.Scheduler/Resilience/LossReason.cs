@@ -42,7 +42,7 @@ internal static class LossReason
 
     private static (LossCause, string)? Waiting(ClusterResource resource)
     {
-        var start = resource.Actions.Find(a => a.Task == TaskKind.Start && !a.IsRunnable);
+        var start = resource.Transition.Actions.Find(a => a.Task == TaskKind.Start && !a.IsRunnable);
         var blocking = start?.Before.Find(r => r.Action is { IsRunnable: false, IsOptional: false, Resource: not null })?.Action.Resource;
         return blocking is null ? null : (LossCause.Dependency, $"it starts after {blocking.Id}, which does not run");
     }
@@ -65,8 +65,8 @@ internal static class LossReason
 
     private static (LossCause, string)? Capacity(ClusterState state, ClusterResource resource)
     {
-        if (state.Options.Placement == PlacementStrategy.Default || resource.Utilization.Count == 0) return null;
-        foreach (var (name, amount) in resource.Utilization)
+        if (state.Options.Placement == PlacementStrategy.Default || resource.Settings.Utilization.Count == 0) return null;
+        foreach (var (name, amount) in resource.Settings.Utilization)
         {
             var available = state.NodeList.FindAll(n => n.IsAvailable);
             if (available.Count == 0 || available.Exists(n => n.Utilization.GetValueOrDefault(name) >= amount)) continue;
@@ -95,7 +95,7 @@ internal static class LossReason
     {
         for (var r = resource; r is not null; r = r.Parent)
         {
-            foreach (var constraint in r.Locations)
+            foreach (var constraint in r.Constraints.Locations)
             {
                 if (constraint.Nodes.Exists(n => n.Node == node && n.Score <= -Scores.Infinity)) return $"constraint {constraint.Id}";
             }

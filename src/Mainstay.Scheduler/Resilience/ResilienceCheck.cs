@@ -133,7 +133,7 @@ public sealed class ResilienceCheck
             {
                 if (free >= 0) continue;
                 int used = state.AllResources.Where(r => r.IsPrimitive && r.AssignedNode == node)
-                    .Sum(r => r.Utilization.GetValueOrDefault(name));
+                    .Sum(r => r.Settings.Utilization.GetValueOrDefault(name));
                 found.Add(new NodeOverflow(node.Name, name, free + used, used));
             }
         }

@@ -43,7 +43,7 @@ internal sealed class ServiceCensus
     private void Add(ClusterResource primitive)
     {
         // A fence device works without running; whether it can be used is a question of its own.
-        if (primitive.IsRemoved || primitive.IsImplicit || primitive.IsFenceDevice) return;
+        if (primitive.IsRemoved || primitive.IsImplicit || primitive.Settings.IsFenceDevice) return;
         string id = NameOf(primitive);
         if (!_services.TryGetValue(id, out var count))
         {

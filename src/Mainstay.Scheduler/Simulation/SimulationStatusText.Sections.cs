@@ -45,7 +45,7 @@ internal sealed partial class SimulationStatusText
         if (count == 0) return null;
         string name = ResourceStatus.Name(resource);
         string date = lastFailure > 0 ? $" last-failure='{DateText(lastFailure)}'" : "";
-        return $"{name}: migration-threshold={resource.MigrationThreshold} fail-count={count}{date}";
+        return $"{name}: migration-threshold={resource.Settings.MigrationThreshold} fail-count={count}{date}";
     }
 
     private void WriteFailures()

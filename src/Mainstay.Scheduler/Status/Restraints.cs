@@ -37,7 +37,7 @@ public sealed record Restraints
             IsNotPromoted = target == Role.Unpromoted && resource.Top.IsPromotable,
             IsUnmanaged = !resource.IsManaged,
             LockedTo = resource.Primitives().Select(p => p.LockNode).FirstOrDefault(locked => locked is not null),
-            IsUnhealthy = node is not null && !resource.AllowsUnhealthyNodes
+            IsUnhealthy = node is not null && !resource.Settings.AllowsUnhealthyNodes
                 && CriteriaPass.HealthOf(state, node) <= -Score.InfinityValue,
         };
     }

@@ -64,9 +64,9 @@ internal sealed class ConfigReader
     public NvTable Parameters(ClusterResource resource, ClusterNode? node)
     {
         // Without rules the parameters are the same everywhere.
-        resource.HasParameterRules ??= HasRules(resource);
-        if (resource.HasParameterRules == false) node = null;
-        if (resource.ParameterCache is { } cached && cached.TryGetValue(node?.Index ?? -1, out var known)) return known;
+        resource.Settings.HasParameterRules ??= HasRules(resource);
+        if (resource.Settings.HasParameterRules == false) node = null;
+        if (resource.Settings.ParameterCache is { } cached && cached.TryGetValue(node?.Index ?? -1, out var known)) return known;
         var table = new NvTable();
         var input = node is null ? PlainInput : PlainInput with { NodeAttribute = name => node.Attributes.GetValueOrDefault(name) };
         for (var r = resource; r is not null; r = r.Parent)
@@ -74,7 +74,7 @@ internal sealed class ConfigReader
             if (!r.IsBundle) Collect(table, r.Config, "instance_attributes", input);
         }
 
-        (resource.ParameterCache ??= []).Add(node?.Index ?? -1, table);
+        (resource.Settings.ParameterCache ??= []).Add(node?.Index ?? -1, table);
         return table;
     }
 

@@ -99,7 +99,7 @@ internal static class Digests
     }
 
     /// <summary>True for the parameters of a fence device that the cluster itself uses.</summary>
-    public static bool IsOfCluster(ClusterResource resource, string name) => resource.IsFenceDevice
+    public static bool IsOfCluster(ClusterResource resource, string name) => resource.Settings.IsFenceDevice
         && (name.StartsWith("pcmk_", StringComparison.Ordinal) || name is "provides" or "stonith-timeout");
 
     private static OperationDigests Get(

@@ -30,9 +30,9 @@ internal static class FailCounts
             }
         }
 
-        if (count > 0 && resource.FailureTimeout > 0 && BlockingFailures.Exists(resource, node, only))
+        if (count > 0 && resource.Settings.FailureTimeout > 0 && BlockingFailures.Exists(resource, node, only))
         {
-            resource.FailureTimeout = 0;
+            resource.Settings.FailureTimeout = 0;
         }
 
         return (count, last);
@@ -43,7 +43,7 @@ internal static class FailCounts
         ClusterState state, ClusterResource resource, ClusterNode node, bool includeLaunched, out long last, HistoryEntry? only = null)
     {
         (int count, last) = Read(state, resource, node, only);
-        if (count > 0 && last > 0 && resource.FailureTimeout > 0 && state.Now > last + resource.FailureTimeout) count = 0;
+        if (count > 0 && last > 0 && resource.Settings.FailureTimeout > 0 && state.Now > last + resource.Settings.FailureTimeout) count = 0;
         if (!includeLaunched || resource.IsInBundle) return count;
         foreach (var launched in resource.Launched)
         {
@@ -81,7 +81,7 @@ internal static class BlockingFailures
 {
     public static bool Exists(ClusterResource resource, ClusterNode node, HistoryEntry? only)
     {
-        foreach (var op in resource.Operations)
+        foreach (var op in resource.Settings.Operations)
         {
             if (!string.Equals(op.Xml.Value("on-fail"), "block", StringComparison.OrdinalIgnoreCase)) continue;
             if (only is not null)

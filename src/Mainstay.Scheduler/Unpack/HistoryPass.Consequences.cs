@@ -131,7 +131,7 @@ internal sealed partial class HistoryPass
         }
 
         if (isActive) actions.Custom(resource, TaskKind.Stop, node, false);
-        if (resource.ReconnectInterval != 0) resource.NextRole = Role.Stopped;
+        if (resource.Settings.ReconnectInterval != 0) resource.NextRole = Role.Stopped;
     }
 
     private void MarkActive(ResourceRun run, OnFail onFail)
@@ -151,7 +151,7 @@ internal sealed partial class HistoryPass
             return;
         }
 
-        if (!resource.Actions.MayHaveTask(TaskKind.Stop)) return;
+        if (!resource.Transition.Actions.MayHaveTask(TaskKind.Stop)) return;
         foreach (var stop in ActionStore.All(resource, TaskKind.Stop, node)) stop.Set(ActionFlags.Optional);
     }
 
@@ -194,13 +194,13 @@ internal sealed partial class HistoryPass
 
     private static bool IsMultiplyActive(ClusterResource resource)
     {
-        int count = resource.NeedsFencing ? resource.Active.Count : resource.Active.Count(n => n.IsOnlineAndClean);
+        int count = resource.Settings.NeedsFencing ? resource.Active.Count : resource.Active.Count(n => n.IsOnlineAndClean);
         return count > 1;
     }
 
     private void HandleMultiplyActive(ClusterResource resource)
     {
-        switch (resource.MultipleActive)
+        switch (resource.Settings.MultipleActive)
         {
             case MultipleActivePolicy.StopOnly:
                 resource.ReplaceTableWithBans(state);
@@ -209,7 +209,7 @@ internal sealed partial class HistoryPass
             case MultipleActivePolicy.Block:
                 resource.IsManaged = false;
                 resource.IsBlocked = true;
-                if (resource.Parent is { IsClone: false, MultipleActive: MultipleActivePolicy.Block } parent)
+                if (resource.Parent is { IsClone: false, Settings.MultipleActive: MultipleActivePolicy.Block } parent)
                 {
                     foreach (var child in parent.ChildList)
                     {

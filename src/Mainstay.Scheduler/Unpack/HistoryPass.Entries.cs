@@ -190,7 +190,7 @@ internal sealed partial class HistoryPass
         bool isCleared = run.OnFail switch
         {
             OnFail.Ignore or OnFail.Demote or OnFail.Restart or OnFail.RestartContainer or OnFail.Block => true,
-            OnFail.ResetRemote => run.Resource.ReconnectInterval == 0,
+            OnFail.ResetRemote => run.Resource.Settings.ReconnectInterval == 0,
             _ => false,
         };
         if (!isCleared) return;

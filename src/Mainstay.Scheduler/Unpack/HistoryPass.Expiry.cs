@@ -8,19 +8,19 @@ internal sealed partial class HistoryPass
         var (resource, node) = (run.Resource, run.Node);
         if (entry.Status == RecordedStatus.NotInstalled) return false;
         bool isExpired = false;
-        if (resource.FailureTimeout > 0 && entry.LastChange is { } changed)
+        if (resource.Settings.FailureTimeout > 0 && entry.LastChange is { } changed)
         {
-            isExpired = state.Now >= changed + resource.FailureTimeout;
-            if (resource.ReconnectInterval != 0 && state.Options.FencingEnabled && entry.IntervalMs > 0
+            isExpired = state.Now >= changed + resource.Settings.FailureTimeout;
+            if (resource.Settings.ReconnectInterval != 0 && state.Options.FencingEnabled && entry.IntervalMs > 0
                 && resource is { IsRemoteConnection: true, RemoteNode.RemoteFenced: false })
             {
                 isExpired = false;
             }
 
             int effective = FailCounts.Effective(state, resource, node, false, out long last, entry);
-            if (effective != 0 && state.Now < last + resource.FailureTimeout + 1)
+            if (effective != 0 && state.Now < last + resource.Settings.FailureTimeout + 1)
             {
-                state.UpdateRecheck(last + resource.FailureTimeout + 1);
+                state.UpdateRecheck(last + resource.Settings.FailureTimeout + 1);
             }
         }
 
@@ -34,7 +34,7 @@ internal sealed partial class HistoryPass
                 if (effective == 0) reason = "it expired";
                 else isExpired = false;
             }
-            else if (entry.IsLastFailure && resource.ReconnectInterval != 0)
+            else if (entry.IsLastFailure && resource.Settings.ReconnectInterval != 0)
             {
                 reason = "reconnect interval is set";
             }
@@ -67,7 +67,7 @@ internal sealed partial class HistoryPass
     private void ClearFailCounts(ClusterResource resource, ClusterNode node, string reason)
     {
         var clear = FailCountClearing.Add(state, actions, resource, node, reason);
-        if (!state.Options.FencingEnabled || resource.ReconnectInterval == 0) return;
+        if (!state.Options.FencingEnabled || resource.Settings.ReconnectInterval == 0) return;
         if (state.FindNode(resource.Id) is not { } remote) return;
         var fence = Fencing.Action(state, actions, remote, null, true, null, false);
         state.Orderings.Add(new Ordering { FirstAction = fence, ThenAction = clear, Flags = OrderFlags.Ordered });

@@ -101,7 +101,7 @@ internal sealed partial class HistoryPass
     {
         resource.IsFailed = true;
         resource.StopIfFailed = true;
-        resource.AllowsMigration = false;
+        resource.Settings.AllowsMigration = false;
     }
 
     private void FailedMigrateTo(ResourceRun run, HistoryEntry entry)

@@ -151,7 +151,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         }
 
         if (chosen is null && mayUseInactive) chosen = inactive;
-        if (chosen is { NeedsFencing: false } && (!node.Online || node.Unclean) && !node.IsGuest
+        if (chosen is { Settings.NeedsFencing: false } && (!node.Online || node.Unclean) && !node.IsGuest
             && clone.Clone!.Max != state.NodeList.Count)
         {
             chosen = null;
@@ -174,7 +174,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         resource.IsRemoved = true;
         resource.InstanceNumber = -1;
         state.ResourceList.Add(resource);
-        state.HasFenceDevice |= resource.IsFenceDevice;
+        state.HasFenceDevice |= resource.Settings.IsFenceDevice;
         if (resource.IsRemoteConnection)
         {
             var node = state.FindNode(resource.Id) ?? NodesPass.AddRemote(state, resource.Id);

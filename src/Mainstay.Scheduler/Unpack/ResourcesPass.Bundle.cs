@@ -37,7 +37,7 @@ internal sealed partial class ResourcesPass
         for (int i = 0; i < settings.ReplicaCount; i++) AddReplica(bundle, layout, i);
         if (settings.InnerClone is { } clone)
         {
-            clone.IsNotified |= clone.ChildList.Exists(child => child.IsNotified);
+            clone.Settings.IsNotified |= clone.ChildList.Exists(child => child.Settings.IsNotified);
             bundle.ChildList.Add(clone);
         }
 
@@ -127,10 +127,10 @@ internal sealed partial class ResourcesPass
     private static void ImplyProperties(ClusterResource bundle, BundleReplica replica)
     {
         _ = bundle;
-        if (replica.Child is not { Utilization.Count: > 0 } child) return;
-        replica.Container.Utilization.Clear();
-        foreach (var (name, value) in child.Utilization) replica.Container.Utilization[name] = value;
-        child.Utilization.Clear();
+        if (replica.Child is not { Settings.Utilization.Count: > 0 } child) return;
+        replica.Container.Settings.Utilization.Clear();
+        foreach (var (name, value) in child.Settings.Utilization) replica.Container.Settings.Utilization[name] = value;
+        child.Settings.Utilization.Clear();
     }
 }
 

@@ -28,7 +28,7 @@ internal sealed partial class ResourcesPass
         foreach (var op in operations.Elements("op"))
         {
             if (op.Value("name") is not { } name) continue;
-            resource.Operations.Add(new OperationConfig
+            resource.Settings.Operations.Add(new OperationConfig
             {
                 Xml = op,
                 Id = op.Id(),
@@ -45,14 +45,14 @@ internal sealed partial class ResourcesPass
     {
         var meta = resource.Meta;
         resource.Priority = Score.Parse(meta["priority"]).Value;
-        resource.IsCritical = CibBoolean.Parse(meta["critical"]) ?? true;
-        resource.IsNotified = CibBoolean.IsTrue(meta["notify"]);
+        resource.Settings.IsCritical = CibBoolean.Parse(meta["critical"]) ?? true;
+        resource.Settings.IsNotified = CibBoolean.IsTrue(meta["notify"]);
         resource.IsImplicit = CibBoolean.IsTrue(meta["internal_rsc"]);
-        resource.AllowsUnhealthyNodes = CibBoolean.IsTrue(meta["allow-unhealthy-nodes"]);
-        resource.Stickiness = IsDefault(meta["resource-stickiness"]) ? 0 : Score.Parse(meta["resource-stickiness"]).Value;
-        resource.MigrationThreshold = ReadThreshold(meta["migration-threshold"]);
-        resource.FailureTimeout = Interval.ToSeconds(Interval.Parse(meta["failure-timeout"]));
-        resource.MultipleActive = meta["multiple-active"]?.ToLowerInvariant() switch
+        resource.Settings.AllowsUnhealthyNodes = CibBoolean.IsTrue(meta["allow-unhealthy-nodes"]);
+        resource.Settings.Stickiness = IsDefault(meta["resource-stickiness"]) ? 0 : Score.Parse(meta["resource-stickiness"]).Value;
+        resource.Settings.MigrationThreshold = ReadThreshold(meta["migration-threshold"]);
+        resource.Settings.FailureTimeout = Interval.ToSeconds(Interval.Parse(meta["failure-timeout"]));
+        resource.Settings.MultipleActive = meta["multiple-active"]?.ToLowerInvariant() switch
         {
             "stop_only" => MultipleActivePolicy.StopOnly,
             "block" => MultipleActivePolicy.Block,
@@ -66,15 +66,18 @@ internal sealed partial class ResourcesPass
             resource.IsPromotable = CibBoolean.IsTrue(meta["promotable"]);
         }
 
-        resource.IsFenceDevice = resource.AgentClass == "stonith";
+        resource.Settings.IsFenceDevice = resource.AgentClass == "stonith";
         resource.IsRemoteConnection = IsAgent(resource.AgentClass, "ocf") && IsAgent(resource.Provider, "pacemaker")
             && IsAgent(resource.AgentType, "remote");
-        resource.AllowsMigration = CibBoolean.Parse(meta["allow-migrate"]) ?? resource.IsRemoteConnection;
+        resource.Settings.AllowsMigration = CibBoolean.Parse(meta["allow-migrate"]) ?? resource.IsRemoteConnection;
         if (resource.IsRemoteConnection)
         {
             string? reconnect = config.Parameters(resource, null)["reconnect_interval"];
-            resource.ReconnectInterval = Interval.Parse(reconnect);
-            if (resource.ReconnectInterval != 0) resource.FailureTimeout = Interval.ToSeconds(resource.ReconnectInterval);
+            resource.Settings.ReconnectInterval = Interval.Parse(reconnect);
+            if (resource.Settings.ReconnectInterval != 0)
+            {
+                resource.Settings.FailureTimeout = Interval.ToSeconds(resource.Settings.ReconnectInterval);
+            }
         }
 
         ReadRequires(resource);
@@ -110,7 +113,7 @@ internal sealed partial class ResourcesPass
     {
         var options = state.Options;
         string? requires = resource.Meta["requires"]?.ToLowerInvariant();
-        bool needsOnlyQuorum = resource.IsFenceDevice || resource.IsRemoteConnection;
+        bool needsOnlyQuorum = resource.Settings.IsFenceDevice || resource.IsRemoteConnection;
         if (requires is not ("nothing" or "quorum" or "fencing" or "unfencing"))
         {
             if (needsOnlyQuorum) requires = "quorum";
@@ -119,10 +122,10 @@ internal sealed partial class ResourcesPass
             else requires = options.QuorumPolicy == QuorumPolicy.Ignore ? "nothing" : "quorum";
         }
 
-        if (requires == "unfencing" && (resource.IsFenceDevice || !options.FencingEnabled)) requires = "quorum";
-        resource.NeedsUnfencing = requires == "unfencing";
-        resource.NeedsFencing = requires is "fencing" or "unfencing";
-        resource.NeedsQuorum = requires == "quorum";
+        if (requires == "unfencing" && (resource.Settings.IsFenceDevice || !options.FencingEnabled)) requires = "quorum";
+        resource.Settings.NeedsUnfencing = requires == "unfencing";
+        resource.Settings.NeedsFencing = requires is "fencing" or "unfencing";
+        resource.Settings.NeedsQuorum = requires == "quorum";
     }
 
     /// <summary>The role target-role asks for, or null if it asks for nothing special (spec/scheduler-history.md section 2).</summary>

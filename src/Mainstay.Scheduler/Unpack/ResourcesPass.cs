@@ -25,7 +25,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         foreach (var resource in state.AllResources) LinkConnection(resource);
         state.ReplaceResources(MergeSort.Sort(state.ResourceList, static (a, b) => b.Priority.CompareTo(a.Priority)));
         state.Reasons?.ResourcesRead();
-        state.HasFenceDevice = state.AllResources.Exists(r => r.IsFenceDevice);
+        state.HasFenceDevice = state.AllResources.Exists(r => r.Settings.IsFenceDevice);
     }
 
     /// <summary>Unpacks one resource with everything below it; null if it is to be ignored.</summary>
@@ -93,7 +93,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
             ReadOperations(resource);
             var utilization = new NvTable();
             config.Collect(utilization, effective, "utilization");
-            foreach (var pair in utilization.Values) resource.Utilization[pair.Name] = ConfigReader.Integer(pair.Value);
+            foreach (var pair in utilization.Values) resource.Settings.Utilization[pair.Name] = ConfigReader.Integer(pair.Value);
         }
 
         return resource;
@@ -119,15 +119,15 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
 
     private void UnpackGroup(ClusterResource group, int? instance)
     {
-        group.IsOrdered = CibBoolean.Parse(group.Meta["ordered"]) ?? true;
-        group.IsColocatedGroup = CibBoolean.Parse(group.Meta["collocated"]) ?? true;
+        group.Settings.IsOrdered = CibBoolean.Parse(group.Meta["ordered"]) ?? true;
+        group.Settings.IsColocatedGroup = CibBoolean.Parse(group.Meta["collocated"]) ?? true;
         foreach (var element in group.Config.Elements("primitive"))
         {
             if (Unpack(element, group, instance) is { } member) group.ChildList.Add(member);
         }
 
         // Without members (the schema forbids it) there is nothing to be together with.
-        group.IsColocatedGroup &= group.ChildList.Count > 0;
+        group.Settings.IsColocatedGroup &= group.ChildList.Count > 0;
     }
 
     private bool IsUsableClone(ClusterResource clone)
@@ -167,7 +167,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         settings.PromotedMax = Number("promoted-max", "master-max", 1);
         settings.PromotedNodeMax = Number("promoted-node-max", "master-node-max", 1);
         clone.Clone = settings;
-        clone.IsOrdered = CibBoolean.IsTrue(meta["ordered"]);
+        clone.Settings.IsOrdered = CibBoolean.IsTrue(meta["ordered"]);
 
         bool isUnique = CibBoolean.Parse(meta["globally-unique"]) ?? settings.NodeMax > 1;
         if (isUnique && !AllPrimitives(child).All(p => ClassOf(p) is "ocf" or "stonith"))

@@ -76,7 +76,7 @@ internal static class PlanChecks
         var problems = new List<string>();
         foreach (var (resource, start) in Starts(plan))
         {
-            if (!resource.NeedsFencing) continue;
+            if (!resource.Settings.NeedsFencing) continue;
             foreach (var node in resource.Active.Where(n => n.Unclean && n.Kind == NodeKind.Cluster))
             {
                 recoveries++;

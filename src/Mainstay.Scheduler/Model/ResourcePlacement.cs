@@ -1,0 +1,24 @@
+namespace Mainstay.Scheduler;
+
+/// <summary>How far the choice of a node and a role has come.</summary>
+[ChangedBy(Passes.Assign)]
+internal sealed class ResourcePlacement
+{
+    /// <summary>Where the instances of a collective are assigned, and where they are active now.</summary>
+    public InstanceMap? AssignedInstances { get; set; }
+
+    public InstanceMap? ActiveInstances { get; set; }
+
+    public bool IsUnassigned { get; set; } = true;
+
+    public bool IsAssigning { get; set; }
+
+    public bool IsMerging { get; set; }
+
+    /// <summary>Score of the assigned node at the moment of assignment.</summary>
+    public int AssignedScore { get; set; }
+
+    public int PromotionPriority { get; set; }
+
+    public bool HasPromotionScores { get; set; }
+}
