@@ -77,11 +77,12 @@ internal sealed class FlightRecorder : IAsyncDisposable
     public void Begin(FlightStart start)
     {
         var lost = _lost + Interlocked.Exchange(ref _dropped, 0);
-        if (!_queue.Writer.TryWrite(new Item(start with { Lost = lost }, default, Input: null, [], Failure: null, Size: 0))) return;
+
+        // Before the writing task can see the start: it may fail at it at once, and that must not be wiped out.
         _isSegmentFull = false;
         _hasFailed = false;
-        _isOpen = true;
-        _lost = 0;
+        _isOpen = _queue.Writer.TryWrite(new Item(start with { Lost = lost }, default, Input: null, [], Failure: null, Size: 0));
+        _lost = _isOpen ? 0 : lost;
     }
 
     /// <summary>Records a step. Called by the loop; takes no time to speak of.</summary>
