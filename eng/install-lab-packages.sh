@@ -13,7 +13,7 @@ packages=(
     corosync-qdevice corosync-qnetd                                                # its quorum device
     faketime                                                                       # recorded command lines at their time
     libxml2-utils                                                                  # RELAX NG beside our own validator
-    zlib1g-dev binutils lintian                                                    # machine code, and the package
+    zlib1g-dev binutils lintian dpkg-repack                                        # machine code, and the package
     dbus systemd                                                                   # hosts with a real systemd
 )
 

@@ -5,24 +5,20 @@ namespace Mainstay.Lab.Tests.Package;
 /// <summary>Hosts with a real systemd on which the Debian package has taken the place of Corosync and Pacemaker.</summary>
 internal sealed class PackagedHosts : IDisposable
 {
+    public const string RemoveReference = "dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs";
+
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
 
     /// <summary>Brings the hosts up and installs a package.</summary>
     /// <param name="count">How many.</param>
     /// <param name="package">Another one than that under test.</param>
     public PackagedHosts(int count, string? package = null)
-    {
-        LabCluster.SkipWhereImpossible("systemctl", "dpkg", "nginx");
-        Assert.SkipWhen(Package is null, "MAINSTAY_PACKAGE does not name a package (eng/package.sh builds one)");
-        Lab = LabCluster.Up("package", count, "--init", "systemd");
-        Lab.Shell("all", $"""
-            set -e
-            for i in $(seq 600); do busctl --system list >/dev/null 2>&1 && break; sleep 0.05; done
-            rm -rf /var/lib/mainstay /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf
-            dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs
-            dpkg --install {package ?? Package}
-            """);
-    }
+        : this(Up(count)) => Run($"{RemoveReference}; dpkg --install {package ?? Package}", "all");
+
+    private PackagedHosts(LabCluster lab) => Lab = lab;
+
+    /// <summary>Hosts that still have Corosync and Pacemaker.</summary>
+    public static PackagedHosts BeforeInstallation(int count) => new(Up(count));
 
     /// <summary>The package under test.</summary>
     public static string? Package => Environment.GetEnvironmentVariable("MAINSTAY_PACKAGE");
@@ -43,4 +39,16 @@ internal sealed class PackagedHosts : IDisposable
     });
 
     public void Dispose() => Lab.Dispose();
+
+    private static LabCluster Up(int count)
+    {
+        LabCluster.SkipWhereImpossible("systemctl", "dpkg", "nginx");
+        Assert.SkipWhen(Package is null, "MAINSTAY_PACKAGE does not name a package (eng/package.sh builds one)");
+        var lab = LabCluster.Up("package", count, "--init", "systemd");
+        lab.Shell("all", """
+            for i in $(seq 600); do busctl --system list >/dev/null 2>&1 && break; sleep 0.05; done
+            rm -rf /var/lib/mainstay /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf
+            """);
+        return lab;
+    }
 }
