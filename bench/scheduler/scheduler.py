@@ -178,9 +178,8 @@ def versions():
 
 
 def write_document(rows, args):
-    options = " --quick" if args.quick else ""
-    stamp = "Measured %s with `bench/scheduler/scheduler.py%s --repeat %d --write`. \"cut\": more than %d s of processor time." % (
-        datetime.date.today().isoformat(), options, args.repeat, args.limit)
+    stamp = "Measured %s with `bench/scheduler/scheduler.py %s`. \"cut\": more than %d s of processor time." % (
+        datetime.date.today().isoformat(), " ".join(sys.argv[1:]), args.limit)
     kinds = "\n".join("* %s: %s" % (k, KINDS[k][0]) for k in dict.fromkeys(r["kind"] for r in rows))
     parts = [stamp, kinds, table(rows)]
     if growth(rows):
