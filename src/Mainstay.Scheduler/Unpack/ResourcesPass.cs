@@ -146,6 +146,15 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
     private static IEnumerable<XElement> AllPrimitives(XElement element) =>
         element.Name.LocalName == "primitive" ? [element] : element.Elements("primitive");
 
+    /// <summary>A primitive that is not unique by its own word, or its group's, forces nothing on its clone.</summary>
+    private bool IsSaidToBeAnonymous(XElement primitive, XElement cloned)
+    {
+        var meta = new NvTable();
+        config.Collect(meta, primitive, "meta_attributes", config.PlainInput);
+        config.Collect(meta, cloned, "meta_attributes", config.PlainInput);
+        return CibBoolean.Parse(meta["globally-unique"]) == false;
+    }
+
     private bool UnpackClone(ClusterResource clone)
     {
         var child = clone.Config.Elements().First(e => e.Name.LocalName is "primitive" or "group");
@@ -170,7 +179,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         clone.Settings.IsOrdered = CibBoolean.IsTrue(meta["ordered"]);
 
         bool isUnique = CibBoolean.Parse(meta["globally-unique"]) ?? settings.NodeMax > 1;
-        if (isUnique && !AllPrimitives(child).All(p => ClassOf(p) is "ocf" or "stonith"))
+        if (isUnique && !AllPrimitives(child).All(p => ClassOf(p) is "ocf" or "stonith" || IsSaidToBeAnonymous(p, child)))
         {
             isUnique = false;
             settings.IsForcedAnonymous = true;

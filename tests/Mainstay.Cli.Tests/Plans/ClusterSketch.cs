@@ -134,7 +134,12 @@ internal sealed class ClusterSketch
             .. name.StartsWith("migrate", StringComparison.Ordinal) ? (string[])["migrate_source=n1", "migrate_target=n2"] : []]);
     }
 
-    private static string[] Agent(string id) => id == "fence" ? ["class=stonith", "type=fence_dummy"] : ["class=ocf", "provider=test", "type=Service"];
+    private static string[] Agent(string id) => id switch
+    {
+        "fence" => ["class=stonith", "type=fence_dummy"],
+        "script" => ["class=lsb", "type=script"],
+        _ => ["class=ocf", "provider=test", "type=Service"],
+    };
 
     private XElement Last(string name) => _cib.Descendants(name).Last();
 
