@@ -44,7 +44,8 @@ public sealed class PackageTests
         Assert.NotEqual(server, hosts.Run(WebServer));
 
         hosts.Run("dpkg --purge corosync pacemaker; mainstay-ring --check");
-        hosts.Run("dpkg --remove mainstay");
+        Assert.DoesNotContain("resource-agents-paf", hosts.Lab.Try("n1", "apt-get", "check").Output);
+        hosts.Run("dpkg --force-depends --remove mainstay");
         Assert.Equal("", hosts.Lab.Try("n1", "pgrep", "-l", "nginx|mainstay").Output);
         hosts.Run("test -e /var/lib/mainstay/cib/cib.xml; dpkg --purge mainstay; test ! -e /var/lib/mainstay");
         Assert.Equal("", hosts.Run("dpkg-divert --list 'mainstay*'"));
