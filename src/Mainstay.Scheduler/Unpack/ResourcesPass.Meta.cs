@@ -69,7 +69,8 @@ internal sealed partial class ResourcesPass
         resource.Settings.IsFenceDevice = resource.AgentClass == "stonith";
         resource.IsRemoteConnection = IsAgent(resource.AgentClass, "ocf") && IsAgent(resource.Provider, "pacemaker")
             && IsAgent(resource.AgentType, "remote");
-        resource.Settings.AllowsMigration = CibBoolean.Parse(meta["allow-migrate"]) ?? resource.IsRemoteConnection;
+        resource.Settings.AllowsMigration = CibBoolean.Parse(meta["allow-migrate"])
+            ?? (resource.IsRemoteConnection && !meta.Contains("container"));
         if (resource.IsRemoteConnection)
         {
             string? reconnect = config.Parameters(resource, null)["reconnect_interval"];

@@ -137,6 +137,7 @@ internal sealed class ClusterSketch
     private static string[] Agent(string id) => id switch
     {
         "fence" => ["class=stonith", "type=fence_dummy"],
+        "guest" => ["class=ocf", "provider=pacemaker", "type=remote"],
         "script" => ["class=lsb", "type=script"],
         _ => ["class=ocf", "provider=test", "type=Service"],
     };
