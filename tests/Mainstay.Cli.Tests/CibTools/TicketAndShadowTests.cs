@@ -71,6 +71,7 @@ public sealed class TicketAndShadowTests : IDisposable
         Assert.Equal(1, run.Run("crm_shadow", "-d"));
         Assert.Contains("gamma", run.Out, StringComparison.Ordinal);
         Assert.DoesNotContain("gamma", run.Cib, StringComparison.Ordinal);
+        Assert.Equal(0, run.Run("mainstay", "explain", "node", "gamma"));
 
         Assert.Equal(64, run.Run("crm_shadow", "-C", "trial"));
         Assert.Equal(0, run.Run("crm_shadow", "-C", "trial", "--force"));

@@ -45,7 +45,7 @@ public sealed class PackageTests
 
         hosts.Run("dpkg --purge corosync pacemaker; mainstay-ring --check");
         Assert.DoesNotContain("resource-agents-paf", hosts.Lab.Try("n1", "apt-get", "check").Output);
-        hosts.Run("dpkg --force-depends --remove mainstay");
+        hosts.Run("dpkg --remove resource-agents-paf mainstay");
         Assert.Equal("", hosts.Lab.Try("n1", "pgrep", "-l", "nginx|mainstay").Output);
         hosts.Run("test -e /var/lib/mainstay/cib/cib.xml; dpkg --purge mainstay; test ! -e /var/lib/mainstay");
         Assert.Equal("", hosts.Run("dpkg-divert --list 'mainstay*'"));
@@ -111,6 +111,19 @@ public sealed class PackageTests
         hosts.Run("systemctl start --no-block almost-off.target");
         await hosts.UntilAsync("test -s /var/tmp/users-of-storage");
         Assert.Equal("0", hosts.Run("cat /var/tmp/users-of-storage"));
+    }
+
+    [Fact]
+    public async Task The_settings_of_Pacemaker_are_heeded_or_named()
+    {
+        using var hosts = Alone();
+        hosts.Run("printf 'PCMK_node_start_state=standby\\nPCMK_fail_fast=yes\\n' >/etc/default/pacemaker; systemctl restart mainstay-manager");
+
+        await hosts.UntilAsync("crm_attribute -N n1 -n standby -Gq | grep -x on && crm_resource --wait");
+        await hosts.UntilAsync("journalctl -p warning | grep 'PCMK_fail_fast=yes has no effect'");
+        Assert.Equal("", hosts.Lab.Try("n1", "pgrep", "nginx").Output);
+        hosts.Run("pcs node unstandby n1");
+        await hosts.UntilAsync(IsServed);
     }
 
     /// <summary>From the package that <c>MAINSTAY_OLD_PACKAGE</c> names, else from the same.</summary>
