@@ -70,8 +70,8 @@ internal sealed class GraphBuilder(ClusterState state, ConfigReader config, Acti
                 foreach (var member in resource.ChildList) AddResource(member);
                 break;
             case ResourceVariant.Clone:
-                for (int i = resource.Transition.Actions.Count - 1; i >= 0; i--) CollectiveFlags.Of(
-                    resource, resource.Transition.Actions[i], null);
+                var own = resource.Transition.Actions;
+                for (int i = own.Count - 1; i >= 0; i--) CollectiveFlags.Of(resource, own[i], null);
                 if (resource.Settings.IsNotified) _notifications.CreateReal(resource);
                 foreach (var instance in resource.ChildList) AddResource(instance);
                 AddOwn(resource);
