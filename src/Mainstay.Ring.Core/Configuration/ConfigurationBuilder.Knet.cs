@@ -112,9 +112,16 @@ internal sealed partial class ConfigurationBuilder
         return (interval, timeout, pongs);
     }
 
-    // The parser has refused every other name.
-    private CompressionModel ReadCompression() =>
-        Enum.TryParse(Text("totem.knet_compression_model", "none"), ignoreCase: true, out CompressionModel model) ? model : default;
+    // A value that is set in the running map has not been through the parser.
+    private CompressionModel ReadCompression()
+    {
+        var name = Text("totem.knet_compression_model", "none");
+        if (Enum.TryParse(name, ignoreCase: true, out CompressionModel model) && char.IsAsciiLetterLower(name[0])) return model;
+        Refuse(
+            $"knet_compression_model {name} does not exist: use none, zlib, lz4, lz4hc, lzo2, lzma, bzip2 or zstd",
+            LineOf("totem.knet_compression_model"));
+        return CompressionModel.None;
+    }
 
     private CryptoSettings ReadCrypto(RingTransport transport)
     {
