@@ -15,6 +15,7 @@ packages=(
     libxml2-utils                                                                  # RELAX NG beside our own validator
     zlib1g-dev binutils lintian dpkg-repack                                        # machine code, and the package
     dbus systemd                                                                   # hosts with a real systemd
+    pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates
 )
 
 missing=()

@@ -77,6 +77,9 @@ public sealed record AgentParameter
     /// <summary>Marked as a secret.</summary>
     public bool IsPrivate { get; init; }
 
+    /// <summary>Marked as one that few need.</summary>
+    public bool IsAdvanced { get; init; }
+
     /// <summary>Marked as deprecated.</summary>
     public bool IsDeprecated { get; init; }
 

@@ -88,6 +88,7 @@ public static class AgentMetadataReader
             UniqueGroup = Attribute(element, "unique-group"),
             IsReloadable = Flag(element, "reloadable"),
             IsPrivate = Flag(element, "private"),
+            IsAdvanced = Flag(element, "advanced"),
             IsDeprecated = Flag(element, "deprecated") || element.Element("deprecated") is not null,
             Obsoletes = Attribute(element, "obsoletes"),
             Type = content is not null && Attribute(content, "type") is { Length: > 0 } type ? type : "string",

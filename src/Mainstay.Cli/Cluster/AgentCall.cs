@@ -17,6 +17,20 @@ internal static class AgentCall
         return await executor.Results.ReadAsync(cancellation).ConfigureAwait(false);
     }
 
+    /// <summary>Runs any action of a fence agent.</summary>
+    public static FenceResult Run(ToolContext context, string agent, IReadOnlyDictionary<string, string> parameters, DeviceCall call)
+    {
+        return AskAsync().GetAwaiter().GetResult();
+
+        async Task<FenceResult> AskAsync()
+        {
+            await using var runtime = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(context) });
+            var fencer = new LocalFencer(runtime);
+            fencer.Register(call.DeviceId, agent, parameters, FenceDeviceOrigin.Api);
+            return await fencer.RunAsync(call, context.Cancellation).ConfigureAwait(false);
+        }
+    }
+
     private static async Task<ActionResult> RunAsync(ToolContext context, ResourceAction action)
     {
         await using var runtime = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(context) });

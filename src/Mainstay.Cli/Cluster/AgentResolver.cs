@@ -42,7 +42,8 @@ internal static class AgentResolver
 
     private static AgentId Parse(string text)
     {
-        if (AgentId.TryParse(text, out var agent) && agent.Standard != AgentStandard.Unknown)
+        if (AgentId.TryParse(text, out var agent) && agent.Standard != AgentStandard.Unknown
+            && (agent.Standard is AgentStandard.Systemd or AgentStandard.Service || !agent.Type.Contains(':', StringComparison.Ordinal)))
         {
             return agent;
         }

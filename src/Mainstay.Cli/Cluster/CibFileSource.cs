@@ -27,6 +27,9 @@ internal sealed class CibFileSource(ToolContext context, string file) : CibSourc
     public override void Write(XDocument original, XDocument changed)
     {
         if (file == InputFile.StandardInput) throw new CommandFailure("a CIB on standard input cannot be changed: name a file");
+
+        // Automation compares checksums to learn whether anything has changed.
+        if (XNode.DeepEquals(original, changed) && File.Exists(file)) return;
         CibXml.BumpVersion(original, changed);
         try
         {

@@ -44,4 +44,13 @@ internal static class Json
 
         return System.Text.Encoding.UTF8.GetString(stream.ToArray());
     }
+
+    /// <summary>The document in one line, with a blank after commas and colons.</summary>
+    public static string Line(JsonNode? node) => node switch
+    {
+        null => "null",
+        JsonObject members => $"{{{string.Join(", ", members.Select(member => $"{Line(member.Key)}: {Line(member.Value)}"))}}}",
+        JsonArray items => $"[{string.Join(", ", items.Select(Line))}]",
+        _ => Print(node),
+    };
 }

@@ -93,8 +93,8 @@ internal sealed class ToolContext
         where T : class => StandIns.OfType<T>().FirstOrDefault();
 
     /// <summary>The same context under another tool's name (a tool that calls another one).</summary>
-    public ToolContext WithName(string invokedName) =>
-        new(invokedName, Out, () => Error, () => In, Environment, () => Terminal, () => Cancellation)
+    public ToolContext WithName(string invokedName, TextWriter? output = null) =>
+        new(invokedName, output ?? Out, () => Error, () => In, Environment, () => Terminal, () => Cancellation)
         {
             StandIns = StandIns,
             Clock = Clock,

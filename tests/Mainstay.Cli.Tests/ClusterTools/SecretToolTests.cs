@@ -65,7 +65,7 @@ public sealed class SecretToolTests
         using var manager = Start("lrm://");
         using var run = ToolRun.OnSocket(manager.SocketPath);
         Assert.Equal(0, run.Run("pcs", "stonith", "config"));
-        Assert.Contains("passwd=lrm://", run.Out, StringComparison.Ordinal);
+        Assert.Contains("Secret Attributes:\n      passwd\n", run.Out, StringComparison.Ordinal);
         Assert.Equal(0, run.Run("pcs", "stonith", "config", "--show-secrets"));
         Assert.Contains(Value, run.Out, StringComparison.Ordinal);
     }

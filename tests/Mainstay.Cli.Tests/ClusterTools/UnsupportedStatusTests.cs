@@ -22,7 +22,7 @@ public sealed class UnsupportedStatusTests
     [InlineData("add-guest", "guest", "vm", "resource 'vm' is a guest node (remote-node=guest)")]
     public void The_commands_for_such_nodes_say_what_to_do_instead(string command, string first, string second, string expected)
     {
-        using var run = ToolRun.OnFile();
+        using var run = ToolRun.OnSocket("/nonexistent/manager.sock");
         Assert.Equal(1, run.Run("pcs", "cluster", "node", command, first, second));
         Assert.Contains(expected, run.Error, StringComparison.Ordinal);
     }

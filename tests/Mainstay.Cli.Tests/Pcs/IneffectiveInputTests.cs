@@ -135,10 +135,11 @@ public sealed class IneffectiveInputTests : IDisposable
     }
 
     [Fact]
-    public void The_old_way_to_set_a_default_is_answered_with_the_new_one()
+    public void The_old_way_to_set_a_default_works_for_the_automation_that_has_it()
     {
         using var run = ToolRun.OnFile();
-        Assert.Equal(1, run.Run("pcs", "resource", "op", "defaults", "timeout=60"));
-        Assert.Contains("'pcs resource op defaults update timeout=60'", run.Error);
+        Assert.Equal(0, run.Run("pcs", "resource", "op", "defaults", "timeout=60"));
+        Assert.Equal(0, run.Run("pcs", "resource", "op", "defaults"));
+        Assert.Contains("timeout=60", run.Out);
     }
 }

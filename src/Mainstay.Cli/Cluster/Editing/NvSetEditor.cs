@@ -57,6 +57,16 @@ internal static class NvSetEditor
         }
     }
 
+    /// <summary>As <see cref="Set"/>, but a new block comes before all else in its owner.</summary>
+    public static void SetInFront(XElement owner, string kind, IEnumerable<KeyValuePair<string, string>> pairs, IdPool ids)
+    {
+        var wasThere = Find(owner, kind) is not null;
+        Set(owner, kind, pairs, ids);
+        if (wasThere || Find(owner, kind) is not { } made) return;
+        made.Remove();
+        owner.AddFirst(made);
+    }
+
     /// <summary>A pair with its usual id.</summary>
     public static XElement Pair(string blockId, string name, string value, IdPool ids) =>
         new(

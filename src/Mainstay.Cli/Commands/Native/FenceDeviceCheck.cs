@@ -1,5 +1,6 @@
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
+using Mainstay.Cli.Cluster;
 
 namespace Mainstay.Cli.Commands.Native;
 
@@ -34,17 +35,9 @@ internal static class FenceDeviceCheck
 
     /// <summary>Runs an action of the agent.</summary>
     public static FenceResult Ask(ToolContext context, FenceDevice device, string action, int timeoutMs) =>
-        AskAsync(context, device, action, timeoutMs).GetAwaiter().GetResult();
+        AgentCall.Run(
+            context, device.Agent, device.Parameters, new DeviceCall { DeviceId = device.Id, Action = action, TimeoutMs = timeoutMs > 0 ? timeoutMs : TimeoutMs });
 
     /// <summary>Why it failed.</summary>
     public static string Reason(FenceResult result) => result.Reason.Length > 0 ? result.Reason : $"exit status {result.ExitStatus}";
-
-    private static async Task<FenceResult> AskAsync(ToolContext context, FenceDevice device, string action, int timeoutMs)
-    {
-        await using var runtime = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(context) });
-        var fencer = new LocalFencer(runtime);
-        fencer.Register(device.Id, device.Agent, device.Parameters, FenceDeviceOrigin.Api);
-        var request = new DeviceCall { DeviceId = device.Id, Action = action, TimeoutMs = timeoutMs > 0 ? timeoutMs : TimeoutMs };
-        return await fencer.RunAsync(request, context.Cancellation).ConfigureAwait(false);
-    }
 }

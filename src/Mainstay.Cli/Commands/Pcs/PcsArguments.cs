@@ -89,10 +89,17 @@ internal static class PcsArguments
 
     /// <summary>The message about unknown option names.</summary>
     public static string InvalidOptions(IReadOnlyList<string> bad, IReadOnlyCollection<string> allowed, string what) =>
-        $"invalid {what}option{(bad.Count > 1 ? "s" : "")}: {Quoted(bad)}, allowed options are: {Quoted(allowed)}"
+        $"invalid {what}option{(bad.Count > 1 ? "s:" : "")} {Quoted(bad)}, allowed options are: {Quoted(allowed)}"
         + (bad.Count == 1 ? Suggestion.For(bad[0], allowed) : "");
 
     /// <summary>Words in quotes, sorted, separated by commas.</summary>
     public static string Quoted(IEnumerable<string> words) =>
         string.Join(", ", words.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).Select(w => $"'{w}'"));
+
+    /// <summary>Pairs in the order of their names, in which new ones are written.</summary>
+    public static IEnumerable<KeyValuePair<string, string>> ByName(this IEnumerable<KeyValuePair<string, string>> pairs) =>
+        pairs.OrderBy(pair => pair.Key, StringComparer.Ordinal);
+
+    /// <summary>Whether a word is of the form <c>key=value</c>.</summary>
+    public static bool IsPair(string word) => word.Contains('=', StringComparison.Ordinal);
 }

@@ -21,6 +21,9 @@ internal sealed record PcsCommand(
     /// <summary>The first spelling of the words.</summary>
     public string Name => string.Join(' ', Pattern.Select(p => p[0]));
 
+    /// <summary>Whether it changes the CIB.</summary>
+    public bool IsEdit => Options.Contains("dry-run", StringComparison.Ordinal);
+
     /// <summary>Whether the words begin a command line.</summary>
     public bool Matches(IReadOnlyList<string> line) =>
         line.Count >= Pattern.Length && Pattern.Index().All(p => p.Item.Contains(line[p.Index], StringComparer.Ordinal));

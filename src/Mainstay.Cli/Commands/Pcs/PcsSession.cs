@@ -3,6 +3,8 @@ using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Scheduler;
+
+using CibDocument = Mainstay.Cib.CibDocument;
 using IneffectiveSettings = Mainstay.Cib.IneffectiveSettings;
 using UnsupportedResource = Mainstay.Cib.UnsupportedResource;
 
@@ -41,6 +43,15 @@ internal sealed class PcsSession
     /// <summary>The other commands.</summary>
     public required Toolbox Toolbox { get; init; }
 
+    /// <summary>Whether the command changes the CIB, so that a missing file of <c>-f</c> is one to be made.</summary>
+    public bool MayCreateFile { get; init; }
+
+    /// <summary>
+    /// Whether the program was called as <c>pcs</c>. It then refuses what pcs refuses; as <c>mainstay</c> it keeps taking the forms and
+    /// printing the JSON members of its first release.
+    /// </summary>
+    public bool IsPcs => Context.InvokedName == "pcs";
+
     /// <summary>Whether the command works on the running cluster.</summary>
     public bool IsLive => Store.IsLive;
 
@@ -51,7 +62,9 @@ internal sealed class PcsSession
         {
             if (_cib is null)
             {
-                _original = Store.Read();
+                var isNew = MayCreateFile && Options.CibFile is { } file and not InputFile.StandardInput && !Path.Exists(file);
+                if (isNew) Warn($"'{Options.CibFile}' does not exist: beginning with an empty configuration");
+                _original = isNew ? new XDocument(CibDocument.CreateEmpty().Xml) : Store.Read();
                 _cib = new XDocument(_original);
             }
 
@@ -86,6 +99,12 @@ internal sealed class PcsSession
         List<string> dates = [.. ineffective.Where(one => one.Element == "date_expression").Select(one => $"{one.Message}: {one.Advice}")];
         if (dates.Count > 0) throw new CommandFailure(dates);
         foreach (var setting in ineffective) Warn(setting.ToString());
+        if (SchemaFit.Apply(_original, Cib)) Info($"CIB has been upgraded to the schema {Cib.Root!.Text("validate-with")}.");
+        if (!IsLive && SchemaFit.NewErrors(_original, Cib) is { Count: > 0 } invalid)
+        {
+            throw new CommandFailure([.. invalid.Select(error => "Unable to update cib: " + error)]);
+        }
+
         if (Options.Has("dry-run"))
         {
             Out.Write(CibDifference.Describe(_original!, Cib));
@@ -149,6 +168,27 @@ internal sealed class PcsSession
         }
 
         Warn(message);
+    }
+
+    /// <summary>An error for <c>pcs</c>, a warning for <c>mainstay</c> (<see cref="IsPcs"/>).</summary>
+    public void RefuseAsPcs(string message, int exitCode = 1)
+    {
+        if (IsPcs) throw new CommandFailure(message, exitCode);
+        Warn(message);
+    }
+
+    /// <summary>Prints lines.</summary>
+    /// <returns>The exit code.</returns>
+    public int Print(IEnumerable<string> lines)
+    {
+        Out.Write(string.Concat(lines.Select(line => line + "\n")));
+        return 0;
+    }
+
+    /// <summary>Refuses <c>--full</c> beside a format that has everything anyway.</summary>
+    public void CheckFullAgainstFormat()
+    {
+        if (Options.Has("full") && OutputFormat != "text") RefuseAsPcs($"option '--full' is not compatible with '{OutputFormat}' output format.");
     }
 
     /// <summary>A resource by id.</summary>

@@ -29,8 +29,7 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
 
     private static int PrintVersion(ToolContext context, PcsOptions options)
     {
-        context.Out.WriteLine(context.InvokedName == "pcs" ? $"0.12.3 (Mainstay {ProductVersion.Text})"
-            : $"Mainstay {ProductVersion.Text}");
+        context.Out.WriteLine(context.InvokedName == "pcs" ? "0.12.3" : $"Mainstay {ProductVersion.Text}");
         if (options.Has("full"))
         {
             context.Out.WriteLine(PcsCapabilities.Text);
@@ -67,12 +66,13 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         var rest = command is null ? words : words[command.Pattern.Length..];
         if (command is null || (command.IsGroup && rest.Count > 0))
         {
-            return Unknown(context, table, words, command);
+            return Unknown(context, table, words);
         }
 
         options.CheckAgainst(command.Options);
         try
         {
+            if (command.Usage.Length == 0 && rest.Count > 0 && context.InvokedName == "pcs") throw new UsageFailure($"unexpected '{rest[0]}'");
             return RunOnPresentCib(command, context, options, rest);
         }
         catch (UsageFailure failure)
@@ -96,7 +96,7 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         const int Overtaken = 103;
         for (var tries = 1; ; tries++)
         {
-            var session = new PcsSession(context, options) { Toolbox = toolbox };
+            var session = new PcsSession(context, options) { Toolbox = toolbox, MayCreateFile = command.IsEdit };
             try
             {
                 return command.Run(session, words);
@@ -108,7 +108,7 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         }
     }
 
-    private static int Unknown(ToolContext context, IReadOnlyList<PcsCommand> table, List<string> words, PcsCommand? group)
+    private static int Unknown(ToolContext context, IReadOnlyList<PcsCommand> table, List<string> words)
     {
         if (PcsRemovedCommands.ReplacementOf(words) is { } replacement)
         {
@@ -116,17 +116,11 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
                 $"This command has been removed. Please use '{context.InvokedName} {replacement}' instead.");
         }
 
-        var depth = group?.Pattern.Length ?? 1;
+        var depth = table.Max(command => command.Pattern.Zip(words).TakeWhile(pair => pair.First.Contains(pair.Second)).Count());
         if (words.Count <= depth)
         {
-            context.Error.Write(PcsUsage.Of(context.InvokedName, table));
+            context.Error.Write(PcsUsage.Of(context.InvokedName, table, words));
             return 1;
-        }
-
-        if (words[depth - 1] == "defaults" && words[depth].Contains('=', StringComparison.Ordinal))
-        {
-            string[] update = [context.InvokedName, .. words[..depth], "update", .. words[depth..]];
-            throw new CommandFailure($"This command has been removed. Please use '{string.Join(' ', update)}' instead.");
         }
 
         var known = table.Where(c => c.Pattern.Length > depth && c.Pattern[..depth].Index().All(p => p.Item.Contains(words[p.Index])))

@@ -19,10 +19,10 @@ internal static class ConstraintText
     ];
 
     /// <summary>All blocks of the kinds asked for; empty ones are left out.</summary>
-    public static IEnumerable<string> Blocks(IEnumerable<XElement> constraints, bool withIds, string? kind = null)
+    public static IEnumerable<string> Blocks(IEnumerable<XElement> constraints, bool withIds, DateTimeOffset now)
     {
         var all = constraints.ToList();
-        foreach (var (element, heading) in s_kinds.Where(k => kind is null || k.Element == kind))
+        foreach (var (element, heading) in s_kinds)
         {
             var simple = all.Where(e => e.Name == element && e.Element("resource_set") is null).ToList();
             var sets = all.Where(e => e.Name == element && e.Element("resource_set") is not null).ToList();
@@ -34,7 +34,7 @@ internal static class ConstraintText
                 }
 
                 yield return title;
-                foreach (var line in members.SelectMany(m => Lines(m, withIds)))
+                foreach (var line in members.SelectMany(m => Lines(m, withIds, now)))
                 {
                     yield return "  " + line;
                 }
@@ -43,7 +43,7 @@ internal static class ConstraintText
     }
 
     /// <summary>The lines of one constraint.</summary>
-    public static IEnumerable<string> Lines(XElement e, bool withIds)
+    public static IEnumerable<string> Lines(XElement e, bool withIds, DateTimeOffset? now = null)
     {
         if (e.Element("resource_set") is not null)
         {
@@ -52,15 +52,15 @@ internal static class ConstraintText
 
         return e.Name.LocalName switch
         {
-            "rsc_location" => Location(e, withIds),
+            "rsc_location" => Location(e, withIds, now),
             "rsc_colocation" => WithOptions(
-                $"{Member(e.Text("rsc-role"), e.Text("rsc"))} with {Member(e.Text("with-rsc-role"), e.Text("with-rsc"))}", e, withIds),
+                $"{Member(e.Shown("rsc-role"), e.Text("rsc"))} with {Member(e.Shown("with-rsc-role"), e.Text("with-rsc"))}", e, withIds),
             "rsc_order" => WithOptions(
                 $"{e.Text("first-action") ?? "start"} resource '{e.Text("first")}' then "
                     + $"{e.Text("then-action") ?? e.Text("first-action") ?? "start"} resource '{e.Text("then")}'",
                 e,
                 withIds),
-            "rsc_ticket" => WithOptions($"{Member(e.Text("rsc-role"), e.Text("rsc"))} depends on ticket '{e.Text("ticket")}'", e, withIds),
+            "rsc_ticket" => WithOptions($"{Member(e.Shown("rsc-role"), e.Text("rsc"))} depends on ticket '{e.Text("ticket")}'", e, withIds),
             _ => [e.Name.LocalName + Id(e, withIds)],
         };
     }
@@ -69,7 +69,7 @@ internal static class ConstraintText
     public static string Target(XElement location)
     {
         var target = location.Text("rsc-pattern") is { } pattern ? $"resource pattern '{pattern}'" : $"resource '{location.Text("rsc")}'";
-        return location.Text("role") is { } role ? $"{role} {target}" : target;
+        return location.Shown("role") is { } role ? $"{role} {target}" : target;
     }
 
     /// <summary>A score without its sign, and whether it is negative.</summary>
@@ -82,7 +82,7 @@ internal static class ConstraintText
     /// <summary> <c> (id: ID)</c> where ids are wanted.</summary>
     public static string Id(XElement e, bool withIds) => withIds ? $" (id: {e.Id()})" : "";
 
-    private static IEnumerable<string> Location(XElement e, bool withIds)
+    private static IEnumerable<string> Location(XElement e, bool withIds, DateTimeOffset? now)
     {
         if (e.Element("rule") is not null)
         {
@@ -93,7 +93,7 @@ internal static class ConstraintText
             }
 
             yield return "  Rules:";
-            foreach (var line in e.Elements("rule").SelectMany(r => RuleText.Lines(r, withIds)))
+            foreach (var line in e.Elements("rule").SelectMany(r => RuleText.Lines(r, withIds, now)))
             {
                 yield return "    " + line;
             }
@@ -132,7 +132,7 @@ internal static class ConstraintText
         {
             yield return withIds ? $"  Resource Set: {set.Id()}" : "  Resource Set:";
             yield return $"    Resources: {string.Join(", ", set.Elements("resource_ref").Select(r => $"'{r.Id()}'"))}";
-            var setOptions = string.Join(' ', set.Attributes().Where(a => a.Name != "id").Select(a => $"{a.Name}={a.Value}"));
+            var setOptions = ShownAttributes.Words(ShownAttributes.Of(set, "id"));
             if (setOptions.Length > 0)
             {
                 yield return "    " + setOptions;
@@ -141,8 +141,7 @@ internal static class ConstraintText
     }
 
     /// <summary>The options of a constraint that its first line does not tell.</summary>
-    public static string Options(XElement e) =>
-        string.Join(' ', e.Attributes().Where(a => !s_named.Contains(a.Name.LocalName)).Select(a => $"{a.Name}={a.Value}"));
+    public static string Options(XElement e) => ShownAttributes.Words(ShownAttributes.Of(e, s_named));
 
     private static string Member(string? role, string? resource) =>
         role is null ? $"resource '{resource}'" : $"{role} resource '{resource}'";

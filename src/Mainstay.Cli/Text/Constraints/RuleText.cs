@@ -7,33 +7,13 @@ namespace Mainstay.Cli.Text.Constraints;
 internal static class RuleText
 {
     /// <summary>The lines of a rule; inner lines are indented by two blanks.</summary>
-    public static IEnumerable<string> Lines(XElement rule, bool withIds, bool isInner = false)
+    public static IEnumerable<string> Lines(XElement rule, bool withIds, DateTimeOffset? now = null)
     {
-        var words = new List<string> { "Rule:" };
-        words.Add(rule.Elements().Count() > 1 || rule.Attribute("boolean-op") is not null
-            ? $"boolean-op={rule.Text("boolean-op") ?? "and"}" : "");
-        foreach (var name in new[] { "role", "score", "score-attribute" })
+        var options = ShownAttributes.Words(ShownAttributes.Of(rule, "id"));
+        yield return $"Rule{RuleEffect.Label(rule, now)}: {options}".TrimEnd() + Id(rule, withIds);
+        foreach (var line in rule.Elements().SelectMany(part => part.Name == "rule" ? Lines(part, withIds, now) : Test(part, withIds)))
         {
-            if (rule.Text(name) is { } value && !isInner && !(name == "score" && IsInDefaults(rule)))
-            {
-                words.Add($"{name}={value}");
-            }
-        }
-
-        yield return string.Join(' ', words.Where(w => w.Length > 0)) + Id(rule, withIds);
-        foreach (var part in rule.Elements())
-        {
-            if (part.Name == "rule")
-            {
-                foreach (var line in Lines(part, withIds, isInner: true))
-                {
-                    yield return "  " + line;
-                }
-
-                continue;
-            }
-
-            yield return $"  Expression: {Simple(part)}{Id(part, withIds)}";
+            yield return "  " + line;
         }
     }
 
@@ -44,7 +24,21 @@ internal static class RuleText
         return string.Join($" {operation} ", rule.Elements().Select(e => e.Name == "rule" ? $"({Expression(e)})" : Simple(e)));
     }
 
-    private static bool IsInDefaults(XElement rule) => rule.Ancestors().Any(a => a.Name.LocalName is "rsc_defaults" or "op_defaults");
+    private static string[] Test(XElement test, bool withIds)
+    {
+        if (test.Elements().FirstOrDefault() is not { } numbers) return [$"Expression: {Simple(test)}{Id(test, withIds)}"];
+        var (head, label) = numbers.Name == "duration" ? ($" date in_range {Moment(test, "start")} to duration", "Duration") : ("", "Date Spec");
+        return [$"Expression:{head}{Id(test, withIds)}", $"  {label}: {Numbers(numbers)}{Id(numbers, withIds)}"];
+    }
+
+    // As one word, so that it can be typed again.
+    private static string? Moment(XElement test, string name) => test.Text(name)?.Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
+    {
+        [var day, [>= '0' and <= '9', ..] time, .. var zone] when !day.Contains('T', StringComparison.Ordinal) =>
+            $"{day}T{time}{string.Concat(zone)}",
+        { } parts => string.Concat(parts),
+        null => null,
+    };
 
     private static string Id(XElement element, bool withIds) => withIds ? $" (id: {element.Id()})" : "";
 
@@ -66,15 +60,14 @@ internal static class RuleText
         return operation switch
         {
             "date_spec" => "date-spec " + Numbers(e.Element("date_spec")),
-            "gt" => $"date gt {e.Text("start")}",
-            "lt" => $"date lt {e.Text("end")}",
-            _ => $"date in_range {(e.Text("start") is { } s ? s + " " : "")}to "
-                + (duration is null ? e.Text("end") : "duration " + Numbers(duration)),
+            "gt" => $"date gt {Moment(e, "start")}",
+            "lt" => $"date lt {Moment(e, "end")}",
+            _ => $"date in_range {(Moment(e, "start") is { } s ? s + " " : "")}to "
+                + (duration is null ? Moment(e, "end") : "duration " + Numbers(duration)),
         };
     }
 
-    private static string Numbers(XElement? element) =>
-        string.Join(' ', element?.Attributes().Where(a => a.Name != "id").Select(a => $"{a.Name}={a.Value}") ?? []);
+    private static string Numbers(XElement? element) => element is null ? "" : ShownAttributes.Words(ShownAttributes.Of(element, "id"));
 
     private static string Quote(string value) =>
         value.Length == 0 || value.Any(char.IsWhiteSpace) ? $"\"{value}\"" : value;

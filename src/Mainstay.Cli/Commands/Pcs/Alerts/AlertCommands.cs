@@ -12,7 +12,7 @@ internal static class AlertCommands
     public static PcsCommand[] All() =>
     [
         new("alert", "[config]", "output-format", Config, IsGroup: true),
-        new("alert config", "[--output-format text|json]", "output-format", Config),
+        new("alert config", "[--output-format text|cmd|json]", "output-format", Config),
         new("alert create", "path=PATH [id=ID] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "dry-run", Create),
         new("alert update", "ID [path=PATH] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "dry-run", Update),
         new("alert delete|remove", "ID...", "dry-run", Delete),
@@ -58,6 +58,14 @@ internal static class AlertCommands
 
     private static int Config(PcsSession session, IReadOnlyList<string> args)
     {
+        if (args.Count > 0) throw new UsageFailure();
+        if (session.OutputFormat == "cmd")
+        {
+            var all = CibTree.FindSection(session.Cib, "alerts")?.Descendants().Where(e => e.Name.LocalName is "alert" or "recipient") ?? [];
+            session.Out.Write(ShellScript.Join(all.Select(Command)));
+            return 0;
+        }
+
         if (session.WantsJson)
         {
             var alerts = CibTree.FindSection(session.Cib, "alerts")?.Elements("alert") ?? [];
@@ -67,6 +75,17 @@ internal static class AlertCommands
 
         session.Out.Write(string.Concat(Lines(session.Cib).Select(l => l + "\n")));
         return 0;
+    }
+
+    private static string Command(XElement e)
+    {
+        var main = new[] { "path", "value", "id", "description" }.Where(name => e.Text(name) is not null)
+            .Select(name => $"{name}={ShellScript.Quote(e.Text(name)!)}");
+        return $"pcs -- alert {(e.Name == "alert" ? "create" : "recipient add " + e.Parent!.Id())} {string.Join(' ', main)}"
+            + Pairs("options", "instance_attributes") + Pairs("meta", "meta_attributes");
+
+        string Pairs(string keyword, string kind) =>
+            ShellScript.Pairs(e.Elements(kind).SelectMany(NvSetEditor.Pairs)) is { Length: > 0 } words ? $" {keyword} {words}" : "";
     }
 
     private static int Create(PcsSession session, IReadOnlyList<string> args)
@@ -150,7 +169,13 @@ internal static class AlertCommands
         }
 
         var (main, options, meta) = Words(args.Skip(1), "description", "value");
-        Apply(session, FindRecipient(session, args[0]), main, options, meta, "value");
+        var recipient = FindRecipient(session, args[0]);
+        if (main.TryGetValue("value", out var value) && recipient.Parent!.Elements("recipient").Any(r => r != recipient && r.Text("value") == value))
+        {
+            session.Overridable($"Recipient '{value}' in alert '{recipient.Parent.Id()}' already exists");
+        }
+
+        Apply(session, recipient, main, options, meta, "value");
         session.Push();
         return 0;
     }
@@ -200,8 +225,8 @@ internal static class AlertCommands
             element.SetAttributeValue("description", description.Length > 0 ? description : null);
         }
 
-        NvSetEditor.Set(element, "instance_attributes", options, session.Ids);
-        NvSetEditor.Set(element, "meta_attributes", meta, session.Ids);
+        NvSetEditor.SetInFront(element, "instance_attributes", options.ByName(), session.Ids);
+        NvSetEditor.SetInFront(element, "meta_attributes", meta.ByName(), session.Ids);
     }
 
     private static IEnumerable<string> Description(XElement element) =>
@@ -220,6 +245,12 @@ internal static class AlertCommands
             ("id", r.Id()), ("value", r.Text("value")), ("description", r.Text("description")),
             ("meta_attributes", ResourceConfigJson.NvSets(r, "meta_attributes")),
                 ("instance_attributes", ResourceConfigJson.NvSets(r, "instance_attributes")))))),
+        ("select", e.Element("select") is not { } select ? null : Json.Object(
+            ("nodes", select.Element("select_nodes") is not null),
+            ("fencing", select.Element("select_fencing") is not null),
+            ("resources", select.Element("select_resources") is not null),
+            ("attributes", select.Element("select_attributes") is not null),
+            ("attributes_select", Json.Array(select.Descendants("attribute").Select(a => Json.Object(("id", a.Id()), ("name", a.Text("name")))))))),
         ("meta_attributes", ResourceConfigJson.NvSets(e, "meta_attributes")),
         ("instance_attributes", ResourceConfigJson.NvSets(e, "instance_attributes")));
 

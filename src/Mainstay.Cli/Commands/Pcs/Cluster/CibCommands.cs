@@ -1,4 +1,5 @@
 using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Commands.Pcs.Resources;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
@@ -8,7 +9,8 @@ internal static class CibCommands
     /// <summary>The commands of the group.</summary>
     public static PcsCommand[] All() => [new("cib element description", "ID [TEXT]", "dry-run", Description)];
 
-    private static int Description(PcsSession session, IReadOnlyList<string> args)
+    /// <summary>Shows or sets the description of an element.</summary>
+    public static int Description(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count is 0 or > 2)
         {
@@ -18,6 +20,7 @@ internal static class CibCommands
         var element = CibTree.FindById(session.Cib, args[0])
             ?? throw new CommandFailure(
                 $"element with id '{args[0]}' does not exist{Suggestion.For(args[0], CibTree.Resources(session.Cib).Select(r => r.Id()))}");
+        if (session.Options.Words[0] != "cib") ResourceSort.Check(session, args[0]);
         if (args.Count == 1)
         {
             session.Out.WriteLine(element.Text("description") ?? "");

@@ -1,13 +1,15 @@
+using System.Diagnostics;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Client;
+
 using CibDocument = Mainstay.Cib.CibDocument;
 using CibPatchset = Mainstay.Cib.CibPatchset;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
-/// <summary><c>cluster cib</c> and <c>cluster cib-push</c>.</summary>
+/// <summary>The CIB as a whole: <c>cluster cib</c>, <c>cib-push</c>, <c>cib-upgrade</c>, <c>edit</c>.</summary>
 internal static class ClusterCib
 {
     private static readonly string[] s_scopes =
@@ -80,6 +82,41 @@ internal static class ClusterCib
             ClusterWait.UntilIdle(session, session.Options["wait"]);
         }
 
+        return 0;
+    }
+
+    /// <summary><c>cluster cib-upgrade</c>.</summary>
+    public static int Upgrade(PcsSession session, IReadOnlyList<string> args)
+    {
+        var result = Cib.CibUpgrade.Upgrade(CibDocument.FromRoot(new XElement(session.Cib.Root!)));
+        var problems = result.AllProblems.ToLookup(problem => problem.Severity == Cib.CibSeverity.Error, problem => problem.ToString());
+        if (problems.Contains(true)) throw new CommandFailure([.. problems[true]]);
+        foreach (var change in problems[false]) session.Warn(change);
+        session.Cib.Root!.ReplaceWith(new XElement(result.Document.Root));
+        session.Push();
+        session.Info("Cluster CIB has been upgraded to latest version");
+        return 0;
+    }
+
+    /// <summary><c>cluster edit [scope=SCOPE | --config]</c>. A text that is refused is kept, and named.</summary>
+    public static int Edit(PcsSession session, IReadOnlyList<string> args)
+    {
+        var editor = session.Context.Environment("EDITOR") ?? throw new CommandFailure("$EDITOR environment variable is not set");
+        var file = Path.GetTempFileName();
+        Get(session, [file, .. args]);
+        var before = File.ReadAllText(file);
+        using (var process = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", editor + " \"$1\"", "sh", file]))!) process.WaitForExit();
+        try
+        {
+            if (File.ReadAllText(file) == before) session.Info("CIB not updated, no changes detected");
+            else Put(session, [file, .. args]);
+        }
+        catch (CommandFailure failure)
+        {
+            throw new CommandFailure([.. failure.Messages, $"your text is kept in {file}"]);
+        }
+
+        File.Delete(file);
         return 0;
     }
 

@@ -1,3 +1,4 @@
+using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Commands.Pcs.Status;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
@@ -28,8 +29,13 @@ internal static class ClusterCommands
         new("cluster corosync", "", "", ClusterConfig.Raw),
         new("cluster cib", "[FILE] [scope=SCOPE | --config]", "config", ClusterCib.Get),
         new("cluster cib-push", "FILE [--wait[=N]] [diff-against=FILE | scope=SCOPE | --config]", "config wait", ClusterCib.Put),
-        new("cluster node add-remote", "NODE [ADDRESS]", "", UnsupportedNodes.AddRemote),
-        new("cluster node add-guest", "NODE RESOURCE", "", UnsupportedNodes.AddGuest),
+        new("cluster cib-upgrade", "", "", ClusterCib.Upgrade),
+        new("cluster edit", "[scope=SCOPE | --config]", "config", ClusterCib.Edit),
+        new("cluster node add-remote", "NODE [ADDRESS] [OPTION=VALUE...] [op ...] [meta ...]", "no-default-ops wait", RemoteNodes.AddRemote),
+        new("cluster node add-guest", "NODE RESOURCE [OPTION=VALUE...]", "wait", RemoteNodes.AddGuest),
+        new("cluster node delete-remote|remove-remote", "NODE", "no-stop", RemoteNodes.DeleteRemote),
+        new("cluster node delete-guest|remove-guest", "NODE", "wait", RemoteNodes.DeleteGuest),
+        new("cluster node rename-cib", "OLD NEW", "dry-run", NodeRenaming.InCib),
         new("cluster verify", "[--full] [-f FILE]", "", ClusterVerify.Run),
     ];
 }

@@ -112,7 +112,7 @@ internal static class ClusterConfig
     private static string Document(CorosyncConf conf, CorosyncConf totem, List<CorosyncConf> nodes)
     {
         var device = conf.Require("quorum").Find("device");
-        return Json.Print(Json.Object(
+        return Json.Line(Json.Object(
             ("cluster_name", totem["cluster_name"] ?? ""),
             ("cluster_uuid", totem["cluster_uuid"]),
             ("transport", (totem["transport"] ?? "knet").ToUpperInvariant()),

@@ -61,7 +61,7 @@ internal static class Colocation
         session,
         args,
         "colocation",
-        ["role", "sequential"],
+        ["action", "require-all", "role", "sequential"],
         options =>
         {
             PcsArguments.CheckNames(options.Keys, ["id", "score", "influence"], "");

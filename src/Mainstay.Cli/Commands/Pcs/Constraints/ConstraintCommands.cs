@@ -44,6 +44,7 @@ internal static class ConstraintCommands
         new("constraint ticket set", ConstraintSets.Usage, "wait", TicketCommand.Set),
         new("constraint ticket delete|remove", "TICKET RESOURCE", "wait", TicketCommand.Delete),
         new("constraint delete|remove", "ID...", "wait", ConstraintRemoval.Delete),
+        new("constraint location|order|colocation|ticket show", "[--full]", "all", ConstraintListing.ShowAsBefore),
         new("constraint ref", "RESOURCE...", "", ConstraintRemoval.References),
     ];
 }

@@ -2,14 +2,17 @@ using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Rules;
+using Mainstay.Cli.Text.Constraints;
+
+using CibBoolean = Mainstay.Cib.CibBoolean;
 
 namespace Mainstay.Cli.Commands.Pcs.Constraints;
 
 /// <summary>Constraints as JSON (spec/cli-pcs.md section 4): all eight lists are always present.</summary>
-internal static class ConstraintJson
+internal sealed class ConstraintJson(PcsSession session)
 {
     /// <summary>The document.</summary>
-    public static string Document(IEnumerable<XElement> constraints)
+    public string Document(IEnumerable<XElement> constraints)
     {
         var all = constraints.ToList();
         var result = new JsonObject();
@@ -24,25 +27,27 @@ internal static class ConstraintJson
         return Json.Print(result);
     }
 
-    private static JsonObject Simple(XElement e) => e.Name.LocalName switch
+    private JsonObject Simple(XElement e) => e.Name.LocalName switch
     {
         "rsc_location" => Json.Object(
             ("resource_id", e.Text("rsc")),
             ("resource_pattern", e.Text("rsc-pattern")),
-            ("role", e.Text("role")),
+            ("role", e.Shown("role")),
             ("attributes", Json.Object(
                 ("constraint_id", e.Id()),
                 ("score", e.Text("score")),
                 ("node", e.Text("node")),
-                ("rules", Json.Array(e.Elements("rule").Select(RuleJson.Rule))),
+                ("rules", Json.Array(e.Elements("rule").Select(rule => RuleJson.Rule(rule, session.Context.Now)))),
                 ("lifetime", new JsonArray()),
                 ("resource_discovery", e.Text("resource-discovery"))))),
         "rsc_colocation" => Json.Object(
             ("resource_id", e.Text("rsc")),
             ("with_resource_id", e.Text("with-rsc")),
             ("node_attribute", e.Text("node-attribute")),
-            ("resource_role", e.Text("rsc-role")),
-            ("with_resource_role", e.Text("with-rsc-role")),
+            ("resource_role", e.Shown("rsc-role")),
+            ("with_resource_role", e.Shown("with-rsc-role")),
+            ("resource_instance", e.Text("rsc-instance")),
+            ("with_resource_instance", e.Text("with-rsc-instance")),
             ("attributes", Json.Object(
                 ("constraint_id", e.Id()),
                 ("score", e.Text("score")),
@@ -53,14 +58,16 @@ internal static class ConstraintJson
             ("then_resource_id", e.Text("then")),
             ("first_action", e.Text("first-action")),
             ("then_action", e.Text("then-action")),
+            ("first_resource_instance", e.Text("first-instance")),
+            ("then_resource_instance", e.Text("then-instance")),
             ("attributes", Attributes(e))),
         _ => Json.Object(
             ("resource_id", e.Text("rsc")),
-            ("role", e.Text("rsc-role")),
+            ("role", e.Shown("rsc-role")),
             ("attributes", Json.Object(("constraint_id", e.Id()), ("ticket", e.Text("ticket")), ("loss_policy", e.Text("loss-policy"))))),
     };
 
-    private static JsonObject Set(XElement e) => Json.Object(
+    private JsonObject Set(XElement e) => Json.Object(
         ("resource_sets", Json.Array(e.Elements("resource_set").Select(Members))),
         ("attributes", e.Name.LocalName switch
         {
@@ -70,21 +77,23 @@ internal static class ConstraintJson
                 ("lifetime", new JsonArray())),
         }));
 
-    private static JsonObject Members(XElement set) => Json.Object(
+    private JsonObject Members(XElement set) => Json.Object(
         ("set_id", set.Id()),
-        ("sequential", set.Text("sequential")),
-        ("require_all", set.Text("require-all")),
+        ("sequential", Flag(set.Text("sequential"))),
+        ("require_all", Flag(set.Text("require-all"))),
         ("ordering", set.Text("ordering")),
         ("action", set.Text("action")),
-        ("role", set.Text("role")),
+        ("role", set.Shown("role")),
         ("score", set.Text("score")),
         ("kind", set.Text("kind")),
         ("resources_ids", Json.Array(set.Elements("resource_ref").Select(r => JsonValue.Create(r.Id())))));
 
-    private static JsonObject Attributes(XElement order) => Json.Object(
+    private JsonObject Attributes(XElement order) => Json.Object(
         ("constraint_id", order.Id()),
-        ("symmetrical", order.Text("symmetrical")),
-        ("require_all", order.Text("require-all")),
+        ("symmetrical", Flag(order.Text("symmetrical"))),
+        ("require_all", Flag(order.Text("require-all"))),
         ("score", order.Text("score")),
         ("kind", order.Text("kind")));
+
+    private JsonNode? Flag(string? text) => text is not null && session.IsPcs ? CibBoolean.IsTrue(text) : text;
 }

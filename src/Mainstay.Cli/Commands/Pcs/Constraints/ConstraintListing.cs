@@ -39,8 +39,21 @@ internal static class ConstraintListing
         }
     }
 
+    /// <summary>Gone from pcs 0.12, but Puppet and Salt look for <c>(id:NAME)</c> in it (spec/automation.md section 2).</summary>
+    public static int ShowAsBefore(PcsSession session, IReadOnlyList<string> args)
+    {
+        var kind = session.Options.Words[1];
+        if (args.Count > 0) return kind == "order" ? Order.Run(session, ["show", .. args]) : Location.Run(session, ["show", .. args]);
+        var lines = ConstraintText.Blocks(Shown(session).Where(e => e.Name == "rsc_" + kind), session.Options.Has("full"), session.Context.Now);
+        return session.Print(lines.Select(line => line.Replace("(id: ", "(id:", StringComparison.Ordinal)));
+    }
+
     /// <summary>The constraints of a CIB.</summary>
     public static IEnumerable<XElement> All(XDocument cib) => CibTree.FindSection(cib, "constraints")?.Elements() ?? [];
+
+    /// <summary>Those that a listing has: expired ones only with <c>--all</c>.</summary>
+    public static IEnumerable<XElement> Shown(PcsSession session) => All(session.Cib)
+        .Where(constraint => session.Options.Has("all") || !RuleEffect.IsExpired(constraint, session.Context.Now));
 
     private static void RequireNone(IReadOnlyList<string> args)
     {
@@ -52,7 +65,8 @@ internal static class ConstraintListing
 
     private static int Print(PcsSession session, string? kind)
     {
-        var constraints = All(session.Cib).Where(e => kind is null || e.Name == kind);
+        session.CheckFullAgainstFormat();
+        var constraints = Shown(session).Where(e => kind is null || e.Name == kind);
         if (session.ShowsTables)
         {
             return session.Show(ConstraintListings.All(constraints));
@@ -61,14 +75,14 @@ internal static class ConstraintListing
         switch (session.OutputFormat)
         {
             case "json":
-                session.Out.WriteLine(ConstraintJson.Document(constraints));
+                session.Out.WriteLine(new ConstraintJson(session).Document(constraints));
                 break;
             case "cmd":
                 session.Out.Write(ConstraintScript.Commands(constraints));
                 break;
             default:
                 var text = new StringBuilder();
-                foreach (var line in ConstraintText.Blocks(constraints, session.Options.Has("full"), kind))
+                foreach (var line in ConstraintText.Blocks(constraints, session.Options.Has("full"), session.Context.Now))
                 {
                     text.Append(line).Append('\n');
                 }
@@ -83,7 +97,8 @@ internal static class ConstraintListing
     private static int Grouped(PcsSession session, List<string> wanted, Action<List<XElement>, List<string>, bool, StringBuilder> write)
     {
         var text = new StringBuilder();
-        var locations = All(session.Cib).Where(e => e.Name == "rsc_location" && e.Element("resource_set") is null).ToList();
+        if (session.OutputFormat != "text") session.RefuseAsPcs("grouping and filtering by nodes or resources are for text only");
+        var locations = Shown(session).Where(e => e.Name == "rsc_location" && e.Element("resource_set") is null).ToList();
         write(locations, wanted, session.Options.Has("full"), text);
         if (text.Length > 0)
         {
@@ -95,15 +110,16 @@ internal static class ConstraintListing
 
     private static void ByResource(List<XElement> locations, List<string> wanted, bool withIds, StringBuilder text)
     {
-        foreach (var group in locations.GroupBy(e => e.Text("rsc") ?? e.Text("rsc-pattern") ?? "", StringComparer.Ordinal)
+        foreach (var group in locations.GroupBy(e => e.Text("rsc") is { } id ? "%" + id : "regexp%" + e.Text("rsc-pattern"), StringComparer.Ordinal)
             .OrderBy(g => g.Key, StringComparer.Ordinal))
         {
-            if (wanted.Count > 0 && !wanted.Contains(group.Key))
+            var name = group.Key.Split('%', 2)[1];
+            if (wanted.Count > 0 && !wanted.Exists(word => word == name || word == group.Key || word == "resource" + group.Key))
             {
                 continue;
             }
 
-            text.Append(group.First().Attribute("rsc") is null ? $"  Resource pattern: {group.Key}\n" : $"  Resource: {group.Key}\n");
+            text.Append(group.First().Attribute("rsc") is null ? $"  Resource pattern: {name}\n" : $"  Resource: {name}\n");
             foreach (var (heading, negative) in new[] { ("Prefers", false), ("Avoids", true) })
             {
                 var members = group.Where(e => e.Element("rule") is null && ConstraintText.Score(e).IsNegative == negative).ToList();

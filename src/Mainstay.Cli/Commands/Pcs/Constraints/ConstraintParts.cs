@@ -12,6 +12,7 @@ internal static class ConstraintParts
     /// <summary>A resource that a constraint may name; inside a clone or bundle the outer one is to be named.</summary>
     public static string Resource(PcsSession session, string id)
     {
+        if (CibTree.FindById(session.Cib, id)?.Name.LocalName is "tag" or "template") return id;
         var resource = session.Resource(id);
         var outer = CibTree.Outermost(resource);
         if (outer != resource && outer.Name.LocalName is "clone" or "master" or "bundle")
@@ -38,8 +39,9 @@ internal static class ConstraintParts
         return Array.Find(s_roles, r => r.Equals(word, StringComparison.OrdinalIgnoreCase));
     }
 
-    /// <summary>A role that must be one.</summary>
-    public static string RequireRole(PcsSession session, string word) => Role(session, word)
+    /// <summary>A role that must be one. The old names pass where published guides still have them.</summary>
+    public static string RequireRole(PcsSession session, string word, bool takesOldNames = false) =>
+        (takesOldNames || !session.IsPcs || s_roles.Contains(word, StringComparer.OrdinalIgnoreCase) ? Role(session, word) : null)
         ?? throw new CommandFailure($"'{word}' is not a valid role value, use {PcsArguments.Quoted(s_roles)}");
 
     /// <summary>Checks a score.</summary>
@@ -123,7 +125,7 @@ internal static class ConstraintParts
         session.Overridable("duplicate constraint already exists");
     }
 
-    // Absent means the default: `start` for actions, no role for roles.
+    // Absent means the default: `start` for actions, `Started` for the roles of a colocation.
     private static string Value(XElement element, string attribute) =>
-        element.Text(attribute) ?? (attribute.EndsWith("-action", StringComparison.Ordinal) ? "start" : "");
+        element.Shown(attribute) ?? element.Name.LocalName switch { "rsc_order" => "start", "rsc_colocation" => "Started", _ => "" };
 }

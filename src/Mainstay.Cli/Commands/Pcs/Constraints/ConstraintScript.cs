@@ -11,8 +11,11 @@ internal static class ConstraintScript
         ["rsc", "with-rsc", "rsc-role", "with-rsc-role", "first", "then", "first-action", "then-action", "ticket", "node", "rsc-pattern",
             "role"];
 
+    private static readonly string[] s_kinds = ["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"];
+
     /// <summary>The script.</summary>
-    public static string Commands(IEnumerable<XElement> constraints) => ShellScript.Join(constraints.Select(Command));
+    public static string Commands(IEnumerable<XElement> constraints) => ShellScript.Join(constraints
+        .OrderBy(one => Array.IndexOf(s_kinds, one.Name.LocalName)).ThenBy(one => one.Element("resource_set") is not null).Select(Command));
 
     private static string Command(XElement e)
     {
@@ -25,27 +28,36 @@ internal static class ConstraintScript
         {
             "rsc_location" => Location(e),
             "rsc_colocation" =>
-                $"pcs -- constraint colocation add {Word(e.Text("rsc-role"))}{e.Text("rsc")} with "
-                    + $"{Word(e.Text("with-rsc-role"))}{e.Text("with-rsc")} \\\n  {Options(e)}",
+                $"pcs -- constraint colocation add {Word(e.Shown("rsc-role"))}{e.Text("rsc")} with "
+                    + $"{Word(e.Shown("with-rsc-role"))}{e.Text("with-rsc")} \\\n  {Options(e)}",
             "rsc_order" =>
                 $"pcs -- constraint order {e.Text("first-action") ?? "start"} {e.Text("first")} then {e.Text("then-action") ?? "start"} "
                     + $"{e.Text("then")} \\\n  {Options(e)}",
-            _ => $"pcs -- constraint ticket add {e.Text("ticket")} {Word(e.Text("rsc-role"))}{e.Text("rsc")} \\\n  {Options(e)}",
+            _ => $"pcs -- constraint ticket add {ShellScript.Quote(e.Text("ticket") ?? "")} "
+                + $"{Word(e.Shown("rsc-role"))}{e.Text("rsc")} \\\n  {Options(e)}",
         };
     }
 
     private static string Location(XElement e)
     {
         var target = ShellScript.Quote(e.Text("rsc-pattern") is { } pattern ? $"regexp%{pattern}" : $"resource%{e.Text("rsc")}");
-        if (e.Element("rule") is not { } rule)
+        if (e.Element("rule") is null)
         {
-            var discovery = e.Text("resource-discovery") is { } d ? $" resource-discovery={d}" : "";
-            return $"pcs -- constraint location add {e.Id()} {target} {e.Text("node")} score={e.Text("score") ?? "INFINITY"}{discovery}";
+            var discovery = e.Text("resource-discovery") is { } d ? $" \\\n  resource-discovery={d}" : "";
+            return $"pcs -- constraint location add {e.Id()} {target} {ShellScript.Quote(e.Text("node") ?? "")} "
+                + $"score={e.Text("score") ?? "INFINITY"}{discovery}";
         }
 
-        var options = new List<KeyValuePair<string, string>> { new("id", rule.Id()), new("constraint-id", e.Id()) };
+        return string.Join(";\n", e.Elements("rule").Select(rule => Rule(e, rule, target)));
+    }
+
+    // A constraint has one rule now: further ones become constraints of their own.
+    private static string Rule(XElement e, XElement rule, string target)
+    {
+        var options = new List<KeyValuePair<string, string>> { new("id", rule.Id()) };
+        if (rule == e.Element("rule")) options.Add(new("constraint-id", e.Id()));
         options.AddRange(new[] { "role", "score", "score-attribute" }.Where(n => rule.Text(n) is not null)
-            .Select(n => KeyValuePair.Create(n, rule.Text(n)!)));
+            .Select(n => KeyValuePair.Create(n, rule.Shown(n)!)));
         if (e.Text("resource-discovery") is { } ruleDiscovery)
         {
             options.Add(new("resource-discovery", ruleDiscovery));
@@ -59,13 +71,12 @@ internal static class ConstraintScript
     {
         var sets = e.Elements("resource_set").Select(s =>
             $"set {string.Join(' ', s.Elements("resource_ref").Select(r => r.Id()))}"
-            + string.Concat(s.Attributes().Where(a => a.Name != "id").Select(a => $" {a.Name}={a.Value}")));
-        var ticket = e.Text("ticket") is { } t ? $" ticket={t}" : "";
-        return $"pcs -- constraint {e.Name.LocalName[4..]} \\\n  {string.Join(" \\\n  ", sets)} \\\n  setoptions {Options(e)}{ticket}";
+            + string.Concat(ShownAttributes.Of(s, "id").Select(pair => " " + ShellScript.Pairs([pair]))));
+        var options = ShellScript.Pairs(ShownAttributes.Of(e));
+        return $"pcs -- constraint {e.Name.LocalName[4..]} \\\n  {string.Join(" \\\n  ", sets)} \\\n  setoptions {options}";
     }
 
-    private static string Options(XElement e) => ShellScript.Pairs(
-        e.Attributes().Where(a => !s_positional.Contains(a.Name.LocalName)).Select(a => KeyValuePair.Create(a.Name.LocalName, a.Value)));
+    private static string Options(XElement e) => ShellScript.Pairs(ShownAttributes.Of(e, s_positional));
 
     private static string Word(string? role) => role is null ? "" : role + " ";
 }

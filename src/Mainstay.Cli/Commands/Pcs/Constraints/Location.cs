@@ -164,7 +164,12 @@ internal static class Location
         }
 
         static string Summary(XElement rule) =>
-            $"{rule.Text("role")} {rule.Text("score")} {rule.Text("score-attribute")} {RuleText.Expression(rule)}";
+            $"{rule.Shown("role")} {rule.Text("score")} {rule.Text("score-attribute")} {Meaning(rule)}";
+
+        // The order of a rule's parts does not count.
+        static string Meaning(XElement part) => part.Name == "rule"
+            ? $"({string.Join($" {part.Text("boolean-op") ?? "and"} ", part.Elements().Select(Meaning).Order(StringComparer.Ordinal))})"
+            : RuleText.Expression(new XElement("rule", part));
     }
 
     /// <summary>What a location constraint is about: a resource or a pattern of resource ids.</summary>

@@ -30,7 +30,7 @@ internal static class Order
         }
 
         var (thenAction, second, optionWords) = Side([.. args.Skip(then + 1)]);
-        var options = PcsArguments.Pairs(optionWords);
+        var options = PcsArguments.Pairs(optionWords.Select(word => word == "nonsymmetrical" ? "symmetrical=false" : word));
         PcsArguments.CheckNames(options.Keys, ["id", "kind", "symmetrical", "require-all", "score"], "");
         Check(session, first, second, options);
 
@@ -68,7 +68,7 @@ internal static class Order
 
             if (options.TryGetValue("symmetrical", out var symmetrical))
             {
-                ConstraintParts.Boolean("symmetrical", symmetrical);
+                options["symmetrical"] = ConstraintParts.Boolean("symmetrical", symmetrical).ToLowerInvariant();
             }
         });
 
@@ -100,7 +100,7 @@ internal static class Order
 
     private static (string Action, string Resource, List<string> Remainder) Side(List<string> words) => words switch
     {
-        [var action, var resource, .. var rest] when !resource.Contains('=', StringComparison.Ordinal) =>
+        [var action, var resource, .. var rest] when !PcsArguments.IsPair(resource) && resource != "nonsymmetrical" =>
             (s_actions.Contains(action, StringComparer.Ordinal)
                 ? action
                 : throw new CommandFailure(
@@ -115,8 +115,8 @@ internal static class Order
     {
         ConstraintParts.Resource(session, first);
         ConstraintParts.Resource(session, second);
-        var group = CibTree.Parent(session.Resource(first));
-        if (group?.Name == "group" && group == CibTree.Parent(session.Resource(second)))
+        var group = CibTree.FindResource(session.Cib, first)?.Parent;
+        if (group?.Name == "group" && group == CibTree.FindResource(session.Cib, second)?.Parent)
         {
             throw new CommandFailure(
                 $"Cannot create an order constraint for resources in the same group '{group.Id()}': members start in the group's order");
@@ -131,7 +131,7 @@ internal static class Order
         {
             if (options.TryGetValue(name, out var value))
             {
-                ConstraintParts.Boolean(name, value);
+                options[name] = ConstraintParts.Boolean(name, value).ToLowerInvariant();
             }
         }
 

@@ -77,7 +77,7 @@ internal static class TicketCommand
     {
         if (options.TryGetValue("loss-policy", out var policy))
         {
-            ConstraintParts.OneOf("loss-policy", policy, s_policies);
+            options["loss-policy"] = ConstraintParts.OneOf("loss-policy", policy, s_policies).ToLowerInvariant();
         }
     }
 }

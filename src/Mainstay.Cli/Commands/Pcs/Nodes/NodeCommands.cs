@@ -42,7 +42,16 @@ internal static class NodeCommands
 
     private static int Set(PcsSession session, IReadOnlyList<string> args, string kind)
     {
-        Change(session, session.Node(args[0]), kind, PcsArguments.Pairs(args.Skip(1)));
+        const int NoSuchAttribute = 2;
+        if (session.Options.Has("output-format") || session.Options.Has("name")) session.RefuseAsPcs("--output-format and --name are for listings");
+        var (node, pairs) = (session.Node(args[0]), PcsArguments.Pairs(args.Skip(1)));
+        foreach (var (name, _) in pairs.Where(pair => pair.Value.Length == 0 && NvSetEditor.Value(node, kind, pair.Key) is null))
+        {
+            if (kind == "utilization" || session.Options.Force) continue;
+            session.RefuseAsPcs($"attribute: '{name}' doesn't exist for node: '{args[0]}'", NoSuchAttribute);
+        }
+
+        Change(session, node, kind, pairs);
         session.Push();
         return 0;
     }
@@ -99,6 +108,11 @@ internal static class NodeCommands
     {
         var nodes = args.Count > 0 ? [session.Node(args[0])] : CibTree.Nodes(session.Cib).ToList();
         var name = session.Options["name"];
+        if ((name is not null || args.Count > 0) && session.OutputFormat != "text")
+        {
+            session.RefuseAsPcs("filtering is not supported with --output-format=cmd|json");
+        }
+
         if (session.ShowsTables)
         {
             return session.Show([OptionListings.OfNodes(nodes, kind, heading, name)]);
@@ -107,7 +121,7 @@ internal static class NodeCommands
         switch (session.OutputFormat)
         {
             case "json":
-                session.Out.WriteLine(Json.Print(Json.Object(("nodes", Json.Array(nodes.Select(Entry))))));
+                session.Out.WriteLine(Json.Line(Json.Object(("nodes", Json.Array(nodes.Select(Entry))))));
                 return 0;
             case "cmd":
                 session.Out.Write(ShellScript.Join(nodes.Where(n => n.Elements(kind).Elements("nvpair").Any())

@@ -40,10 +40,14 @@ internal static class ClusterProperties
         return pair;
     }
 
+    /// <summary>The sets that listings have: pcs knows the first only.</summary>
+    public static IEnumerable<XElement> Shown(PcsSession session) =>
+        (CibTree.FindSection(session.Cib, "crm_config")?.Elements("cluster_property_set") ?? []).Take(session.IsPcs ? 1 : int.MaxValue);
+
     /// <summary>The sets as text.</summary>
-    public static IEnumerable<string> Lines(XDocument cib, IReadOnlyCollection<string> names)
+    public static IEnumerable<string> Lines(PcsSession session, IReadOnlyCollection<string> names)
     {
-        foreach (var set in CibTree.FindSection(cib, "crm_config")?.Elements("cluster_property_set") ?? [])
+        foreach (var set in Shown(session))
         {
             var pairs = NvSetEditor.Pairs(set).Where(p => names.Count == 0 || names.Contains(p.Key, StringComparer.Ordinal)).ToList();
             if (pairs.Count == 0)

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster.Editing;
@@ -18,6 +19,7 @@ internal static class PropertyCommands
     public static PcsCommand[] All() =>
     [
         new("property", "[config]", "all defaults output-format", Config, IsGroup: true),
+        new("property show", "[NAME...]", "", ShowAsBefore),
         new("property config", "[NAME...] [--all | --defaults] [--output-format text|cmd|json]", "all defaults output-format", Config),
         new("property defaults", "[NAME...]", "", Defaults),
         new("property describe", "[NAME...]", "output-format", Describe),
@@ -27,7 +29,13 @@ internal static class PropertyCommands
 
     private static int Config(PcsSession session, IReadOnlyList<string> args)
     {
+        RefuseForce(session);
         session.Options.CheckExclusive("all", "defaults");
+        if (new[] { "all", "defaults", "output-format" }.Count(session.Options.Has) + Math.Min(1, args.Count) > 1)
+        {
+            session.RefuseAsPcs("Only one of --all, --defaults, --output-format and names of properties can be used");
+        }
+
         if (session.Options.Has("defaults"))
         {
             return Defaults(session, args);
@@ -38,19 +46,20 @@ internal static class PropertyCommands
             return session.Show([OptionListings.Properties(session.Cib, args)]);
         }
 
-        var sets = CibTree.FindSection(session.Cib, "crm_config")?.Elements("cluster_property_set").ToList() ?? [];
+        var sets = ClusterProperties.Shown(session).ToList();
         switch (session.OutputFormat)
         {
             case "json":
-                session.Out.WriteLine(Json.Print(Json.Object(("nvsets", Json.Array(sets.Select(ResourceConfigJson.NvSet))))));
+                session.Out.WriteLine(Json.Line(Json.Object(("nvsets", Json.Array(sets.Select(set => ResourceConfigJson.NvSet(set)))))));
                 break;
             case "cmd":
                 session.Out.Write(ShellScript.Join(
-                    sets.Select(s => $"pcs property set --force -- \\\n  {ShellScript.Pairs(NvSetEditor.Pairs(s))}")));
+                    sets.Select(set => NvSetEditor.Pairs(set).Where(pair => !s_reserved.Contains(pair.Key)).ToList()).Where(pairs => pairs.Count > 0)
+                    .Select(pairs => "pcs property set --force --" + string.Concat(pairs.Select(pair => " \\\n  " + ShellScript.Pairs([pair]))))));
                 break;
             default:
                 var text = new StringBuilder();
-                foreach (var line in ClusterProperties.Lines(session.Cib, args))
+                foreach (var line in ClusterProperties.Lines(session, args))
                 {
                     text.Append(line).Append('\n');
                 }
@@ -68,8 +77,14 @@ internal static class PropertyCommands
         return 0;
     }
 
+    // Gone from pcs 0.12, but Puppet and Salt read it, in the form of its day (spec/automation.md section 2).
+    private static int ShowAsBefore(PcsSession session, IReadOnlyList<string> names) => session.Print(ClusterProperties.Shown(session)
+        .SelectMany(NvSetEditor.Pairs).Where(pair => names.Count == 0 || names.Contains(pair.Key)).ByName()
+        .Select(pair => $" {pair.Key}: {pair.Value}").Prepend("Cluster Properties:"));
+
     private static int Defaults(PcsSession session, IReadOnlyList<string> args)
     {
+        RefuseForce(session);
         foreach (var name in args)
         {
             Find(name);
@@ -77,6 +92,11 @@ internal static class PropertyCommands
 
         PrintDefaults(session, o => args.Count == 0 || args.Contains(o.Name, StringComparer.Ordinal));
         return 0;
+    }
+
+    private static void RefuseForce(PcsSession session)
+    {
+        if (session.Options.Force) session.RefuseAsPcs("Specified option '--force' is not supported in this command");
     }
 
     private static void PrintDefaults(PcsSession session, Func<ClusterOption, bool> shown)
@@ -93,9 +113,15 @@ internal static class PropertyCommands
 
     private static int Describe(PcsSession session, IReadOnlyList<string> args)
     {
-        if (session.OutputFormat != "text")
+        RefuseForce(session);
+        if (session.WantsJson)
         {
-            throw new CommandFailure("'property describe' prints text only; 'crm_attribute --list-options=cluster' can print XML");
+            if (args.Count > 0) throw new CommandFailure("property filtering is not supported with --output-format=json");
+            var described = ClusterOptions.All.Select(option => Json.Object(
+                ("name", option.Name), ("shortdesc", option.Expected), ("type", option.Type.ToString().ToLowerInvariant()),
+                ("default", option.Default), ("enum_values", option.Choices is { } words ? Json.Array(words.Select(w => (JsonNode)w)) : null)));
+            return session.Print([Json.Line(Json.Object(
+                ("properties_metadata", Json.Array(described)), ("readonly_properties", Json.Array(s_reserved.Select(name => (JsonNode)name)))))]);
         }
 
         var options = args.Count == 0 ? [.. ClusterOptions.All] : args.Select(Find).ToList();

@@ -1,5 +1,6 @@
 using System.Text;
 using Mainstay.Agents;
+using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
@@ -127,7 +128,15 @@ internal static class AgentListing
             text.Append('\n').Append(Wrap(metadata.LongDescription, "")).Append('\n');
         }
 
-        var parameters = metadata.Parameters.Where(p => session.Options.Has("full") || !p.IsDeprecated).ToList();
+        var isFull = session.Options.Has("full");
+        var parameters = metadata.Parameters.Where(p => isFull || !(p.IsDeprecated || p.IsAdvanced)).ToList();
+        if (agent.Standard == AgentStandard.Stonith)
+        {
+            parameters.RemoveAll(parameter => parameter.Name == "action");
+            parameters.AddRange(ResourceOptionTable.Fencing(isFull).Select(option =>
+                new AgentParameter { Name = option.Name, ShortDescription = "Read by the fencer: " + option.Expected, Default = option.Default }));
+        }
+
         if (parameters.Count > 0)
         {
             text.Append($"\n{kind} options:\n");
@@ -156,7 +165,7 @@ internal static class AgentListing
         text.Append("  ").Append(parameter.Name);
         text.Append(parameter.IsRequired ? " (required)" : "");
         text.Append(parameter.UniqueGroup.Length > 0 ? $" (unique group: {parameter.UniqueGroup})" : parameter.IsUnique ? " (unique)" : "");
-        text.Append(parameter.IsDeprecated ? " (deprecated)\n" : "\n");
+        text.Append(parameter.IsDeprecated ? " (deprecated)" : "").Append(parameter.IsAdvanced ? " (advanced use only)\n" : "\n");
         var description = parameter.LongDescription.Length > 0 ? parameter.LongDescription : parameter.ShortDescription;
         text.Append($"    Description: {Wrap(description.Length > 0 ? description : "No description available", "      ")}\n");
         text.Append(parameter.Options.Count > 0

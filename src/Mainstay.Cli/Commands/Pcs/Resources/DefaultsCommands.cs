@@ -16,28 +16,31 @@ internal static class DefaultsCommands
         foreach (var (words, section) in new[] { ($"{group} defaults", "rsc_defaults"), ($"{group} op defaults", "op_defaults") })
         {
             const string Options = "all no-expire-check output-format";
-            yield return new(words, "[config]", Options, (s, a) => Config(s, a, section), IsGroup: true);
+            yield return new(words, "[config | NAME=VALUE...]", Options, (s, a) =>
+                a.Count > 0 && a.All(PcsArguments.IsPair) ? Update(s, a, section) : Config(s, a, section));
             yield return new(words + " config", "[--full]", Options, (s, a) => Config(s, a, section));
-            yield return new(words + " update", "NAME=VALUE...", "", (s, a) => Update(s, a, section));
-            yield return new(words + " set create", "[OPTION=VALUE...] [meta NAME=VALUE...] [rule EXPRESSION]", "", (s, a) =>
+            yield return new(words + " update", "NAME=VALUE...", "dry-run", (s, a) => Update(s, a, section));
+            yield return new(words + " set create", "[OPTION=VALUE...] [meta NAME=VALUE...] [rule EXPRESSION]", "dry-run", (s, a) =>
                 Create(s, a, section));
-            yield return new(words + " set update", "SETID [meta NAME=VALUE...]", "", (s, a) => UpdateSet(s, a, section));
-            yield return new(words + " set delete|remove", "SETID...", "", (s, a) => Delete(s, a, section));
+            yield return new(words + " set update", "SETID [meta NAME=VALUE...]", "dry-run", (s, a) => UpdateSet(s, a, section));
+            yield return new(words + " set delete|remove", "SETID...", "dry-run", (s, a) => Delete(s, a, section));
         }
     }
 
     /// <summary>The sets as text.</summary>
-    public static IEnumerable<string> Lines(XDocument cib, string section, bool withIds)
+    public static IEnumerable<string> Lines(PcsSession session, string section, bool withIds)
     {
-        foreach (var block in CibTree.FindSection(cib, section)?.Elements("meta_attributes") ?? [])
+        foreach (var block in Shown(session, section))
         {
-            yield return $"Meta Attrs: {block.Id()}{(block.Text("score") is { } score ? $" score={score}" : "")}";
+            var label = RuleEffect.Label(block.Element("rule"), Moment(session));
+            yield return $"Meta Attrs{label}: {block.Id()}{(block.Text("score") is { } score ? $" score={score}" : "")}";
             foreach (var pair in block.Elements("nvpair").OrderBy(p => p.Text("name"), StringComparer.Ordinal))
             {
-                yield return $"  {pair.Text("name")}={pair.Text("value")}{(withIds ? $" (id: {pair.Id()})" : "")}";
+                yield return $"  {ShownAttributes.Words([new(pair.Text("name") ?? "", pair.Text("value") ?? "")])}"
+                    + $"{(withIds ? $" (id: {pair.Id()})" : "")}";
             }
 
-            foreach (var line in block.Elements("rule").SelectMany(r => RuleText.Lines(r, withIds)))
+            foreach (var line in block.Elements("rule").SelectMany(r => RuleText.Lines(r, withIds, Moment(session))))
             {
                 yield return "  " + line;
             }
@@ -51,26 +54,26 @@ internal static class DefaultsCommands
             throw new UsageFailure();
         }
 
-        if (session.OutputFormat == "json")
+        session.CheckFullAgainstFormat();
+        switch (session.OutputFormat)
         {
-            var blocks = CibTree.FindSection(session.Cib, section)?.Elements("meta_attributes") ?? [];
-            session.Out.WriteLine(
-                Json.Print(Json.Object(("instance_attributes", Json.Array([])),
-                ("meta_attributes", Json.Array(blocks.Select(ResourceConfigJson.NvSet))))));
-            return 0;
+            case "json":
+                var sets = Json.Array(Shown(session, section).Select(block => ResourceConfigJson.NvSet(block, Moment(session))));
+                return session.Print([Json.Line(Json.Object(("instance_attributes", Json.Array([])), ("meta_attributes", sets)))]);
+            case "cmd":
+                session.Out.Write(ShellScript.Join(Shown(session, section).Select(block => Command(block, section))));
+                return 0;
+            default:
+                var lines = Lines(session, section, session.Options.Has("full"));
+                return session.Print(session.IsPcs ? lines : lines.DefaultIfEmpty("No defaults set"));
         }
-
-        if (session.OutputFormat == "cmd")
-        {
-            session.Out.Write(ShellScript.Join((CibTree.FindSection(session.Cib, section)?.Elements("meta_attributes") ?? [])
-                .Select(b => Command(b, section))));
-            return 0;
-        }
-
-        var lines = Lines(session.Cib, section, session.Options.Has("full")).ToList();
-        session.Out.Write(lines.Count == 0 ? "No defaults set\n" : string.Concat(lines.Select(l => l + "\n")));
-        return 0;
     }
+
+    private static DateTimeOffset? Moment(PcsSession session) => session.Options.Has("no-expire-check") ? null : session.Context.Now;
+
+    private static IEnumerable<XElement> Shown(PcsSession session, string section) =>
+        (CibTree.FindSection(session.Cib, section)?.Elements("meta_attributes") ?? [])
+        .Where(block => session.Options.Has("all") || !RuleEffect.IsExpired(block, Moment(session)));
 
     private static string Command(XElement block, string section)
     {
@@ -121,7 +124,6 @@ internal static class DefaultsCommands
         {
             var place = section == "op_defaults" ? RulePlace.OperationDefaults : RulePlace.ResourceDefaults;
             var element = RuleWriter.Write(RuleParser.Parse([.. args.Skip(rule + 1)]), session.Ids.Take(id + "-rule"), place, session.Ids);
-            element.SetAttributeValue("score", "INFINITY");
             block.Add(element);
         }
 
@@ -146,11 +148,10 @@ internal static class DefaultsCommands
         var block = Find(session, section, args[0]);
         foreach (var (name, value) in PcsArguments.Pairs(args.Skip(1).Where(w => w != "meta")))
         {
-            block.Elements("nvpair").Where(p => p.Text("name") == name).ToList().ForEach(p => p.Remove());
-            if (value.Length > 0)
-            {
-                block.Add(NvSetEditor.Pair(block.Id(), name, value, new IdPool(session.Cib)));
-            }
+            var present = block.Elements("nvpair").Where(pair => pair.Text("name") == name).ToList();
+            if (value.Length == 0) present.Remove();
+            else if (present.Count > 0) present.ForEach(pair => pair.SetAttributeValue("value", value));
+            else block.Add(NvSetEditor.Pair(block.Id(), name, value, session.Ids));
         }
 
         session.Push();

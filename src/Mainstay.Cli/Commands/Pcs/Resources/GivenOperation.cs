@@ -22,7 +22,7 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
     public long IntervalMs => DurationText.Milliseconds(Options.GetValueOrDefault("interval", "0")) ?? 0;
 
     /// <summary>Reads <c>ACTION k=v... ACTION k=v...</c>.</summary>
-    public static List<GivenOperation> Parse(IEnumerable<string> words)
+    public static List<GivenOperation> Parse(IEnumerable<string> words, bool skipsBareNames = false)
     {
         var result = new List<(string Name, List<string> Words)>();
         foreach (var word in words)
@@ -41,6 +41,8 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
             }
         }
 
+        if (skipsBareNames) result.RemoveAll(operation => operation.Words.Count == 0);
+        else if (result.Count == 0) throw new CommandFailure("When using 'op' you must specify an operation name and at least one option");
         foreach (var (name, options) in result)
         {
             if (options.Count == 0)
@@ -53,24 +55,24 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
     }
 
     /// <summary>Checks names and values, and brings roles into their present spelling.</summary>
-    public GivenOperation Check(PcsSession session)
+    public GivenOperation Check(PcsSession session, bool isOfNewResource = false)
     {
         PcsArguments.CheckNames(Options.Keys, OptionNames, "resource operation ");
         var options = new Dictionary<string, string>(Options, StringComparer.Ordinal);
-        foreach (var (name, value) in Options)
+        foreach (var (name, value) in Options.Where(option => option.Value.Length > 0 || option.Key == "interval"))
         {
             switch (name)
             {
                 case "interval" or "timeout" or "start-delay" when DurationText.Milliseconds(value) is null:
                     throw new CommandFailure($"'{value}' is not a valid {name} value, use time interval (e.g. 1, 2s, 3m, 4h, ...)");
                 case "role":
-                    options[name] = ConstraintParts.RequireRole(session, value);
+                    options[name] = ConstraintParts.RequireRole(session, value, takesOldNames: isOfNewResource);
                     break;
                 case "on-fail":
-                    ConstraintParts.OneOf(name, value, s_onFail);
+                    options[name] = ConstraintParts.OneOf(name, value, s_onFail).ToLowerInvariant();
                     break;
                 case "enabled" or "record-pending":
-                    ConstraintParts.Boolean(name, value);
+                    options[name] = ConstraintParts.Boolean(name, value).ToLowerInvariant();
                     break;
             }
         }
@@ -91,7 +93,8 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
     /// <summary>The <c>op</c> element.</summary>
     /// <param name="resource">Id of its resource.</param>
     /// <param name="ids">The ids in use.</param>
-    public XElement Write(string resource, IdPool ids)
+    /// <param name="isOfNewResource">The ids below an operation that is added later have another form.</param>
+    public XElement Write(string resource, IdPool ids, bool isOfNewResource = false)
     {
         var options = new Dictionary<string, string>(Options, StringComparer.Ordinal);
         options.Remove("id", out var named);
@@ -107,7 +110,9 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
             new XAttribute("id", id));
         if (!string.IsNullOrEmpty(level))
         {
-            NvSetEditor.Set(element, "instance_attributes", [new("OCF_CHECK_LEVEL", level)], ids, ids.Take($"params-{id}"));
+            NvSetEditor.Set(element, "instance_attributes", [new("OCF_CHECK_LEVEL", level)], ids, isOfNewResource ? null : $"params-{id}");
+            var pair = element.Descendants("nvpair").Single();
+            if (!isOfNewResource) pair.SetAttributeValue("id", ids.Take(CibTree.CleanId($"{id}-OCF_CHECK_LEVEL-{level}")));
         }
 
         return element;

@@ -20,7 +20,7 @@ internal static class OperationPlan
         bool isFenceDevice)
     {
         CheckNames(session, given, metadata);
-        var operations = given.Select(o => o.Check(session)).ToList();
+        var operations = given.Select(o => o.Check(session, isOfNewResource: true)).ToList();
         RefuseClashes(operations);
 
         var advised = Advised(metadata, isFenceDevice, session.Options.Has("no-default-ops"))
@@ -44,7 +44,7 @@ internal static class OperationPlan
             return;
         }
 
-        var known = metadata.Actions.Select(a => a.Name).Where(n => !s_never.Contains(n, StringComparer.Ordinal))
+        var known = metadata.Actions.Select(a => a.Name)
             .Concat(["start", "stop", "monitor"]).Distinct(StringComparer.Ordinal).ToList();
         foreach (var name in given.Select(o => o.Name).Where(n => !known.Contains(n, StringComparer.Ordinal))
             .Distinct(StringComparer.Ordinal))
@@ -111,7 +111,7 @@ internal static class OperationPlan
                 session.Warn(
                     $"changing a {operation.Name} operation interval from {operation.Options["interval"]} to {interval / 1000} to make "
                         + $"the operation unique");
-                operation.Options["interval"] = $"{interval / 1000}s";
+                operation.Options["interval"] = $"{interval / 1000}";
             }
         }
     }

@@ -3,14 +3,21 @@ using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
-/// <summary><c>resource bundle create</c> and <c>resource bundle update</c>.</summary>
+/// <summary><c>resource bundle create|reset|update</c>.</summary>
 internal static class ResourceBundles
 {
-    private static readonly string[] s_container = ["image", "network", "options", "promoted-max", "replicas", "replicas-per-host",
-        "run-command"];
-    private static readonly string[] s_network = ["add-host", "control-port", "host-interface", "host-netmask", "ip-range-start"];
-    private static readonly string[] s_port = ["id", "internal-port", "port", "range"];
-    private static readonly string[] s_storage = ["id", "options", "source-dir", "source-dir-root", "target-dir"];
+    private static readonly Dictionary<string, Dictionary<string, ValueRule>> s_rules = new(StringComparer.Ordinal)
+    {
+        ["container"] = ValueRule.Table(
+            ("image network options run-command", ValueRule.Any), ("promoted-max", ValueRule.Count),
+            ("replicas replicas-per-host", ValueRule.Positive)),
+        ["network"] = ValueRule.Table(
+            ("add-host host-interface ip-range-start", ValueRule.Any), ("control-port", ValueRule.Port), ("host-netmask", ValueRule.Between(1, 128))),
+        ["port-map"] = ValueRule.Table(
+            ("id", ValueRule.Any), ("port internal-port", ValueRule.Port),
+            ("range", new("port-port", value => value.Split('-') is { Length: 2 } ends && ends.All(ValueRule.Port.Accepts)))),
+        ["storage-map"] = ValueRule.Table(("id options source-dir source-dir-root target-dir", ValueRule.Any)),
+    };
 
     /// <summary>A bundle by id.</summary>
     /// <param name="session">The session.</param>
@@ -54,46 +61,26 @@ internal static class ResourceBundles
             throw new UsageFailure();
         }
 
-        var groups = PcsArguments.Groups(args.Skip(1), "container", "network", "port-map", "storage-map", "meta");
+        var groups = Groups(session, args);
         var container = PcsArguments.Single(groups, "container") ?? throw new UsageFailure("'container' is missing");
-        var type = container.Count > 0 && !container[0].Contains('=', StringComparison.Ordinal) ? container[0] : "docker";
-        if (type is not ("docker" or "podman"))
-        {
-            throw new CommandFailure($"'{type}' is not a valid container type value, use 'docker', 'podman'");
-        }
-
-        var options = Checked(container.SkipWhile(w => !w.Contains('=', StringComparison.Ordinal)), s_container, "container ");
-        if (!options.ContainsKey("image"))
-        {
-            throw new CommandFailure("required container option 'image' is missing");
-        }
-
-        session.Ids.TakeNamed(args[0], "bundle name");
-        var bundle = new XElement("bundle", new XAttribute("id", args[0]), Element(type, options));
-        var network = PcsArguments.Single(groups, "network");
-        var ports = groups.Where(g => g.Keyword == "port-map").Select(g => Checked(g.Words, s_port, "port-map ")).ToList();
-        if (network is not null || ports.Count > 0)
-        {
-            bundle.Add(Element("network", Checked(network ?? [], s_network, "network ")));
-            ports.ForEach(p => bundle.Element("network")!.Add(Port(session, args[0], p)));
-        }
-
-        var storages = groups.Where(g => g.Keyword == "storage-map").Select(g => Checked(g.Words, s_storage, "storage-map ")).ToList();
-        if (storages.Count > 0)
-        {
-            bundle.Add(new XElement("storage", storages.Select(s => Storage(session, args[0], s))));
-        }
-
-        var meta = PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []);
-        if (session.Options.Has("disabled"))
-        {
-            meta["target-role"] = "Stopped";
-        }
-
-        NvSetEditor.Set(bundle, "meta_attributes", meta.OrderBy(m => m.Key, StringComparer.Ordinal), session.Ids);
+        var isTyped = container is [var first, ..] && !PcsArguments.IsPair(first);
+        if (!isTyped) session.RefuseAsPcs("the type of the container is missing, use 'docker', 'podman'");
+        var type = isTyped ? container[0] : "docker";
+        if (ValueRule.OneOf("docker", "podman").Problem("container type", type) is { } problem) throw new CommandFailure(problem);
+        if (isTyped) container.RemoveAt(0);
+        var bundle = new XElement("bundle", new XAttribute("id", session.Ids.TakeNamed(args[0], "bundle name")), new XElement(type));
         CibTree.Section(session.Cib, "resources").Add(bundle);
-        session.Push();
-        return 0;
+        return Fill(session, bundle, groups);
+    }
+
+    /// <summary><c>resource bundle reset ID ...</c>: all but the kind of container and the resource inside is replaced.</summary>
+    public static int Reset(PcsSession session, IReadOnlyList<string> args)
+    {
+        var bundle = args.Count > 0 ? Find(session, args[0]) : throw new UsageFailure();
+        Runtime(bundle).RemoveAll();
+        bundle.Elements().Where(part => part.Name.LocalName is "network" or "storage").ToList().ForEach(part => part.RemoveAll());
+        bundle.Elements("meta_attributes").Elements().Remove();
+        return Fill(session, bundle, Groups(session, args));
     }
 
     /// <summary><c>resource bundle update ID ...</c>: options are changed, maps added or deleted by id.</summary>
@@ -105,12 +92,18 @@ internal static class ResourceBundles
         }
 
         var bundle = Find(session, args[0]);
-        var groups = PcsArguments.Groups(args.Skip(1), "container", "network", "port-map", "storage-map", "meta");
-        Apply(bundle.Elements().First(e => e.Name.LocalName is "docker" or "podman"),
-            Checked(PcsArguments.Single(groups, "container") ?? [], s_container, "container "));
+        var groups = Groups(session, args);
+        var (runtime, container) = (Runtime(bundle), PcsArguments.Single(groups, "container") ?? []);
+        if (container.Remove("masters=")) runtime.SetAttributeValue("masters", null);
+        Apply(runtime, Checked(session, container, "container"));
+        if (runtime.Text("masters") is not null && runtime.Text("promoted-max") is not null)
+        {
+            throw new CommandFailure("Cannot set container option 'promoted-max' because 'masters' is set: add 'masters=' to remove that");
+        }
+
         if (PcsArguments.Single(groups, "network") is { } network)
         {
-            Apply(Child(bundle, "network"), Checked(network, s_network, "network "));
+            Apply(Child(bundle, "network"), Checked(session, network, "network"));
         }
 
         foreach (var (keyword, words) in groups.Where(g => g.Keyword is "port-map" or "storage-map"))
@@ -118,7 +111,33 @@ internal static class ResourceBundles
             Maps(session, bundle, keyword, words);
         }
 
-        NvSetEditor.Set(bundle, "meta_attributes", PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []), session.Ids);
+        NvSetEditor.SetInFront(bundle, "meta_attributes", PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []), session.Ids);
+        session.Push();
+        return 0;
+    }
+
+    private static List<(string Keyword, List<string> Words)> Groups(PcsSession session, IReadOnlyList<string> args)
+    {
+        var groups = PcsArguments.Groups(args.Skip(1), [.. s_rules.Keys, "meta"]);
+        if (groups[0].Words is [var stray, ..]) throw new UsageFailure($"unexpected '{stray}'");
+        foreach (var (keyword, _) in groups.Skip(1).Where(group => group.Words.Count == 0)) session.RefuseAsPcs($"No {keyword} options specified");
+        return groups;
+    }
+
+    private static XElement Runtime(XElement bundle) => bundle.Elements().FirstOrDefault(part => part.Name.LocalName is "docker" or "podman")
+        ?? throw new CommandFailure($"Bundle '{bundle.Id()}' has neither a docker nor a podman container: delete it and create it anew");
+
+    private static int Fill(PcsSession session, XElement bundle, List<(string Keyword, List<string> Words)> groups)
+    {
+        Apply(Runtime(bundle), Checked(session, PcsArguments.Single(groups, "container") ?? [], "container", "image"));
+        if (PcsArguments.Single(groups, "network") is { } network) Apply(Child(bundle, "network"), Checked(session, network, "network"));
+        foreach (var (keyword, words) in groups.Where(group => group.Keyword is "port-map" or "storage-map"))
+        {
+            Maps(session, bundle, keyword, ["add", .. words]);
+        }
+
+        NvSetEditor.Set(bundle, "meta_attributes", PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []).ByName(), session.Ids);
+        if (session.Options.Has("disabled")) NvSetEditor.SetInFront(bundle, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
         session.Push();
         return 0;
     }
@@ -129,7 +148,7 @@ internal static class ResourceBundles
         switch (words)
         {
             case ["add", .. var pairs]:
-                var options = Checked(pairs, isPort ? s_port : s_storage, keyword + " ");
+                var options = Checked(session, pairs, keyword);
                 Child(bundle, isPort ? "network" : "storage")
                     .Add(isPort ? Port(session, bundle.Id(), options) : Storage(session, bundle.Id(), options));
                 break;
@@ -167,10 +186,12 @@ internal static class ResourceBundles
         }
     }
 
-    private static Dictionary<string, string> Checked(IEnumerable<string> words, string[] allowed, string what)
+    private static Dictionary<string, string> Checked(PcsSession session, IEnumerable<string> words, string what, params string[] required)
     {
-        var options = PcsArguments.Pairs(words);
-        PcsArguments.CheckNames(options.Keys, allowed, what);
+        var (options, findings) = (PcsArguments.Pairs(words), new Findings(session));
+        findings.Require(what, options, required);
+        findings.Check(what, options, s_rules[what]);
+        findings.StopIfAny();
         return options;
     }
 

@@ -4,6 +4,8 @@ using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Constraints;
 
+using CibBoolean = Mainstay.Cib.CibBoolean;
+
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
 /// <summary><c>resource clone</c>, <c>promotable</c>, <c>unclone</c>.</summary>
@@ -26,15 +28,11 @@ internal static class ResourceClones
         var resource = session.Resource(id);
         var clone = resource.AncestorsAndSelf().FirstOrDefault(CibTree.IsClone)
             ?? throw new CommandFailure($"'{id}' is not a clone resource");
-        var inner = clone.Elements().Where(CibTree.IsResource).ToList();
-        foreach (var constraint in ConstraintRemoval.Mentioning(session, clone.Id()).ToList())
-        {
-            session.Info($"Removing Constraint - {constraint.Id()}");
-        }
-
-        ResourceRemoval.RemoveReferences(session, [clone.Id()]);
-        inner.ForEach(r => r.Remove());
-        clone.ReplaceWith(inner);
+        var inner = resource == clone ? clone.Elements().First(CibTree.IsResource) : resource;
+        var leavesOthers = inner.Parent != clone && inner.Parent!.Elements("primitive").Count() > 1;
+        inner.Remove();
+        CibTree.Section(session.Cib, "resources").Add(inner);
+        if (!leavesOthers) ResourceRemoval.Remove(session, [clone]);
         session.Push();
         return 0;
     }
@@ -50,29 +48,39 @@ internal static class ResourceClones
             pairs.TryAdd("promotable", "true");
         }
 
+        CheckOptions(session, clone, pairs);
         NvSetEditor.Set(clone, "meta_attributes", pairs, session.Ids);
         return clone;
     }
 
-    /// <summary>Refuses a promotable clone of an agent that cannot be promoted.</summary>
-    public static void CheckPromotable(PcsSession session, string id, AgentId? agent, AgentMetadata? metadata)
+    /// <summary>Refuses to hear twice whether a clone is promotable.</summary>
+    public static void CheckKeyword(PcsSession session, Dictionary<string, string> meta, bool isPromotable)
     {
-        if (agent is null)
+        if (isPromotable && meta.ContainsKey("promotable")) session.RefuseAsPcs("you cannot specify both promotable option and promotable keyword");
+    }
+
+    /// <summary>Refuses options of a clone that the agents inside cannot follow.</summary>
+    public static void CheckOptions(PcsSession session, XElement clone, IReadOnlyDictionary<string, string> meta)
+    {
+        var findings = new Findings(session);
+        foreach (var option in new[] { "globally-unique", "promotable" }.Where(name => CibBoolean.IsTrue(meta.GetValueOrDefault(name))))
         {
-            return;
+            foreach (var primitive in CibTree.Primitives(clone))
+            {
+                if (ConfiguredAgent.AgentOf(primitive) is not { } agent) continue;
+                var problem = $"Clone option '{option}' is not compatible with '{agent}' resource agent of resource '{primitive.Id()}'";
+                if (agent.Standard != AgentStandard.Ocf)
+                {
+                    findings.Add(problem + ": it takes an 'ocf' agent");
+                }
+                else if (option == "promotable" && session.Agents.Describe(agent) is { } told && !(told.Supports("promote") && told.Supports("demote")))
+                {
+                    findings.Add(problem, isOverridable: true);
+                }
+            }
         }
 
-        if (agent.Standard != AgentStandard.Ocf)
-        {
-            throw new CommandFailure(
-                $"Clone option 'promotable' is not compatible with '{AgentId.StandardName(agent.Standard)}' resources, only 'ocf' "
-                    + $"resources can be promoted");
-        }
-
-        if (metadata is not null && !(metadata.Supports("promote") && metadata.Supports("demote")))
-        {
-            session.Overridable($"Clone option 'promotable' is not compatible with '{agent}' resource agent of resource '{id}'");
-        }
+        findings.StopIfAny();
     }
 
     // A constraint may not name what is inside a clone: it follows the resource to its new outside.
@@ -100,7 +108,7 @@ internal static class ResourceClones
             throw new UsageFailure();
         }
 
-        var resource = session.Resource(args[0]);
+        var resource = ResourceSort.Find(session, args[0]);
         if (resource.Name.LocalName is not ("primitive" or "group"))
         {
             throw new CommandFailure($"'{args[0]}' is not a group or a primitive: only these can be cloned");
@@ -108,34 +116,24 @@ internal static class ResourceClones
 
         if (CibTree.Primitives(resource).Any(CibTree.IsFenceDevice))
         {
-            throw new CommandFailure(
-                $"'{args[0]}' is a stonith resource, it cannot be cloned: a fence device is usable by every node anyway");
+            session.Overridable($"No need to clone the stonith resource in '{args[0]}': a fence device is usable by every node anyway");
         }
 
-        if (CibTree.Parent(resource) is { } parent)
+        if (CibTree.Outermost(resource) is var outer && outer.Name.LocalName is "clone" or "master" or "bundle")
         {
-            throw new CommandFailure(parent.Name == "group"
-                ? $"'{args[0]}' is a member of group '{parent.Id()}': clone the group, or take the resource out of it with 'resource "
-                    + $"ungroup' first"
-                : $"'{args[0]}' is already inside {parent.Name.LocalName} '{parent.Id()}'");
+            throw new CommandFailure(outer.Name == "bundle"
+                ? $"'{args[0]}' is inside bundle '{outer.Id()}' and cannot be cloned"
+                : $"{args[0]} is already a clone resource: it is inside '{outer.Id()}'");
         }
 
         var rest = args.Skip(1).ToList();
         var id = rest.Count > 0 && rest[0] != "meta" && !rest[0].Contains('=', StringComparison.Ordinal) ? rest[0] : null;
         var meta = PcsArguments.Pairs(rest.Skip(id is null ? 0 : 1).Where(w => w != "meta"));
-        if (isPromotable || meta.GetValueOrDefault("promotable") is "true" or "1" or "yes" or "on")
-        {
-            foreach (var primitive in CibTree.Primitives(resource))
-            {
-                var agent = ConfiguredAgent.AgentOf(primitive);
-                CheckPromotable(session, primitive.Id(), agent, agent is null ? null : session.Agents.Describe(agent));
-            }
-        }
-
-        var place = new XElement("placeholder");
-        resource.ReplaceWith(place);
-        var clone = Wrap(session, resource, id, meta, isPromotable);
-        place.ReplaceWith(clone);
+        CheckKeyword(session, meta, isPromotable);
+        var clone = Wrap(session, new XElement(resource), id, meta, isPromotable);
+        resource.Remove();
+        if (outer != resource && outer.Element("primitive") is null) ResourceRemoval.Remove(session, [outer]);
+        CibTree.Section(session.Cib, "resources").Add(clone);
         PointConstraintsTo(session, resource.Id(), clone.Id());
         session.Push();
         return 0;

@@ -1,3 +1,4 @@
+using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Status;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
@@ -6,6 +7,7 @@ namespace Mainstay.Cli.Commands.Pcs.Resources;
 internal static class ResourceCommands
 {
     private const string Edit = "wait dry-run";
+    private const string Safely = Edit + " simulate brief no-strict";
 
     /// <summary>The commands of the group.</summary>
     public static PcsCommand[] All() =>
@@ -29,10 +31,18 @@ internal static class ResourceCommands
             + " agent-validation", ResourceUpdate.Run),
         new("resource delete|remove", "ID... [--no-stop]", Edit + " no-stop", ResourceDelete.Run),
         new("resource enable", "ID|TAG... [--wait[=N]]", Edit, ResourceState.Enable),
-        new("resource disable", "ID|TAG... [--wait[=N]]", Edit, ResourceState.Disable),
+        new("resource disable", "ID|TAG... [--safe [--no-strict]] [--simulate] [--brief] [--wait[=N]]", Safely + " safe", ResourceState.Disable),
+        new("resource safe-disable", "ID|TAG... [--no-strict] [--simulate] [--brief] [--wait[=N]]", Safely, ResourceState.Disable),
+        new("resource relocate show", "", "", ResourceRelocation.Show),
+        new("resource relocate dry-run", "[ID...]", "", ResourceRelocation.DryRun),
+        new("resource relocate run", "[ID...]", "", ResourceRelocation.Run),
+        new("resource relocate clear", "", "", ResourceRelocation.Clear),
+        new("resource relations", "ID [--full]", "", ResourceRelations.Run),
+        new("resource description", "ID [TEXT]", "dry-run", CibCommands.Description),
+        new("resource debug-start|debug-stop|debug-promote|debug-demote|debug-monitor", "ID [--full]", "", ResourceUpkeep.Debug),
         new("resource manage", "ID|TAG... [--monitor]", Edit + " monitor", ResourceState.Manage),
         new("resource unmanage", "ID|TAG... [--monitor]", Edit + " monitor", ResourceState.Unmanage),
-        new("resource restart", "ID [--wait=N]", "wait", ResourceUpkeep.Restart),
+        new("resource restart", "ID [NODE] [--wait=N]", "wait", ResourceUpkeep.Restart),
         new("resource move", "ID [NODE] [--promoted] [--wait[=N]]", "wait promoted master strict", ResourceMove.Move),
         new("resource move-with-constraint", "ID [NODE] [lifetime=DURATION] [--promoted]", Edit
             + " promoted master", ResourceMove.MoveWithConstraint),
@@ -61,6 +71,7 @@ internal static class ResourceCommands
                 + "ID...]... [meta ...]",
             Edit,
             ResourceBundles.Update),
+        new("resource bundle reset", "ID container OPTION=VALUE... (and the rest of 'create')", Edit + " disabled", ResourceBundles.Reset),
         new("resource cleanup", "[ID] [node=NODE] [operation=ACTION [interval=TIME]]", "wait strict", ResourceUpkeep.Cleanup),
         new("resource refresh", "[ID] [node=NODE]", "wait strict", ResourceUpkeep.Refresh),
         new("resource failcount", "[show [ID] [node=NODE] [operation=ACTION [interval=TIME]]] [--full]", "", ResourceUpkeep.FailCount),

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Stonith;
@@ -8,76 +7,64 @@ namespace Mainstay.Cli.Commands.Pcs.Resources;
 /// <summary><c>resource config</c> and <c>stonith config</c>.</summary>
 internal static class ResourceConfig
 {
+    private static readonly string[] s_kinds = ["primitive", "group", "clone", "bundle"];
+
     /// <summary><c>resource config [ID...]</c>.</summary>
-    public static int Run(PcsSession session, IReadOnlyList<string> args)
-    {
-        SecretValues.Reveal(session);
-        var resources = Select(session, args, r => !CibTree.IsFenceDevice(r));
-        Print(session, resources);
-        return 0;
-    }
+    public static int Run(PcsSession session, IReadOnlyList<string> args) => Print(session, args, isFence: false);
 
     /// <summary><c>stonith config [ID...]</c>: the devices, then the fencing levels.</summary>
-    public static int RunFence(PcsSession session, IReadOnlyList<string> args)
+    public static int RunFence(PcsSession session, IReadOnlyList<string> args) => Print(session, args, isFence: true);
+
+    /// <summary>The text of all fence devices, or of all other resources.</summary>
+    public static IEnumerable<string> Lines(XDocument cib, bool isFence) => Lines(View(cib, isFence).Elements());
+
+    private static IEnumerable<string> Lines(IEnumerable<XElement> resources) =>
+        resources.OrderBy(resource => Array.IndexOf(s_kinds, resource.Name.LocalName)).SelectMany(ResourceConfigText.Lines);
+
+    /// <summary>A copy of the section with one sort of primitives, and with old promotable clones in today's form.</summary>
+    private static XElement View(XDocument cib, bool isFence)
+    {
+        if (isFence) return new XElement("resources", CibTree.Resources(cib).Where(CibTree.IsFenceDevice));
+        var view = new XElement("resources", CibTree.TopResources(cib));
+        view.Descendants().Where(CibTree.IsFenceDevice).ToList().ForEach(ResourceRemoval.RemoveElement);
+        foreach (var clone in view.Elements("master").ToList())
+        {
+            clone.Name = "clone";
+            if (clone.Element("meta_attributes") is null) clone.Add(new XElement("meta_attributes"));
+            clone.Element("meta_attributes")!.Add(new XElement("nvpair", new XAttribute("name", "promotable"), new XAttribute("value", "true")));
+        }
+
+        return view;
+    }
+
+    private static List<XElement> Select(PcsSession session, IReadOnlyList<string> ids, XElement view)
+    {
+        if (ids.Count == 0) return [.. view.Elements()];
+        var all = view.Descendants().Where(CibTree.IsResource).ToList();
+        foreach (var id in ids.Except(all.Select(resource => resource.Id()), StringComparer.Ordinal))
+        {
+            session.Warn($"Unable to find resource '{id}'{Suggestion.For(id, all.Select(resource => resource.Id()))}");
+        }
+
+        var named = all.FindAll(resource => ids.Contains(resource.Id()) && !resource.Ancestors().Any(outer => ids.Contains(outer.Id())));
+        return named.Count > 0 ? named : throw new CommandFailure("No resource found");
+    }
+
+    private static int Print(PcsSession session, IReadOnlyList<string> ids, bool isFence)
     {
         SecretValues.Reveal(session);
-        var devices = Select(session, args, CibTree.IsFenceDevice);
-        Print(session, devices);
-        if (args.Count == 0 && session.OutputFormat == "text")
-        {
-            var levels = FencingLevels.Lines(session.Cib).ToList();
-            if (levels.Count > 0)
-            {
-                session.Out.Write($"\nFencing Levels:\n{string.Concat(levels.Select(l => $"  {l}\n"))}");
-            }
-        }
-
-        return 0;
-    }
-
-    private static List<XElement> Select(PcsSession session, IReadOnlyList<string> ids, Func<XElement, bool> belongs)
-    {
-        if (ids.Count == 0)
-        {
-            return [.. CibTree.TopResources(session.Cib).Where(belongs)];
-        }
-
-        var result = new List<XElement>();
-        foreach (var id in ids)
-        {
-            if (CibTree.FindResource(session.Cib, id) is { } found && belongs(found))
-            {
-                result.Add(found);
-            }
-            else
-            {
-                session.Warn($"Unable to find resource "
-                    + $"'{id}'{Suggestion.For(id, CibTree.Resources(session.Cib).Where(belongs).Select(r => r.Id()))}");
-            }
-        }
-
-        return result.Count > 0 ? result : throw new CommandFailure("No resource found");
-    }
-
-    private static void Print(PcsSession session, List<XElement> resources)
-    {
+        var resources = Select(session, ids, View(session.Cib, isFence));
+        var hasLevels = isFence && ids.Count == 0;
         switch (session.OutputFormat)
         {
             case "json":
-                session.Out.WriteLine(ResourceConfigJson.Document(resources));
-                break;
+                return session.Print([ResourceConfigJson.Document(resources, session.IsPcs)]);
             case "cmd":
-                session.Out.Write(ResourceScript.Commands(resources));
-                break;
+                var levels = hasLevels && session.IsPcs ? FencingLevels.Commands(session.Cib) : [];
+                session.Out.Write(ShellScript.Join([.. ResourceScript.Commands(resources), .. levels]));
+                return 0;
             default:
-                var text = new StringBuilder();
-                foreach (var line in resources.SelectMany(ResourceConfigText.Lines))
-                {
-                    text.Append(line).Append('\n');
-                }
-
-                session.Out.Write(text.ToString());
-                break;
+                return session.Print([.. Lines(resources), .. hasLevels ? FencingLevels.Block(session.Cib) : []]);
         }
     }
 }

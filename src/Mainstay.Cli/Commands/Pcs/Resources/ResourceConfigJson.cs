@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Rules;
+using Mainstay.Cli.Text.Constraints;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
@@ -9,25 +10,25 @@ namespace Mainstay.Cli.Commands.Pcs.Resources;
 internal static class ResourceConfigJson
 {
     /// <summary>The document over the given resources, inner ones included.</summary>
-    public static string Document(IEnumerable<XElement> resources)
+    public static string Document(IEnumerable<XElement> resources, bool isTyped)
     {
-        var all = resources.SelectMany(r => r.DescendantsAndSelf().Where(CibTree.IsResource)).Distinct().ToList();
-        return Json.Print(Json.Object(
+        var all = resources.SelectMany(r => r.DescendantsAndSelf().Where(CibTree.IsResource)).Distinct().InDocumentOrder().ToList();
+        return Json.Line(Json.Object(
             ("primitives", Json.Array(all.Where(r => r.Name == "primitive").Select(Primitive))),
             ("clones", Json.Array(all.Where(CibTree.IsClone).Select(Clone))),
             ("groups", Json.Array(all.Where(r => r.Name == "group").Select(Group))),
-            ("bundles", Json.Array(all.Where(r => r.Name == "bundle").Select(Bundle)))));
+            ("bundles", Json.Array(all.Where(r => r.Name == "bundle").Select(bundle => Bundle(bundle, isTyped))))));
     }
 
     /// <summary>The blocks of one kind.</summary>
-    public static JsonArray NvSets(XElement owner, string kind) => Json.Array(owner.Elements(kind).Select(NvSet));
+    public static JsonArray NvSets(XElement owner, string kind) => Json.Array(owner.Elements(kind).Select(block => NvSet(block)));
 
     /// <summary>A block of name-value pairs.</summary>
-    public static JsonObject NvSet(XElement block) => Json.Object(
+    public static JsonObject NvSet(XElement block, DateTimeOffset? now = null) => Json.Object(
         ("id", block.Id()),
         ("options", block.Text("score") is { } score ? Json.Object(("score", score)) : new JsonObject()),
-        ("rule", block.Element("rule") is { } rule ? RuleJson.Rule(rule) : null),
-        ("nvpairs", Json.Array(block.Elements("nvpair")
+        ("rule", block.Element("rule") is { } rule ? RuleJson.Rule(rule, now) : null),
+        ("nvpairs", Json.Array(block.Elements("nvpair").OrderBy(pair => pair.Id(), StringComparer.Ordinal)
             .Select(p => Json.Object(("id", p.Id()), ("name", p.Text("name")), ("value", p.Text("value")))))));
 
     private static JsonObject Primitive(XElement e) => Json.Object(
@@ -49,7 +50,7 @@ internal static class ResourceConfigJson
         ("timeout", e.Text("timeout")),
         ("enabled", Boolean(e.Text("enabled"))),
         ("record_pending", Boolean(e.Text("record-pending"))),
-        ("role", e.Text("role")),
+        ("role", e.Shown("role")),
         ("on_fail", e.Text("on-fail")),
         ("meta_attributes", NvSets(e, "meta_attributes")),
         ("instance_attributes", NvSets(e, "instance_attributes")));
@@ -68,24 +69,32 @@ internal static class ResourceConfigJson
         ("meta_attributes", NvSets(e, "meta_attributes")),
         ("instance_attributes", NvSets(e, "instance_attributes")));
 
-    private static JsonObject Bundle(XElement e)
+    private static JsonObject Bundle(XElement e, bool isTyped)
     {
         var runtime = e.Elements().FirstOrDefault(c => c.Name.LocalName is "docker" or "podman");
         return Json.Object(
             ("id", e.Id()),
             ("description", e.Text("description")),
             ("member_id", e.Element("primitive")?.Id()),
-            ("container_type", runtime?.Name.LocalName.ToUpperInvariant()),
+            ("container_type", isTyped ? runtime?.Name.LocalName : runtime?.Name.LocalName.ToUpperInvariant()),
             ("container_options", Attributes(runtime)),
-            ("network", e.Element("network") is { } network ? Attributes(network) : null),
+            ("network", e.Element("network") is { } network && (network.HasAttributes || !isTyped) ? Attributes(network) : null),
             ("port_mappings", Json.Array(e.Descendants("port-mapping").Select(Attributes))),
             ("storage_mappings", Json.Array(e.Descendants("storage-mapping").Select(Attributes))),
             ("meta_attributes", NvSets(e, "meta_attributes")),
             ("instance_attributes", NvSets(e, "instance_attributes")));
+
+        JsonObject? Attributes(XElement? part) => part is null ? null : Json.Object(
+            [.. ShownAttributes.Names(part).Select(name => (name.Replace('-', '_'), isTyped ? Typed(name, part.Shown(name)) : part.Text(name)))]);
     }
 
-    private static JsonObject Attributes(XElement? element) =>
-        Json.Object([.. (element?.Attributes() ?? []).Select(a => (a.Name.LocalName.Replace('-', '_'), (JsonNode?)a.Value))]);
+    private static JsonNode? Typed(string name, string? value) => name switch
+    {
+        "add-host" => Boolean(value),
+        "replicas" or "replicas-per-host" or "promoted-max" or "control-port" or "host-netmask" or "port" or "internal-port"
+            when long.TryParse(value, out var number) => number,
+        _ => value,
+    };
 
     private static JsonNode? Boolean(string? text) => text is null ? null : JsonValue.Create(text is "true" or "1" or "yes" or "on");
 }

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Agents;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Constraints;
 
@@ -19,12 +20,11 @@ internal static class ResourceConfigText
     /// <summary>The lines of a block of name-value pairs.</summary>
     public static IEnumerable<string> NvSet(string heading, XElement block)
     {
-        yield return $"{heading}: {block.Id()}{(block.Text("score") is { } score ? $" score={score}" : "")}";
-        foreach (var (name, value) in NvSetEditor.Pairs(block).OrderBy(p => p.Key, StringComparer.Ordinal))
-        {
-            yield return $"  {name}={Quote(value)}";
-        }
-
+        yield return $"{heading}: {block.Id()}{(block.Text("score") is { } score ? $" score={score}" : "")}".TrimEnd();
+        var isSecret = NvSetEditor.Pairs(block).ByName().ToLookup(pair => pair.Value == SecretFiles.Marker);
+        foreach (var pair in isSecret[false]) yield return "  " + ShownAttributes.Words([pair]);
+        if (isSecret.Contains(true)) yield return "  Secret Attributes:";
+        foreach (var (name, _) in isSecret[true]) yield return "    " + name;
         foreach (var line in block.Elements("rule").SelectMany(r => RuleText.Lines(r, withIds: false)))
         {
             yield return "  " + line;
@@ -55,27 +55,8 @@ internal static class ResourceConfigText
         foreach (var operation in operations)
         {
             yield return $"    {operation.Text("name")}: {operation.Id()}";
-            yield return "      " + string.Join(' ', OperationWords(operation));
-        }
-    }
-
-    private static IEnumerable<string> OperationWords(XElement operation)
-    {
-        var known = new[] { "interval", "timeout", "role", "on-fail" };
-        foreach (var name in known.Where(n => operation.Text(n) is not null))
-        {
-            yield return $"{name}={operation.Text(name)}";
-        }
-
-        foreach (var attribute in operation.Attributes()
-            .Where(a => a.Name.LocalName is not ("id" or "name") && !known.Contains(a.Name.LocalName)))
-        {
-            yield return $"{attribute.Name}={attribute.Value}";
-        }
-
-        foreach (var (name, value) in operation.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs))
-        {
-            yield return $"{name}={value}";
+            yield return "      " + ShownAttributes.Words(
+                ShownAttributes.Of(operation, "id", "name").Concat(operation.Elements().SelectMany(NvSetEditor.Pairs)));
         }
     }
 
@@ -92,11 +73,12 @@ internal static class ResourceConfigText
     private static IEnumerable<string> Bundle(XElement bundle)
     {
         yield return $"Bundle: {bundle.Id()}";
+        foreach (var line in Indent(Description(bundle))) yield return line;
         foreach (var (element, heading) in new[] { ("docker", "Docker"), ("podman", "Podman"), ("network", "Network") })
         {
             if (bundle.Element(element) is { HasAttributes: true } part)
             {
-                yield return $"  {heading}: {string.Join(' ', part.Attributes().Select(a => $"{a.Name}={Quote(a.Value)}"))}";
+                yield return $"  {heading}: {ShownAttributes.Words(ShownAttributes.Of(part))}";
             }
         }
 
@@ -108,8 +90,7 @@ internal static class ResourceConfigText
                 yield return $"  {heading}:";
                 foreach (var map in maps)
                 {
-                    var attributes = map.Attributes().Where(a => a.Name != "id").Select(a => $"{a.Name}={Quote(a.Value)}");
-                    yield return $"    {string.Join(' ', attributes)} ({map.Id()})";
+                    yield return $"    {ShownAttributes.Words(ShownAttributes.Of(map, "id"))} ({map.Id()})";
                 }
             }
         }
@@ -137,6 +118,4 @@ internal static class ResourceConfigText
             }
         }
     }
-
-    private static string Quote(string value) => value.Any(char.IsWhiteSpace) ? $"\"{value}\"" : value;
 }

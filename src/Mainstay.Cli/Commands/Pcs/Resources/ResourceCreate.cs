@@ -33,7 +33,8 @@ internal static class ResourceCreate
         CheckRemote(session, agent, words);
         var (metadata, _) = Metadata(session, agent);
         var primitive = Build(session, args[0], agent, metadata, words);
-        Place(session, primitive, agent, metadata, words);
+        RemoteNodes.CheckNew(session, primitive);
+        Place(session, primitive, words);
         session.Push();
         AwaitedState.CheckNew(session, primitive);
         return 0;
@@ -48,19 +49,15 @@ internal static class ResourceCreate
         }
 
         var type = args[1].StartsWith("stonith:", StringComparison.Ordinal) ? args[1]["stonith:".Length..] : args[1];
+        if (type.Contains(':', StringComparison.Ordinal)) throw new CommandFailure($"Invalid stonith agent name '{type}': it cannot contain ':'");
         var agent = new AgentId(AgentStandard.Stonith, "", type);
         var words = new CreateWords(session, args.Skip(2), isFenceDevice: true);
         var (metadata, _) = Metadata(session, agent);
-        if (words.Attributes.ContainsKey("action"))
-        {
-            session.Overridable("stonith option 'action' is deprecated and might be removed in a future release, use 'pcmk_off_action', "
-                + "'pcmk_reboot_action' instead");
-        }
-
+        ResourceParameters.RefuseFenceAction(session, words.Attributes);
         var primitive = Build(session, args[0], agent, metadata, words);
         if (session.Options.Has("disabled"))
         {
-            NvSetEditor.Set(primitive, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
+            NvSetEditor.SetInFront(primitive, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
         }
 
         CibTree.Section(session.Cib, "resources").Add(primitive);
@@ -68,6 +65,10 @@ internal static class ResourceCreate
         AwaitedState.CheckNew(session, primitive);
         return 0;
     }
+
+    /// <summary>A primitive that stands nowhere yet, from parameters, operations and meta attributes.</summary>
+    public static XElement Primitive(PcsSession session, string id, AgentId agent, IEnumerable<string> words) =>
+        Build(session, id, agent, Metadata(session, agent).Metadata, new CreateWords(session, words, isFenceDevice: true));
 
     /// <summary>
     /// The agent's description. Where it cannot be had the command stops, unless forced; a systemd unit on a host without systemd is taken
@@ -130,13 +131,14 @@ internal static class ResourceCreate
             new XAttribute("class", AgentId.StandardName(agent.Standard)),
             new XAttribute("type", agent.Type));
         primitive.SetAttributeValue("provider", agent.Provider.Length > 0 ? agent.Provider : null);
-        NvSetEditor.Set(primitive, "instance_attributes", Sorted(words.Attributes), session.Ids);
-        NvSetEditor.Set(primitive, "meta_attributes", Sorted(words.Meta), session.Ids);
-        primitive.Add(new XElement("operations", operations.Select(o => o.Write(id, session.Ids))));
+        NvSetEditor.Set(primitive, "instance_attributes", words.Attributes.ByName(), session.Ids);
+        NvSetEditor.Set(primitive, "meta_attributes", words.Meta.ByName(), session.Ids);
+        primitive.Add(new XElement("operations", operations.Select(o => o.Write(id, session.Ids, isOfNewResource: true))));
+        ResourceParameters.AskAgent(session, primitive);
         return primitive;
     }
 
-    private static void Place(PcsSession session, XElement primitive, AgentId agent, AgentMetadata? metadata, CreateWords words)
+    private static void Place(PcsSession session, XElement primitive, CreateWords words)
     {
         var stopped = session.Options.Has("disabled")
             ? new[] { KeyValuePair.Create("target-role", "Stopped") }
@@ -144,18 +146,13 @@ internal static class ResourceCreate
         var resources = CibTree.Section(session.Cib, "resources");
         if (words.Clone is { } clone)
         {
-            if (clone.IsPromotable)
-            {
-                ResourceClones.CheckPromotable(session, primitive.Id(), agent, metadata);
-            }
-
             var element = ResourceClones.Wrap(session, primitive, clone.Id, clone.Meta, clone.IsPromotable);
-            NvSetEditor.Set(element, "meta_attributes", stopped, session.Ids);
+            NvSetEditor.SetInFront(element, "meta_attributes", stopped, session.Ids);
             resources.Add(element);
             return;
         }
 
-        NvSetEditor.Set(primitive, "meta_attributes", stopped, session.Ids);
+        NvSetEditor.SetInFront(primitive, "meta_attributes", stopped, session.Ids);
         if (words.Bundle is { } bundle)
         {
             ResourceBundles.Find(session, bundle, forPrimitive: true).Add(primitive);
@@ -170,9 +167,6 @@ internal static class ResourceCreate
         }
     }
 
-    private static IEnumerable<KeyValuePair<string, string>> Sorted(Dictionary<string, string> pairs) =>
-        pairs.OrderBy(p => p.Key, StringComparer.Ordinal);
-
     /// <summary>The words after the agent's name, taken apart.</summary>
     private sealed class CreateWords
     {
@@ -182,25 +176,20 @@ internal static class ResourceCreate
             Attributes = PcsArguments.Pairs(groups[0].Words);
             Operations = [.. groups.Where(g => g.Keyword == "op").SelectMany(g => GivenOperation.Parse(g.Words))];
             var cloneIndex = groups.FindIndex(g => g.Keyword is "clone" or "promotable");
-            var metaIndex = groups.FindIndex(g => g.Keyword == "meta");
-            var meta = PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []);
-            var cloneMeta = new Dictionary<string, string>(StringComparer.Ordinal);
-            if (cloneIndex >= 0 && metaIndex > cloneIndex)
+            var isLate = groups.Index().Where(g => g.Item.Keyword == "meta").ToLookup(g => cloneIndex >= 0 && g.Index > cloneIndex, g => g.Item.Words);
+            var (early, late) = (isLate[false].SelectMany(pairs => pairs), isLate[true].SelectMany(pairs => pairs));
+            var isFuture = session.Options.Has("future");
+            if (isLate.Contains(true) && !isFuture)
             {
-                if (session.Options.Has("future"))
-                {
-                    (cloneMeta, meta) = (meta, cloneMeta);
-                }
-                else
-                {
-                    session.Deprecated(
-                        "Configuring meta attributes of the base resource after 'clone' or 'promotable' is deprecated; "
-                        + "put 'meta' before it, or use --future to set meta attributes of the clone");
-                }
+                session.Deprecated(
+                    "Configuring meta attributes of the base resource after 'clone' or 'promotable' is deprecated; "
+                    + "put 'meta' before it, or use --future to set meta attributes of the clone");
             }
 
-            Meta = meta;
+            Meta = PcsArguments.Pairs(isFuture ? early : early.Concat(late));
+            var cloneMeta = PcsArguments.Pairs(isFuture ? late : []);
             Clone = ParseClone(groups, cloneMeta);
+            ResourceClones.CheckKeyword(session, cloneMeta, Clone is { IsPromotable: true });
             Bundle = PcsArguments.Single(groups, "bundle") is { } bundle
                 ? bundle is [var id] ? id : throw new CommandFailure("you have to specify exactly one bundle")
                 : null;

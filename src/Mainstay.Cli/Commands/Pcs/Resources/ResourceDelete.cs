@@ -53,7 +53,8 @@ internal static class ResourceDelete
         return missing.Count > 0 ? throw new CommandFailure(missing) : [.. ids.Distinct(StringComparer.Ordinal).Select(session.Resource)];
     }
 
-    private static void RefuseLastFenceDevice(PcsSession session, List<XElement> deleted, bool isFence)
+    /// <summary>Refuses to leave a cluster that wants to fence without a device.</summary>
+    public static void RefuseLastFenceDevice(PcsSession session, List<XElement> deleted, bool isFence)
     {
         if (!isFence)
         {
@@ -63,7 +64,7 @@ internal static class ResourceDelete
         var left = CibTree.Resources(session.Cib).Where(r => CibTree.IsFenceDevice(r) && !deleted.Contains(r))
             .Any(r => NvSetEditor.Value(r, "meta_attributes", "target-role") != "Stopped");
         var isEnabled = ClusterProperties.Value(session.Cib, "stonith-enabled") is null or "true" or "1" or "yes" or "on";
-        if (!left && isEnabled)
+        if (!left && isEnabled && deleted.Exists(r => NvSetEditor.Value(r, "meta_attributes", "target-role") != "Stopped"))
         {
             session.Overridable("Requested action leaves the cluster with no enabled means to fence nodes, resulting in the cluster not "
                 + "being able to recover from certain failure conditions");

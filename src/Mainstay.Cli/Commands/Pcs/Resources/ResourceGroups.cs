@@ -40,6 +40,13 @@ internal static class ResourceGroups
             throw new CommandFailure($"Cannot put resource '{anchor}' next to itself");
         }
 
+        if (anchor is null && members.Find(member => member.Parent!.Id() == args[0]) is { } present)
+        {
+            session.RefuseAsPcs($"'{present.Id()}' already exists in '{args[0]}'");
+        }
+
+        // The ids of the members count as taken, also while they stand nowhere.
+        _ = session.Ids;
         var left = members.Select(CibTree.Parent).OfType<XElement>().Where(p => p.Name == "group" && p.Id() != args[0]).Distinct().ToList();
         members.ForEach(m => m.Remove());
         Insert(session, args[0], members, session.Options["before"], session.Options["after"]);
@@ -78,17 +85,11 @@ internal static class ResourceGroups
                 $"Cannot remove all resources from a cloned group '{args[0]}': a clone holds one resource; use 'resource unclone' first");
         }
 
-        foreach (var member in Enumerable.Reverse(leaving))
-        {
-            member.Remove();
-            outer.AddAfterSelf(member);
-        }
-
-        if (!group.Elements("primitive").Any())
-        {
-            RemoveEmpty(session, group);
-        }
-
+        // The last member of a cloned group stays in the clone.
+        var isEmptied = members.TrueForAll(leaving.Contains);
+        leaving.Distinct().Remove();
+        (isEmptied ? group : outer).Parent!.Add(leaving.Distinct());
+        if (isEmptied) ResourceRemoval.Remove(session, [group]);
         session.Push();
         return 0;
     }

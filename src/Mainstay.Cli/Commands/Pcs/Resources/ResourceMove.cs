@@ -30,6 +30,7 @@ internal static class ResourceMove
                 + $"changed; 'mainstay explain {id}' shows them");
         }
 
+        if (session.Options.Has("strict")) SideEffects.Refuse(session, [session.Resource(id)], "Moving", isStrict: true);
         session.Push();
         session.Info($"Location constraint to move resource '{id}' has been created");
         ClusterWait.UntilIdle(session, session.Options["wait"]);
@@ -109,7 +110,7 @@ internal static class ResourceMove
             throw new UsageFailure("must specify a resource");
         }
 
-        var resource = session.Resource(args[0]);
+        var resource = ResourceSort.Find(session, args[0]);
         if (CibTree.Parent(resource) is { } parent && (CibTree.IsClone(parent) || parent.Name == "bundle"))
         {
             throw new CommandFailure($"'{args[0]}' is inside '{parent.Id()}': use that id");
@@ -122,6 +123,7 @@ internal static class ResourceMove
             if (word.StartsWith("lifetime=", StringComparison.Ordinal) && allowLifetime)
             {
                 lifetime = word["lifetime=".Length..];
+                if (lifetime is [>= '0' and <= '9', ..]) lifetime = "P" + lifetime;
             }
             else if (node is null && !word.Contains('=', StringComparison.Ordinal))
             {
@@ -147,12 +149,9 @@ internal static class ResourceMove
     /// <summary>Where it would be with the session's configuration.</summary>
     private static List<string> PlannedNodes(PcsSession session, string id)
     {
-        var document = Cib.CibUpgrade.Upgrade(Cib.CibDocument.FromRoot(new XElement(session.Cib.Root!))).Document;
-        var now = session.Context.Now;
-        var options = new PlannerOptions { Now = now.ToUnixTimeSeconds(), LocalOffsetSeconds = (int)now.Offset.TotalSeconds };
         return
         [
-            .. ResourceStatus.Find(Planner.Plan(document, options).State, id).SelectMany(ResourceStatus.Primitives)
+            .. ResourceStatus.Find(SideEffects.Planned(session, session.Cib), id).SelectMany(ResourceStatus.Primitives)
                 .Where(primitive => primitive.NextRole == Role.Promoted || !IsPromoted(session))
                 .Select(primitive => primitive.AssignedNode?.Name).OfType<string>(),
         ];

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Text.Constraints;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
@@ -29,6 +30,7 @@ internal static class ResourceOperations
         }
 
         var primitive = Primitive(session, args[0]);
+        if (PcsArguments.IsPair(args[1])) throw new CommandFailure($"{args[1]} does not appear to be a valid operation action");
         var raw = new GivenOperation(args[1], PcsArguments.Pairs(args.Skip(2)));
         var agent = ConfiguredAgent.AgentOf(primitive);
         OperationPlan.CheckNames(session, [raw], agent is null ? null : session.Agents.Describe(agent));
@@ -72,30 +74,22 @@ internal static class ResourceOperations
             throw new CommandFailure(notFound);
         }
 
-        foreach (var operation in operations)
-        {
-            var block = operation.Parent!;
-            operation.Remove();
-            if (!block.HasElements && !block.HasAttributes)
-            {
-                block.Remove();
-            }
-        }
-
+        operations.Remove();
         session.Push();
         return 0;
     }
 
     private static XElement Primitive(PcsSession session, string id)
     {
-        var resource = session.Resource(id);
+        var resource = ResourceSort.Find(session, id);
         return resource.Name == "primitive"
             ? resource
             : throw new CommandFailure($"'{id}' is a {resource.Name.LocalName}: operations belong to primitives"
                 + (resource.Descendants("primitive").FirstOrDefault() is { } inner ? $" (such as '{inner.Id()}')" : ""));
     }
 
-    private static void RefuseDuplicate(PcsSession session, XElement primitive, GivenOperation operation)
+    /// <summary>Refuses a second operation of one interval, and an added one that would do what another does.</summary>
+    public static void RefuseDuplicate(PcsSession session, XElement primitive, GivenOperation operation, bool isAdded = true)
     {
         var sameName = primitive.Elements("operations").Elements("op").Where(o => o.Text("name") == operation.Name).ToList();
         var sameInterval = sameName
@@ -108,9 +102,11 @@ internal static class ResourceOperations
                 + string.Join("; ", sameInterval.Select(Words)));
         }
 
-        var role = operation.Options.GetValueOrDefault("role", "");
-        var sameRole = sameName.Where(o => (o.Text("role") ?? "") == role).ToList();
-        if (sameRole.Count > 0 && operation.Name == "monitor")
+        var role = operation.Options.GetValueOrDefault("role", "Started");
+        var level = operation.Options.GetValueOrDefault("OCF_CHECK_LEVEL");
+        var sameRole = sameName.FindAll(
+            o => (o.Shown("role") ?? "Started") == role && NvSetEditor.Value(o, "instance_attributes", "OCF_CHECK_LEVEL") == level);
+        if (isAdded && sameRole.Count > 0 && (operation.Name == "monitor" || session.IsPcs))
         {
             session.Overridable($"operation {operation.Name} already specified for {primitive.Id()}: "
                 + $"{string.Join("; ", sameRole.Select(Words))}");

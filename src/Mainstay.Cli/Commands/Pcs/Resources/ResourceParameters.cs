@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
+using Mainstay.Agents.Fencing;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 
@@ -40,8 +41,12 @@ internal static class ResourceParameters
             ? NvSetEditor.Pairs(block).Select(p => p.Key).ToHashSet(StringComparer.Ordinal)
             : [];
         CheckNames(session, agent, metadata, given.Where(g => g.Value.Length > 0 && !present.Contains(g.Key)).Select(g => g.Key));
-        var removed = metadata.Parameters.Where(p =>
-            p.IsRequired && !p.IsDeprecated && given.TryGetValue(p.Name, out var v) && v.Length == 0).ToList();
+        var before = present.ToDictionary(name => name, name => name, StringComparer.Ordinal);
+        var after = given.UnionBy(before, pair => pair.Key, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+        var removed = metadata.Parameters
+            .Where(p => p.IsRequired && !p.IsDeprecated && !(agent.Standard == AgentStandard.Stonith && IsImplied(p.Name)))
+            .Where(p => IsGiven(p, metadata, before) && !IsGiven(p, metadata, after)).ToList();
+        if (agent.Standard == AgentStandard.Stonith) RefuseFenceAction(session, given);
         if (removed.Count > 0)
         {
             session.Overridable($"required resource option {PcsArguments.Quoted(removed.Select(p => p.Name))} cannot be removed");
@@ -57,6 +62,44 @@ internal static class ResourceParameters
         {
             session.Overridable($"{name} cannot be empty: give it a value or leave it out");
         }
+    }
+
+    /// <summary>The fencer decides what a device does; a fixed action would turn every request into that.</summary>
+    public static void RefuseFenceAction(PcsSession session, IReadOnlyDictionary<string, string> given)
+    {
+        if (string.IsNullOrEmpty(given.GetValueOrDefault("action"))) return;
+        session.Overridable("stonith option 'action' is deprecated and might be removed in a future release, use 'pcmk_off_action', "
+            + "'pcmk_reboot_action' instead");
+    }
+
+    /// <summary><c>--agent-validation</c>: the agent itself judges the parameters.</summary>
+    public static void AskAgent(PcsSession session, XElement primitive)
+    {
+        const int LimitMs = 20_000;
+        if (!session.Options.Has("agent-validation") || ConfiguredAgent.AgentOf(primitive) is not { } agent) return;
+        if (session.Agents.Describe(agent)?.Supports("validate-all") != true) return;
+        var parameters = primitive.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs)
+            .DistinctBy(pair => pair.Key, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+        if (agent.Standard == AgentStandard.Stonith)
+        {
+            var call = new DeviceCall { DeviceId = primitive.Id(), Action = "validate-all", TimeoutMs = LimitMs };
+            var answer = AgentCall.Run(session.Context, agent.Type, parameters, call);
+            if (!answer.IsSuccess) session.Overridable($"Validation result from agent (exit code {answer.ExitStatus}): {answer.Reason}");
+            return;
+        }
+
+        var result = AgentCall.Run(session.Context, new ResourceAction
+        {
+            CallId = 1,
+            ResourceId = primitive.Id(),
+            Agent = agent,
+            Name = "validate-all",
+            TimeoutMs = LimitMs,
+            Parameters = parameters,
+        });
+        if (result.ExitCode == OcfExitCode.Success) return;
+        var reason = result.ExitReason.Length > 0 ? result.ExitReason : (result.StandardError + result.StandardOutput).Trim();
+        session.Overridable($"Validation result from agent (exit code {result.ExitCode}): {reason}");
     }
 
     private static void CheckNames(PcsSession session, AgentId agent, AgentMetadata metadata, IEnumerable<string> names)

@@ -25,6 +25,8 @@ internal static class ResourceRemoval
         var (elements, references) = Dependants(session, ids);
         List(session, [.. dependants, .. elements], references);
         RemoveReferences(session, ids);
+        var inside = gone.Descendants().Select(element => element.Id()).ToHashSet(StringComparer.Ordinal);
+        Of(session, "acls").Descendants("acl_permission").Where(p => p.Text("reference") is { } id && inside.Contains(id)).Remove();
         foreach (var element in gone.Where(g => !gone.Contains(g.Parent!)))
         {
             element.Remove();
@@ -50,7 +52,9 @@ internal static class ResourceRemoval
             FencingLevelEdit.RemoveDevice(session.Cib, id);
             foreach (var reference in Of(session, "tags").Elements("tag").Elements("obj_ref").Where(r => r.Id() == id).ToList())
             {
+                var tag = reference.Parent!;
                 RemoveElement(reference);
+                if (tag.Parent is null) RemoveReferences(session, [tag.Id()]);
             }
 
             Of(session, "acls").Descendants("acl_permission").Where(p => p.Text("reference") == id).ToList().ForEach(p => p.Remove());

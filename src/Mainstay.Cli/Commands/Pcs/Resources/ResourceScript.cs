@@ -1,104 +1,80 @@
-using System.Text;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Text.Constraints;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
 /// <summary>Resources as commands that make them again (<c>--output-format cmd</c>).</summary>
 internal static class ResourceScript
 {
-    /// <summary>The script: primitives, groups, clones; a bundle before the primitive that it holds.</summary>
-    public static string Commands(IEnumerable<XElement> resources)
+    /// <summary>The commands: a bundle before the primitive that it holds, groups and clones after theirs.</summary>
+    public static IEnumerable<string> Commands(IEnumerable<XElement> resources)
     {
-        var all = resources.SelectMany(r => r.DescendantsAndSelf().Where(CibTree.IsResource)).Distinct().ToList();
-        return ShellScript.Join(
+        var all = resources.SelectMany(r => r.DescendantsAndSelf().Where(CibTree.IsResource)).ToLookup(r => r.Name.LocalName, StringComparer.Ordinal);
+        return
         [
-            .. all.Where(r => r.Name == "bundle").Select(Bundle),
-            .. all.Where(r => r.Name == "primitive").Select(Primitive),
-            .. all.Where(r => r.Name == "group").SelectMany(Group),
-            .. all.Where(CibTree.IsClone).Select(Clone),
-        ]);
+            .. all["bundle"].SelectMany(e => Further(e).Prepend(Continued(Bundle(e)))),
+            .. all["primitive"].SelectMany(e => Further(e).Prepend(Continued(Primitive(e)))),
+            .. all["group"].SelectMany(e => Group(e).Concat(Further(e))),
+            .. all["clone"].SelectMany(e => Further(e).Prepend(Clone(e))),
+        ];
     }
 
-    private static string Primitive(XElement e)
+    private static IEnumerable<string> Primitive(XElement e)
     {
         var isFence = CibTree.IsFenceDevice(e);
-        var agent = isFence
-            ? e.Text("type")
-            : string.Join(':', new[] { e.Text("class"), e.Text("provider"), e.Text("type") }.OfType<string>());
-        var text = new StringBuilder($"pcs {(isFence ? "stonith" : "resource")} create --no-default-ops --force -- {e.Id()} {agent}");
-        AppendPairs(text, e, "instance_attributes", "");
-        var operations = e.Elements("operations").Elements("op").ToList();
-        if (operations.Count > 0)
+        var agent = isFence ? e.Text("type") : string.Join(':', new[] { e.Text("class"), e.Text("provider"), e.Text("type") }.OfType<string>());
+        yield return $"pcs {(isFence ? "stonith" : "resource")} create --no-default-ops --force -- {e.Id()} {ShellScript.Quote(agent ?? "")}";
+        yield return Pairs(e, "instance_attributes", "");
+        foreach (var (index, operation) in e.Elements("operations").Elements("op").Index())
         {
-            text.Append(" \\\n  op");
-            foreach (var operation in operations)
-            {
-                var pairs = operation.Attributes().Where(a => a.Name.LocalName is not ("id" or "name"))
-                    .Select(a => KeyValuePair.Create(a.Name.LocalName, a.Value))
-                    .Append(new("id", operation.Id()))
-                    .Concat(operation.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs));
-                text.Append($" \\\n    {operation.Text("name")} {ShellScript.Pairs(pairs)}");
-            }
+            if (index == 0) yield return "op";
+            var pairs = ShownAttributes.Of(operation, "name").Concat(operation.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs));
+            yield return $"  {ShellScript.Quote(operation.Text("name") ?? "")} {ShellScript.Pairs(pairs)}";
         }
 
-        AppendPairs(text, e, "meta_attributes", "meta ");
-        if (CibTree.Parent(e) is { } parent && parent.Name == "bundle")
-        {
-            text.Append($" \\\n  bundle {parent.Id()}");
-        }
-
-        return text.ToString();
+        yield return Pairs(e, "meta_attributes", "meta ");
+        if (e.Parent?.Name == "bundle") yield return $"bundle {e.Parent.Id()}";
     }
 
     private static IEnumerable<string> Group(XElement e)
     {
-        yield return $"pcs resource group add {e.Id()} \\\n  {string.Join(' ', e.Elements("primitive").Select(p => p.Id()))}";
-        if (e.Elements("meta_attributes").SelectMany(NvSetEditor.Pairs).ToList() is { Count: > 0 } meta)
-        {
-            yield return $"pcs resource meta {e.Id()} {ShellScript.Pairs(meta)}";
-        }
+        yield return Continued([$"pcs resource group add {e.Id()}", string.Join(' ', e.Elements("primitive").Select(p => p.Id()))]);
+        if (Pairs(e, "meta_attributes", "") is { Length: > 0 } meta) yield return Continued([$"pcs resource meta {e.Id()}", meta]);
     }
 
-    private static string Clone(XElement e)
+    private static string Clone(XElement e) =>
+        Continued([$"pcs resource clone {e.Elements().FirstOrDefault(CibTree.IsResource)?.Id()} {e.Id()}", Pairs(e, "meta_attributes", "meta ")]);
+
+    private static IEnumerable<string> Bundle(XElement e)
     {
-        var text = new StringBuilder($"pcs resource clone {e.Elements().FirstOrDefault(CibTree.IsResource)?.Id()} {e.Id()}");
-        AppendPairs(text, e, "meta_attributes", "meta ");
-        return text.ToString();
+        yield return $"pcs resource bundle create {e.Id()}";
+        foreach (var runtime in e.Elements().Where(part => part.Name.LocalName is "docker" or "podman"))
+        {
+            yield return $"container {runtime.Name.LocalName}";
+            yield return "  " + Attributes(runtime);
+        }
+
+        if (e.Element("network") is { HasAttributes: true } network) yield return "network " + Attributes(network);
+        foreach (var map in e.Descendants("port-mapping")) yield return "port-map " + Attributes(map);
+        foreach (var map in e.Descendants("storage-mapping")) yield return "storage-map " + Attributes(map);
+        yield return Pairs(e, "meta_attributes", "meta ");
     }
 
-    private static string Bundle(XElement e)
+    /// <summary>What the command that makes a resource cannot say.</summary>
+    private static IEnumerable<string> Further(XElement e)
     {
-        var runtime = e.Elements().First(c => c.Name.LocalName is "docker" or "podman");
-        var text = new StringBuilder($"pcs resource bundle create {e.Id()} \\\n  container {runtime.Name.LocalName} {Attributes(runtime)}");
-        if (e.Element("network") is { } network)
-        {
-            text.Append($" \\\n  network {Attributes(network)}");
-        }
-
-        foreach (var map in e.Descendants("port-mapping"))
-        {
-            text.Append($" \\\n  port-map {Attributes(map)}");
-        }
-
-        foreach (var map in e.Descendants("storage-mapping"))
-        {
-            text.Append($" \\\n  storage-map {Attributes(map)}");
-        }
-
-        AppendPairs(text, e, "meta_attributes", "meta ");
-        return text.ToString();
+        if (Pairs(e, "utilization", "") is { Length: > 0 } needs) yield return Continued([$"pcs resource utilization {e.Id()}", needs]);
+        if (e.Text("description") is { } text) yield return $"pcs cib element description {e.Id()} {ShellScript.Quote(text)}";
     }
 
-    private static string Attributes(XElement element) =>
-        ShellScript.Pairs(element.Attributes().Select(a => KeyValuePair.Create(a.Name.LocalName, a.Value)));
+    private static string Attributes(XElement element) => ShellScript.Pairs(ShownAttributes.Of(element, "id"));
 
-    private static void AppendPairs(StringBuilder text, XElement owner, string kind, string keyword)
+    private static string Pairs(XElement owner, string kind, string keyword)
     {
-        var pairs = owner.Elements(kind).SelectMany(NvSetEditor.Pairs).ToList();
-        if (pairs.Count > 0)
-        {
-            text.Append($" \\\n  {keyword}{ShellScript.Pairs(pairs)}");
-        }
+        var sorted = new XElement(kind, owner.Elements(kind).Elements("nvpair").OrderBy(pair => pair.Id(), StringComparer.Ordinal));
+        return sorted.HasElements ? keyword + ShellScript.Pairs(NvSetEditor.Pairs(sorted)) : "";
     }
+
+    private static string Continued(IEnumerable<string> lines) => string.Join(" \\\n  ", lines.Where(line => line.Length > 0));
 }

@@ -28,10 +28,17 @@ internal static class ResourceState
     public static int Disable(PcsSession session, IReadOnlyList<string> args)
     {
         var resources = Expand(session, args);
+        if (session.IsPcs && session.Options.Words[0] == "stonith") ResourceDelete.RefuseLastFenceDevice(session, resources, isFence: true);
         foreach (var resource in resources)
         {
-            NvSetEditor.Set(resource, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
+            NvSetEditor.SetInFront(resource, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
         }
+
+        var isStrict = !session.Options.Has("no-strict");
+        if (session.Options.Has("simulate")) return SideEffects.Show(session, resources, isStrict);
+        var isSafe = session.Options.Has("safe") || !isStrict || (session.Options.Words[1] == "safe-disable" && !session.Options.Force);
+        if (isSafe) SideEffects.Refuse(session, resources, "Disabling", isStrict);
+        else if (session.Options.Has("brief")) throw new CommandFailure("'--brief' cannot be used without '--simulate' or '--safe'");
 
         session.Push();
         AwaitedState.Check(session, resources.Select(resource => resource.Id()), isRunning: false);
@@ -41,9 +48,9 @@ internal static class ResourceState
     /// <summary><c>resource unmanage ID|TAG... [--monitor]</c>: is-managed=false on the primitives.</summary>
     public static int Unmanage(PcsSession session, IReadOnlyList<string> args)
     {
-        foreach (var primitive in Expand(session, args).SelectMany(CibTree.Primitives).Distinct())
+        foreach (var primitive in Expand(session, args).DescendantsAndSelf().Where(e => e.Name.LocalName is "primitive" or "bundle").ToList())
         {
-            NvSetEditor.Set(primitive, "meta_attributes", [new("is-managed", "false")], session.Ids);
+            NvSetEditor.SetInFront(primitive, "meta_attributes", [new("is-managed", "false")], session.Ids);
             if (session.Options.Has("monitor"))
             {
                 foreach (var monitor in Monitors(primitive))
@@ -92,7 +99,7 @@ internal static class ResourceState
             var tag = CibTree.FindSection(session.Cib, "tags")?.Elements("tag").FirstOrDefault(t => t.Id() == id);
             if (tag is null || CibTree.FindResource(session.Cib, id) is not null)
             {
-                result.Add(session.Resource(id));
+                result.Add(ResourceSort.Find(session, id));
             }
             else
             {

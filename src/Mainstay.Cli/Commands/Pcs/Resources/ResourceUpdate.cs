@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Text.Constraints;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
@@ -15,11 +16,11 @@ internal static class ResourceUpdate
             throw new UsageFailure();
         }
 
-        var resource = session.Resource(args[0]);
+        var resource = ResourceSort.Find(session, args[0]);
         var groups = PcsArguments.Groups(args.Skip(1), "op", "meta");
         var attributes = PcsArguments.Pairs(groups[0].Words);
         var meta = PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []);
-        var operations = groups.Where(g => g.Keyword == "op").SelectMany(g => GivenOperation.Parse(g.Words)).ToList();
+        var operations = groups.Where(g => g.Keyword == "op").SelectMany(g => GivenOperation.Parse(g.Words, skipsBareNames: true)).ToList();
         if (resource.Name == "primitive")
         {
             UpdatePrimitive(session, resource, attributes, operations);
@@ -42,9 +43,8 @@ internal static class ResourceUpdate
                 $"'{resource.Id()}' is a {resource.Name.LocalName}: only its meta attributes can be updated, write 'meta name=value'");
         }
 
-        NvSetEditor.Set(resource, "meta_attributes", meta, session.Ids);
-        session.Push();
-        return 0;
+        if (resource.Name.LocalName is "group" or "bundle") session.RefuseAsPcs($"'{resource.Id()}' is a {resource.Name}: use 'resource meta'");
+        return SetMeta(session, resource, meta);
     }
 
     /// <summary><c>resource meta ID k=v...</c>.</summary>
@@ -55,9 +55,7 @@ internal static class ResourceUpdate
             throw new UsageFailure();
         }
 
-        NvSetEditor.Set(session.Resource(args[0]), "meta_attributes", PcsArguments.Pairs(args.Skip(1)), session.Ids);
-        session.Push();
-        return 0;
+        return SetMeta(session, ResourceSort.Find(session, args[0]), PcsArguments.Pairs(args.Skip(1)));
     }
 
     /// <summary><c>resource utilization [ID [name=int...]]</c>.</summary>
@@ -65,11 +63,12 @@ internal static class ResourceUpdate
     {
         if (args.Count < 2)
         {
+            if (args is [var id]) ResourceSort.Find(session, id);
             session.Out.Write("Resource Utilization:\n");
             foreach (var resource in CibTree.Resources(session.Cib).Where(r => args.Count == 0 || r.Id() == args[0]))
             {
-                var pairs = resource.Elements("utilization").SelectMany(NvSetEditor.Pairs).Select(p => $"{p.Key}={p.Value}").ToList();
-                if (pairs.Count > 0)
+                var pairs = resource.Elements("utilization").SelectMany(NvSetEditor.Pairs).ByName().Select(p => $"{p.Key}={p.Value}").ToList();
+                if (pairs.Count > 0 || args.Count > 0)
                 {
                     session.Out.WriteLine($" {resource.Id()}: {string.Join(' ', pairs)}");
                 }
@@ -80,7 +79,7 @@ internal static class ResourceUpdate
 
         var values = PcsArguments.Pairs(args.Skip(1));
         CheckIntegers(values);
-        NvSetEditor.Set(session.Resource(args[0]), "utilization", values, session.Ids);
+        NvSetEditor.Set(ResourceSort.Find(session, args[0]), "utilization", values, session.Ids);
         session.Push();
         return 0;
     }
@@ -97,6 +96,21 @@ internal static class ResourceUpdate
         }
     }
 
+    private static int SetMeta(PcsSession session, XElement resource, Dictionary<string, string> meta)
+    {
+        if (resource.Name == "master")
+        {
+            resource.Name = "clone";
+            NvSetEditor.Set(resource, "meta_attributes", [new("promotable", "true")], session.Ids);
+        }
+
+        if (resource.Name == "clone") ResourceClones.CheckOptions(session, resource, meta);
+        RemoteNodes.CheckMetaChange(session, resource, meta);
+        NvSetEditor.Set(resource, "meta_attributes", meta, session.Ids);
+        session.Push();
+        return 0;
+    }
+
     private static void UpdatePrimitive(
         PcsSession session,
         XElement primitive,
@@ -111,7 +125,13 @@ internal static class ResourceUpdate
             OperationPlan.CheckNames(session, operations, metadata);
         }
 
+        if (agent is not null && metadata is null && attributes.Count > 0 && session.IsPcs)
+        {
+            session.Overridable($"Agent '{agent}' is not installed or does not provide valid metadata on this host");
+        }
+
         NvSetEditor.Set(primitive, "instance_attributes", attributes, session.Ids);
+        ResourceParameters.AskAgent(session, primitive);
         foreach (var operation in operations)
         {
             ReplaceOperation(session, primitive, operation.Check(session));
@@ -121,15 +141,12 @@ internal static class ResourceUpdate
     private static void ReplaceOperation(PcsSession session, XElement primitive, GivenOperation operation)
     {
         var block = ResourceOperations.Block(primitive);
-        var old = block.Elements("op").FirstOrDefault(o => o.Text("name") == operation.Name);
-        if (old is null)
-        {
-            block.Add(operation.Write(primitive.Id(), session.Ids));
-            return;
-        }
-
+        var sameName = block.Elements("op").Where(o => o.Text("name") == operation.Name).ToList();
+        var old = sameName.Find(o => o.Shown("role") == operation.Options.GetValueOrDefault("role"));
         var place = new XElement("placeholder");
-        old.ReplaceWith(place);
+        if (old is null) block.Add(place);
+        else old.ReplaceWith(place);
+        ResourceOperations.RefuseDuplicate(session, primitive, operation, isAdded: false);
         place.ReplaceWith(operation.Write(primitive.Id(), new IdPool(session.Cib)));
     }
 }

@@ -23,10 +23,15 @@ internal static class ResourceUpkeep
             .Where(c => resource is null || c.Resource == resource)
             .Where(c => !options.TryGetValue("node", out var n) || c.Node == n)
             .Where(c => !options.TryGetValue("operation", out var o) || c.Operation == o)
+            .Where(c => !options.TryGetValue("interval", out var i) || c.IntervalMs == DurationText.Milliseconds(i))
             .ToList();
         if (counts.Count == 0)
         {
-            session.Out.WriteLine("No failcounts" + (resource is null ? "" : $" for resource '{resource}'"));
+            session.Out.WriteLine("No failcounts"
+                + (options.TryGetValue("operation", out var operation) ? $" for operation '{operation}'" : "")
+                + (operation is not null && options.TryGetValue("interval", out var interval) ? $" with interval '{interval}'" : "")
+                + (resource is null ? "" : $" {(operation is null ? "for" : "of")} resource '{resource}'")
+                + (options.TryGetValue("node", out var node) ? $" on node '{node}'" : ""));
             return 0;
         }
 
@@ -61,10 +66,13 @@ internal static class ResourceUpkeep
     public static int Restart(PcsSession session, IReadOnlyList<string> args)
     {
         session.RequireLive();
-        if (args is not [var id])
+        if (args is [var clone, var node])
         {
-            throw new UsageFailure(args.Count > 1 ? "restart on one node only is not available yet" : null);
+            string[] words = ["--restart", "--resource", CibTree.Outermost(session.Resource(clone)).Id(), "--node", node];
+            return Math.Min(1, session.Toolbox.Run(session.Context.WithName("crm_resource"), words));
         }
+
+        if (args is not [var id]) throw new UsageFailure();
 
         var resource = session.Resource(id);
         if (session.ActiveNodes(resource).Count == 0)
@@ -97,6 +105,18 @@ internal static class ResourceUpkeep
 
         session.Info($"{id} successfully restarted");
         return 0;
+    }
+
+    /// <summary><c>resource debug-ACTION ID [--full]</c>: the agent runs here, past the cluster. Its exit code is the command's.</summary>
+    public static int Debug(PcsSession session, IReadOnlyList<string> args)
+    {
+        session.RefuseFileOption();
+        var resource = args is [var id] ? session.Resource(id) : throw new UsageFailure();
+        var action = session.Options.Words[1]["debug-".Length..];
+        List<string> words = [action == "monitor" ? "--force-check" : "--force-" + action, "--resource", resource.Id()];
+        if (session.Options.Has("full")) words.Add("--verbose");
+        if (session.Options.Force) words.Add("--force");
+        return session.Toolbox.Run(session.Context.WithName("crm_resource"), words);
     }
 
     private static int Forget(PcsSession session, IReadOnlyList<string> args, bool refresh)

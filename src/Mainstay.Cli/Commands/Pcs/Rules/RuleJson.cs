@@ -3,6 +3,8 @@ using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Constraints;
 
+using DatePosition = Mainstay.Cib.DatePosition;
+
 namespace Mainstay.Cli.Commands.Pcs.Rules;
 
 /// <summary>Rules as JSON (spec/cli-pcs.md section 4).</summary>
@@ -11,7 +13,7 @@ internal static class RuleJson
     private static readonly string[] s_structural = ["id"];
 
     /// <summary>A rule, with its expressions and as text.</summary>
-    public static JsonObject Rule(XElement element) => Json.Object(
+    public static JsonObject Rule(XElement element, DateTimeOffset? now) => Json.Object(
         ("id", element.Id()),
         ("type", element.Name.LocalName switch
         {
@@ -21,11 +23,17 @@ internal static class RuleJson
             "rsc_expression" => "RSC_EXPRESSION",
             _ => "EXPRESSION",
         }),
-        ("in_effect", "UNKNOWN"),
+        ("in_effect", RuleEffect.Of(element, now) switch
+        {
+            DatePosition.Before => "NOT_YET_IN_EFFECT",
+            DatePosition.Within => "IN_EFFECT",
+            DatePosition.After => "EXPIRED",
+            _ => "UNKNOWN",
+        }),
         ("options", Options(element)),
         ("date_spec", Part(element.Element("date_spec"))),
         ("duration", Part(element.Element("duration"))),
-        ("expressions", element.Name == "rule" ? Json.Array(element.Elements().Select(Rule)) : new JsonArray()),
+        ("expressions", element.Name == "rule" ? Json.Array(element.Elements().Select(part => Rule(part, now))) : new JsonArray()),
         ("as_string", element.Name == "rule" ? RuleText.Expression(element) : RuleText.Expression(new XElement("rule", element))));
 
     private static JsonObject? Part(XElement? element) =>

@@ -155,6 +155,7 @@ internal sealed class RuleParser
                 throw Fail("a number (or a range a-b in a date-spec) is expected");
             }
 
+            if (result.Exists(pair => pair.Key == name)) throw Fail($"'{name}' is given twice");
             result.Add(KeyValuePair.Create(name, word[(equals + 1)..]));
             _position++;
         }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
 
@@ -37,11 +38,7 @@ internal static class RuleWriter
         }
         else
         {
-            if (place != RulePlace.Location)
-            {
-                rule.SetAttributeValue("boolean-op", "and");
-            }
-
+            rule.SetAttributeValue("boolean-op", "and");
             rule.Add(Part(expression, id, place, ids));
         }
 
@@ -53,15 +50,9 @@ internal static class RuleWriter
         switch (node)
         {
             case RuleGroup group:
-                var inner = Write(group, ids.Take(ruleId + "-rule"), place, ids);
-                if (place == RulePlace.Location)
-                {
-                    inner.SetAttributeValue("score", "0");
-                }
-
-                return inner;
+                return Write(group, ids.Take(ruleId + "-rule"), place, ids);
             case AttributeTest test:
-                Allow(place == RulePlace.Location, "node attribute", "location constraints");
+                Allow(place != RulePlace.ResourceDefaults, "node attribute", "location constraints and operation defaults");
                 return Attribute(test, ids.Take(ruleId + "-expr"));
             case DateTest test:
                 return Date(test, ids.Take(ruleId + "-expr"), ids);
@@ -88,6 +79,14 @@ internal static class RuleWriter
 
     private static XElement Attribute(AttributeTest test, string id)
     {
+        var rule = test.Type switch
+        {
+            "integer" => new ValueRule("an integer", value => long.TryParse(value, out _)),
+            "number" => new ValueRule("a floating-point number", value => double.TryParse(value, NumberStyles.Float, null, out _)),
+            "version" => new ValueRule("a version number (e.g. 1, 1.2, 1.23.45, ...)", value => value.Split('.').All(ValueRule.Count.Accepts)),
+            _ => ValueRule.Any,
+        };
+        if (rule.Problem(test.Type + " attribute", test.Value ?? "") is { } problem) throw new CommandFailure(problem);
         var element = new XElement(
             "expression",
             new XAttribute("id", id),

@@ -34,22 +34,19 @@ internal static class ConfigCommands
             text.Append($"Corosync Nodes:\n {string.Join(' ', conf.Require("nodelist").Sections.Select(n => n["name"]))}\n");
         }
 
-        text.Append($"Pacemaker Nodes:\n {string.Join(' ', CibTree.Nodes(cib).Select(n => n.Text("uname")))}\n");
-        Block(text, "Resources:",
-            ResourceConfigText.Indent(CibTree.TopResources(cib).Where(r => !CibTree.IsFenceDevice(r))
-            .SelectMany(ResourceConfigText.Lines)));
-        Block(text, "Stonith Devices:",
-            ResourceConfigText.Indent(CibTree.TopResources(cib).Where(CibTree.IsFenceDevice).SelectMany(ResourceConfigText.Lines)));
+        text.Append($"Pacemaker Nodes:\n {string.Join(' ', CibTree.Nodes(cib).Select(n => n.Text("uname")))}".TrimEnd()).Append('\n');
+        Block(text, "Resources:", ResourceConfigText.Indent(ResourceConfig.Lines(cib, isFence: false)));
+        Block(text, "Stonith Devices:", ResourceConfigText.Indent(ResourceConfig.Lines(cib, isFence: true)));
         Block(text, "Fencing Levels:", ResourceConfigText.Indent(FencingLevels.Lines(cib)));
-        Block(text, null, ConstraintText.Blocks(ConstraintListing.All(cib), withIds: true));
+        Block(text, null, ConstraintText.Blocks(ConstraintListing.All(cib), withIds: true, session.Context.Now));
         Block(text, "Alerts:", ResourceConfigText.Indent(AlertCommands.Lines(cib)));
-        Block(text, "Resources Defaults:", ResourceConfigText.Indent(DefaultsCommands.Lines(cib, "rsc_defaults", withIds: true)));
-        Block(text, "Operations Defaults:", ResourceConfigText.Indent(DefaultsCommands.Lines(cib, "op_defaults", withIds: true)));
-        Block(text, null, ClusterProperties.Lines(cib, []));
-        Block(text, "Tags:", ResourceConfigText.Indent(TagCommands.Lines(CibTree.FindSection(cib, "tags")?.Elements("tag") ?? [])));
+        Block(text, "Resources Defaults:", ResourceConfigText.Indent(DefaultsCommands.Lines(session, "rsc_defaults", withIds: true)));
+        Block(text, "Operations Defaults:", ResourceConfigText.Indent(DefaultsCommands.Lines(session, "op_defaults", withIds: true)));
+        Block(text, null, ClusterProperties.Lines(session, []));
+        Block(text, "Tags:", TagCommands.Lines(CibTree.FindSection(cib, "tags")?.Elements("tag") ?? []).Select(line => " " + line));
         if (conf is not null)
         {
-            Block(text, "Quorum:", ResourceConfigText.Indent(QuorumCommands.Text(conf).TrimEnd('\n').Split('\n')));
+            Block(text, "Quorum:", ResourceConfigText.Indent(QuorumCommands.Text(conf).Split('\n', StringSplitOptions.RemoveEmptyEntries)));
         }
 
         session.Out.Write(text.ToString());

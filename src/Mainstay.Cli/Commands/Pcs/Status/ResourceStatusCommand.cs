@@ -13,7 +13,7 @@ internal static class ResourceStatusCommand
     /// <summary><c>resource [status] [ID | TAG] [node=N] [--hide-inactive]</c>.</summary>
     public static int Run(PcsSession session, IReadOnlyList<string> args)
     {
-        if (!CibTree.Resources(session.Cib).Any(r => !CibTree.IsFenceDevice(r)))
+        if (IsUnfiltered(session, args) && !CibTree.Resources(session.Cib).Any(r => !CibTree.IsFenceDevice(r)))
         {
             session.Out.WriteLine("NO resources configured");
             return 0;
@@ -25,7 +25,7 @@ internal static class ResourceStatusCommand
     /// <summary><c>stonith [status] ...</c>: the devices, then the levels.</summary>
     public static int RunFence(PcsSession session, IReadOnlyList<string> args)
     {
-        if (!CibTree.Resources(session.Cib).Any(CibTree.IsFenceDevice))
+        if (IsUnfiltered(session, args) && !CibTree.Resources(session.Cib).Any(CibTree.IsFenceDevice))
         {
             session.Out.WriteLine("NO stonith devices configured");
         }
@@ -34,28 +34,24 @@ internal static class ResourceStatusCommand
             Print(session, args, isFence: true);
         }
 
-        var levels = FencingLevels.Lines(session.Cib).ToList();
-        if (levels.Count > 0 && session.ShowsTables)
-        {
-            return session.Show([FencingLevels.Listing(session.Cib)]);
-        }
-
-        if (levels.Count > 0)
-        {
-            session.Out.Write($"\nFencing Levels:\n{string.Concat(levels.Select(l => $"  {l}\n"))}");
-        }
-
-        return 0;
+        if (args.Count > 0 || !FencingLevels.Lines(session.Cib).Any()) return 0;
+        return session.ShowsTables ? session.Show([FencingLevels.Listing(session.Cib)]) : session.Print(FencingLevels.Block(session.Cib));
     }
+
+    private static bool IsUnfiltered(PcsSession session, IReadOnlyList<string> args) => args.Count == 0 && !session.Options.Has("hide-inactive");
 
     private static int Print(PcsSession session, IReadOnlyList<string> args, bool isFence)
     {
+        var named = args.FirstOrDefault(word => !PcsArguments.IsPair(word));
+        var pairs = PcsArguments.Pairs(args.Where(word => !ReferenceEquals(word, named)));
+        PcsArguments.CheckNames(pairs.Keys, ["node"], "");
+        if (pairs.GetValueOrDefault("node") is "") throw new CommandFailure("missing value of 'node' option");
         var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, session.Context.Now);
         var options = new MonitorOptions
         {
             ShowInactive = !session.Options.Has("hide-inactive"),
-            OnlyResource = args.FirstOrDefault(a => !a.Contains('=', StringComparison.Ordinal)),
-            OnlyNode = args.FirstOrDefault(a => a.StartsWith("node=", StringComparison.Ordinal))?["node=".Length..],
+            OnlyResource = named,
+            OnlyNode = pairs.GetValueOrDefault("node"),
         };
         if (options.OnlyResource is { } id && CibTree.FindResource(session.Cib, id) is null
             && CibTree.FindSection(session.Cib, "tags")?.Elements("tag").Any(t => t.Id() == id) != true)
@@ -68,14 +64,14 @@ internal static class ResourceStatusCommand
         if (session.ShowsTables)
         {
             var title = isFence ? "Fence devices" : null;
-            return session.Show([new ResourceListing(snapshot, options, filter).Make(title, r => isFence == (r.AgentClass == "stonith"))]);
+            return session.Show([new ResourceListing(snapshot, options, filter).Make(title, r => named is not null || isFence == (r.AgentClass == "stonith"))]);
         }
 
         var text = new ResourceText(snapshot.State, options, filter);
-        var lines = text.Lines(r => isFence == (r.AgentClass == "stonith")).ToList();
+        var lines = text.Lines(r => named is not null || isFence == (r.AgentClass == "stonith")).ToList();
         if (lines.Count == 0)
         {
-            session.Out.WriteLine(isFence ? "No active stonith devices" : "No active resources");
+            session.Out.WriteLine("No active resources");
         }
 
         session.Out.Write(string.Concat(lines.Select(l => "  " + StatusText.Bullet(l) + "\n")));

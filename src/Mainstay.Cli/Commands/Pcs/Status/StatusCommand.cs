@@ -131,6 +131,20 @@ internal static class StatusCommand
                 + "('stonith create') or fencing is switched off ('property set stonith-enabled=false', data at risk)";
         }
 
+        var devices = resources.FindAll(CibTree.IsFenceDevice);
+        if (devices.FindAll(one => NvSetEditor.Value(one, "instance_attributes", "action") is not null) is { Count: > 0 } fixedAction)
+        {
+            yield return "These stonith devices have the 'action' option set; set 'pcmk_off_action', 'pcmk_reboot_action' instead: "
+                + PcsArguments.Quoted(fixedAction.Select(one => one.Id()));
+        }
+
+        devices.RemoveAll(one => one.Text("type") is "fence_sbd" or "fence_heuristics_ping");
+        if (devices.FindAll(one => NvSetEditor.Value(one, "instance_attributes", "method") == "cycle") is { Count: > 0 } cycling)
+        {
+            yield return "These stonith devices have 'method=cycle' and may report success before the node is off; use 'onoff': "
+                + PcsArguments.Quoted(cycling.Select(one => one.Id()));
+        }
+
         var moved = (CibTree.FindSection(snapshot.Cib, "constraints")?.Elements("rsc_location") ?? [])
             .Where(c => c.Id().StartsWith("cli-prefer-", StringComparison.Ordinal)
                 || c.Id().StartsWith("cli-ban-", StringComparison.Ordinal))

@@ -17,6 +17,7 @@ internal static class StatusCommands
         new("status nodes", "[both | config]", "", NodeStatusCommand.Run),
         new("status corosync", "", "output-format", QuorumStatus.Run),
         new("status quorum", "", "output-format", QuorumStatus.Run),
+        new("status query resource", ResourceQuery.Usage, "quiet", ResourceQuery.Run),
         new("status xml", "", "", StatusCommand.Xml),
         new("status wait", "[SECONDS]", "", StatusCommand.Wait),
     ];

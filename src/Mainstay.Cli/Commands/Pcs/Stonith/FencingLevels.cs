@@ -20,7 +20,7 @@ internal static class FencingLevels
         switch (session.OutputFormat)
         {
             case "json":
-                session.Out.WriteLine(Json.Print(Json.Object(
+                session.Out.WriteLine(Json.Line(Json.Object(
                     ("target_node", Json.Array(All(session.Cib).Where(l => l.Attribute("target") is not null)
                         .Select(l => Entry(l, ("target", l.Text("target")))))),
                     ("target_regex", Json.Array(All(session.Cib).Where(l => l.Attribute("target-pattern") is not null)
@@ -30,9 +30,7 @@ internal static class FencingLevels
                             ("target_value", l.Text("target-value")))))))));
                 break;
             case "cmd":
-                session.Out.Write(ShellScript.Join(All(session.Cib).Select(l =>
-                    $"pcs stonith level add --force -- {l.Text("index")} {ShellScript.Quote(TargetWord(l))} "
-                        + $"{string.Join(' ', FencingLevelEdit.Devices(l))} id={l.Id()}")));
+                session.Out.Write(ShellScript.Join(Commands(session.Cib)));
                 break;
             default:
                 session.Out.Write(string.Concat(Lines(session.Cib).Select(l => l + "\n")));
@@ -42,15 +40,23 @@ internal static class FencingLevels
         return 0;
     }
 
+    /// <summary>The commands that make the levels.</summary>
+    public static IEnumerable<string> Commands(XDocument cib) => All(cib).OrderBy(Rank).Select(level =>
+        $"pcs stonith level add --force -- {level.Text("index")} {Quoted(TargetWord(level))} "
+        + $"{string.Join(' ', FencingLevelEdit.Devices(level).Select(ShellScript.Quote))} id={level.Id()}");
+
+    /// <summary>The levels below a listing of devices; nothing where there are none.</summary>
+    public static IEnumerable<string> Block(XDocument cib) => All(cib).Any() ? ["", "Fencing Levels:", .. ResourceConfigText.Indent(Lines(cib))] : [];
+
     /// <summary>The levels as text, by target.</summary>
     public static IEnumerable<string> Lines(XDocument cib)
     {
-        foreach (var group in All(cib).GroupBy(TargetText, StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal))
+        foreach (var group in All(cib).GroupBy(TargetText, StringComparer.Ordinal).OrderBy(g => Rank(g.First())).ThenBy(g => g.Key, StringComparer.Ordinal))
         {
             yield return group.Key;
             foreach (var level in group.OrderBy(l => int.TryParse(l.Text("index"), out var index) ? index : 0))
             {
-                yield return $"  Level {level.Text("index")}: {string.Join(' ', FencingLevelEdit.Devices(level))}";
+                yield return $"  Level {level.Text("index")?.TrimStart('0')}: {string.Join(' ', FencingLevelEdit.Devices(level))}";
             }
         }
     }
@@ -86,6 +92,8 @@ internal static class FencingLevels
             throw new CommandFailure("Separate devices by blanks: lists with commas are not accepted any more");
         }
 
+        CheckDeviceIds(devices);
+        ResourceSort.Check(session, devices);
         CheckTarget(session, target);
         foreach (var device in devices.Where(d => CibTree.FindResource(session.Cib, d) is not { } r || !CibTree.IsFenceDevice(r)))
         {
@@ -126,7 +134,8 @@ internal static class FencingLevels
         }
 
         var index = Index(args[0]);
-        var groups = PcsArguments.Groups(args.Skip(1), "target", "stonith");
+        var groups = Selection(args.Skip(1));
+        if (groups[0].Words.Count > 0) session.RefuseAsPcs("Say what the names are: 'target NODE', 'stonith DEVICE...'");
         var target = PcsArguments.Single(groups, "target") is [var word] ? Target(word) : groups[0].Words is [var bare, ..] ? Target(bare)
             : null;
         var devices = PcsArguments.Single(groups, "stonith") ?? [.. groups[0].Words.Skip(1)];
@@ -148,7 +157,7 @@ internal static class FencingLevels
     /// <summary><c>stonith level clear [target T | stonith DEVICE...]</c>.</summary>
     public static int Clear(PcsSession session, IReadOnlyList<string> args)
     {
-        var groups = PcsArguments.Groups(args, "target", "stonith");
+        var groups = Selection(args);
         if (groups[0].Words.Count > 0)
         {
             throw new CommandFailure("Say what the name is: 'target NODE' or 'stonith DEVICE...'");
@@ -156,11 +165,13 @@ internal static class FencingLevels
 
         var target = PcsArguments.Single(groups, "target") is [var word] ? Target(word) : null;
         var devices = PcsArguments.Single(groups, "stonith");
-        All(session.Cib)
+        if (target is not null && devices is not null) session.RefuseAsPcs("Only one of 'target' and 'stonith' can be used");
+        var found = All(session.Cib)
             .Where(l => target is null || Matches(l, target))
             .Where(l => devices is null || FencingLevelEdit.Devices(l).SequenceEqual(devices, StringComparer.Ordinal))
-            .ToList()
-            .ForEach(l => l.Remove());
+            .ToList();
+        if (found.Count == 0 && args.Count > 0) session.RefuseAsPcs($"Fencing level with {string.Join(' ', args)} does not exist");
+        found.Remove();
         session.Push();
         return 0;
     }
@@ -193,7 +204,35 @@ internal static class FencingLevels
     private static IEnumerable<XElement> All(XDocument cib) =>
         CibTree.FindSection(cib, "fencing-topology")?.Elements("fencing-level") ?? [];
 
-    private static string Index(string text) => text is [>= '1' and <= '9']
+    private static int Rank(XElement level) => level.Text("target") is not null ? 0 : level.Text("target-pattern") is not null ? 1 : 2;
+
+    // A star stays bare, as in pcs's scripts: no file is named like a typed target.
+    private static string Quoted(string target) =>
+        target.Replace('*', '_') is var plain && ShellScript.Quote(plain) == plain && target.Contains('%', StringComparison.Ordinal)
+            ? target
+            : ShellScript.Quote(target);
+
+    // A keyword without a value would select every level.
+    private static List<(string Keyword, List<string> Words)> Selection(IEnumerable<string> words)
+    {
+        var groups = PcsArguments.Groups(words, "target", "stonith");
+        foreach (var (keyword, values) in groups.Skip(1))
+        {
+            if (values.Count == 0) throw new CommandFailure($"Missing value after '{keyword}'");
+            if (keyword == "stonith") CheckDeviceIds(values);
+            else if (values.Count > 1) throw new CommandFailure("At most one target can be specified");
+        }
+
+        return groups;
+    }
+
+    private static void CheckDeviceIds(List<string> devices)
+    {
+        List<string> problems = [.. devices.Select(id => CibTree.IdProblem(id, "device id")).OfType<string>()];
+        if (problems.Count > 0) throw new CommandFailure(problems);
+    }
+
+    private static string Index(string text) => text.TrimStart('0') is [>= '1' and <= '9']
         ? text
         : throw new CommandFailure($"'{text}' is not a valid level value, use 1..9");
 
@@ -204,7 +243,7 @@ internal static class FencingLevels
         var equals = value.IndexOf('=', StringComparison.Ordinal);
         return type switch
         {
-            "node" => new LevelTarget("target", value, null),
+            "node" or "" => new LevelTarget("target", value, null),
             "regexp" => new LevelTarget("target-pattern", value, null),
             "attrib" when equals > 0 => new LevelTarget("target-attribute", value[(equals + 1)..], value[..equals]),
             "attrib" => throw new CommandFailure($"write 'attrib%NAME=VALUE' instead of '{text}'"),

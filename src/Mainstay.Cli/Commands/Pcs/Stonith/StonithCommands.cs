@@ -1,3 +1,4 @@
+using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Commands.Pcs.Status;
 
@@ -26,6 +27,7 @@ internal static class StonithCommands
         new("stonith delete|remove", "ID...", Edit + " no-stop", ResourceDelete.RunFence),
         new("stonith enable", "ID...", Edit, ResourceState.Enable),
         new("stonith disable", "ID...", Edit, ResourceState.Disable),
+        new("stonith description", "ID [TEXT]", "dry-run", CibCommands.Description),
         new("stonith meta", "ID NAME=VALUE...", Edit, ResourceUpdate.Meta),
         new("stonith op add", "ID ACTION OPTION=VALUE...", Edit, ResourceOperations.Add),
         new("stonith op delete|remove", "ID ACTION [OPTION=VALUE...] | OPERATION-ID", Edit, ResourceOperations.Delete),

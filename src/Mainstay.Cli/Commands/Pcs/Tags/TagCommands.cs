@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Constraints;
@@ -23,9 +24,7 @@ internal static class TagCommands
         switch (session.OutputFormat)
         {
             case "json":
-                session.Out.WriteLine(Json.Print(Json.Object(("tags", Json.Array(tags.Select(t => Json.Object(
-                    ("id", t.Id()), ("description", t.Text("description")),
-                    ("idrefs", Json.Array(Members(t).Select(m => System.Text.Json.Nodes.JsonValue.Create(m)))))))))));
+                session.Out.WriteLine(Json.Print(Json.Object(("tags", Json.Array(tags.Select(tag => Entry(session, tag)))))));
                 break;
             case "cmd":
                 session.Out.Write(ShellScript.Join(tags.Select(t => $"pcs -- tag create {t.Id()} {string.Join(' ', Members(t))}")));
@@ -41,6 +40,14 @@ internal static class TagCommands
     /// <summary>Tags as text.</summary>
     public static IEnumerable<string> Lines(IEnumerable<XElement> tags) =>
         tags.SelectMany(t => Members(t).Select(m => "  " + m).Prepend(t.Id()));
+
+    private static JsonObject Entry(PcsSession session, XElement tag)
+    {
+        var members = Json.Array(Members(tag).Select(id => (JsonNode)id));
+        return session.IsPcs
+            ? Json.Object(("id", tag.Id()), ("idref_list", members))
+            : Json.Object(("id", tag.Id()), ("description", tag.Text("description")), ("idrefs", members));
+    }
 
     private static int Create(PcsSession session, IReadOnlyList<string> args)
     {
@@ -89,6 +96,7 @@ internal static class TagCommands
 
         var tag = Find(session, args[0]);
         var groups = PcsArguments.Groups(args.Skip(1), "add", "remove");
+        if (groups[0].Words.Count > 0 || groups.Skip(1).Any(group => group.Words.Count == 0)) throw new UsageFailure();
         if (PcsArguments.Single(groups, "add") is { } added)
         {
             Check(session, added);

@@ -1,0 +1,60 @@
+using System.Text;
+using System.Xml.Linq;
+using Mainstay.Cli.Cluster.Editing;
+
+namespace Mainstay.Cli.Commands.Pcs.Cluster;
+
+/// <summary>A node's new name in all places of the CIB that have the old one.</summary>
+internal static class NodeRenaming
+{
+    /// <summary><c>cluster node rename-cib OLD NEW</c>.</summary>
+    public static int InCib(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var old, var name]) throw new UsageFailure();
+        if (old == name) throw new CommandFailure($"the node has the name '{name}' already");
+        var count = 0;
+        foreach (var element in CibTree.Configuration(session.Cib).Descendants())
+        {
+            if (element.Text("target-pattern") is not null || element.Text("xpath")?.Contains(old, StringComparison.Ordinal) == true)
+            {
+                session.Warn($"{element.Name} '{element.Id()}' has a pattern, which was not changed: check whether it must match '{name}'");
+            }
+
+            if (Place(element) is not { } place || Renamed(place, old, name) is var value && value == place.Value) continue;
+            place.Value = value;
+            count++;
+            session.Info($"{element.Name} '{element.Id()}': {place.Name} updated from '{old}' to '{name}'");
+        }
+
+        if (count == 0) session.Info("No CIB configuration changes needed for node rename");
+        else session.Push();
+        return 0;
+    }
+
+    private static XAttribute? Place(XElement element) => element.Name.LocalName switch
+    {
+        "rsc_location" => element.Attribute("node"),
+        "fencing-level" => element.Attribute("target"),
+        "expression" when element.Text("attribute") == "#uname" => element.Attribute("value"),
+        "nvpair" when element.Text("name") is "pcmk_host_list" or "pcmk_host_map" or "pcmk_delay_base" => element.Attribute("value"),
+        _ => null,
+    };
+
+    private static string Renamed(XAttribute place, string old, string name)
+    {
+        if (place.Parent!.Name != "nvpair") return place.Value == old ? name : place.Value;
+        var isList = place.Parent.Text("name") == "pcmk_host_list";
+
+        // In a map, what follows the colon is the device's name for the node, and stays.
+        var entries = place.Value.Split(isList ? [' ', ';', ','] : [' ', ';']);
+        var (text, position) = (new StringBuilder(), 0);
+        foreach (var entry in entries)
+        {
+            text.Append(entry.Split(':', '=')[0] == old ? name + entry[old.Length..] : entry);
+            position += entry.Length + 1;
+            if (position <= place.Value.Length) text.Append(place.Value[position - 1]);
+        }
+
+        return text.ToString();
+    }
+}

@@ -1,0 +1,44 @@
+namespace Mainstay.Cli.Commands.Pcs;
+
+/// <summary>What is wrong with a command, collected so that the user learns all of it at once.</summary>
+internal sealed class Findings(PcsSession session)
+{
+    private readonly List<string> _errors = [];
+
+    /// <summary>Notes a problem; <c>--force</c> makes a warning of one that may be overridden.</summary>
+    public void Add(string message, bool isOverridable = false)
+    {
+        if (isOverridable && session.Options.Force) session.Warn(message);
+        else _errors.Add(isOverridable ? message + ", use --force to override" : message);
+    }
+
+    /// <summary>Checks names and values. An empty value removes its option, so it is never wrong.</summary>
+    public void Check(
+        string what, IReadOnlyDictionary<string, string> given, IReadOnlyDictionary<string, ValueRule> rules, bool isOverridable = false)
+    {
+        if (given.Keys.Where(name => !rules.ContainsKey(name)).ToList() is { Count: > 0 } unknown)
+        {
+            Add(PcsArguments.InvalidOptions(unknown, [.. rules.Keys], what + " "), isOverridable);
+        }
+
+        foreach (var (name, value) in given.Where(pair => pair.Value.Length > 0))
+        {
+            if (rules.GetValueOrDefault(name)?.Problem(name, value) is { } problem) Add(problem, isOverridable);
+        }
+    }
+
+    /// <summary>Notes the options that have no value.</summary>
+    public void Require(string what, IReadOnlyDictionary<string, string> given, params string[] names)
+    {
+        foreach (var name in names.Where(name => string.IsNullOrEmpty(given.GetValueOrDefault(name))))
+        {
+            Add($"required {what} option '{name}' is missing");
+        }
+    }
+
+    /// <summary>Ends the command if anything was noted.</summary>
+    public void StopIfAny()
+    {
+        if (_errors.Count > 0) throw new CommandFailure(_errors);
+    }
+}
