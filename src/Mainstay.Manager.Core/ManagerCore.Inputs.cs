@@ -15,6 +15,7 @@ public sealed partial class ManagerCore
             case MessageInput message: HandleMessage(now, message.Sender, message.Payload.Span, outbox); break;
             case MembershipInput change: HandleMembership(now, change.Members, change.Joined, change.Left, outbox); break;
             case QuorumInput quorum: HandleQuorum(now, quorum.Quorum, outbox); break;
+            case NodeListInput list: HandleNodeList(now, list.Nodes, outbox); break;
             case DisconnectedInput gone: HandleDisconnected(now, gone.Reason, outbox); break;
             case StoredInput stored: HandleStored(now, stored.Ticket, stored.Error, outbox); break;
             case ActionResultInput ended: HandleActionResult(now, ended.Outcome, outbox); break;
@@ -28,5 +29,14 @@ public sealed partial class ManagerCore
             case SettleInput: Settle(now, outbox); break;
             default: throw new InvalidOperationException($"no way to handle {input.GetType().Name}");
         }
+    }
+
+    /// <summary>The ring has read another list of nodes: an id may have another name or other votes from now on.</summary>
+    public void HandleNodeList(CoreTime now, IReadOnlyList<ListedNode> nodes, CoreOutbox outbox)
+    {
+        Advance(now);
+        _directory.Clear();
+        foreach (var node in nodes) _directory[node.NodeId] = node;
+        Settle(now, outbox);
     }
 }

@@ -118,7 +118,7 @@ public sealed partial class ManagerCore
             state.Data.Quorum.Needed,
             state.Version.ToString(),
             _storageError,
-            [.. state.Data.Nodes.Values.Select(node => View(node, state, isFencing)), .. UnseenNodes(state)],
+            [.. RemainingNodes(state).Select(node => View(node, state, isFencing)), .. UnseenNodes(state)],
             state.Data.Transition.Id,
             Mode == ReplicaMode.Member && !_isReceiving && state.IsIdle,
             [.. state.Data.InFlight.Values.Select(action => new PendingView(action.Key, state.NodeName(action.NodeId), action.Since))])
@@ -161,6 +161,11 @@ public sealed partial class ManagerCore
         });
         return [.. pending, .. Enumerable.Reverse(state.Data.FencingHistory)];
     }
+
+    /// <summary>The state keeps the record of a node that was taken out of the ring's list and of the configuration.</summary>
+    private IEnumerable<NodeRecord> RemainingNodes(ReplicatedState state) => state.Data.Nodes.Values.Where(node =>
+        node.IsMember || _directory.ContainsKey(node.Id)
+        || state.Configuration.Section("nodes")?.Elements("node").Any(entry => entry.Value("uname") == node.Name) == true);
 
     /// <summary>Nodes of the ring's list whose managers have not been heard of since the cluster started.</summary>
     private IEnumerable<NodeView> UnseenNodes(ReplicatedState state) => _directory.Values

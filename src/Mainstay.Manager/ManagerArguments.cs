@@ -32,7 +32,7 @@ internal sealed record ManagerArguments
 
     private const int SocketPathSizeMax = 107;
     private const int RecordingMax = 1_000_000;
-    private const string DefaultStateDirectory = "/var/lib/mainstay";
+    public const string DefaultStateDirectory = "/var/lib/mainstay";
 
     public string StateDirectory { get; init; } = DefaultStateDirectory;
 

@@ -35,6 +35,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     private readonly AgentBridge _agents;
     private readonly AlertDispatcher _alerts;
     private readonly RingSession _ring;
+    private readonly IReadOnlyList<ListedNode> _firstNodes;
     private readonly WatchdogKeeper? _watchdog;
     private readonly EventFeed _events = new();
     private readonly CancellationTokenSource _stopping = new();
@@ -73,6 +74,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             new AlertRunner(_runtime, FindAlertUser, TimeProvider.System).RunAsync, TimeProvider.System, logger);
         _ring = new RingSession(connect, arguments.RunDirectory, RingInputs.Group, new RingInputs(Loop), logger);
         NodeNames = nodes.ToDictionary(node => node.NodeId, node => node.Name);
+        _firstNodes = nodes;
         SecretFiles = new SecretFiles(agentOptions.SecretsDirectory);
         var deleted = new SecretFiles(Path.Combine(arguments.StateDirectory, "deleted-secrets"));
         Secrets = new SecretExchange(connect, arguments.RunDirectory, identity.NodeId, new SecretBook(SecretFiles, deleted), logger);
@@ -87,7 +89,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     public EventFeed Events => _events;
 
     /// <summary>The configured nodes.</summary>
-    public IReadOnlyDictionary<uint, string> NodeNames { get; }
+    public IReadOnlyDictionary<uint, string> NodeNames { get; private set; }
 
     /// <summary>This node's CIB secrets.</summary>
     public SecretFiles SecretFiles { get; }
@@ -222,7 +224,15 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             _logger.SecretsLate();
         }
 
+        var following = NodeListWatch.RunAsync(_ring, _firstNodes, TakeNodeList, _stopping.Token);
         await _ring.RunAsync(ring, _stopping.Token).ConfigureAwait(false);
+        await following.ConfigureAwait(false);
+    }
+
+    private void TakeNodeList(IReadOnlyList<ListedNode> nodes)
+    {
+        NodeNames = nodes.ToDictionary(node => node.NodeId, node => node.Name);
+        Loop.Post(new NodeListInput(nodes));
     }
 
     private static async Task AwaitEndAsync(Task task)

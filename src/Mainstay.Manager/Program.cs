@@ -67,7 +67,7 @@ using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSigna
 
 var store = new ConfigurationStore(arguments.StateDirectory, logger);
 var stored = store.Load();
-if (stored is null && arguments.ImportFile is { } import)
+if (stored is null && (arguments.ImportFile ?? FirstConfiguration.Find(arguments)) is { } import)
 {
     try
     {

@@ -9,6 +9,7 @@ namespace Mainstay.Manager.Core;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "t")]
 [JsonDerivedType(typeof(MembershipInput), "membership")]
 [JsonDerivedType(typeof(QuorumInput), "quorum")]
+[JsonDerivedType(typeof(NodeListInput), "nodes")]
 [JsonDerivedType(typeof(DisconnectedInput), "disconnected")]
 [JsonDerivedType(typeof(StoredInput), "stored")]
 [JsonDerivedType(typeof(ActionResultInput), "result")]
@@ -33,6 +34,9 @@ public sealed record MembershipInput(IReadOnlyList<uint> Members, IReadOnlyList<
 
 /// <summary>See <see cref="ManagerCore.HandleQuorum"/>.</summary>
 public sealed record QuorumInput(RingQuorum Quorum) : CoreInput;
+
+/// <summary>See <see cref="ManagerCore.HandleNodeList"/>.</summary>
+public sealed record NodeListInput(IReadOnlyList<ListedNode> Nodes) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleDisconnected"/>.</summary>
 public sealed record DisconnectedInput(string Reason) : CoreInput;

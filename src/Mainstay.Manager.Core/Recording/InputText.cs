@@ -30,6 +30,7 @@ public sealed class InputText
             $"the ring has {(quorum.IsQuorate ? "quorum" : "no quorum")}: {List(quorum.Members)}, {Number(quorum.Votes)} of "
             + $"{Number(quorum.ExpectedVotes)} votes",
             IsNews: true),
+        NodeListInput list => new($"the configured nodes are {string.Join(", ", list.Nodes.Select(node => node.Name))}", IsNews: true),
         DisconnectedInput gone => new($"the ring is gone: {gone.Reason}", IsNews: true),
         StoredInput { Error: null } => new("the configuration is on disk", IsNews: false),
         StoredInput { Error: var error } => new($"the disk refuses the configuration: {error}", IsNews: true),

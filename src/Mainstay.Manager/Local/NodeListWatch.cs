@@ -1,0 +1,39 @@
+using Mainstay.Manager.Core;
+using Mainstay.Ring.Client;
+
+namespace Mainstay.Manager.Local;
+
+/// <summary>Follows the ring's list of nodes through reloads, on connections of its own: each tells the list when it is made.</summary>
+internal static class NodeListWatch
+{
+    // Corosync's libraries are asked from time to time.
+    private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(10);
+
+    /// <summary>Tells each list that is not the one before.</summary>
+    public static async Task RunAsync(
+        RingSession session, IReadOnlyList<ListedNode> known, Action<IReadOnlyList<ListedNode>> changed, CancellationToken stopping)
+    {
+        while (true)
+        {
+            try
+            {
+                await using var watching = await session.ConnectAsync(stopping);
+                var track = watching is RingClient own
+                    ? await own.Map.TrackAsync("nodelist.", isPrefix: true, RingMapChangeKinds.All, stopping)
+                    : null;
+                await using (var fresh = await session.ConnectAsync(stopping))
+                {
+                    List<ListedNode> nodes = [.. fresh.Identity.Nodes.Select(node => new ListedNode(node.NodeId, node.Name, node.Votes))];
+                    if (!nodes.SequenceEqual(known)) changed(known = nodes);
+                }
+
+                var next = track is null ? Task.Delay(s_interval, stopping) : track.Changes.WaitToReadAsync(stopping).AsTask();
+                await await Task.WhenAny(next, watching.Events.ReadAllAsync(stopping).CountAsync(stopping).AsTask());
+            }
+            catch (Exception error) when (error is RingException or IOException)
+            {
+                await Task.Delay(TimeSpan.FromSeconds(1), stopping);
+            }
+        }
+    }
+}
