@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Builds a Debian package that needs no .NET on the target: artifacts/package/mainstay_VERSION_ARCH.deb
+# and beside it the NuGet packages of the client libraries.
 # Usage: eng/package.sh   (needs the .NET SDK, gcc or clang, zlib's headers and dpkg-deb)
 set -eu
 cd "$(dirname "$(readlink -f "$0")")/.."
@@ -15,7 +16,7 @@ mkdir -p "$root/usr/sbin" "$man"
 
 bash eng/native.sh "$lib"
 install -m 755 packaging/systemd/stop-manager "$lib/"
-for program in mainstay mainstay-ring mainstay-manager; do
+for program in mainstay mainstay-ring mainstay-manager mainstay-node; do
     ln -s "../lib/mainstay/$program" "$root/usr/sbin/$program"
     gzip -9n <"packaging/man/$program.8" >"$man/$program.8.gz"
 done
@@ -23,8 +24,12 @@ while read -r tool; do
     [ -n "$tool" ] || continue
     ln -s ../lib/mainstay/mainstay "$root/usr/sbin/$tool"
     ln -s mainstay.8.gz "$man/$tool.8.gz"
-done <src/Mainstay.Cli/native-tools.txt
+done < <(cat src/Mainstay.Cli/native-tools.txt; echo pacemakerd)
 install -D -m 644 -t "$root/lib/systemd/system" packaging/systemd/*.service
+# Automation knows the services by these names.
+for pair in corosync:ring pacemaker:manager pcsd:node; do
+    ln -s "mainstay-${pair#*:}.service" "$root/lib/systemd/system/${pair%:*}.service"
+done
 install -D -m 644 packaging/default/mainstay "$root/etc/default/mainstay"
 install -D -m 644 packaging/completions/mainstay.bash "$root/usr/share/bash-completion/completions/mainstay"
 install -D -m 644 packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/mainstay"
@@ -40,3 +45,7 @@ libc=$(objdump -T "$lib"/mainstay* | grep -o 'GLIBC_[0-9][0-9.]*' | sort -uV | t
 sed "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@LIBC@/${libc#GLIBC_}/; s/@SIZE@/$(du -sk "$root" | cut -f1)/" \
     packaging/debian/control >"$root/DEBIAN/control"
 dpkg-deb --root-owner-group -z1 --build "$root" "artifacts/package/mainstay_${version}_$arch.deb"
+
+for library in Mainstay.Client Mainstay.Ring.Client; do
+    dotnet pack "src/$library" -o artifacts/package -v quiet -nologo -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
+done

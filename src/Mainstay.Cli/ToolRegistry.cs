@@ -9,6 +9,7 @@ using Mainstay.Cli.Commands.Native.Monitor;
 using Mainstay.Cli.Commands.Native.Resources;
 using Mainstay.Cli.Commands.Native.Simulate;
 using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Ring;
 using Mainstay.Cli.Commands.Simulator;
 
@@ -27,6 +28,8 @@ internal static class ToolRegistry
     private static Func<ITool>? CreatorOf(string name) => name switch
     {
         "pcs" => static () => new PcsTool(Toolbox),
+        "pcsd" => static () => new PcsdTool(Toolbox),
+        "pacemakerd" => static () => new PacemakerdTool(),
         "crm_mon" => static () => new MonitorTool(),
         "crm_simulate" => static () => new SimulateTool(),
         "corosync-quorumtool" => static () => new QuorumTool(),
@@ -119,7 +122,7 @@ internal static class ToolRegistry
     // Every native tool tells its version; those whose options are no business of getopt leave it to this place.
     private static int RunNative(ITool tool, ToolContext context, IReadOnlyList<string> args)
     {
-        if (args is ["--version"] && tool is not (PcsTool or MonitorTool or NativeTool))
+        if (args is ["--version"] && tool is not (PcsTool or PcsdTool or PacemakerdTool or MonitorTool or NativeTool))
         {
             context.Out.WriteLine($"Mainstay {ProductVersion.Text}");
             return 0;

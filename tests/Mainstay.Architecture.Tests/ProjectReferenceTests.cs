@@ -22,6 +22,8 @@ public sealed class ProjectReferenceTests
         [
             "Mainstay.Manager.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Client",
         ],
+        ["Mainstay.Hosts"] = ["Mainstay.Client", "Mainstay.Ring.Core"],
+        ["Mainstay.Node"] = ["Mainstay.Hosts"],
         ["Mainstay.Simulator"] =
         [
             "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
@@ -29,7 +31,7 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Cli"] =
         [
             "Mainstay.Client", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Ring.Core",
-            "Mainstay.Manager.Core",
+            "Mainstay.Manager.Core", "Mainstay.Hosts",
         ],
     };
 
@@ -38,7 +40,7 @@ public sealed class ProjectReferenceTests
         "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
     ];
 
-    private static readonly string[] AllowedPackages = ["Spectre.Console"];
+    private static readonly string[] AllowedPackages = ["SharpZipLib", "Spectre.Console"];
 
     public static TheoryData<string> Projects() =>
         [.. Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "Mainstay.*").Select(folder => Path.GetFileName(folder)!).Order(StringComparer.Ordinal)];
@@ -60,11 +62,11 @@ public sealed class ProjectReferenceTests
 
     [Theory]
     [MemberData(nameof(Projects))]
-    public void Only_the_manager_uses_the_web_framework(string project)
+    public void Only_the_manager_and_the_node_agent_use_the_web_framework(string project)
     {
         var frameworks = Items(project, "FrameworkReference");
 
-        Assert.Equal(string.Equals(project, "Mainstay.Manager", StringComparison.Ordinal) ? ["Microsoft.AspNetCore.App"] : [], frameworks);
+        Assert.Equal(project is "Mainstay.Manager" or "Mainstay.Node" ? ["Microsoft.AspNetCore.App"] : [], frameworks);
     }
 
     [Theory]

@@ -20,7 +20,7 @@ public sealed class IneffectiveInputTests : IDisposable
     [InlineData("resource defaults set create meta priority=5 rule date in_range 2026-03-01 to 2026-02-01", "later than the end")]
     [InlineData("stonith create f fence_test ip=192.0.2.1 password=", "password cannot be empty")]
     [InlineData("status --output-format cmd", "Supported values are: 'json', 'text'")]
-    [InlineData("host auth other1 other2", "no host was authorised")]
+    [InlineData("host auth other1 other2", "'-f' is not supported")]
     [InlineData("node standby NODE1", "(did you mean 'node1'?)")]
     [InlineData("node standby node2.example.org", "(did you mean 'node2'?)")]
     [InlineData("node standby node3", "exist in configuration\n")]

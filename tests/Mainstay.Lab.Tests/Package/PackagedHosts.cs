@@ -18,7 +18,7 @@ internal sealed class PackagedHosts : IDisposable
     private PackagedHosts(LabCluster lab) => Lab = lab;
 
     /// <summary>Hosts that still have Corosync and Pacemaker.</summary>
-    public static PackagedHosts BeforeInstallation(int count) => new(Up(count));
+    public static PackagedHosts BeforeInstallation(int count, params string[] options) => new(Up(count, options));
 
     /// <summary>The package under test.</summary>
     public static string? Package => Environment.GetEnvironmentVariable("MAINSTAY_PACKAGE");
@@ -40,11 +40,11 @@ internal sealed class PackagedHosts : IDisposable
 
     public void Dispose() => Lab.Dispose();
 
-    private static LabCluster Up(int count)
+    private static LabCluster Up(int count, params string[] options)
     {
         LabCluster.SkipWhereImpossible("systemctl", "dpkg", "nginx");
         Assert.SkipWhen(Package is null, "MAINSTAY_PACKAGE does not name a package (eng/package.sh builds one)");
-        var lab = LabCluster.Up("package", count, "--init", "systemd");
+        var lab = LabCluster.Up("package", count, ["--init", "systemd", .. options]);
         lab.Shell("all", """
             for i in $(seq 600); do busctl --system list >/dev/null 2>&1 && break; sleep 0.05; done
             rm -rf /var/lib/mainstay /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf

@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Cli.Commands.Demo;
 
@@ -17,6 +19,7 @@ internal sealed class DemoLayout
         TokenMs = tokenMs;
         ServicePort = FreeTcpPort();
         RingPort = FreeUdpPort();
+        AgentPort = FreeTcpPort();
 
         // The whole of 127.0.0.0/8 is loopback on Linux. The process id picks the network, so that demos side by side do not meet.
         var network = Environment.ProcessId % 64_000;
@@ -39,6 +42,9 @@ internal sealed class DemoLayout
     /// <summary>UDP port of the ring on every node's address.</summary>
     public int RingPort { get; }
 
+    /// <summary>TCP port of the node agent on every node's address.</summary>
+    public int AgentPort { get; }
+
     /// <summary>Token timeout in milliseconds.</summary>
     public int TokenMs { get; }
 
@@ -60,7 +66,18 @@ internal sealed class DemoLayout
         }
 
         File.WriteAllText(layout.ConfigurationFile, layout.RingConfiguration());
+        var hosts = layout.Nodes.Select(layout.Introduction).ToList();
+        foreach (var node in layout.Nodes) new KnownHosts(layout.PathsOf(node).AgentDir).Change(hosts);
         return layout;
+    }
+
+    /// <summary>A node as a host of its own.</summary>
+    public HostPaths PathsOf(DemoNodePlace node) => new(ConfigurationFile, node.StateDirectory, node.RunDirectory, node.Name);
+
+    private KnownHost Introduction(DemoNodePlace node)
+    {
+        var token = new IssuedTokens(PathsOf(node), TimeProvider.System).Issue(HostPermissions.Superuser);
+        return new KnownHost(node.Name, node.Address, AgentPort, token, new HostCertificate(PathsOf(node)).Fingerprint());
     }
 
     private string RingConfiguration()

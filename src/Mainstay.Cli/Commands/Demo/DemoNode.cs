@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using Mainstay.Client;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Cli.Commands.Demo;
 
-/// <summary>A node of the demo: two real daemons with folders and a loopback address of their own.</summary>
+/// <summary>A node of the demo: three real daemons with folders and a loopback address of their own.</summary>
 internal sealed class DemoNode(DemoLayout layout, DemoNodePlace place, string programs)
 {
     /// <summary>Runs <c>$2 ...</c> with its output appended to <c>$1</c>, in a session of its own where the machine can.</summary>
@@ -13,6 +15,7 @@ internal sealed class DemoNode(DemoLayout layout, DemoNodePlace place, string pr
         if command -v setsid >/dev/null; then exec setsid "$@"; else exec "$@"; fi
         """;
 
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(60);
     private readonly List<Process> _children = [];
 
     /// <summary>Name, address and folders.</summary>
@@ -24,7 +27,7 @@ internal sealed class DemoNode(DemoLayout layout, DemoNodePlace place, string pr
     /// <summary>Client of the node's manager.</summary>
     public ManagerClient Client { get; } = new(place.ManagerSocket);
 
-    /// <summary>Powers the node on: its daemons start as they do at a boot.</summary>
+    /// <summary>Powers the node on: its agent comes up, and is asked over TLS to start the cluster.</summary>
     public void PowerOn()
     {
         // A host's run directory is empty after a boot.
@@ -33,8 +36,23 @@ internal sealed class DemoNode(DemoLayout layout, DemoNodePlace place, string pr
             Delete(entry);
         }
 
-        Start("mainstay-ring");
-        Start("mainstay-manager");
+        var host = new LocalHost(layout.PathsOf(Place));
+        foreach (var log in new[] { "mainstay-ring.log", "mainstay-manager.log" })
+        {
+            File.CreateSymbolicLink(Path.Combine(Place.RunDirectory, log), Path.GetFullPath(Path.Combine(Place.Folder, log)));
+        }
+
+        Start("mainstay-node");
+        Waiting.Until(s_patience, () => host.Agent.IsRunning || _children[^1].HasExited);
+        using var agent = new AgentClient(new KnownHosts(host.Paths.AgentDir).Find(Name)!);
+        try
+        {
+            agent.Call(HostCall.Of("cluster_start"), s_patience);
+        }
+        catch (HostException failure)
+        {
+            throw new DemoFailedException($"{Name} does not start: {failure.Message}");
+        }
     }
 
     /// <summary>Cuts the node's power: SIGKILL to everything that runs on it.</summary>
@@ -64,16 +82,15 @@ internal sealed class DemoNode(DemoLayout layout, DemoNodePlace place, string pr
             "-c", DetachedCommand, "sh",
             Path.Combine(Place.Folder, program + ".log"),
             Path.Combine(programs, program),
-            "--foreground", "--config", layout.ConfigurationFile, "--node", Place.Name,
-            "--state-dir", Place.StateDirectory, "--run-dir", Place.RunDirectory,
+            "--state-dir", Place.StateDirectory,
         ];
         foreach (var argument in arguments)
         {
             start.ArgumentList.Add(argument);
         }
 
-        start.Environment[ManagerClient.SocketVariable] = Place.ManagerSocket;
-        start.Environment["MAINSTAY_RING_SOCKET"] = Place.RingSocket;
+        foreach (var (name, value) in layout.PathsOf(Place).Variables) start.Environment[name] = value;
+        (start.Environment["PCSD_BIND_ADDR"], start.Environment["PCSD_PORT"]) = (Place.Address, $"{layout.AgentPort}");
         start.Environment["MAINSTAY_DEMO_NODE"] = Place.Folder;
         start.Environment["MAINSTAY_COMMAND"] = Path.Combine(programs, "mainstay");
         _children.Add(Process.Start(start)!);

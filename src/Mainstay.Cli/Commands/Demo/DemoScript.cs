@@ -16,10 +16,11 @@ internal sealed class DemoScript(DemoCluster cluster, DemoLayout layout, Timelin
         timeline.Heading("Three nodes start");
         foreach (var node in cluster.Nodes)
         {
-            timeline.Say($"power on {node.Name}: mainstay-ring and mainstay-manager on {node.Place.Address}");
-            node.PowerOn();
+            timeline.Say($"power on {node.Name}: its node agent starts mainstay-ring and mainstay-manager on {node.Place.Address}");
         }
 
+        await Task.WhenAll(cluster.Nodes.Select(node => Task.Factory.StartNew(
+            node.PowerOn, cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default))).ConfigureAwait(false);
         var formed = await DemoCluster.WaitForAsync(cluster.Nodes[0], "three nodes in one ring", IsComplete, Patience, cancellationToken)
             .ConfigureAwait(false);
         timeline.Good($"one ring of three nodes with quorum ({formed.Votes} of {formed.ExpectedVotes} votes, {formed.Quorum} needed); "

@@ -137,8 +137,12 @@ internal sealed class DemoTool : ITool
             The cluster keeps running. Talk to it as {node.Name}:
 
               export MAINSTAY_MANAGER_SOCKET={node.ManagerSocket} MAINSTAY_RING_SOCKET={node.RingSocket}
+              export MAINSTAY_NODE={node.Name} MAINSTAY_COROSYNC_CONF={layout.ConfigurationFile}
+              export MAINSTAY_STATE_DIR={node.StateDirectory} MAINSTAY_RUN_DIR={node.RunDirectory}
               ./mainstay status
               ./mainstay node standby {layout.Nodes[1].Name}
+              ./mainstay cluster stop {layout.Nodes[2].Name}
+              ./mainstay doctor
               ./mainstay ring status
               curl http://127.0.0.1:{layout.ServicePort}/
 

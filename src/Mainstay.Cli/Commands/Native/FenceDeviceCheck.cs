@@ -1,4 +1,3 @@
-using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
 using Mainstay.Cli.Cluster;
 
@@ -36,7 +35,8 @@ internal static class FenceDeviceCheck
     /// <summary>Runs an action of the agent.</summary>
     public static FenceResult Ask(ToolContext context, FenceDevice device, string action, int timeoutMs) =>
         AgentCall.Run(
-            context, device.Agent, device.Parameters, new DeviceCall { DeviceId = device.Id, Action = action, TimeoutMs = timeoutMs > 0 ? timeoutMs : TimeoutMs });
+            context, device.Agent, device.Parameters,
+            new DeviceCall { DeviceId = device.Id, Action = action, TimeoutMs = timeoutMs > 0 ? timeoutMs : TimeoutMs });
 
     /// <summary>Why it failed.</summary>
     public static string Reason(FenceResult result) => result.Reason.Length > 0 ? result.Reason : $"exit status {result.ExitStatus}";

@@ -1,6 +1,6 @@
 namespace Mainstay.Cli.Commands.Pcs;
 
-/// <summary>Questions before something dangerous.</summary>
+/// <summary>Questions to the user.</summary>
 internal static class Confirmation
 {
     /// <summary>Goes on with <c>--yes</c> (or <c>--force</c>), or where the person at the terminal says y.</summary>
@@ -29,5 +29,26 @@ internal static class Confirmation
         {
             throw new CommandFailure("Canceled");
         }
+    }
+
+    /// <summary>A line from the terminal or from a pipe, for an option that was not given.</summary>
+    public static string Ask(PcsSession session, string what, string option, bool isSecret)
+    {
+        var isTerminal = session.Context.In is StreamReader && !Console.IsInputRedirected;
+        if (isTerminal) session.Context.Error.Write(what + ": ");
+        if (!isTerminal || !isSecret)
+        {
+            return session.Context.In.ReadLine()
+                ?? throw new CommandFailure($"{what} is missing: give {option}, or use 'mainstay host invite'");
+        }
+
+        var typed = "";
+        for (ConsoleKeyInfo key; (key = Console.ReadKey(intercept: true)).Key != ConsoleKey.Enter;)
+        {
+            typed = key.Key == ConsoleKey.Backspace ? typed[..Math.Max(0, typed.Length - 1)] : typed + key.KeyChar;
+        }
+
+        session.Context.Error.WriteLine();
+        return typed;
     }
 }

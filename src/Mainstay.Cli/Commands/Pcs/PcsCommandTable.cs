@@ -2,10 +2,12 @@ using Mainstay.Cli.Commands.Pcs.Acls;
 using Mainstay.Cli.Commands.Pcs.Alerts;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Constraints;
+using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Nodes;
 using Mainstay.Cli.Commands.Pcs.Properties;
 using Mainstay.Cli.Commands.Pcs.Quorum;
 using Mainstay.Cli.Commands.Pcs.Resources;
+using Mainstay.Cli.Commands.Pcs.Sites;
 using Mainstay.Cli.Commands.Pcs.Status;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Commands.Pcs.Tags;
@@ -19,13 +21,19 @@ internal static class PcsCommandTable
     [
         ("acl", "access control lists", AclCommands.All),
         ("alert", "programs that are run on events", AlertCommands.All),
+        ("booth", "tickets between sites", BoothCommands.All),
         ("cib", "elements of the configuration", CibCommands.All),
+        ("client", "commands as another user than root", CommandRelay.All),
         ("cluster", "set up, start, stop the cluster; its configuration", ClusterCommands.All),
         ("config", "the whole configuration", ConfigCommands.All),
         ("constraint", "where, with whom and after whom resources run", ConstraintCommands.All),
+        ("doctor", "what is wrong between the hosts, and what to do", Doctor.All),
+        ("dr", "the status of a recovery site beside this one's", RecoverySites.All),
         ("host", "hosts that this one may talk to", HostCommands.All),
         ("node", "nodes: standby, maintenance, attributes, utilization", NodeCommands.All),
+        ("pcsd", "the node agent: its certificate and tokens", NodeAgentCommands.All),
         ("property", "options of the cluster", PropertyCommands.All),
+        ("qdevice", "this host as the arbiter of other clusters", ArbiterCommands.All),
         ("quorum", "votes and quorum", QuorumCommands.All),
         ("resource", "resources: create, change, move, group, clone", ResourceCommands.All),
         ("status", "what runs where", StatusCommands.All),

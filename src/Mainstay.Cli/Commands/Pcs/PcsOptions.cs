@@ -46,6 +46,9 @@ internal sealed class PcsOptions
     /// <summary>The value of an option; <see langword="null"/> where it was not given, empty for a flag.</summary>
     public string? this[string name] => _values.GetValueOrDefault(name);
 
+    /// <summary>The options as they can be typed again.</summary>
+    public IEnumerable<string> Typed => _values.Select(option => Dashed(option.Key) + (option.Value.Length > 0 ? "=" + option.Value : ""));
+
     /// <summary>Whether the option was given.</summary>
     public bool Has(string name) => _values.ContainsKey(name);
 

@@ -1,7 +1,9 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Text.Listings;
+using Mainstay.Hosts;
 using Mainstay.Scheduler;
 
 using CibDocument = Mainstay.Cib.CibDocument;
@@ -11,13 +13,14 @@ using UnsupportedResource = Mainstay.Cib.UnsupportedResource;
 namespace Mainstay.Cli.Commands.Pcs;
 
 /// <summary>What one command of the pcs grammar works with: its options, the CIB, the agents, and the streams.</summary>
-internal sealed class PcsSession
+internal sealed class PcsSession : IDisposable
 {
     private readonly Lazy<CibSource> _store;
     private XDocument? _original;
     private XDocument? _cib;
     private IdPool? _ids;
     private IAgentCatalog? _agents;
+    private Peers? _peers;
     private int _changes;
 
     /// <summary>A session over the CIB that the options or the environment name.</summary>
@@ -80,6 +83,15 @@ internal sealed class PcsSession
 
     /// <summary>The resource and fence agents of this host.</summary>
     public IAgentCatalog Agents => _agents ??= InstalledAgents.Open(Context);
+
+    /// <summary>This host and the others.</summary>
+    public Peers Peers => LazyInitializer.EnsureInitialized(ref _peers, () => new Peers(this));
+
+    /// <summary>The files of this host.</summary>
+    public HostPaths Paths => field ??= HostPaths.Of(Context.Environment);
+
+    /// <summary>Gives up the claims on hosts.</summary>
+    public void Dispose() => _peers?.Dispose();
 
     /// <summary>Writes the changed CIB, and waits for the cluster to settle where <c>--wait</c> asks for it.</summary>
     public void Push()
@@ -188,7 +200,10 @@ internal sealed class PcsSession
     /// <summary>Refuses <c>--full</c> beside a format that has everything anyway.</summary>
     public void CheckFullAgainstFormat()
     {
-        if (Options.Has("full") && OutputFormat != "text") RefuseAsPcs($"option '--full' is not compatible with '{OutputFormat}' output format.");
+        if (Options.Has("full") && OutputFormat != "text")
+        {
+            RefuseAsPcs($"option '--full' is not compatible with '{OutputFormat}' output format.");
+        }
     }
 
     /// <summary>A resource by id.</summary>

@@ -1,3 +1,7 @@
+using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Calls;
+
 namespace Mainstay.Cli.Commands.Pcs;
 
 /// <summary><c>mainstay</c> itself: the grammar of pcs (spec/cli-pcs.md), also under the name <c>pcs</c>.</summary>
@@ -25,11 +29,16 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
 
             return failure.ExitCode;
         }
+        catch (HostException failure)
+        {
+            context.Error.WriteLine("Error: " + failure.Message);
+            return 1;
+        }
     }
 
     private static int PrintVersion(ToolContext context, PcsOptions options)
     {
-        context.Out.WriteLine(context.InvokedName == "pcs" ? "0.12.3" : $"Mainstay {ProductVersion.Text}");
+        context.Out.WriteLine(context.InvokedName == "pcs" ? InspectionCalls.PcsVersion : $"Mainstay {ProductVersion.Text}");
         if (options.Has("full"))
         {
             context.Out.WriteLine(PcsCapabilities.Text);
@@ -72,7 +81,11 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         options.CheckAgainst(command.Options);
         try
         {
-            if (command.Usage.Length == 0 && rest.Count > 0 && context.InvokedName == "pcs") throw new UsageFailure($"unexpected '{rest[0]}'");
+            if (command.Usage.Length == 0 && rest.Count > 0 && context.InvokedName == "pcs")
+            {
+                throw new UsageFailure($"unexpected '{rest[0]}'");
+            }
+
             return RunOnPresentCib(command, context, options, rest);
         }
         catch (UsageFailure failure)
@@ -96,10 +109,10 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         const int Overtaken = 103;
         for (var tries = 1; ; tries++)
         {
-            var session = new PcsSession(context, options) { Toolbox = toolbox, MayCreateFile = command.IsEdit };
+            using var session = new PcsSession(context, options) { Toolbox = toolbox, MayCreateFile = command.IsEdit };
             try
             {
-                return command.Run(session, words);
+                return CommandRelay.TryRun(session) ?? command.Run(session, words);
             }
             catch (CommandFailure failure) when (failure.ExitCode == Overtaken && session.IsAtFirstChange && tries < TriesMax)
             {

@@ -132,7 +132,7 @@ internal static class ConstraintText
         {
             yield return withIds ? $"  Resource Set: {set.Id()}" : "  Resource Set:";
             yield return $"    Resources: {string.Join(", ", set.Elements("resource_ref").Select(r => $"'{r.Id()}'"))}";
-            var setOptions = ShownAttributes.Words(ShownAttributes.Of(set, "id"));
+            var setOptions = ListedAttributes.Words(ListedAttributes.Of(set, "id"));
             if (setOptions.Length > 0)
             {
                 yield return "    " + setOptions;
@@ -141,7 +141,7 @@ internal static class ConstraintText
     }
 
     /// <summary>The options of a constraint that its first line does not tell.</summary>
-    public static string Options(XElement e) => ShownAttributes.Words(ShownAttributes.Of(e, s_named));
+    public static string Options(XElement e) => ListedAttributes.Words(ListedAttributes.Of(e, s_named));
 
     private static string Member(string? role, string? resource) =>
         role is null ? $"resource '{resource}'" : $"{role} resource '{resource}'";

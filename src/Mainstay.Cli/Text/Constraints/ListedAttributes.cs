@@ -5,7 +5,7 @@ using Mainstay.Cli.Cluster.Editing;
 namespace Mainstay.Cli.Text.Constraints;
 
 /// <summary>Attributes as listings show them: in a fixed order, booleans as 0 and 1, roles by today's names.</summary>
-internal static class ShownAttributes
+internal static class ListedAttributes
 {
     private static readonly Dictionary<string, string> s_orders = new(StringComparer.Ordinal)
     {

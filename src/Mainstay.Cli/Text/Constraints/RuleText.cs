@@ -9,7 +9,7 @@ internal static class RuleText
     /// <summary>The lines of a rule; inner lines are indented by two blanks.</summary>
     public static IEnumerable<string> Lines(XElement rule, bool withIds, DateTimeOffset? now = null)
     {
-        var options = ShownAttributes.Words(ShownAttributes.Of(rule, "id"));
+        var options = ListedAttributes.Words(ListedAttributes.Of(rule, "id"));
         yield return $"Rule{RuleEffect.Label(rule, now)}: {options}".TrimEnd() + Id(rule, withIds);
         foreach (var line in rule.Elements().SelectMany(part => part.Name == "rule" ? Lines(part, withIds, now) : Test(part, withIds)))
         {
@@ -27,7 +27,9 @@ internal static class RuleText
     private static string[] Test(XElement test, bool withIds)
     {
         if (test.Elements().FirstOrDefault() is not { } numbers) return [$"Expression: {Simple(test)}{Id(test, withIds)}"];
-        var (head, label) = numbers.Name == "duration" ? ($" date in_range {Moment(test, "start")} to duration", "Duration") : ("", "Date Spec");
+        var (head, label) = numbers.Name == "duration"
+            ? ($" date in_range {Moment(test, "start")} to duration", "Duration")
+            : ("", "Date Spec");
         return [$"Expression:{head}{Id(test, withIds)}", $"  {label}: {Numbers(numbers)}{Id(numbers, withIds)}"];
     }
 
@@ -67,7 +69,7 @@ internal static class RuleText
         };
     }
 
-    private static string Numbers(XElement? element) => element is null ? "" : ShownAttributes.Words(ShownAttributes.Of(element, "id"));
+    private static string Numbers(XElement? element) => element is null ? "" : ListedAttributes.Words(ListedAttributes.Of(element, "id"));
 
     private static string Quote(string value) =>
         value.Length == 0 || value.Any(char.IsWhiteSpace) ? $"\"{value}\"" : value;

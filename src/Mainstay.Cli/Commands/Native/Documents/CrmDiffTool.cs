@@ -70,6 +70,7 @@ internal sealed class CrmDiffTool : NativeTool
         {
             patch.Elements("change").Where(change => change.Value("path") == "/cib" && change.Value("operation") == "modify").ToList()
                 .ForEach(change => change.Remove());
+            if (!patch.HasElements) return output.Finish(NativeExit.Ok);
         }
         else if (isCib)
         {

@@ -70,7 +70,16 @@ internal sealed class MonitorTool : ClusterTool
             return LiveView.Run(context, options["xml-file"], wanted, Interval(options["interval"]));
         }
 
-        if (!options.Has("daemonize")) return Print(context, options, format, wanted, output);
+        try
+        {
+            if (!options.Has("daemonize")) return Print(context, options, format, wanted, output);
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == NativeExit.Disconnected)
+        {
+            // Monitoring plugins look for these words.
+            throw new CommandFailure($"Connection to cluster failed: {failure.Messages[0]}", failure.ExitCode);
+        }
+
         do
         {
             // Who reads the file must not take the last good status for the present one.

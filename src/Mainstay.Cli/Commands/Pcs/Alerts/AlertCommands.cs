@@ -61,7 +61,8 @@ internal static class AlertCommands
         if (args.Count > 0) throw new UsageFailure();
         if (session.OutputFormat == "cmd")
         {
-            var all = CibTree.FindSection(session.Cib, "alerts")?.Descendants().Where(e => e.Name.LocalName is "alert" or "recipient") ?? [];
+            var all = CibTree.FindSection(session.Cib, "alerts")?.Descendants().Where(e => e.Name.LocalName is "alert" or "recipient")
+                ?? [];
             session.Out.Write(ShellScript.Join(all.Select(Command)));
             return 0;
         }
@@ -170,7 +171,8 @@ internal static class AlertCommands
 
         var (main, options, meta) = Words(args.Skip(1), "description", "value");
         var recipient = FindRecipient(session, args[0]);
-        if (main.TryGetValue("value", out var value) && recipient.Parent!.Elements("recipient").Any(r => r != recipient && r.Text("value") == value))
+        if (main.TryGetValue("value", out var value)
+            && recipient.Parent!.Elements("recipient").Any(r => r != recipient && r.Text("value") == value))
         {
             session.Overridable($"Recipient '{value}' in alert '{recipient.Parent.Id()}' already exists");
         }
@@ -250,7 +252,8 @@ internal static class AlertCommands
             ("fencing", select.Element("select_fencing") is not null),
             ("resources", select.Element("select_resources") is not null),
             ("attributes", select.Element("select_attributes") is not null),
-            ("attributes_select", Json.Array(select.Descendants("attribute").Select(a => Json.Object(("id", a.Id()), ("name", a.Text("name")))))))),
+            ("attributes_select",
+                Json.Array(select.Descendants("attribute").Select(a => Json.Object(("id", a.Id()), ("name", a.Text("name")))))))),
         ("meta_attributes", ResourceConfigJson.NvSets(e, "meta_attributes")),
         ("instance_attributes", ResourceConfigJson.NvSets(e, "instance_attributes")));
 

@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
@@ -9,7 +11,7 @@ internal static class ClusterConfig
     private static readonly string[] s_structure = ["version", "cluster_name", "cluster_uuid", "transport"];
 
     /// <summary>The file that a command works on: <c>--corosync_conf</c>, else that of this host.</summary>
-    public static string PathOf(PcsSession session) => session.Options["corosync_conf"] ?? ClusterPaths.Of(session.Context).CorosyncConf;
+    public static string PathOf(PcsSession session) => session.Options["corosync_conf"] ?? session.Paths.CorosyncConf;
 
     /// <summary>Reads that file.</summary>
     /// <exception cref="CommandFailure">It does not exist or cannot be parsed.</exception>
@@ -29,7 +31,9 @@ internal static class ClusterConfig
     /// <summary><c>cluster corosync</c>: the file as it is.</summary>
     public static int Raw(PcsSession session, IReadOnlyList<string> args)
     {
-        session.Out.Write(Read(session).Print());
+        if (args.Count > 1) throw new UsageFailure();
+        session.Out.Write(
+            args.Count == 0 ? Read(session).Print() : Peers.All(args, name => session.Peers.Call(name, "get_corosync_conf"))[0]);
         return 0;
     }
 
@@ -39,9 +43,11 @@ internal static class ClusterConfig
         var conf = Read(session);
         var totem = conf.Require("totem");
         var nodes = conf.Require("nodelist").Sections;
+        if (args.Count > 0) throw new UsageFailure();
+        if (session.OutputFormat == "cmd") return session.Print([string.Join(" \\\n", SetupLines(conf, totem))]);
         if (session.WantsJson)
         {
-            session.Out.WriteLine(Document(conf, totem, nodes));
+            session.Out.WriteLine(Document(conf, totem, nodes, session.IsPcs));
             return 0;
         }
 
@@ -51,7 +57,7 @@ internal static class ClusterConfig
         foreach (var node in nodes)
         {
             text.Append($"  {node["name"]}:\n");
-            foreach (var (link, address) in Addresses(node))
+            foreach (var (link, address) in node.Addresses)
             {
                 text.Append($"    Link {link} address: {address}\n");
             }
@@ -70,14 +76,38 @@ internal static class ClusterConfig
         return 0;
     }
 
+    private static List<string> SetupLines(CorosyncConf conf, CorosyncConf totem)
+    {
+        List<string> lines =
+        [
+            $"pcs cluster setup {ShellScript.Quote(conf.ClusterName)}",
+            .. conf.Nodes.Select(
+                node =>
+                    $"  {ShellScript.Quote(node.NodeName)} "
+                    + $"{ShellScript.Pairs(node.Addresses.Select(one => KeyValuePair.Create("addr", one.Address)))}"),
+            "  transport", "  " + ShellScript.Quote(totem["transport"] ?? "knet"),
+        ];
+        Add(totem, "transport", "    ");
+        foreach (var link in totem.Sections.Where(section => section.Name == "interface")) Add(link, "link", "    ");
+        Add(totem, "compression", "    ");
+        Add(totem, "crypto", "    ");
+        Add(totem, "totem", "  ");
+        Add(conf.Require("quorum"), "quorum", "  ");
+        if (totem["cluster_uuid"] is null) lines.Add("  --no-cluster-uuid");
+        return lines;
+
+        void Add(CorosyncConf section, string group, string indent)
+        {
+            var pairs = SetupOptions.Of(section, group, SetupOptions.IsKnet(conf)).ToList();
+            if (pairs.Count > 0 && group != "transport") lines.Add(indent + group);
+            lines.AddRange(pairs.Select(pair => $"{indent}  {ShellScript.Pairs([pair])}"));
+        }
+    }
+
     private static bool IsTotem(string key) =>
         !s_structure.Contains(key) && !key.StartsWith("crypto_", StringComparison.Ordinal)
             && !key.StartsWith("knet_", StringComparison.Ordinal)
         && key is not ("ip_version" or "link_mode" or "netmtu");
-
-    private static IEnumerable<(string Link, string Address)> Addresses(CorosyncConf node) => node.Keys
-        .Where(k => k.Key.StartsWith("ring", StringComparison.Ordinal) && k.Key.EndsWith("_addr", StringComparison.Ordinal))
-        .Select(k => (k.Key[4..^5], k.Value));
 
     private static void Links(StringBuilder text, CorosyncConf totem)
     {
@@ -109,7 +139,7 @@ internal static class ClusterConfig
         }
     }
 
-    private static string Document(CorosyncConf conf, CorosyncConf totem, List<CorosyncConf> nodes)
+    private static string Document(CorosyncConf conf, CorosyncConf totem, List<CorosyncConf> nodes, bool isPcs)
     {
         var device = conf.Require("quorum").Find("device");
         return Json.Line(Json.Object(
@@ -124,11 +154,14 @@ internal static class ClusterConfig
             ("nodes", Json.Array(nodes.Select(n => Json.Object(
                 ("name", n["name"]),
                 ("nodeid", n["nodeid"]),
-                ("addrs", Json.Array(Addresses(n)
-                    .Select(a => Json.Object(("addr", a.Address), ("link", a.Link), ("type", AddressType(a.Address)))))))))),
+                ("addrs", Json.Array(n.Addresses
+                    .Select(a => Json.Object(("addr", a.Address), ("link", $"{a.Link}"), ("type", AddressType(a.Address)))))))))),
             ("links_options", Json.Object(
                 [.. totem.Sections.Where(s => s.Name == "interface")
-                .Select(s => (s["linknumber"] ?? "0", (JsonNode?)Map(s, _ => true, k => k)))])),
+                .Select(
+                    s =>
+                        (s["linknumber"]
+                            ?? "0", (JsonNode?)Map(s, _ => true, k => isPcs ? k.Replace("knet_", "", StringComparison.Ordinal) : k)))])),
             ("quorum_options", Map(conf.Require("quorum"), k => k is not ("provider" or "two_node"), k => k)),
             ("quorum_device", device is null ? null : Json.Object(
                 ("model", device["model"]),

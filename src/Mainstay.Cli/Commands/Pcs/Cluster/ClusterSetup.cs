@@ -1,147 +1,139 @@
 using System.Security.Cryptography;
-using Mainstay.Ring.Core.Configuration;
+using System.Text;
+using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
-/// <summary><c>cluster setup</c>: writes corosync.conf, on this host or into a file.</summary>
+/// <summary><c>cluster setup</c>: on all hosts or none, or into a file (spec/pcsd-protocol.md section 3.2).</summary>
 internal static class ClusterSetup
 {
-    private const string Watchdog = "/dev/watchdog";
-
     /// <summary><c>cluster setup NAME NODE [addr=A]... ...</c>.</summary>
     public static int Run(PcsSession session, IReadOnlyList<string> args)
     {
-        var file = session.Options["corosync_conf"];
-        var plan = SetupPlan.Parse(session, args, "knet");
-        if (file is null)
+        var plan = SetupPlan.Parse(session, args);
+        if (session.Options["corosync_conf"] is { } file) return WriteFile(session, plan, file);
+        ClusterWait.Limit(session.Options["wait"]);
+        var (peers, names) = (session.Peers, plan.Nodes.ConvertAll(node => node.Name));
+        var isByHand = peers.AreStrangers(names) && !HasAgents(names.Where(name => !peers.IsLocal(name)));
+        var hosts = isByHand ? [names.Find(peers.IsLocal) ?? session.Paths.Name] : names;
+        plan.KeyFile = session.Paths.AreUsual || !hosts.Exists(peers.IsLocal) ? null : session.Paths.RingKey;
+
+        // Before anything is looked at: what the checks find has to hold until the files are written.
+        peers.Claim(Peers.Each(hosts, name => peers.Call(name, "check_auth")).Where(answer => answer.Failure is null)
+            .Select(answer => answer.Name));
+        var checkup = new Checkup(session, plan.ToConf(null), hosts);
+        checkup.CheckLinks();
+        var holders = Holders(session, checkup, plan);
+        checkup.StopIfAny();
+        plan.UsesWatchdog = checkup.Reports.TrueForAll(host => host.Facts.IsTrueAt("has_watchdog"));
+        var text = plan.ToConf(NewUuid(session)).Print();
+        if (session.Options.Has("dry-run")) return session.Print([text.TrimEnd()]);
+
+        if (holders.Count == 0)
         {
-            return SetUpHost(session, plan);
+            Create(session, checkup.Reports, text);
+        }
+        else if (hosts.FindAll(name => !holders.Contains(name)) is { Count: > 0 } blank)
+        {
+            ClusterNodes.Equip(session, blank, () => RingChange.SendOwn(session, blank));
         }
 
+        session.Info($"Cluster '{plan.ClusterName}' {(holders.Count == hosts.Count ? "is already" : "has been successfully")} set up on "
+            + $"{string.Join(", ", hosts)}.");
+        if (isByHand) ExplainCopying(session, names.Except(hosts, StringComparer.Ordinal));
+        return ClusterServices.EnableAndStart(session, hosts);
+    }
+
+    /// <summary>An identity for a cluster, unless none is wanted.</summary>
+    public static string? NewUuid(PcsSession session) =>
+        session.Options.Has("no-cluster-uuid") ? null : RandomNumberGenerator.GetHexString(32, lowercase: true);
+
+    /// <summary>Makes a host free. One of Mainstay's keeps what it had in its state directory.</summary>
+    public static string Clear(PcsSession session, string host) => session.Peers.Call(host, HostCall.Of("cluster_destroy", ("keep", "1")));
+
+    private static bool HasAgents(IEnumerable<string> names) => Peers.Each(names, name =>
+    {
+        using var client = new AgentClient(new KnownHost(name, name));
+        return client.Call(HostCall.Of("check_auth"), TimeSpan.FromSeconds(2));
+    }).Exists(answer => answer.Failure?.Layer == HostLayer.Login);
+
+    /// <summary>
+    /// The hosts that have this very cluster and keep it; all others that are not free are noted. What an interrupted set-up has left, and
+    /// has never run, is simply made again.
+    /// </summary>
+    private static List<string> Holders(PcsSession session, Checkup checkup, SetupPlan plan)
+    {
+        var same = checkup.Reports.FindAll(
+            host => host.Conf is { } text && !session.Options.Force && WithoutIdentity(text) == plan.ToConf(null).Print());
+        var areEqual = same.DistinctBy(host => host.Conf, StringComparer.Ordinal).Count() == 1
+            && same.Where(host => host.Facts is not null).DistinctBy(host => host.Facts.TextAt("key"), StringComparer.Ordinal).Count() <= 1;
+        var isKept = areEqual
+            && (same.Count == checkup.Reports.Count || same.Exists(host => host.HasState && session.Peers.IsLocal(host.Name)));
+        checkup.Reports.FindAll(host => !host.IsFree && !(same.Contains(host) && (isKept || !host.HasState))).ForEach(checkup.AddLeftOver);
+        return isKept ? same.ConvertAll(host => host.Name) : [];
+
+        static string WithoutIdentity(string text)
+        {
+            var conf = CorosyncConf.Parse(text);
+            conf.Require("totem").Set("cluster_uuid", null);
+            conf.Sections.RemoveAll(section => section.Name == "mainstay");
+            return conf.Print();
+        }
+    }
+
+    private static void Create(PcsSession session, List<HostReport> reports, string text)
+    {
+        var (peers, hosts) = (session.Peers, reports.ConvertAll(host => host.Name));
+        Peers.Require(ClusterServices.StopInOrder(session, [.. reports.Where(host => host.IsRunning).Select(host => host.Name)]));
+        Peers.All(reports.Where(host => !host.IsFree).Select(host => host.Name), name => Clear(session, name));
+        foreach (var host in reports.Where(host => host.Facts.IsTrueAt("has_cib")))
+        {
+            session.Info($"{host.Name}: the earlier cluster's configuration is kept in its state directory, as earlier-DATE");
+        }
+
+        Peers.AllOrNothing(hosts, Send, name => Clear(session, name), "run the same command again when all hosts answer");
+
+        void Send()
+        {
+            if (!hosts.TrueForAll(peers.IsLocal)) peers.Introduce(hosts, hosts);
+            foreach (var type in session.Options.Has("no-keys-sync") ? [] : new[] { "corosync_authkey", "pcmk_remote_authkey" })
+            {
+                var key = PeerFiles.NewKey();
+                Peers.All(hosts, name => peers.Put(name, type, key));
+            }
+
+            // Last: it makes a host a member.
+            Peers.All(hosts, name => peers.Put(name, "corosync_conf", Encoding.UTF8.GetBytes(text)));
+        }
+    }
+
+    private static void ExplainCopying(PcsSession session, IEnumerable<string> others)
+    {
+        session.Warn(
+            "the files are written on this host only, because it knows none of the others. Introduce them ('mainstay host invite') "
+            + "and repeat this command, or copy the files before you start them:");
+        foreach (var node in others)
+        {
+            session.Info($"  scp -p {session.Paths.CorosyncConf} {session.Paths.RingKey} root@{node}:{session.Paths.BesideConf("")}/");
+        }
+    }
+
+    private static int WriteFile(PcsSession session, SetupPlan plan, string file)
+    {
         if (File.Exists(file) && !session.Options.Has("overwrite"))
         {
             throw new CommandFailure($"Corosync config file '{file}' already exists, use --overwrite to override");
         }
 
-        Resolve(session, plan);
-        Write(file, plan.ToConf(Uuid(session)).Print());
+        if (plan.Nodes.SelectMany(node => node.Addresses).Where(name => HostAddresses.Resolve(name).Count == 0)
+            .ToList() is { Count: > 0 } unknown)
+        {
+            session.Overridable($"Unable to resolve addresses: {PcsArguments.Quoted(unknown)}; give them as 'NODE addr=ADDRESS'");
+        }
+
+        RingChange.WriteFile(file, plan.ToConf(NewUuid(session)));
         return 0;
-    }
-
-    private static int SetUpHost(PcsSession session, SetupPlan plan)
-    {
-        session.RefuseFileOption();
-        var paths = ClusterPaths.Of(session.Context);
-        var keyFile = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(paths.CorosyncConf)) ?? "/", "authkey");
-        plan.KeyFile = paths.AreUsual ? null : keyFile;
-        if (File.Exists(paths.CorosyncConf))
-        {
-            session.Overridable($"this host is already set up as a cluster node: '{paths.CorosyncConf}' exists; 'cluster destroy' "
-                + $"removes it in order");
-        }
-
-        var isUsed = EarlierCluster.HasLeftState(paths);
-        if (isUsed) session.Overridable($"'{paths.StateDir}' holds the resources of an earlier cluster; the new one starts without them");
-        Resolve(session, plan);
-        CheckLoopback(session, plan);
-        plan.UsesWatchdog = File.Exists(Watchdog);
-        if (session.Options.Has("dry-run"))
-        {
-            session.Out.Write(plan.ToConf(Uuid(session)).Print());
-            return 0;
-        }
-
-        var conf = plan.ToConf(Uuid(session)).Print();
-        if (isUsed) EarlierCluster.SetAside(session, paths, keyFile);
-        if (plan.NeedsKey) WriteKey(keyFile);
-        Write(paths.CorosyncConf, conf);
-        session.Info($"Cluster '{plan.ClusterName}' has been set up on this host: {paths.CorosyncConf} (transport {plan.Transport}"
-            + (plan.NeedsKey ? $", packets are encrypted with the key in {keyFile})" : ")"));
-        var others = plan.Nodes.Select(n => n.Name).Where(n => !IsThisHost(n)).ToList();
-        if (others.Count > 0)
-        {
-            var (what, files) = plan.NeedsKey
-                ? ("files are", $"{paths.CorosyncConf} {keyFile}")
-                : ("file is", paths.CorosyncConf);
-            session.Info($"The {what} written on this host only. Copy to the other nodes before you start them:");
-            foreach (var node in others)
-            {
-                session.Info($"  scp -p {files} root@{node}:{Path.GetDirectoryName(Path.GetFullPath(paths.CorosyncConf))}/");
-            }
-        }
-
-        if (session.Options.Has("enable"))
-        {
-            ClusterServices.Enable(session, []);
-        }
-
-        return session.Options.Has("start") ? ClusterServices.Start(session, []) : 0;
-    }
-
-    /// <summary>Whether a node name is that of this host (compared up to the first dot, as the ring does).</summary>
-    public static bool IsThisHost(string node) =>
-        string.Equals(node.Split('.')[0], Environment.MachineName.Split('.')[0], StringComparison.OrdinalIgnoreCase);
-
-    private static void Resolve(PcsSession session, SetupPlan plan)
-    {
-        var bad = plan.Nodes.SelectMany(n => n.Addresses).Where(a => HostAddresses.Resolve(a).Count == 0).ToList();
-        if (bad.Count > 0)
-        {
-            session.Overridable($"Unable to resolve addresses: {PcsArguments.Quoted(bad)}; give them as 'NODE addr=ADDRESS'");
-        }
-    }
-
-    private static void CheckLoopback(PcsSession session, SetupPlan plan)
-    {
-        for (var link = 0; link < plan.Nodes[0].Addresses.Count; link++)
-        {
-            var nodes = plan.Nodes.Select(node => node.Addresses[link])
-                .SelectMany(name => HostAddresses.Resolve(name).Take(1), (name, address) => (Name: name, Address: address)).ToList();
-            foreach (var (name, address) in nodes)
-            {
-                var problem = LoopbackAddress.Problem(name, address, nodes.Select(node => node.Address), HostAddresses.Own());
-                if (problem is not null) session.Overridable(problem + " (an address is given as 'NODE addr=ADDRESS')");
-            }
-        }
-    }
-
-    private static string? Uuid(PcsSession session) =>
-        session.Options.Has("no-cluster-uuid") ? null : Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
-
-    /// <summary>A key of 256 random bytes that nobody but root reads, as the reference's tool makes it.</summary>
-    private static void WriteKey(string path)
-    {
-        const int KeySize = 256;
-        try
-        {
-            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            var temporary = path + ".new";
-            File.Delete(temporary);
-            var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-            if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead;
-            using (var file = new FileStream(temporary, options)) file.Write(RandomNumberGenerator.GetBytes(KeySize));
-            File.Move(temporary, path, overwrite: true);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            throw new CommandFailure($"Unable to write '{path}': {e.Message}");
-        }
-    }
-
-    private static void Write(string path, string text)
-    {
-        try
-        {
-            if (Path.GetDirectoryName(Path.GetFullPath(path)) is { Length: > 0 } folder)
-            {
-                Directory.CreateDirectory(folder);
-            }
-
-            WholeFile.Write(path, text);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            throw new CommandFailure($"Unable to write '{path}': {e.Message}");
-        }
     }
 }

@@ -26,9 +26,24 @@ internal static class NodeRenaming
             session.Info($"{element.Name} '{element.Id()}': {place.Name} updated from '{old}' to '{name}'");
         }
 
+        // The entry of a node that the ring knows by its new name already; one that joins would bring it up to date itself.
+        var id = session.IsLive ? session.Paths.ReadConf()?.Nodes.FirstOrDefault(node => node.NodeName == name)?["nodeid"] : null;
+        foreach (var entry in CibTree.Nodes(session.Cib).Where(node => node.Id() == id && node.Text("uname") == old))
+        {
+            entry.SetAttributeValue("uname", name);
+            count++;
+        }
+
         if (count == 0) session.Info("No CIB configuration changes needed for node rename");
         else session.Push();
         return 0;
+    }
+
+    /// <summary>The same as a step of a longer command, during which the cluster has changed its CIB.</summary>
+    public static void InFreshCib(PcsSession session, string old, string name)
+    {
+        if (session.Toolbox.Run(session.Context, ["--", "cluster", "node", "rename-cib", old, name]) == 0) return;
+        throw new CommandFailure($"the CIB still has '{old}': run 'cluster node rename-cib {old} {name}' before the node starts");
     }
 
     private static XAttribute? Place(XElement element) => element.Name.LocalName switch

@@ -1,3 +1,5 @@
+using Mainstay.Hosts;
+
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
 /// <summary>The option names of <c>cluster setup</c>, by group, with checks of their values (spec/cli-pcs.md section 11).</summary>
@@ -51,6 +53,46 @@ internal static class SetupOptions
         _ => ["auto_tie_breaker", "last_man_standing", "last_man_standing_window", "wait_for_all"],
     };
 
+    /// <summary>Writes a group's options into their section.</summary>
+    public static void Apply(CorosyncConf section, string group, Dictionary<string, string> options)
+    {
+        foreach (var (name, value) in options.OrderBy(option => ConfName(group, option.Key), StringComparer.Ordinal))
+        {
+            // pcs has 0 and 1 where the file has nothing and "yes".
+            section.Set(
+                ConfName(group, name), (name, value) switch { ("broadcast", "1") => "yes", ("broadcast", "0") => null, _ => value });
+        }
+    }
+
+    /// <summary>The options of a group that a section has, by the names of the command line.</summary>
+    public static IEnumerable<KeyValuePair<string, string>> Of(CorosyncConf section, string group, bool isKnet) => Allowed(group, isKnet)
+        .Where(name => section[ConfName(group, name)] is not null)
+        .Select(name =>
+            KeyValuePair.Create(name, name == "broadcast" ? section[name] == "yes" ? "1" : "0" : section[ConfName(group, name)]!)).ByName();
+
+    /// <summary>Checks a group's options and writes them.</summary>
+    public static void Update(CorosyncConf conf, CorosyncConf section, params (string Group, IEnumerable<string> Words)[] groups)
+    {
+        var (problems, isKnet) = (new List<string>(), IsKnet(conf));
+        foreach (var (group, words) in groups)
+        {
+            var options = PcsArguments.Pairs(words);
+            if (!isKnet && options.Count > 0 && group is "crypto" or "compression") problems.Add($"Only transport knet supports {group}");
+            Apply(section, group, options);
+            if (group == "crypto" && options.Count > 0)
+            {
+                (options["cipher"], options["hash"]) = (section["crypto_cipher"] ?? "none", section["crypto_hash"] ?? "none");
+            }
+
+            Check(group, isKnet, options, problems);
+        }
+
+        if (problems.Count > 0) throw new CommandFailure(problems);
+    }
+
+    /// <summary>Whether a ring's transport is knet.</summary>
+    public static bool IsKnet(CorosyncConf conf) => conf.Find("totem")?["transport"] is null or "knet";
+
     /// <summary>The name in corosync.conf.</summary>
     public static string ConfName(string group, string name) => group switch
     {
@@ -72,7 +114,7 @@ internal static class SetupOptions
         ("crypto", "model") => value is "nss" or "openssl" ? null : "'nss', 'openssl'",
         ("transport", "ip_version") => value is "ipv4" or "ipv6" or "ipv4-6" or "ipv6-4" ? null : "'ipv4', 'ipv4-6', 'ipv6', 'ipv6-4'",
         ("transport", "link_mode") => value is "active" or "passive" or "rr" ? null : "'active', 'passive', 'rr'",
-        ("transport", _) => IsNumber(value) ? null : "a non-negative integer",
+        ("transport", _) or ("compression", "level" or "threshold") => IsNumber(value) ? null : "a non-negative integer",
         ("link", "transport") => value is "udp" or "sctp" ? null : "'sctp', 'udp'",
         ("link", "linknumber") => value is [>= '0' and <= '7'] ? null : "0..7",
         ("link", "bindnetaddr" or "mcastaddr" or "broadcast") => null,

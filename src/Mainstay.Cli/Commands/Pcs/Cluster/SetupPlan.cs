@@ -1,3 +1,5 @@
+using Mainstay.Hosts;
+
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
 /// <summary>What <c>cluster setup</c> was asked for, checked.</summary>
@@ -43,9 +45,8 @@ internal sealed class SetupPlan
     /// <summary>Reads the words after <c>cluster setup</c>.</summary>
     /// <param name="session">The session; <c>--name</c> is the older way to give the name.</param>
     /// <param name="args">The words.</param>
-    /// <param name="usualTransport">The transport where none is named.</param>
     /// <exception cref="CommandFailure">Something is wrong: all problems at once.</exception>
-    public static SetupPlan Parse(PcsSession session, IReadOnlyList<string> args, string usualTransport)
+    public static SetupPlan Parse(PcsSession session, IReadOnlyList<string> args)
     {
         var groups = PcsArguments.Groups(args, s_keywords);
         var words = groups[0].Words;
@@ -63,9 +64,15 @@ internal sealed class SetupPlan
 
         var transportWords = PcsArguments.Single(groups, "transport");
         var plan = new SetupPlan(name, transportWords is [var transport, ..] && !transport.Contains('=', StringComparison.Ordinal)
-            ? transport : usualTransport);
+            ? transport : "knet");
         var problems = new List<string>();
         plan.ReadNodes(words, problems);
+        foreach (var (node, addresses) in plan.Nodes.Where(node => node.Addresses.Count == 0))
+        {
+            // A file must come out the same whatever this host knows by then.
+            addresses.Add((session.Options.Has("corosync_conf") ? null : session.Peers.Known.Find(node)?.Address) ?? node);
+        }
+
         plan.ReadGroups(groups, transportWords, problems);
         plan.CheckNodes(problems);
         if (problems.Count > 0)
@@ -133,11 +140,6 @@ internal sealed class SetupPlan
             {
                 problems.Add($"invalid node option '{word[..equals]}' for node '{Nodes[^1].Name}', allowed option is: 'addr'");
             }
-        }
-
-        foreach (var (name, addresses) in Nodes.Where(n => n.Addresses.Count == 0))
-        {
-            addresses.Add(name);
         }
     }
 
@@ -216,13 +218,7 @@ internal sealed class SetupPlan
         }
     }
 
-    private void AddOptions(CorosyncConf section, string group)
-    {
-        foreach (var (name, value) in Groups[group].OrderBy(o => o.Key, StringComparer.Ordinal))
-        {
-            section.Set(SetupOptions.ConfName(group, name), value);
-        }
-    }
+    private void AddOptions(CorosyncConf section, string group) => SetupOptions.Apply(section, group, Groups[group]);
 
     // Links without a number get the free ones, in their order.
     private void AddLinks(CorosyncConf totem)
@@ -237,13 +233,7 @@ internal sealed class SetupPlan
         foreach (var link in Links.Where(l => l.Count > 1)
             .OrderBy(l => l.GetValueOrDefault("linknumber"), StringComparer.Ordinal))
         {
-            var section = totem.Add("interface");
-            foreach (var (name, value) in link.OrderBy(o => SetupOptions.ConfName("link", o.Key), StringComparer.Ordinal))
-            {
-                // pcs has 0 and 1 where the file has nothing and "yes".
-                var written = (name, value) switch { ("broadcast", "1") => "yes", ("broadcast", "0") => null, _ => value };
-                section.Set(SetupOptions.ConfName("link", name), written);
-            }
+            SetupOptions.Apply(totem.Add("interface"), "link", link);
         }
     }
 

@@ -44,7 +44,8 @@ internal static class ConstraintListing
     {
         var kind = session.Options.Words[1];
         if (args.Count > 0) return kind == "order" ? Order.Run(session, ["show", .. args]) : Location.Run(session, ["show", .. args]);
-        var lines = ConstraintText.Blocks(Shown(session).Where(e => e.Name == "rsc_" + kind), session.Options.Has("full"), session.Context.Now);
+        var lines = ConstraintText.Blocks(
+            Shown(session).Where(e => e.Name == "rsc_" + kind), session.Options.Has("full"), session.Context.Now);
         return session.Print(lines.Select(line => line.Replace("(id: ", "(id:", StringComparison.Ordinal)));
     }
 
@@ -110,7 +111,8 @@ internal static class ConstraintListing
 
     private static void ByResource(List<XElement> locations, List<string> wanted, bool withIds, StringBuilder text)
     {
-        foreach (var group in locations.GroupBy(e => e.Text("rsc") is { } id ? "%" + id : "regexp%" + e.Text("rsc-pattern"), StringComparer.Ordinal)
+        foreach (var group in locations.GroupBy(
+            e => e.Text("rsc") is { } id ? "%" + id : "regexp%" + e.Text("rsc-pattern"), StringComparer.Ordinal)
             .OrderBy(g => g.Key, StringComparer.Ordinal))
         {
             var name = group.Key.Split('%', 2)[1];

@@ -71,12 +71,12 @@ internal static class ConstraintScript
     {
         var sets = e.Elements("resource_set").Select(s =>
             $"set {string.Join(' ', s.Elements("resource_ref").Select(r => r.Id()))}"
-            + string.Concat(ShownAttributes.Of(s, "id").Select(pair => " " + ShellScript.Pairs([pair]))));
-        var options = ShellScript.Pairs(ShownAttributes.Of(e));
+            + string.Concat(ListedAttributes.Of(s, "id").Select(pair => " " + ShellScript.Pairs([pair]))));
+        var options = ShellScript.Pairs(ListedAttributes.Of(e));
         return $"pcs -- constraint {e.Name.LocalName[4..]} \\\n  {string.Join(" \\\n  ", sets)} \\\n  setoptions {options}";
     }
 
-    private static string Options(XElement e) => ShellScript.Pairs(ShownAttributes.Of(e, s_positional));
+    private static string Options(XElement e) => ShellScript.Pairs(ListedAttributes.Of(e, s_positional));
 
     private static string Word(string? role) => role is null ? "" : role + " ";
 }

@@ -117,7 +117,7 @@ internal static class Location
             throw new CommandFailure("Only one of rule options 'score', 'score-attribute' can be used");
         }
 
-        var expression = RuleParser.Parse(words[named.Count..]);
+        var expression = words[named.Count..];
         var id = options.TryGetValue("constraint-id", out var constraintId)
             ? session.Ids.TakeNamed(constraintId, "constraint id")
             : session.Ids.Take(CibTree.CleanId("location-" + target.Value));

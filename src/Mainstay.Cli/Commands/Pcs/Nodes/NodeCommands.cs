@@ -43,7 +43,11 @@ internal static class NodeCommands
     private static int Set(PcsSession session, IReadOnlyList<string> args, string kind)
     {
         const int NoSuchAttribute = 2;
-        if (session.Options.Has("output-format") || session.Options.Has("name")) session.RefuseAsPcs("--output-format and --name are for listings");
+        if (session.Options.Has("output-format") || session.Options.Has("name"))
+        {
+            session.RefuseAsPcs("--output-format and --name are for listings");
+        }
+
         var (node, pairs) = (session.Node(args[0]), PcsArguments.Pairs(args.Skip(1)));
         foreach (var (name, _) in pairs.Where(pair => pair.Value.Length == 0 && NvSetEditor.Value(node, kind, pair.Key) is null))
         {

@@ -54,8 +54,10 @@ internal static class PropertyCommands
                 break;
             case "cmd":
                 session.Out.Write(ShellScript.Join(
-                    sets.Select(set => NvSetEditor.Pairs(set).Where(pair => !s_reserved.Contains(pair.Key)).ToList()).Where(pairs => pairs.Count > 0)
-                    .Select(pairs => "pcs property set --force --" + string.Concat(pairs.Select(pair => " \\\n  " + ShellScript.Pairs([pair]))))));
+                    sets.Select(set => NvSetEditor.Pairs(set).Where(pair => !s_reserved.Contains(pair.Key)).ToList())
+                        .Where(pairs => pairs.Count > 0)
+                    .Select(pairs =>
+                        "pcs property set --force --" + string.Concat(pairs.Select(pair => " \\\n  " + ShellScript.Pairs([pair]))))));
                 break;
             default:
                 var text = new StringBuilder();
@@ -79,7 +81,7 @@ internal static class PropertyCommands
 
     // Gone from pcs 0.12, but Puppet and Salt read it, in the form of its day (spec/automation.md section 2).
     private static int ShowAsBefore(PcsSession session, IReadOnlyList<string> names) => session.Print(ClusterProperties.Shown(session)
-        .SelectMany(NvSetEditor.Pairs).Where(pair => names.Count == 0 || names.Contains(pair.Key)).ByName()
+        .SelectMany(NvSetEditor.Pairs).Where(pair => names.Count == 0 || names.Contains(pair.Key, StringComparer.Ordinal)).ByName()
         .Select(pair => $" {pair.Key}: {pair.Value}").Prepend("Cluster Properties:"));
 
     private static int Defaults(PcsSession session, IReadOnlyList<string> args)
@@ -119,9 +121,11 @@ internal static class PropertyCommands
             if (args.Count > 0) throw new CommandFailure("property filtering is not supported with --output-format=json");
             var described = ClusterOptions.All.Select(option => Json.Object(
                 ("name", option.Name), ("shortdesc", option.Expected), ("type", option.Type.ToString().ToLowerInvariant()),
-                ("default", option.Default), ("enum_values", option.Choices is { } words ? Json.Array(words.Select(w => (JsonNode)w)) : null)));
+                ("default", option.Default),
+                ("enum_values", option.Choices is { } words ? Json.Array(words.Select(w => (JsonNode)w)) : null)));
             return session.Print([Json.Line(Json.Object(
-                ("properties_metadata", Json.Array(described)), ("readonly_properties", Json.Array(s_reserved.Select(name => (JsonNode)name)))))]);
+                ("properties_metadata", Json.Array(described)),
+                ("readonly_properties", Json.Array(s_reserved.Select(name => (JsonNode)name)))))]);
         }
 
         var options = args.Count == 0 ? [.. ClusterOptions.All] : args.Select(Find).ToList();

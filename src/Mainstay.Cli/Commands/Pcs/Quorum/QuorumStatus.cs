@@ -1,6 +1,8 @@
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Ring;
+using Mainstay.Client;
+using Mainstay.Hosts;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Cli.Commands.Pcs.Quorum;
@@ -58,6 +60,48 @@ internal static class QuorumStatus
         {
             return false;
         }
+    }
+
+    /// <summary><c>quorum unblock</c>: a person vouches that the nodes waited for are off.</summary>
+    public static int Unblock(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 0) throw new UsageFailure();
+        session.RequireLive();
+        var state = Ask(session, static ring => ring.Map.ListAsync("runtime.votequorum.wait_for_all_status", CancellationToken.None));
+        if (state is not [var key] || key.Value.ToString() != "1")
+        {
+            throw new CommandFailure("cluster is not waiting for nodes to establish quorum");
+        }
+
+        var present = QuorumReport.Ask(session.Peers, session.Paths.Name)?.Votes ?? [];
+        var missing = session.Peers.Members.Where(name => !present.ContainsKey(name)).ToList();
+        Confirmation.Require(session, $"Unless {PcsArguments.Quoted(missing)} are powered off, shared data may be corrupted");
+        var confirmed = new ConfirmFencedRequest { Force = true, Client = session.Context.InvokedName };
+        foreach (var node in missing)
+        {
+            LocalManager.Ask(session.Context, (client, token) => client.ConfirmFencedAsync(node, confirmed, token));
+        }
+
+        session.Peers.Local.Tool("corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1").OrFail("Ending the wait");
+        session.Info("Quorum unblocked");
+        return 0;
+    }
+
+    /// <summary>
+    /// The members that this host reaches by none but the given links. One that has just been added gets a moment to come up.
+    /// </summary>
+    public static List<string> ReachedOnlyBy(PcsSession session, List<int> links)
+    {
+        List<string> lost = [];
+        Waiting.Until(TimeSpan.FromSeconds(5), () =>
+        {
+            var (identity, status) = Ask(
+                session, static async ring => (ring.Identity, await ring.Administration.GetLinksAsync(CancellationToken.None)));
+            lost = [.. status.Links.Where(link => link.IsConnected && link.NodeId != identity.LocalNodeId).GroupBy(link => link.NodeId)
+                .Where(node => node.All(link => links.Contains(link.Link))).Select(node => $"node {node.Key}")];
+            return lost.Count == 0;
+        });
+        return lost;
     }
 
     private static T Ask<T>(PcsSession session, Func<RingClient, Task<T>> question)

@@ -134,7 +134,12 @@ internal static class AgentListing
         {
             parameters.RemoveAll(parameter => parameter.Name == "action");
             parameters.AddRange(ResourceOptionTable.Fencing(isFull).Select(option =>
-                new AgentParameter { Name = option.Name, ShortDescription = "Read by the fencer: " + option.Expected, Default = option.Default }));
+                new AgentParameter
+                {
+                    Name = option.Name,
+                    ShortDescription = "Read by the fencer: " + option.Expected,
+                    Default = option.Default,
+                }));
         }
 
         if (parameters.Count > 0)

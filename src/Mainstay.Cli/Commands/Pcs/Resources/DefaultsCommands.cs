@@ -36,7 +36,7 @@ internal static class DefaultsCommands
             yield return $"Meta Attrs{label}: {block.Id()}{(block.Text("score") is { } score ? $" score={score}" : "")}";
             foreach (var pair in block.Elements("nvpair").OrderBy(p => p.Text("name"), StringComparer.Ordinal))
             {
-                yield return $"  {ShownAttributes.Words([new(pair.Text("name") ?? "", pair.Text("value") ?? "")])}"
+                yield return $"  {ListedAttributes.Words([new(pair.Text("name") ?? "", pair.Text("value") ?? "")])}"
                     + $"{(withIds ? $" (id: {pair.Id()})" : "")}";
             }
 
@@ -123,7 +123,7 @@ internal static class DefaultsCommands
         if (rule >= 0)
         {
             var place = section == "op_defaults" ? RulePlace.OperationDefaults : RulePlace.ResourceDefaults;
-            var element = RuleWriter.Write(RuleParser.Parse([.. args.Skip(rule + 1)]), session.Ids.Take(id + "-rule"), place, session.Ids);
+            var element = RuleWriter.Write([.. args.Skip(rule + 1)], session.Ids.Take(id + "-rule"), place, session.Ids);
             block.Add(element);
         }
 

@@ -24,7 +24,11 @@ internal static class RemoteNodes
         if (args.Count == 0) throw new UsageFailure();
         RefuseLive(session, args[0], UnsupportedKind.RemoteNode, "");
         var hasAddress = args is [_, not ("op" or "meta") and var second, ..] && !PcsArguments.IsPair(second);
-        if (args.Any(word => word.StartsWith("server=", StringComparison.Ordinal))) throw new UsageFailure("give the address without 'server='");
+        if (args.Any(word => word.StartsWith("server=", StringComparison.Ordinal)))
+        {
+            throw new UsageFailure("give the address without 'server='");
+        }
+
         string[] words = [$"server={args[hasAddress ? 1 : 0]}", .. args.Skip(hasAddress ? 2 : 1)];
         var primitive = ResourceCreate.Primitive(session, args[0], s_connection, words);
         CheckNew(session, primitive);
@@ -88,9 +92,14 @@ internal static class RemoteNodes
     /// <summary>Guest nodes come and go by their own commands.</summary>
     public static void CheckMetaChange(PcsSession session, XElement resource, Dictionary<string, string> meta)
     {
-        if (session.IsLive || !session.IsPcs || !meta.TryGetValue("remote-node", out var name) || name == (NodeOf(resource)?.Name ?? "")) return;
+        if (session.IsLive || !session.IsPcs || !meta.TryGetValue("remote-node", out var name) || name == (NodeOf(resource)?.Name ?? ""))
+        {
+            return;
+        }
+
         if (session.Ids.Contains(name)) throw new CommandFailure($"Cannot name the node '{name}': that id already exists");
-        session.Overridable($"this command is not sufficient for a guest node, use 'pcs cluster node {(name.Length > 0 ? "add" : "delete")}-guest'");
+        session.Overridable(
+            $"this command is not sufficient for a guest node, use 'pcs cluster node {(name.Length > 0 ? "add" : "delete")}-guest'");
     }
 
     private static void RefuseLive(PcsSession session, string resource, UnsupportedKind kind, string node)
@@ -103,9 +112,14 @@ internal static class RemoteNodes
     {
         var word = args is [var only] ? only : throw new UsageFailure();
         var found = CibTree.Resources(session.Cib)
-            .Where(one => NodeOf(one) is { } node && node.IsGuest == isGuest && (node.Name == word || node.Address == word || one.Id() == word))
+            .Where(one =>
+                NodeOf(one) is { } node && node.IsGuest == isGuest && (node.Name == word || node.Address == word || one.Id() == word))
             .ToList();
-        if (found.Count > 1) session.Overridable($"more than one resource for '{word}' found: {PcsArguments.Quoted(found.Select(one => one.Id()))}");
+        if (found.Count > 1)
+        {
+            session.Overridable($"more than one resource for '{word}' found: {PcsArguments.Quoted(found.Select(one => one.Id()))}");
+        }
+
         return found.Count > 0
             ? found
             : throw new CommandFailure($"{(isGuest ? "guest" : "remote")} node '{word}' does not appear to exist in configuration");
@@ -115,7 +129,8 @@ internal static class RemoteNodes
     {
         if (ConfiguredAgent.AgentOf(resource) == s_connection)
         {
-            return new Attached(resource.Id(), NvSetEditor.Value(resource, "instance_attributes", "server") ?? resource.Id(), IsGuest: false);
+            return new Attached(
+                resource.Id(), NvSetEditor.Value(resource, "instance_attributes", "server") ?? resource.Id(), IsGuest: false);
         }
 
         return NvSetEditor.Value(resource, "meta_attributes", "remote-node") is { } name

@@ -12,7 +12,8 @@ internal static class ResourceBundles
             ("image network options run-command", ValueRule.Any), ("promoted-max", ValueRule.Count),
             ("replicas replicas-per-host", ValueRule.Positive)),
         ["network"] = ValueRule.Table(
-            ("add-host host-interface ip-range-start", ValueRule.Any), ("control-port", ValueRule.Port), ("host-netmask", ValueRule.Between(1, 128))),
+            ("add-host host-interface ip-range-start", ValueRule.Any), ("control-port", ValueRule.Port),
+            ("host-netmask", ValueRule.Between(1, 128))),
         ["port-map"] = ValueRule.Table(
             ("id", ValueRule.Any), ("port internal-port", ValueRule.Port),
             ("range", new("port-port", value => value.Split('-') is { Length: 2 } ends && ends.All(ValueRule.Port.Accepts)))),
@@ -120,11 +121,16 @@ internal static class ResourceBundles
     {
         var groups = PcsArguments.Groups(args.Skip(1), [.. s_rules.Keys, "meta"]);
         if (groups[0].Words is [var stray, ..]) throw new UsageFailure($"unexpected '{stray}'");
-        foreach (var (keyword, _) in groups.Skip(1).Where(group => group.Words.Count == 0)) session.RefuseAsPcs($"No {keyword} options specified");
+        foreach (var (keyword, _) in groups.Skip(1).Where(group => group.Words.Count == 0))
+        {
+            session.RefuseAsPcs($"No {keyword} options specified");
+        }
+
         return groups;
     }
 
-    private static XElement Runtime(XElement bundle) => bundle.Elements().FirstOrDefault(part => part.Name.LocalName is "docker" or "podman")
+    private static XElement Runtime(XElement bundle) =>
+        bundle.Elements().FirstOrDefault(part => part.Name.LocalName is "docker" or "podman")
         ?? throw new CommandFailure($"Bundle '{bundle.Id()}' has neither a docker nor a podman container: delete it and create it anew");
 
     private static int Fill(PcsSession session, XElement bundle, List<(string Keyword, List<string> Words)> groups)
@@ -137,7 +143,11 @@ internal static class ResourceBundles
         }
 
         NvSetEditor.Set(bundle, "meta_attributes", PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []).ByName(), session.Ids);
-        if (session.Options.Has("disabled")) NvSetEditor.SetInFront(bundle, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
+        if (session.Options.Has("disabled"))
+        {
+            NvSetEditor.SetInFront(bundle, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
+        }
+
         session.Push();
         return 0;
     }

@@ -56,7 +56,10 @@ internal static class ResourceClones
     /// <summary>Refuses to hear twice whether a clone is promotable.</summary>
     public static void CheckKeyword(PcsSession session, Dictionary<string, string> meta, bool isPromotable)
     {
-        if (isPromotable && meta.ContainsKey("promotable")) session.RefuseAsPcs("you cannot specify both promotable option and promotable keyword");
+        if (isPromotable && meta.ContainsKey("promotable"))
+        {
+            session.RefuseAsPcs("you cannot specify both promotable option and promotable keyword");
+        }
     }
 
     /// <summary>Refuses options of a clone that the agents inside cannot follow.</summary>
@@ -73,7 +76,8 @@ internal static class ResourceClones
                 {
                     findings.Add(problem + ": it takes an 'ocf' agent");
                 }
-                else if (option == "promotable" && session.Agents.Describe(agent) is { } told && !(told.Supports("promote") && told.Supports("demote")))
+                else if (option == "promotable" && session.Agents.Describe(agent) is { } told
+                    && !(told.Supports("promote") && told.Supports("demote")))
                 {
                     findings.Add(problem, isOverridable: true);
                 }

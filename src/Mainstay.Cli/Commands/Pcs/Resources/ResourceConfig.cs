@@ -31,7 +31,8 @@ internal static class ResourceConfig
         {
             clone.Name = "clone";
             if (clone.Element("meta_attributes") is null) clone.Add(new XElement("meta_attributes"));
-            clone.Element("meta_attributes")!.Add(new XElement("nvpair", new XAttribute("name", "promotable"), new XAttribute("value", "true")));
+            clone.Element("meta_attributes")!.Add(
+                new XElement("nvpair", new XAttribute("name", "promotable"), new XAttribute("value", "true")));
         }
 
         return view;
@@ -46,7 +47,7 @@ internal static class ResourceConfig
             session.Warn($"Unable to find resource '{id}'{Suggestion.For(id, all.Select(resource => resource.Id()))}");
         }
 
-        var named = all.FindAll(resource => ids.Contains(resource.Id()) && !resource.Ancestors().Any(outer => ids.Contains(outer.Id())));
+        var named = all.FindAll(resource => ids.Contains(resource.Id(), StringComparer.Ordinal) && !resource.Ancestors().Any(outer => ids.Contains(outer.Id(), StringComparer.Ordinal)));
         return named.Count > 0 ? named : throw new CommandFailure("No resource found");
     }
 

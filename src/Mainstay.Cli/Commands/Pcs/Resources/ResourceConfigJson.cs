@@ -85,7 +85,8 @@ internal static class ResourceConfigJson
             ("instance_attributes", NvSets(e, "instance_attributes")));
 
         JsonObject? Attributes(XElement? part) => part is null ? null : Json.Object(
-            [.. ShownAttributes.Names(part).Select(name => (name.Replace('-', '_'), isTyped ? Typed(name, part.Shown(name)) : part.Text(name)))]);
+            [.. ListedAttributes.Names(part)
+                .Select(name => (name.Replace('-', '_'), isTyped ? Typed(name, part.Shown(name)) : part.Text(name)))]);
     }
 
     private static JsonNode? Typed(string name, string? value) => name switch

@@ -22,7 +22,7 @@ internal static class ResourceConfigText
     {
         yield return $"{heading}: {block.Id()}{(block.Text("score") is { } score ? $" score={score}" : "")}".TrimEnd();
         var isSecret = NvSetEditor.Pairs(block).ByName().ToLookup(pair => pair.Value == SecretFiles.Marker);
-        foreach (var pair in isSecret[false]) yield return "  " + ShownAttributes.Words([pair]);
+        foreach (var pair in isSecret[false]) yield return "  " + ListedAttributes.Words([pair]);
         if (isSecret.Contains(true)) yield return "  Secret Attributes:";
         foreach (var (name, _) in isSecret[true]) yield return "    " + name;
         foreach (var line in block.Elements("rule").SelectMany(r => RuleText.Lines(r, withIds: false)))
@@ -55,8 +55,8 @@ internal static class ResourceConfigText
         foreach (var operation in operations)
         {
             yield return $"    {operation.Text("name")}: {operation.Id()}";
-            yield return "      " + ShownAttributes.Words(
-                ShownAttributes.Of(operation, "id", "name").Concat(operation.Elements().SelectMany(NvSetEditor.Pairs)));
+            yield return "      " + ListedAttributes.Words(
+                ListedAttributes.Of(operation, "id", "name").Concat(operation.Elements().SelectMany(NvSetEditor.Pairs)));
         }
     }
 
@@ -78,7 +78,7 @@ internal static class ResourceConfigText
         {
             if (bundle.Element(element) is { HasAttributes: true } part)
             {
-                yield return $"  {heading}: {ShownAttributes.Words(ShownAttributes.Of(part))}";
+                yield return $"  {heading}: {ListedAttributes.Words(ListedAttributes.Of(part))}";
             }
         }
 
@@ -90,7 +90,7 @@ internal static class ResourceConfigText
                 yield return $"  {heading}:";
                 foreach (var map in maps)
                 {
-                    yield return $"    {ShownAttributes.Words(ShownAttributes.Of(map, "id"))} ({map.Id()})";
+                    yield return $"    {ListedAttributes.Words(ListedAttributes.Of(map, "id"))} ({map.Id()})";
                 }
             }
         }

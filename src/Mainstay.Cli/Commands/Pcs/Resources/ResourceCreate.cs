@@ -49,7 +49,11 @@ internal static class ResourceCreate
         }
 
         var type = args[1].StartsWith("stonith:", StringComparison.Ordinal) ? args[1]["stonith:".Length..] : args[1];
-        if (type.Contains(':', StringComparison.Ordinal)) throw new CommandFailure($"Invalid stonith agent name '{type}': it cannot contain ':'");
+        if (type.Contains(':', StringComparison.Ordinal))
+        {
+            throw new CommandFailure($"Invalid stonith agent name '{type}': it cannot contain ':'");
+        }
+
         var agent = new AgentId(AgentStandard.Stonith, "", type);
         var words = new CreateWords(session, args.Skip(2), isFenceDevice: true);
         var (metadata, _) = Metadata(session, agent);
@@ -176,7 +180,8 @@ internal static class ResourceCreate
             Attributes = PcsArguments.Pairs(groups[0].Words);
             Operations = [.. groups.Where(g => g.Keyword == "op").SelectMany(g => GivenOperation.Parse(g.Words))];
             var cloneIndex = groups.FindIndex(g => g.Keyword is "clone" or "promotable");
-            var isLate = groups.Index().Where(g => g.Item.Keyword == "meta").ToLookup(g => cloneIndex >= 0 && g.Index > cloneIndex, g => g.Item.Words);
+            var isLate = groups.Index().Where(g => g.Item.Keyword == "meta")
+                .ToLookup(g => cloneIndex >= 0 && g.Index > cloneIndex, g => g.Item.Words);
             var (early, late) = (isLate[false].SelectMany(pairs => pairs), isLate[true].SelectMany(pairs => pairs));
             var isFuture = session.Options.Has("future");
             if (isLate.Contains(true) && !isFuture)

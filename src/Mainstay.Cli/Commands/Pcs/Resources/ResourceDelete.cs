@@ -48,7 +48,8 @@ internal static class ResourceDelete
     private static List<XElement> Find(PcsSession session, IReadOnlyList<string> ids)
     {
         var missing = ids.Where(id => CibTree.FindResource(session.Cib, id) is null)
-            .Select(id => $"Unable to find resource '{id}'{Suggestion.For(id, CibTree.Resources(session.Cib).Select(r => r.Id()))}")
+            .Select(id => $"Unable to find resource '{id}': it does not exist"
+                + $"{Suggestion.For(id, CibTree.Resources(session.Cib).Select(r => r.Id()))}")
             .ToList();
         return missing.Count > 0 ? throw new CommandFailure(missing) : [.. ids.Distinct(StringComparer.Ordinal).Select(session.Resource)];
     }

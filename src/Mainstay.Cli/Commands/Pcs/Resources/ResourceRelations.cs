@@ -60,7 +60,8 @@ internal sealed class ResourceRelations(PcsSession session)
         {
             var sets = order.Elements("resource_set").ToList();
             var details = sets.Select(set => $"set {string.Join(' ', set.Elements().Select(member => member.Id()))}").DefaultIfEmpty(
-                $"{order.Text("first-action") ?? "start"} {order.Text("first")} then {order.Text("then-action") ?? "start"} {order.Text("then")}");
+                $"{order.Text("first-action") ?? "start"} {order.Text("first")} then {order.Text("then-action") ?? "start"} "
+                + $"{order.Text("then")}");
             string?[] ids = [order.Text("first"), order.Text("then"), .. sets.Elements().Select(member => member.Id())];
             yield return new Tie(
                 (sets.Count > 0 ? "order set" : "order") + (_isFull ? $" ({order.Id()})" : ""),

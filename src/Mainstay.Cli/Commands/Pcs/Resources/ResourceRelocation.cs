@@ -43,7 +43,8 @@ internal static class ResourceRelocation
     /// <summary><c>resource relocate clear</c>: what an interrupted run has left.</summary>
     public static int Clear(PcsSession session, IReadOnlyList<string> args)
     {
-        foreach (var left in ConstraintListing.All(session.Cib).Where(one => one.Id().StartsWith(Prefix, StringComparison.Ordinal)).ToList())
+        foreach (var left in ConstraintListing.All(session.Cib).Where(one => one.Id().StartsWith(Prefix, StringComparison.Ordinal))
+            .ToList())
         {
             session.Info($"Removing constraint {left.Id()}");
             left.Remove();
@@ -75,7 +76,8 @@ internal static class ResourceRelocation
         var moves = SideEffects.Planned(session, WithoutStickiness(session, named)).Resources
             .SelectMany(top => ResourceStatus.Primitives(top), (top, one) => (Top: top, One: one))
             .Where(pair => named.Contains(ResourceStatus.BaseId(pair.One.Id)) && pair.One.AssignedNode is { } node
-                && (node != ResourceStatus.Location(pair.One) || (pair.One.NextRole == Role.Promoted && pair.One.CurrentRole != Role.Promoted)))
+                && (node != ResourceStatus.Location(pair.One)
+                    || (pair.One.NextRole == Role.Promoted && pair.One.CurrentRole != Role.Promoted)))
             .Select(pair => (pair.Top.Id, Node: pair.One.AssignedNode!.Name, IsPromoted: pair.One.NextRole == Role.Promoted)).Distinct();
         var constraints = new List<XElement>();
         foreach (var (id, node, isPromoted) in moves)

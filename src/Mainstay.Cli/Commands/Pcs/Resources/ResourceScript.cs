@@ -10,7 +10,8 @@ internal static class ResourceScript
     /// <summary>The commands: a bundle before the primitive that it holds, groups and clones after theirs.</summary>
     public static IEnumerable<string> Commands(IEnumerable<XElement> resources)
     {
-        var all = resources.SelectMany(r => r.DescendantsAndSelf().Where(CibTree.IsResource)).ToLookup(r => r.Name.LocalName, StringComparer.Ordinal);
+        var all = resources.SelectMany(r => r.DescendantsAndSelf().Where(CibTree.IsResource))
+            .ToLookup(r => r.Name.LocalName, StringComparer.Ordinal);
         return
         [
             .. all["bundle"].SelectMany(e => Further(e).Prepend(Continued(Bundle(e)))),
@@ -23,13 +24,17 @@ internal static class ResourceScript
     private static IEnumerable<string> Primitive(XElement e)
     {
         var isFence = CibTree.IsFenceDevice(e);
-        var agent = isFence ? e.Text("type") : string.Join(':', new[] { e.Text("class"), e.Text("provider"), e.Text("type") }.OfType<string>());
-        yield return $"pcs {(isFence ? "stonith" : "resource")} create --no-default-ops --force -- {e.Id()} {ShellScript.Quote(agent ?? "")}";
+        var agent = isFence
+            ? e.Text("type")
+            : string.Join(':', new[] { e.Text("class"), e.Text("provider"), e.Text("type") }.OfType<string>());
+        yield return $"pcs {(isFence ? "stonith" : "resource")} create --no-default-ops --force -- {e.Id()} "
+            + $"{ShellScript.Quote(agent ?? "")}";
         yield return Pairs(e, "instance_attributes", "");
         foreach (var (index, operation) in e.Elements("operations").Elements("op").Index())
         {
             if (index == 0) yield return "op";
-            var pairs = ShownAttributes.Of(operation, "name").Concat(operation.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs));
+            var pairs = ListedAttributes.Of(operation, "name")
+                .Concat(operation.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs));
             yield return $"  {ShellScript.Quote(operation.Text("name") ?? "")} {ShellScript.Pairs(pairs)}";
         }
 
@@ -44,7 +49,8 @@ internal static class ResourceScript
     }
 
     private static string Clone(XElement e) =>
-        Continued([$"pcs resource clone {e.Elements().FirstOrDefault(CibTree.IsResource)?.Id()} {e.Id()}", Pairs(e, "meta_attributes", "meta ")]);
+        Continued(
+            [$"pcs resource clone {e.Elements().FirstOrDefault(CibTree.IsResource)?.Id()} {e.Id()}", Pairs(e, "meta_attributes", "meta ")]);
 
     private static IEnumerable<string> Bundle(XElement e)
     {
@@ -68,7 +74,7 @@ internal static class ResourceScript
         if (e.Text("description") is { } text) yield return $"pcs cib element description {e.Id()} {ShellScript.Quote(text)}";
     }
 
-    private static string Attributes(XElement element) => ShellScript.Pairs(ShownAttributes.Of(element, "id"));
+    private static string Attributes(XElement element) => ShellScript.Pairs(ListedAttributes.Of(element, "id"));
 
     private static string Pairs(XElement owner, string kind, string keyword)
     {

@@ -48,7 +48,8 @@ internal static class ResourceState
     /// <summary><c>resource unmanage ID|TAG... [--monitor]</c>: is-managed=false on the primitives.</summary>
     public static int Unmanage(PcsSession session, IReadOnlyList<string> args)
     {
-        foreach (var primitive in Expand(session, args).DescendantsAndSelf().Where(e => e.Name.LocalName is "primitive" or "bundle").ToList())
+        foreach (var primitive in Expand(session, args).DescendantsAndSelf().Where(e => e.Name.LocalName is "primitive" or "bundle")
+            .ToList())
         {
             NvSetEditor.SetInFront(primitive, "meta_attributes", [new("is-managed", "false")], session.Ids);
             if (session.Options.Has("monitor"))

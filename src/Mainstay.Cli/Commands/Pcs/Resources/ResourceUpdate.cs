@@ -43,7 +43,11 @@ internal static class ResourceUpdate
                 $"'{resource.Id()}' is a {resource.Name.LocalName}: only its meta attributes can be updated, write 'meta name=value'");
         }
 
-        if (resource.Name.LocalName is "group" or "bundle") session.RefuseAsPcs($"'{resource.Id()}' is a {resource.Name}: use 'resource meta'");
+        if (resource.Name.LocalName is "group" or "bundle")
+        {
+            session.RefuseAsPcs($"'{resource.Id()}' is a {resource.Name}: use 'resource meta'");
+        }
+
         return SetMeta(session, resource, meta);
     }
 
@@ -67,7 +71,8 @@ internal static class ResourceUpdate
             session.Out.Write("Resource Utilization:\n");
             foreach (var resource in CibTree.Resources(session.Cib).Where(r => args.Count == 0 || r.Id() == args[0]))
             {
-                var pairs = resource.Elements("utilization").SelectMany(NvSetEditor.Pairs).ByName().Select(p => $"{p.Key}={p.Value}").ToList();
+                var pairs = resource.Elements("utilization").SelectMany(NvSetEditor.Pairs).ByName().Select(p => $"{p.Key}={p.Value}")
+                    .ToList();
                 if (pairs.Count > 0 || args.Count > 0)
                 {
                     session.Out.WriteLine($" {resource.Id()}: {string.Join(' ', pairs)}");

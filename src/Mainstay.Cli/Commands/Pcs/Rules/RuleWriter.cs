@@ -20,12 +20,26 @@ internal enum RulePlace
 /// <summary>Turns parsed expressions into the elements of the CIB, with the ids that pcs gives.</summary>
 internal static class RuleWriter
 {
+    /// <summary>
+    /// The rule of a command line. An expression in several words is the syntax of pcs 0.11, and gets that version's attributes, which mean
+    /// the same: the automation that still types it compares the result with what it has written before.
+    /// </summary>
+    public static XElement Write(IReadOnlyList<string> words, string id, RulePlace place, IdPool ids)
+    {
+        var rule = Write(RuleParser.Parse(words), id, place, ids);
+        if (words.Count == 1) return rule;
+        if (place != RulePlace.Location) rule.SetAttributeValue("score", "INFINITY");
+        else if (rule.Elements().Count() == 1) rule.SetAttributeValue("boolean-op", null);
+        foreach (var inner in rule.Descendants("rule")) inner.SetAttributeValue("score", "0");
+        return rule;
+    }
+
     /// <summary>The <c>rule</c> element of an expression.</summary>
     /// <param name="expression">The expression.</param>
     /// <param name="id">Id of the rule.</param>
     /// <param name="place">Where it will stand.</param>
     /// <param name="ids">The ids in use.</param>
-    public static XElement Write(RuleNode expression, string id, RulePlace place, IdPool ids)
+    private static XElement Write(RuleNode expression, string id, RulePlace place, IdPool ids)
     {
         var rule = new XElement("rule", new XAttribute("id", id));
         if (expression is RuleGroup group)
@@ -83,7 +97,8 @@ internal static class RuleWriter
         {
             "integer" => new ValueRule("an integer", value => long.TryParse(value, out _)),
             "number" => new ValueRule("a floating-point number", value => double.TryParse(value, NumberStyles.Float, null, out _)),
-            "version" => new ValueRule("a version number (e.g. 1, 1.2, 1.23.45, ...)", value => value.Split('.').All(ValueRule.Count.Accepts)),
+            "version" =>
+                new ValueRule("a version number (e.g. 1, 1.2, 1.23.45, ...)", value => value.Split('.').All(ValueRule.Count.Accepts)),
             _ => ValueRule.Any,
         };
         if (rule.Problem(test.Type + " attribute", test.Value ?? "") is { } problem) throw new CommandFailure(problem);

@@ -20,9 +20,17 @@ internal static class ConfigCommands
     [
         new("config", "[show]", "show-secrets", Show, IsGroup: true),
         new("config show", "", "show-secrets", Show),
+        new("config backup", "[FILE]", "", ConfigArchives.Backup),
+        new("config restore", "[--local] [FILE]", "local", ConfigArchives.Restore),
+        new("config checkpoint", "[list]", "", ConfigCheckpoints.List, IsGroup: true),
+        new("config checkpoint list", "", "", ConfigCheckpoints.List),
+        new("config checkpoint view", "NUMBER", "", ConfigCheckpoints.View),
+        new("config checkpoint diff", "NUMBER|live NUMBER|live", "", ConfigCheckpoints.Compare),
+        new("config checkpoint restore", "NUMBER", "wait dry-run", ConfigCheckpoints.Restore),
     ];
 
-    private static int Show(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>config [show]</c>.</summary>
+    public static int Show(PcsSession session, IReadOnlyList<string> args)
     {
         SecretValues.Reveal(session);
         var cib = session.Cib;

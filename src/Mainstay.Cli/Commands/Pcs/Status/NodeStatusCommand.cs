@@ -1,6 +1,7 @@
 using System.Text;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Pcs.Cluster;
+using Mainstay.Cli.Commands.Pcs.Quorum;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Status;
@@ -21,6 +22,14 @@ internal static class NodeStatusCommand
         if (args is not ([] or ["both"] or ["corosync"]))
         {
             throw new UsageFailure();
+        }
+
+        if (args.Count > 0 && session.IsLive && session.Paths.ReadConf() is { } conf)
+        {
+            var present = QuorumReport.Ask(session.Peers, session.Paths.Name)?.Votes ?? [];
+            var isOnline = conf.NodeNames.Order(StringComparer.Ordinal).ToLookup(present.ContainsKey, name => " " + name);
+            session.Print(["Corosync Nodes:", " Online:" + string.Concat(isOnline[true]), " Offline:" + string.Concat(isOnline[false])]);
+            if (args[0] == "corosync") return 0;
         }
 
         var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, session.Context.Now);

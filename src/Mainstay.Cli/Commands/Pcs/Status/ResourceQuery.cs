@@ -24,7 +24,8 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
     {
         if (args.Count < 2) throw new UsageFailure();
         var state = ClusterSnapshot.Read(session.Cib, session.Context.Now.ToUnixTimeSeconds()).State;
-        List<ClusterResource> found = [.. state.Resources.SelectMany(Within).Where(one => one.Id == args[0] || ResourceStatus.BaseId(one.Id) == args[0])];
+        List<ClusterResource> found =
+            [.. state.Resources.SelectMany(Within).Where(one => one.Id == args[0] || ResourceStatus.BaseId(one.Id) == args[0])];
         var query = new ResourceQuery(session, found);
         if (args is [_, "exists"]) return query.Answer(found.Count > 0);
         return found.Count > 0 ? query.Ask([.. args.Skip(1)]) : throw new CommandFailure($"Resource '{args[0]}' does not exist");
@@ -45,7 +46,8 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
 
     private static bool IsIn(ClusterResource one, string state, string? value) => state switch
     {
-        "started" or "stopped" or "promoted" or "unpromoted" => state.Equals(ResourceStatus.RoleName(one), StringComparison.OrdinalIgnoreCase),
+        "started" or "stopped" or "promoted" or "unpromoted" =>
+            state.Equals(ResourceStatus.RoleName(one), StringComparison.OrdinalIgnoreCase),
         "starting" or "stopping" or "promoting" or "demoting" or "migrating" =>
             state.Equals(ResourceStatus.PendingState(one), StringComparison.OrdinalIgnoreCase),
         "monitoring" => one.PendingTask == "monitor",
@@ -119,7 +121,8 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
             IsIn(one, words[0].ToLowerInvariant(), groups[0].Words.ElementAtOrDefault(1))
             && (node is null || one.ActiveNodes.Any(place => place.Name == node))))));
 
-        string? Word(string keyword) => PcsArguments.Single(groups, keyword) switch { null => null, [var one] => one, _ => throw new UsageFailure() };
+        string? Word(string keyword) =>
+            PcsArguments.Single(groups, keyword) switch { null => null, [var one] => one, _ => throw new UsageFailure() };
     }
 
     private int Answer(bool isTrue, string? detail = null)

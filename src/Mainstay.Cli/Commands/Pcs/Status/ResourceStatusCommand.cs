@@ -38,7 +38,8 @@ internal static class ResourceStatusCommand
         return session.ShowsTables ? session.Show([FencingLevels.Listing(session.Cib)]) : session.Print(FencingLevels.Block(session.Cib));
     }
 
-    private static bool IsUnfiltered(PcsSession session, IReadOnlyList<string> args) => args.Count == 0 && !session.Options.Has("hide-inactive");
+    private static bool IsUnfiltered(PcsSession session, IReadOnlyList<string> args) =>
+        args.Count == 0 && !session.Options.Has("hide-inactive");
 
     private static int Print(PcsSession session, IReadOnlyList<string> args, bool isFence)
     {
@@ -64,7 +65,9 @@ internal static class ResourceStatusCommand
         if (session.ShowsTables)
         {
             var title = isFence ? "Fence devices" : null;
-            return session.Show([new ResourceListing(snapshot, options, filter).Make(title, r => named is not null || isFence == (r.AgentClass == "stonith"))]);
+            return session.Show(
+                [new ResourceListing(snapshot, options, filter).Make(
+                    title, r => named is not null || isFence == (r.AgentClass == "stonith"))]);
         }
 
         var text = new ResourceText(snapshot.State, options, filter);

@@ -2,9 +2,11 @@ using System.Text;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Cluster;
+using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Properties;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Status;
+using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Status;
 
@@ -28,7 +30,7 @@ internal static class StatusCommand
         }
 
         var now = session.Context.Now;
-        var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, now);
+        var snapshot = Read(session, now);
         if (session.WantsJson)
         {
             session.Out.WriteLine(StatusJson.Document(snapshot, ClusterName(session, snapshot)));
@@ -53,6 +55,7 @@ internal static class StatusCommand
         session.Out.Write(StatusText.Print(snapshot, options, now));
         if (snapshot.IsLive)
         {
+            if (session.Options.Has("full")) NodeAgentCommands.AppendStatus(session);
             session.Out.Write("\nDaemon Status:\n" + string.Concat(Daemons(session).Select(d =>
                 $"  {d.Name}: {(d.IsActive ? "active" : "inactive")}/{(d.IsEnabled ? "enabled" : "disabled")}\n")));
         }
@@ -64,10 +67,11 @@ internal static class StatusCommand
     public static int Cluster(PcsSession session, IReadOnlyList<string> args)
     {
         var now = session.Context.Now;
-        var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, now);
+        var snapshot = Read(session, now);
         var options = new MonitorOptions { Sections = StatusSections.Summary | StatusSections.Nodes };
         var text = StatusText.Print(snapshot, options, now);
         session.Out.Write("Cluster Status:\n" + string.Concat(text.TrimEnd('\n').Split('\n').Select(l => l.Length > 0 ? $" {l}\n" : "\n")));
+        NodeAgentCommands.AppendStatus(session);
         return 0;
     }
 
@@ -84,6 +88,20 @@ internal static class StatusCommand
         session.RequireLive();
         ClusterWait.UntilIdle(session, args.Count > 0 ? args[0] : null);
         return 0;
+    }
+
+    // Automation knows a stopped cluster by these words, and by the exit code 1 of pcs (spec/automation.md sections 2 and 4).
+    private static ClusterSnapshot Read(PcsSession session, DateTimeOffset now)
+    {
+        const int NotConnected = 102;
+        try
+        {
+            return SnapshotSource.Read(session.Context, session.Options.CibFile, now);
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == NotConnected)
+        {
+            throw new CommandFailure("cluster is not currently running on this node. " + failure.Message, session.IsPcs ? 1 : NotConnected);
+        }
     }
 
     private static MonitorOptions Options(PcsSession session)
@@ -187,6 +205,7 @@ internal static class StatusCommand
         {
             ("mainstay-ring", LocalRing.SocketPath(session.Context, null)),
             ("mainstay-manager", LocalManager.SocketPath(session.Context)),
+            ("mainstay-node", new LocalHost(session.Paths).Agent.SocketPath),
         }.Select(d => (
             Name: d.Item1, IsActive: File.Exists(d.Item2),
             IsEnabled: File.Exists($"/etc/systemd/system/multi-user.target.wants/{d.Item1}.service")));

@@ -1,4 +1,6 @@
+using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Quorum;
+using Mainstay.Cli.Commands.Pcs.Sites;
 
 namespace Mainstay.Cli.Commands.Pcs.Status;
 
@@ -14,10 +16,13 @@ internal static class StatusCommands
             StatusCommand.Run),
         new("status resources", "[RESOURCE | TAG] [node=NODE] [--hide-inactive]", "hide-inactive", ResourceStatusCommand.Run),
         new("status cluster", "", "", StatusCommand.Cluster),
-        new("status nodes", "[both | config]", "", NodeStatusCommand.Run),
+        new("status nodes", "[corosync | both | config]", "", NodeStatusCommand.Run),
         new("status corosync", "", "output-format", QuorumStatus.Run),
         new("status quorum", "", "output-format", QuorumStatus.Run),
         new("status query resource", ResourceQuery.Usage, "quiet", ResourceQuery.Run),
+        new("status pcsd", "[NODE...]", "", NodeAgentCommands.Status),
+        new("status qdevice net", "[--full] [CLUSTER]", "", ArbiterCommands.Status),
+        new("status booth", "", "name", BoothCommands.Status),
         new("status xml", "", "", StatusCommand.Xml),
         new("status wait", "[SECONDS]", "", StatusCommand.Wait),
     ];

@@ -46,12 +46,14 @@ internal static class FencingLevels
         + $"{string.Join(' ', FencingLevelEdit.Devices(level).Select(ShellScript.Quote))} id={level.Id()}");
 
     /// <summary>The levels below a listing of devices; nothing where there are none.</summary>
-    public static IEnumerable<string> Block(XDocument cib) => All(cib).Any() ? ["", "Fencing Levels:", .. ResourceConfigText.Indent(Lines(cib))] : [];
+    public static IEnumerable<string> Block(XDocument cib) =>
+        All(cib).Any() ? ["", "Fencing Levels:", .. ResourceConfigText.Indent(Lines(cib))] : [];
 
     /// <summary>The levels as text, by target.</summary>
     public static IEnumerable<string> Lines(XDocument cib)
     {
-        foreach (var group in All(cib).GroupBy(TargetText, StringComparer.Ordinal).OrderBy(g => Rank(g.First())).ThenBy(g => g.Key, StringComparer.Ordinal))
+        foreach (var group in All(cib).GroupBy(TargetText, StringComparer.Ordinal).OrderBy(g => Rank(g.First()))
+            .ThenBy(g => g.Key, StringComparer.Ordinal))
         {
             yield return group.Key;
             foreach (var level in group.OrderBy(l => int.TryParse(l.Text("index"), out var index) ? index : 0))

@@ -28,6 +28,8 @@ internal static class StonithCommands
         new("stonith enable", "ID...", Edit, ResourceState.Enable),
         new("stonith disable", "ID...", Edit, ResourceState.Disable),
         new("stonith description", "ID [TEXT]", "dry-run", CibCommands.Description),
+        new("stonith update-scsi-devices", "ID (not supported)", "", (_, _) => throw new CommandFailure(
+            "not supported: 'stonith update ID devices=...' changes the disks, and restarts the resources that need unfencing")),
         new("stonith meta", "ID NAME=VALUE...", Edit, ResourceUpdate.Meta),
         new("stonith op add", "ID ACTION OPTION=VALUE...", Edit, ResourceOperations.Add),
         new("stonith op delete|remove", "ID ACTION [OPTION=VALUE...] | OPERATION-ID", Edit, ResourceOperations.Delete),
@@ -46,6 +48,7 @@ internal static class StonithCommands
         new("stonith history show", "[NODE] [--output-format text|json]", "output-format", FenceActions.History),
         new("stonith history cleanup", "[NODE]", "", FenceActions.CleanUpHistory),
         new("stonith history update", "", "", FenceActions.UpdateHistory),
+        .. SbdCommands.All(),
         .. DefaultsCommands.For("stonith"),
     ];
 }

@@ -1,11 +1,14 @@
 using System.Text;
 using Mainstay.Ring.Core.Configuration;
 
-namespace Mainstay.Cli.Commands.Pcs.Cluster;
+namespace Mainstay.Hosts;
 
 /// <summary>A section of corosync.conf: keys and sections in their order (spec/corosync-conf.md section 1).</summary>
-internal sealed class CorosyncConf
+public sealed class CorosyncConf
 {
+    /// <summary>How many links a ring can have.</summary>
+    public const int LinksMax = 8;
+
     private CorosyncConf(string name) => Name = name;
 
     /// <summary>An empty file.</summary>
@@ -23,11 +26,41 @@ internal sealed class CorosyncConf
     /// <summary>The value of a key, or <see langword="null"/>.</summary>
     public string? this[string key] => Keys.LastOrDefault(k => k.Key == key).Value;
 
+    /// <summary>Of the file: the cluster's name.</summary>
+    public string ClusterName => Find("totem")?["cluster_name"] ?? "";
+
+    /// <summary>Of the file: the sections of the nodes.</summary>
+    public IReadOnlyList<CorosyncConf> Nodes => Find("nodelist")?.Sections ?? [];
+
+    /// <summary>Of the file: the names of the nodes.</summary>
+    public IReadOnlyList<string> NodeNames => [.. Nodes.Select(node => node.NodeName)];
+
+    /// <summary>Of the file: the section of the quorum device, or null.</summary>
+    public CorosyncConf? Device => Find("quorum")?.Find("device");
+
+    /// <summary>Of the file: whether it is the example that Debian installs, which makes nobody a member of anything.</summary>
+    public bool IsExample => ClusterName == "debian" && Nodes is [{ NodeName: "node1" } only] && only["ring0_addr"] == "127.0.0.1";
+
+    /// <summary>Of a node: its name.</summary>
+    public string NodeName => this["name"] ?? this["ring0_addr"] ?? "";
+
+    /// <summary>Of a node: its addresses, with the numbers of their links.</summary>
+    public IReadOnlyList<(int Link, string Address)> Addresses =>
+        [.. Enumerable.Range(0, LinksMax).Where(link => this[$"ring{link}_addr"] is not null)
+            .Select(link => (link, this[$"ring{link}_addr"]!))];
+
+    /// <summary>Of the file: the options of a link, or null.</summary>
+    public CorosyncConf? Link(int number) =>
+        Find("totem")?.Sections.Find(one => one.Name == "interface" && (one["linknumber"] ?? one["ringnumber"] ?? "0") == $"{number}");
+
+    /// <summary>Reads a text that another host has sent.</summary>
+    public static CorosyncConf Parse(string text) => Parse(Encoding.UTF8.GetBytes(text), "corosync.conf", static _ => { });
+
     /// <summary>Reads a file.</summary>
-    /// <exception cref="CommandFailure">A line is none of the grammar's; the message names it.</exception>
+    /// <exception cref="HostException">A line is none of the grammar's; the message names it.</exception>
     public static CorosyncConf Parse(byte[] content, string source, Action<string> warn)
     {
-        if (content.Length == 0) throw new CommandFailure($"'{source}' is empty: copy it from another node, or use 'cluster setup'");
+        if (content.Length == 0) throw new HostException($"'{source}' is empty: copy it from another node, or use 'cluster setup'");
         var open = new Stack<CorosyncConf>([new CorosyncConf("")]);
         foreach (var line in CorosyncConfSyntax.Read(content, out _))
         {
@@ -37,14 +70,14 @@ internal sealed class CorosyncConf
                 case ConfLineKind.Open: open.Push(open.Peek().Add(line.Text)); break;
                 case ConfLineKind.Key: open.Peek().Keys.Add(new(line.Text, line.Value)); break;
                 case ConfLineKind.Close when open.Count > 1: open.Pop(); break;
-                case ConfLineKind.Close: throw new CommandFailure($"Unable to parse {place}: '}}' closes no section");
+                case ConfLineKind.Close: throw new HostException($"Unable to parse {place}: '}}' closes no section");
                 case ConfLineKind.Warning: warn($"{place}: {line.Text}"); break;
-                default: throw new CommandFailure($"Unable to parse {place}: {line.Text}");
+                default: throw new HostException($"Unable to parse {place}: {line.Text}");
             }
         }
 
         return open.Count == 1 ? open.Pop()
-            : throw new CommandFailure($"Unable to parse '{source}': section '{open.Peek().Name}' is not closed");
+            : throw new HostException($"Unable to parse '{source}': section '{open.Peek().Name}' is not closed");
     }
 
     /// <summary>The first section of that name, or <see langword="null"/>.</summary>
@@ -85,6 +118,11 @@ internal sealed class CorosyncConf
         var indent = new string(' ', 4 * depth);
         foreach (var (key, value) in Keys)
         {
+            if ((key + value).AsSpan().ContainsAny("{}\n\r") || key.AsSpan().ContainsAny(":#"))
+            {
+                throw new HostException($"'{key}' cannot be '{value}': corosync.conf has no way to write braces and line breaks");
+            }
+
             text.Append($"{indent}{key}: {value}\n");
         }
 

@@ -2,10 +2,10 @@ using System.Net;
 using System.Net.NetworkInformation;
 using Mainstay.Ring;
 
-namespace Mainstay.Cli.Commands.Pcs.Cluster;
+namespace Mainstay.Hosts;
 
 /// <summary>Addresses as the ring daemon of this host will see them.</summary>
-internal static class HostAddresses
+public static class HostAddresses
 {
     /// <summary>The addresses of a name, or the address itself; none where it is not known.</summary>
     public static IReadOnlyList<IPAddress> Resolve(string name) =>

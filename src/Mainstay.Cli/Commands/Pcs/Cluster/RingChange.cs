@@ -1,0 +1,161 @@
+using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Commands.Pcs.Quorum;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Pcs.Cluster;
+
+/// <summary>A change of corosync.conf: in the file of <c>--corosync_conf</c>, or on all members or none, with a reload.</summary>
+internal sealed class RingChange
+{
+    private const string Resend = "run 'cluster sync' here when they answer";
+    private readonly PcsSession _session;
+    private string _before;
+
+    /// <summary>Reads the configuration. No host is asked until <see cref="Members"/> is.</summary>
+    public RingChange(PcsSession session)
+    {
+        (_session, _before) = (session, HostFile.ReadText(ClusterConfig.PathOf(session)) ?? "");
+        Conf = ClusterConfig.Read(session);
+        if (Conf.IsExample && !session.Options.Has("corosync_conf"))
+        {
+            throw new CommandFailure($"'{session.Paths.CorosyncConf}' is only Debian's example: use 'cluster setup' first");
+        }
+
+        IsOneFile = session.Options.Has("corosync_conf") || session.Peers.AreStrangers(Conf.NodeNames);
+    }
+
+    /// <summary>What the command changes.</summary>
+    public CorosyncConf Conf { get; }
+
+    /// <summary>Whether only one file is written: a named one, or this host's where it knows no other.</summary>
+    public bool IsOneFile { get; private init; }
+
+    /// <summary>The members that answer. They are claimed, and have the file that was read here.</summary>
+    public List<string> Members => field ??= IsOneFile ? [] : Gather();
+
+    /// <summary>For a command that makes no sense on one file.</summary>
+    public static RingChange OfCluster(PcsSession session) => session.Options.Has("corosync_conf")
+        ? throw new CommandFailure("Specified option '--corosync_conf' is not supported in this command")
+        : new RingChange(session) { IsOneFile = false };
+
+    /// <summary>Writes a file, which keeps its mode.</summary>
+    public static void WriteFile(string path, CorosyncConf conf) =>
+        HostFile.Write(path, conf.Print(), File.Exists(path) ? new FileInfo(path).UnixFileMode : HostFile.Open);
+
+    /// <summary>Gives hosts this one's file.</summary>
+    public static void SendOwn(PcsSession session, IEnumerable<string> hosts) =>
+        Peers.All(hosts, name => session.Peers.PutConf(name, HostFile.ReadText(session.Paths.CorosyncConf) ?? ""));
+
+    /// <summary>One running node makes all read their files again.</summary>
+    /// <returns>Whether any runs.</returns>
+    public static bool Reload(Peers peers, IEnumerable<string> members) => members.OrderByDescending(peers.IsLocal).Any(name =>
+    {
+        var answer = Peers.All([name], one => peers.Ask(one, HostCall.Of("reload_corosync_conf")))[0];
+        return answer.TextAt("code") switch
+        {
+            "reloaded" => true,
+            "not_running" => false,
+            _ => throw new CommandFailure($"{name}: {answer.TextAt("message")}"),
+        };
+    });
+
+    /// <summary>The hosts on which a part of the cluster runs.</summary>
+    public static List<string> Running(Peers peers, IEnumerable<string> hosts) =>
+        [.. Peers.All(hosts, name => new HostReport(name, peers.Ask(name, HostCall.Of("check_host")), null, null, 0))
+            .Where(host => host.IsRunning).Select(host => host.Name)];
+
+    /// <summary>Refuses what no running ring can take up.</summary>
+    public void RequireStopped(string what)
+    {
+        if (IsOneFile || Running(_session.Peers, Members) is not { Count: > 0 } running) return;
+        throw new CommandFailure(
+            $"{what} cannot change while the cluster runs on {PcsArguments.Quoted(running)}: use 'cluster stop --all' first");
+    }
+
+    /// <summary>two_node stands for the one vote that a cluster of two would miss; a device or the tie breaker takes its place.</summary>
+    public void SetTwoNode()
+    {
+        var quorum = Conf.Require("quorum");
+        quorum.Set("two_node", Conf.Nodes.Count == 2 && Conf.Device is null && quorum["auto_tie_breaker"] != "1" ? "1" : null);
+    }
+
+    /// <summary>Makes the change.</summary>
+    /// <returns>The exit code.</returns>
+    public int Commit()
+    {
+        if (IsOneFile)
+        {
+            WriteFile(ClusterConfig.PathOf(_session), Conf);
+            if (!_session.Options.Has("corosync_conf"))
+            {
+                _session.Info(
+                    $"{_session.Paths.CorosyncConf} has been changed on this host: copy it to the other nodes and restart the cluster");
+            }
+
+            return 0;
+        }
+
+        if (ulong.TryParse(Conf.Find("totem")?["config_version"], out var version))
+        {
+            Conf.Require("totem").Set("config_version", $"{version + 1}");
+        }
+
+        var text = Conf.Print();
+        Replace("corosync.conf", name => _session.Peers.PutConf(name, text), name => _session.Peers.PutConf(name, _before));
+        _before = text;
+        return 0;
+    }
+
+    /// <summary>Replaces a file of the ring on all members and reloads; after a failure the old one is in place and in force.</summary>
+    public void Replace(string file, Func<string, string> putNew, Func<string, string> putOld)
+    {
+        var isWritten = false;
+        try
+        {
+            Peers.AllOrNothing(Members, Change, putOld, Resend);
+        }
+        catch (CommandFailure) when (isWritten)
+        {
+            // Some may have taken what another has refused.
+            Members.Exists(name =>
+                Peers.Try(name, one => _session.Peers.Ask(one, HostCall.Of("reload_corosync_conf"))).Value.TextAt("code") == "reloaded");
+            throw;
+        }
+
+        void Change()
+        {
+            Peers.All(Members, putNew);
+            isWritten = true;
+            _session.Info($"{file} has been {(Reload(_session.Peers, Members) ? "changed and reloaded" : "changed")} on "
+                + $"{string.Join(", ", Members)}");
+        }
+    }
+
+    private List<string> Gather()
+    {
+        var (peers, read) = (_session.Peers, CorosyncConf.Parse(_before));
+        var members = peers.Reach(read.NodeNames);
+        peers.Claim(members);
+
+        // With other keys or links it would drop out of the ring, and be fenced.
+        var skipped = read.NodeNames.Except(members, StringComparer.Ordinal).ToList();
+        var inRing = skipped.Count == 0
+            ? []
+            : Peers.Each(members, name => QuorumReport.Ask(peers, name)).SelectMany(answer => answer.Value?.Votes ?? []);
+        foreach (var name in inRing.Select(node => node.Key).Intersect(skipped, StringComparer.Ordinal))
+        {
+            _session.Overridable($"{name} is in the ring, and only its node agent does not answer: start that, or stop the cluster there");
+        }
+
+        // This host may have been off during the last change, or another administrator quicker.
+        var differing = Peers.Each(members, name => CorosyncConf.Parse(peers.Call(name, "get_corosync_conf")).Print())
+            .Where(answer => answer.Value is { } text && text != read.Print()).Select(answer => answer.Name).ToList();
+        if (differing.Count > 0)
+        {
+            _session.Overridable($"corosync.conf on {PcsArguments.Quoted(differing)} is not the one read here: run 'cluster sync' on the "
+                + "node that has the right one");
+        }
+
+        return members;
+    }
+}

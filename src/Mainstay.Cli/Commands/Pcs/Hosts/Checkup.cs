@@ -1,0 +1,202 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Mainstay.Hosts;
+using Mainstay.Ring.Core.Configuration;
+
+namespace Mainstay.Cli.Commands.Pcs.Hosts;
+
+/// <summary>What a host has told of itself.</summary>
+/// <param name="Name">The host.</param>
+/// <param name="Check">Its answer to <c>check_host</c>.</param>
+/// <param name="Facts">What only Mainstay's agent tells; null from a pcsd.</param>
+/// <param name="Conf">Its corosync.conf without comments and layout, or null.</param>
+/// <param name="Skew">Seconds by which its clock differs from ours at least.</param>
+internal sealed record HostReport(string Name, JsonNode? Check, JsonNode? Facts, string? Conf, long Skew)
+{
+    public bool IsRunning =>
+        Array.Exists(["corosync", "pacemaker", "pacemaker_remote"], name => Check.IsTrueAt("services", name, "running"));
+
+    public bool IsFree => !IsRunning && !Check.IsTrueAt("cluster_configuration_exists");
+
+    /// <summary>Whether it has ever run in a cluster, as far as can be known.</summary>
+    public bool HasState => IsRunning || (Facts is null ? !IsFree : Facts.IsTrueAt("has_cib"));
+
+    public string Version => Facts is null
+        ? string.Join(
+            ", ", Array.ConvertAll(["pacemaker", "corosync", "pcsd"], name => $"{name} {Check.TextAt("services", name, "version")}"))
+        : "Mainstay " + Facts.TextAt("version");
+}
+
+/// <summary>Whether hosts can be a cluster: the checks of <c>cluster setup</c>, <c>cluster node add</c> and <c>doctor</c>.</summary>
+internal sealed class Checkup
+{
+    private const int SkewMaxSeconds = 5;
+    private const int RingPort = 5405;
+    private readonly PcsSession _session;
+    private readonly CorosyncConf _conf;
+
+    /// <summary>Asks hosts about themselves and about the nodes of a configuration.</summary>
+    public Checkup(PcsSession session, CorosyncConf conf, IEnumerable<string> hosts)
+    {
+        (_session, _conf) = (session, conf);
+        foreach (var answer in Peers.Each(hosts, Examine))
+        {
+            if (answer.Failure is { } failure)
+            {
+                Add(answer.Name, failure.Layer == HostLayer.Tls
+                    ? "TLS"
+                    : $"{failure.Layer}".ToLowerInvariant(), failure.Message, isOverridable: false);
+            }
+            else
+            {
+                Reports.Add(answer.Value!);
+            }
+        }
+
+        Reports.ForEach(CheckHost);
+        if (Reports.GroupBy(report => report.Version, report => report.Name, StringComparer.Ordinal).ToList() is { Count: > 1 } versions)
+        {
+            var isMixed = Reports.DistinctBy(report => report.Facts is null).Count() > 1;
+            Add("all", "version", string.Join("; ", versions.Select(group => $"{PcsArguments.Quoted(group)}: {group.Key}"))
+                + (isMixed
+                    ? ". Pacemaker and Mainstay's manager would fence each other: install one of them on all"
+                    : ". Install the same on all"));
+        }
+    }
+
+    /// <summary>Of the hosts that have answered.</summary>
+    public List<HostReport> Reports { get; } = [];
+
+    /// <summary>All that is wrong.</summary>
+    public List<(string Host, string Layer, string Text, bool IsOverridable)> Problems { get; } = [];
+
+    /// <summary>Notes a problem.</summary>
+    public void Add(string host, string layer, string text, bool isOverridable = true) => Problems.Add((host, layer, text, isOverridable));
+
+    /// <summary>Notes a host that belongs to another cluster.</summary>
+    public void AddLeftOver(HostReport host) => Add(
+        host.Name,
+        "left-over cluster",
+        $"it {(host.IsRunning ? "runs" : "has the files of")} "
+        + $"{(host.Conf is null ? "an earlier cluster" : $"the cluster '{CorosyncConf.Parse(host.Conf).ClusterName}'")}; "
+        + "'cluster destroy' there removes that in order");
+
+    /// <summary>Checks names and addresses of all links, and sends datagrams where no ring has the port.</summary>
+    /// <param name="newLink">A link that running rings do not use yet.</param>
+    public void CheckLinks(int? newLink = null)
+    {
+        foreach (var link in _conf.Nodes.SelectMany(node => node.Addresses).Select(one => one.Link).Distinct())
+        {
+            var port = ushort.TryParse(_conf.Link(link)?["mcastport"], out var given) ? given : RingPort + link;
+            var ends = new Dictionary<string, string>(StringComparer.Ordinal);
+            foreach (var host in Reports.Where(host => host.Facts is not null))
+            {
+                if (CheckNames(host, link) is { } own && (!host.IsRunning || link == newLink))
+                {
+                    ends[host.Name] = new IPEndPoint(own, port).ToString();
+                }
+            }
+
+            if (ends.Count > 1) Probe(ends, port);
+        }
+    }
+
+    /// <summary>Ends the command with all problems, unless <c>--force</c> overrides them.</summary>
+    public void StopIfAny()
+    {
+        var findings = new Findings(_session);
+        foreach (var (host, layer, text, isOverridable) in Problems.Distinct()) findings.Add($"{host}: [{layer}] {text}", isOverridable);
+        findings.StopIfAny();
+    }
+
+    private static IPAddress? Resolved(HostReport host, string? name) =>
+        IPAddress.TryParse(host.Facts.TextAt("resolved", name ?? ""), out var found) ? found : null;
+
+    private HostReport Examine(string name)
+    {
+        var peers = _session.Peers;
+        var check = peers.Ask(name, HostCall.Of("check_host"));
+        var names = _conf.Nodes.SelectMany(node => node.Addresses).Select(one => one.Address).ToJson();
+        var before = _session.Context.Now.ToUnixTimeSeconds();
+        var facts = JsonReading.Parse(
+            peers.CallIfKnown(name, HostCall.Of("mainstay_get_facts", Json.Object(("names", names)))) ?? "null", "response");
+        var skew = facts is null
+            ? 0
+            : Math.Max(before - facts.NumberAt("time"), facts.NumberAt("time") - _session.Context.Now.ToUnixTimeSeconds());
+        var conf = check.IsTrueAt("cluster_configuration_exists")
+            ? Peers.Try(name, one => CorosyncConf.Parse(peers.Call(one, "get_corosync_conf")).Print())
+            : null;
+        return new HostReport(name, check, facts, conf?.Value, skew);
+    }
+
+    private void CheckHost(HostReport host)
+    {
+        foreach (var service in Array.FindAll(
+            ["corosync", "pacemaker"], name => host.Facts is null && !host.Check.IsTrueAt("services", name, "installed")))
+        {
+            Add(host.Name, "version", $"{service} is not installed: install the package there");
+        }
+
+        if (host.Skew > SkewMaxSeconds)
+        {
+            Add(host.Name, "clock",
+                $"it differs from this host's by {host.Skew} s, and so would rules and logs: run chrony or systemd-timesyncd on all");
+        }
+
+        if (host.Facts.TextAt("disk") is { } problem) Add(host.Name, "disk", problem + "; make room there", isOverridable: false);
+    }
+
+    /// <returns>The host's own address on the link, if nothing is wrong with it.</returns>
+    private IPAddress? CheckNames(HostReport host, int link)
+    {
+        var key = $"ring{link}_addr";
+        var held = host.Facts.TextsAt("addresses").Select(IPAddress.Parse).ToList();
+        IPAddress? own = null;
+        foreach (var node in _conf.Nodes.Where(node => node[key] is not null))
+        {
+            var (name, owner) = (node[key]!, Reports.Find(report => report.Name == node.NodeName));
+            if (Resolved(host, name) is not { } address)
+            {
+                Add(host.Name, "name",
+                    $"Unable to resolve '{name}' there: put it into DNS or /etc/hosts, or give '{node.NodeName} addr=ADDRESS'");
+            }
+            else if (LoopbackAddress.Problem(name, address, _conf.Nodes.Select(other => Resolved(host, other[key])).OfType<IPAddress>(),
+                held) is { } problem)
+            {
+                Add(host.Name, "name", problem + " (an address is given as 'NODE addr=ADDRESS')");
+            }
+            else if (owner == host)
+            {
+                own = held.Contains(address) || IPAddress.IsLoopback(address) ? address : null;
+                if (own is null && Reports.Count > 1)
+                {
+                    Add(host.Name, "address", $"it does not have {address}; it has {string.Join(", ", held)}");
+                }
+            }
+            else if (owner is not null && Resolved(owner, name) is { } theirs && !IPAddress.IsLoopback(theirs) && !theirs.Equals(address))
+            {
+                Add(host.Name, "name", $"'{name}' is {address} there, but {theirs} on {owner.Name}: correct DNS or /etc/hosts");
+            }
+        }
+
+        return own;
+    }
+
+    private void Probe(Dictionary<string, string> ends, int port)
+    {
+        var answers = Peers.Each(ends.Keys, name => _session.Peers.Ask(
+            name,
+            HostCall.Of("mainstay_probe",
+                Json.Object(("own", ends[name]), ("peers", ends.Values.Where(end => end != ends[name]).ToJson())))).TextsAt());
+        foreach (var answer in answers)
+        {
+            var silent = answers.Where(peer => peer.Failure is null && answer.Value?.Contains(ends[peer.Name], StringComparer.Ordinal) == true)
+                .Select(peer => peer.Name).ToList();
+            if (answer.Failure is { } failure) Add(answer.Name, "port", failure.Message);
+            if (silent.Count == 0) continue;
+            Add(answer.Name, "firewall",
+                $"nothing comes from {PcsArguments.Quoted(silent)} to UDP {ends[answer.Name]}: open UDP {port} on both "
+                + "sides (firewalld: the service high-availability), and check the route");
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using System.Security.Cryptography;
+using Mainstay.Cli.Commands.Pcs.Cluster;
+using Mainstay.Cli.Commands.Pcs.Quorum;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Pcs.Hosts;
+
+/// <summary><c>doctor</c>: the checks of a set-up at any time, and whether the members agree.</summary>
+internal static class Doctor
+{
+    /// <summary>The command.</summary>
+    public static PcsCommand[] All() => [new("doctor", "[(NODE [addr=ADDRESS]...)...] [--output-format text|json]", "output-format", Run)];
+
+    private static int Run(PcsSession session, IReadOnlyList<string> args)
+    {
+        var own = session.Paths.ReadConf();
+        var hosts = args.Count > 0 ? args : session.Peers.Known.All().Select(host => host.Name).DefaultIfEmpty(session.Paths.Name);
+        var conf = own is not null && args.All(own.NodeNames.Contains) ? own : SetupPlan.Parse(session, ["doctor", .. hosts]).ToConf(null);
+        var checkup = new Checkup(session, conf, conf == own && args.Count > 0 ? args : conf.NodeNames);
+        checkup.CheckLinks();
+        if (conf == own) CompareMembers(session, checkup, own);
+        else checkup.Reports.FindAll(host => !host.IsFree && host.Conf != own?.Print()).ForEach(checkup.AddLeftOver);
+        var problems = checkup.Problems.Distinct().ToList();
+        var sound = checkup.Reports.Where(host => !problems.Exists(problem => problem.Host == host.Name));
+        session.Print(session.WantsJson
+            ? [Json.Print(
+                Json.Object(
+                    ("problems", Json.Array(problems.Select(p => Json.Object(("host", p.Host), ("layer", p.Layer), ("text", p.Text)))))))]
+            : sound.Select(
+                host => $"{host.Name}: ok ({host.Version}, {(host.IsRunning ? "running" : host.IsFree ? "in no cluster" : "stopped")})")
+                .Concat(problems.Select(problem => $"{problem.Host}: [{problem.Layer}] {problem.Text}")));
+        return problems.Count > 0 ? 1 : 0;
+    }
+
+    private static void CompareMembers(PcsSession session, Checkup checkup, CorosyncConf conf)
+    {
+        const string Remedy = "run 'cluster sync' on the node that has the right one";
+        var key = HostFile.Read(session.Paths.RingKey) is { } content ? Convert.ToHexStringLower(SHA256.HashData(content)) : null;
+        foreach (var host in checkup.Reports)
+        {
+            if (host.Conf != conf.Print())
+            {
+                checkup.Add(host.Name, "configuration", $"its corosync.conf is missing or not this host's: {Remedy}");
+            }
+
+            if (host.Facts is not null && host.Facts.TextAt("key") != key)
+            {
+                checkup.Add(host.Name, "key", $"its key is not this host's: {Remedy}");
+            }
+        }
+
+        var running = checkup.Reports.Where(host => host.Check.IsTrueAt("services", "corosync", "running")).Select(host => host.Name)
+            .ToList();
+        foreach (var answer in Peers.Each(running, name => QuorumReport.Ask(session.Peers, name)).Where(answer => answer.Value is not null))
+        {
+            if (running.FindAll(name => !answer.Value!.Votes.ContainsKey(name)) is not { Count: > 0 } apart) continue;
+            checkup.Add(answer.Name, "firewall", $"its ring is without {PcsArguments.Quoted(apart)}, though running: open UDP 5405 and up; "
+                + "'mainstay ring status' there shows the links");
+        }
+    }
+}

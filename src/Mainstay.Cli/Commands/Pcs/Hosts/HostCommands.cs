@@ -1,0 +1,189 @@
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Cli.Commands.Pcs.Hosts;
+
+/// <summary><c>host ...</c> and <c>cluster auth</c>: which hosts this one may talk to (docs/hosts.md).</summary>
+internal static class HostCommands
+{
+    /// <summary>The commands of the group.</summary>
+    public static PcsCommand[] All() =>
+    [
+        new("host auth", "(NODE [addr=ADDRESS[:PORT]] [fingerprint=SHA256])... [-u USER] [-p PASSWORD | --token FILE]", "u p token",
+            Authenticate),
+        new("host deauth", "[NODE...]", "", Forget),
+        new("host invite", "[addr=ADDRESS] [lifetime=TIME]", "", Invite),
+        new("host join", "NODE [addr=ADDRESS[:PORT]] invitation=SECRET fingerprint=SHA256", "", Join),
+        new("host fingerprint", "", "", (session, _) => session.Print([new HostCertificate(session.Paths).Fingerprint()])),
+        new("host list", "", "", (session, _) =>
+            session.Print(session.Peers.Known.All().Select(host => $"{host.Name} {host.Address} {host.Port} {host.Fingerprint ?? "-"}"))),
+    ];
+
+    /// <summary><c>cluster auth [NODE...]</c>: without names, the members that do not know us.</summary>
+    public static int AuthenticateCluster(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 0) return Authenticate(session, args);
+        var peers = session.Peers;
+        var isGood = Peers.Each(peers.Members, name => peers.CallAgent(name, HostCall.Of("check_auth")))
+            .ToLookup(one => one.Failure is null, one => one.Name);
+        session.Print(isGood[true].Select(name => $"{name}: Already authorized"));
+        LogIn(session, [.. session.Paths.ReadConf()!.Nodes.Where(node => isGood[false].Contains(node.NodeName, StringComparer.Ordinal)).Select(node =>
+            (peers.Known.Find(node.NodeName)
+                ?? new KnownHost(node.NodeName, node["ring0_addr"] ?? node.NodeName)) with { Fingerprint = null })]);
+        peers.Introduce(peers.Members, peers.Members);
+        return 0;
+    }
+
+    /// <summary>A token from a file, which the other side takes by <c>pcsd accept-token</c>.</summary>
+    public static string TokenOf(string file) => HostFile.Read(file) is { Length: > 0 and <= 256 } content
+        ? Convert.ToBase64String(content)
+        : throw new CommandFailure($"'{file}' has to be a file of 1 to 256 bytes");
+
+    /// <summary>The login of the options; what they lack is asked for.</summary>
+    public static HostCall Credentials(PcsSession session) => HostCall.Of(
+        "auth",
+        ("username", session.Options["u"] ?? Confirmation.Ask(session, "Username", "-u", isSecret: false)),
+        ("password", session.Options["p"] ?? Confirmation.Ask(session, "Password", "-p", isSecret: true)));
+
+    /// <summary>Exchanges a password or an invitation for a token.</summary>
+    public static KnownHost Exchange(PcsSession session, KnownHost host, HostCall login)
+    {
+        using var client = new AgentClient(host with { Token = null });
+        return client.Call(login, session.Peers.LimitOf(login)).Trim() is { Length: > 0 } token
+            ? host with { Token = token, Fingerprint = client.Fingerprint }
+            : throw new HostException(login.Name == "auth"
+                ? "Username and/or password is incorrect, or the user is not in the group haclient there"
+                : "the invitation is used up or has ended: run 'mainstay host invite' there again");
+    }
+
+    private static int Authenticate(PcsSession session, IReadOnlyList<string> args)
+    {
+        var hosts = Read(args, "addr", "fingerprint");
+        if (session.Options["token"] is { } file)
+        {
+            session.Peers.Known.Change(hosts.ConvertAll(host => host with { Token = TokenOf(file) }));
+        }
+        else if (hosts.TrueForAll(host => session.Peers.IsLocal(host.Name)) && !session.Peers.Local.Agent.IsRunning)
+        {
+            session.Info("This host needs no authorisation.");
+        }
+        else
+        {
+            LogIn(session, hosts);
+        }
+
+        return 0;
+    }
+
+    private static void LogIn(PcsSession session, List<KnownHost> hosts)
+    {
+        if (hosts.Count == 0) return;
+        var (peers, login) = (session.Peers, Credentials(session));
+        if (hosts.Find(host => peers.IsLocal(host.Name)) is { } own) peers.OpenDoor(own.Name);
+
+        // Automation replaces certificates and logs in again, and knows no option for that.
+        var takesNew = session.Options.Force || session.IsPcs;
+        var answers = Peers.Each(hosts.Select(host => host.Name), name =>
+        {
+            var host = hosts.First(one => one.Name == name);
+            return Exchange(
+                session, host with { Fingerprint = host.Fingerprint ?? (takesNew ? null : peers.Known.Find(name)?.Fingerprint) }, login);
+        });
+        Remember(session, [.. answers.Select(answer => answer.Value).OfType<KnownHost>()]);
+        Peers.Require(answers);
+    }
+
+    private static int Forget(PcsSession session, IReadOnlyList<string> args)
+    {
+        var known = session.Peers.Known.All().Select(host => host.Name).ToList();
+        foreach (var name in args.Except(known, StringComparer.Ordinal)) session.Warn($"Host '{name}' is not known here");
+        var names = known.FindAll(name => args.Count == 0 || args.Contains(name, StringComparer.Ordinal));
+        if (names.Count == 0) return 0;
+        PassOn(session, PeerFiles.KnownHostsChange([], names));
+        session.Peers.Known.Change([], names);
+        return 0;
+    }
+
+    private static int Invite(PcsSession session, IReadOnlyList<string> args)
+    {
+        var (options, findings) = (PcsArguments.Pairs(args), new Findings(session));
+        var day = new ValueRule("a time of at most 24h", text => DurationText.Milliseconds(text) is > 0 and <= TimeSpan.MillisecondsPerDay);
+        findings.Check("invitation", options, ValueRule.Table(("addr", ValueRule.Any), ("lifetime", day)));
+        findings.StopIfAny();
+        var lifetime = TimeSpan.FromMilliseconds(
+            DurationText.Milliseconds(options.GetValueOrDefault("lifetime", "")) ?? 15 * TimeSpan.MillisecondsPerMinute);
+        var own = session.Peers.OpenDoor(session.Paths.Name);
+        if (options.TryGetValue("addr", out var address)) session.Peers.Known.Change([own = own with { Address = address }]);
+        var place = new UriBuilder("https", own.Address, own.Port);
+        var where = own.Address == own.Name && own.Port == KnownHost.UsualPort
+            ? ""
+            : " " + ShellScript.Quote($"addr={place.Host}:{place.Port}");
+        session.Info($"Type this line on one other host before {session.Context.Now + lifetime:HH:mm}. It works once, and lets each of the "
+            + "two administer the other:");
+        return session.Print(
+            [$"mainstay host join {ShellScript.Quote(own.Name)}{where} invitation={session.Peers.Tokens.Invite(lifetime)} "
+                + $"fingerprint={own.Fingerprint}"]);
+    }
+
+    private static int Join(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (Read(args, "addr", "fingerprint", "invitation") is not [{ Token: { } secret, Fingerprint: not null } host])
+        {
+            throw new UsageFailure();
+        }
+
+        var own = session.Peers.OpenDoor(session.Paths.Name);
+        var call = HostCall.Of(
+            "mainstay_join", ("invitation", secret), ("name", own.Name), ("data_json", own.ToEntry(withFingerprint: true).ToJsonString()));
+        Remember(session, Peers.All([host.Name], _ => Exchange(session, host, call)));
+        return 0;
+    }
+
+    private static void Remember(PcsSession session, List<KnownHost> hosts)
+    {
+        if (hosts.Count == 0) return;
+        foreach (var host in hosts)
+        {
+            var before = session.Peers.Known.Find(host.Name)?.Fingerprint ?? host.Fingerprint;
+            session.Peers.Known.Change([host]);
+            session.Out.WriteLine($"{host.Name}: Authorized");
+            session.Info($"  certificate fingerprint {host.Fingerprint}");
+            if (before != host.Fingerprint)
+            {
+                session.Warn($"{host.Name} had the certificate {before}: compare with 'mainstay host fingerprint' there");
+            }
+        }
+
+        PassOn(session, PeerFiles.KnownHostsChange(hosts, []));
+    }
+
+    private static void PassOn(PcsSession session, HostCall change)
+    {
+        var peers = session.Peers;
+        var members = (session.Paths.ReadConf()?.NodeNames ?? []).Where(name => !peers.IsLocal(name) && peers.Known.Find(name) is not null);
+        foreach (var answer in Peers.Each(members, name => peers.Call(name, change)).Where(answer => answer.Failure is not null))
+        {
+            session.Warn($"not passed on to {answer.Problem}");
+        }
+    }
+
+    private static List<KnownHost> Read(IReadOnlyList<string> args, params string[] allowed)
+    {
+        if (args.Count == 0) throw new UsageFailure("No host specified");
+        if (PcsArguments.IsPair(args[0])) throw new UsageFailure($"'{args[0]}' comes before the name of a host");
+        return [.. PcsArguments.Groups(args, [.. args.Where(word => !PcsArguments.IsPair(word))]).Skip(1).Select(group =>
+        {
+            var options = PcsArguments.Pairs(group.Words);
+            PcsArguments.CheckNames(options.Keys, allowed, "host ");
+            var text = options.GetValueOrDefault("addr", group.Keyword);
+            var hasPort = text.Contains("]:", StringComparison.Ordinal) || text.Count(c => c == ':') == 1;
+            var (address, port) = hasPort
+                ? (text[..text.LastIndexOf(':')], text[(text.LastIndexOf(':') + 1)..])
+                : (text, $"{KnownHost.UsualPort}");
+            if (ValueRule.Port.Problem("port", port) is { } problem) throw new CommandFailure(problem);
+            return new KnownHost(
+                group.Keyword, address.Length > 0 ? address.Trim('[', ']') : group.Keyword, int.Parse(port),
+                options.GetValueOrDefault("invitation"), options.GetValueOrDefault("fingerprint"));
+        })];
+    }
+}

@@ -1,0 +1,90 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json.Nodes;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Cli.Commands.Pcs.Hosts;
+
+/// <summary>Sending of files and tokens (spec/pcsd-protocol.md section 3.1).</summary>
+internal static class PeerFiles
+{
+    /// <summary>A key as the reference's tool makes it.</summary>
+    public static byte[] NewKey() => RandomNumberGenerator.GetBytes(256);
+
+    /// <summary>Writes a file of a type on a host.</summary>
+    public static string Put(this Peers peers, string host, string type, byte[] content, string? name = null)
+    {
+        var isText = type is "corosync_conf" or "pcs_settings_conf" or "booth_config";
+        var file = Json.Object(("type", type), ("data", isText ? Encoding.UTF8.GetString(content) : Convert.ToBase64String(content)),
+            ("rewrite_existing", true));
+        if (name is not null) file["name"] = name;
+        return Send(peers, host, "put_file", file);
+    }
+
+    /// <summary>Removes a file of a type on a host.</summary>
+    public static string Remove(this Peers peers, string host, string type) =>
+        Send(peers, host, "remove_file", Json.Object(("type", type)));
+
+    /// <summary>Replaces corosync.conf on a host.</summary>
+    public static string PutConf(this Peers peers, string host, string text) =>
+        peers.Call(host, HostCall.Of("set_corosync_conf", ("corosync_conf", text)));
+
+    /// <summary>Gives hosts the keys and settings that this member has.</summary>
+    public static void ShareFiles(this Peers peers, IReadOnlyList<string> hosts)
+    {
+        var paths = peers.Local.Paths;
+        (string Type, string Path)[] files =
+        [
+            ("corosync_authkey", paths.RingKey), ("pcmk_remote_authkey", paths.RemoteKey),
+            ("pcs_settings_conf", paths.OfAgent(HostPermissions.FileName)),
+            ("pcs_disaster_recovery_conf", paths.OfAgent("disaster-recovery")),
+        ];
+        foreach (var (type, path) in files)
+        {
+            if (HostFile.Read(path) is { } content) Peers.All(hosts, host => peers.Put(host, type, content));
+        }
+    }
+
+    /// <summary>Lets hosts reach the named ones. This host, if it is named, opens its door for that.</summary>
+    public static void Introduce(this Peers peers, IEnumerable<string> names, IEnumerable<string> hosts)
+    {
+        var entries = names.Select(name => peers.IsLocal(name) ? peers.OpenDoor(name) : peers.Known.Find(name)).OfType<KnownHost>();
+        peers.Tell(hosts, KnownHostsChange([.. entries], []));
+    }
+
+    /// <summary>The call that adds and removes known hosts.</summary>
+    public static HostCall KnownHostsChange(IEnumerable<KnownHost> added, IEnumerable<string> removed) => HostCall.Of(
+        "known_hosts_change",
+        Json.Object(("known_hosts_add", added.ToJson(host => host.Name, host => host.ToEntry(withFingerprint: true))),
+            ("known_hosts_remove", removed.ToJson())));
+
+    /// <summary>Starts this host's agent, and tells how it is reached.</summary>
+    public static KnownHost OpenDoor(this Peers peers, string name)
+    {
+        if (!peers.Local.Agent.IsRunning && Peers.Try(name, own => peers.CallAgent(own, HostCall.Of("check_auth"))).Failure is not null)
+        {
+            peers.Local.Agent.Start();
+        }
+
+        var address = peers.Settings.Addresses is [not ("::" or "0.0.0.0") and var bound, ..] ? bound : name;
+        var entry = peers.Known.Find(name) ?? new KnownHost(name, address, peers.Settings.Port);
+        entry = entry with
+        {
+            Token = peers.Tokens.UserOf(entry.Token) == HostPermissions.Superuser
+                ? entry.Token
+                : peers.Tokens.Issue(HostPermissions.Superuser),
+            Fingerprint = new HostCertificate(peers.Local.Paths).Fingerprint(),
+        };
+        peers.Known.Change([entry]);
+        return entry;
+    }
+
+    private static string Send(Peers peers, string host, string call, JsonObject file)
+    {
+        var result = peers.Ask(host, HostCall.Of(call, Json.Object(("file", file)))).At("files", "file");
+        return result.TextAt("code") is ("written" or "rewritten" or "same_content" or "deleted" or "not_found") and var code
+            ? code
+            : throw new HostException(result.TextAt("message") ?? "Invalid format of response");
+    }
+}

@@ -1,0 +1,215 @@
+using System.Collections.Concurrent;
+using System.Text.Json.Nodes;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Calls;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Cli.Commands.Pcs.Hosts;
+
+/// <summary>What one host has answered, or why it has not.</summary>
+internal sealed record PeerAnswer<T>(string Name, T? Value, HostException? Failure)
+{
+    /// <summary>The failure with the host's name, or null.</summary>
+    public string? Problem => Failure is null ? null : $"{Name}: {Failure.Message}";
+}
+
+/// <summary>The hosts that a command works on. This one is served directly, and needs neither an agent nor a login.</summary>
+internal sealed class Peers : IDisposable
+{
+    private readonly PcsSession _session;
+    private readonly CallTable _own;
+    private readonly ConcurrentDictionary<KnownHost, AgentClient> _clients = new();
+    private readonly ConcurrentDictionary<string, bool> _isLocal = new(StringComparer.Ordinal);
+    private readonly List<(string Name, ITimer Renewal)> _claims = [];
+    private readonly Lock _output = new();
+    private readonly TimeSpan? _limit;
+    private IDisposable? _alone;
+
+    public Peers(PcsSession session)
+    {
+        session.RefuseFileOption();
+        (_session, Local, Known) = (session, new LocalHost(session.Paths), new KnownHosts(session.Paths.AgentDir));
+        (Settings, Tokens) =
+            (new AgentSettings(session.Paths, session.Context.Environment), new IssuedTokens(session.Paths, session.Context.Clock));
+        _own = new CallTable(Local, Settings, session.Context.Clock);
+        if (session.Options["request-timeout"] is not { } seconds) return;
+        if (ValueRule.Between(1, 1_000_000).Problem("--request-timeout", seconds) is { } problem) throw new CommandFailure(problem);
+        _limit = TimeSpan.FromSeconds(int.Parse(seconds));
+    }
+
+    public LocalHost Local { get; }
+
+    public KnownHosts Known { get; }
+
+    public IssuedTokens Tokens { get; }
+
+    public AgentSettings Settings { get; }
+
+    /// <summary>The nodes of this host's cluster.</summary>
+    public IReadOnlyList<string> Members => Local.Paths.ReadConf()?.NodeNames
+        ?? throw new CommandFailure("cluster is not currently configured on this node: use 'cluster setup' first, or name the nodes");
+
+    /// <summary>Asks all at once, and waits for all.</summary>
+    public static List<PeerAnswer<T>> Each<T>(IEnumerable<string> names, Func<string, T> ask)
+    {
+        var asked = names.Distinct(StringComparer.Ordinal)
+            .Select(
+                name =>
+                    Task.Factory.StartNew(
+                        () => Try(name, ask), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default));
+        return [.. Task.WhenAll(asked).GetAwaiter().GetResult()];
+    }
+
+    /// <summary>The same where every host has to succeed.</summary>
+    public static List<T> All<T>(IEnumerable<string> names, Func<string, T> ask) => Require(Each(names, ask));
+
+    /// <summary>The values, or all failures at once.</summary>
+    public static List<T> Require<T>(List<PeerAnswer<T>> answers) => answers.Exists(answer => answer.Failure is not null)
+        ? throw new CommandFailure([.. answers.Select(answer => answer.Problem).OfType<string>()])
+        : answers.ConvertAll(answer => answer.Value!);
+
+    /// <summary>Asks one.</summary>
+    public static PeerAnswer<T> Try<T>(string name, Func<string, T> ask)
+    {
+        try
+        {
+            return new(name, ask(name), null);
+        }
+        catch (HostException failure)
+        {
+            return new(name, default, failure);
+        }
+    }
+
+    /// <summary>Whether a name is this host's: by the name up to its first dot or by an address, as the ring decides it.</summary>
+    public bool IsLocal(string name) => _isLocal.GetOrAdd(name, DecideLocal);
+
+    /// <summary>Whether there are other hosts, and none was introduced: the administrator then goes from host to host.</summary>
+    public bool AreStrangers(IEnumerable<string> names) =>
+        names.Where(name => !IsLocal(name)).ToList() is { Count: > 0 } others && others.TrueForAll(name => Known.Find(name) is null);
+
+    /// <summary>How a host is reached.</summary>
+    public KnownHost Entry(string name) => Known.Find(name) ?? throw new HostException(
+        $"the host is not known here: run 'mainstay host invite' there and its line here, or 'pcs host auth {name}'", HostLayer.Login);
+
+    /// <summary>One call to one host.</summary>
+    public string Call(string name, HostCall call)
+    {
+        call = call with { Rights = HostRights.Full, Origin = _alone is null ? null : Local.Paths.Name };
+        return IsLocal(name) ? _own.Serve(call) : CallAgent(name, call);
+    }
+
+    /// <inheritdoc cref="Call(string, HostCall)"/>
+    public string Call(string name, string call) => Call(name, HostCall.Of(call));
+
+    /// <summary>A call that is answered in JSON.</summary>
+    public JsonNode? Ask(string name, HostCall call) => JsonReading.Parse(Call(name, call), "response");
+
+    /// <summary>One of Mainstay's own calls; null from a pcsd.</summary>
+    public string? CallIfKnown(string name, HostCall call) => Try(name, one => Call(one, call)) switch
+    {
+        { Failure: { Layer: not HostLayer.Version } failure } => throw failure,
+        var answer => answer.Value,
+    };
+
+    /// <summary>The same call to all, which all have to carry out.</summary>
+    public void Tell(IEnumerable<string> names, HostCall call) => All(names, name => Call(name, call));
+
+    /// <summary>A call over the network, also to this host.</summary>
+    public string CallAgent(string name, HostCall call)
+    {
+        var host = Entry(name);
+        var client = _clients.GetOrAdd(host, static (one, paths) => new AgentClient(one, new HostCertificate(paths)), Local.Paths);
+
+        // Never the parameters: they hold keys.
+        if (_session.Options.Has("debug")) lock (_output) _session.Info($"Sending {call.Name} to {host.Address} port {host.Port}");
+        var answer = client.Call(call, LimitOf(call));
+        if (client.Fingerprint != host.Fingerprint) Known.Pin(name, client.Fingerprint);
+        return answer;
+    }
+
+    /// <summary>How long a call may take: one that stops resources, as long as the manager gives them.</summary>
+    public TimeSpan LimitOf(HostCall call) =>
+        _limit ?? TimeSpan.FromMinutes(call.Name is "cluster_stop" or "cluster_destroy" or RelayedCommands.Route ? 31 : 1);
+
+    /// <summary>Those that answer. The others end the command, unless <c>--skip-offline</c> leaves them out.</summary>
+    public List<string> Reach(IEnumerable<string> names)
+    {
+        var (answers, findings) = (Each(names, name => Call(name, "check_auth")), new Findings(_session));
+        foreach (var answer in answers.Where(answer => answer.Failure is not null))
+        {
+            if (_session.Options.Has("skip-offline"))
+            {
+                _session.Warn($"{answer.Problem}. It is left out: if it stays a node, run 'cluster sync' here before it starts");
+            }
+            else
+            {
+                findings.Add(answer.Problem + ", use --skip-offline to override");
+            }
+        }
+
+        findings.StopIfAny();
+        return [.. answers.Where(answer => answer.Failure is null).Select(answer => answer.Name)];
+    }
+
+    /// <summary>Keeps other commands off the hosts until this one ends. In one order, so that of two at once one gets all.</summary>
+    public void Claim(IEnumerable<string> names)
+    {
+        _alone ??= HostFile.TryLock(Path.Combine(Local.Paths.RunDir, "command"))
+            ?? throw new CommandFailure("this host is busy with another command that changes the cluster: try again when that has ended");
+        var call = HostCall.Of("mainstay_claim", ("purpose", string.Join(' ', _session.Options.Words.Take(3))));
+        foreach (var name in names.Except(_claims.Select(claim => claim.Name), StringComparer.Ordinal).Order(StringComparer.Ordinal)
+            .ToList())
+        {
+            if (All([name], one => CallIfKnown(one, call))[0] is null) continue;
+            var period = HostClaim.Lease / 3;
+            _claims.Add((name, _session.Context.Clock.CreateTimer(_ => Try(name, one => Call(one, call)), null, period, period)));
+        }
+    }
+
+    /// <summary>Does something on several hosts; if it fails anywhere, it is taken back on all.</summary>
+    /// <param name="names">The hosts.</param>
+    /// <param name="change">What is done.</param>
+    /// <param name="takeBack">Puts one host back; it must do no harm where the change has not come.</param>
+    /// <param name="remedy">What to do about a host that cannot be put back.</param>
+    public static void AllOrNothing(IReadOnlyList<string> names, Action change, Func<string, object> takeBack, string remedy)
+    {
+        try
+        {
+            change();
+        }
+        catch (Exception error) when (error is CommandFailure or HostException)
+        {
+            var left = Each(names, takeBack).Where(answer => answer.Failure is not null).Select(answer => answer.Name).ToList();
+            throw new CommandFailure(
+            [
+                .. (error as CommandFailure)?.Messages ?? [error.Message],
+                left.Count == 0
+                    ? $"The change was taken back on {PcsArguments.Quoted(names)}"
+                    : $"The change was taken back, except on {PcsArguments.Quoted(left)}: {remedy}",
+            ]);
+        }
+    }
+
+    public void Dispose()
+    {
+        foreach (var (_, renewal) in _claims) renewal.DisposeAsync().AsTask().Wait();
+        Each(_claims.Select(claim => claim.Name), name => Call(name, "mainstay_release"));
+        foreach (var client in _clients.Values) client.Dispose();
+        _alone?.Dispose();
+    }
+
+    private bool DecideLocal(string name)
+    {
+        if (name == Local.Paths.Name) return true;
+        if (Local.Paths.Node is not null || (Known.Find(name) is { } known && Tokens.UserOf(known.Token) is null)) return false;
+        var nodes = Try(name, _ => Local.Paths.ReadConf()).Value?.Nodes ?? [];
+        return IsOwn(name) || (!nodes.Any(node => IsOwn(node.NodeName))
+            && nodes.Any(
+                node =>
+                    node.NodeName == name
+                        && node.Addresses.SelectMany(one => HostAddresses.Resolve(one.Address)).Intersect(HostAddresses.Own()).Any()));
+
+        bool IsOwn(string node) => node.Split('.')[0].Equals(Local.Paths.Name.Split('.')[0], StringComparison.OrdinalIgnoreCase);
+    }
+}

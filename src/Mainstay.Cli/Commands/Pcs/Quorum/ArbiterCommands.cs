@@ -1,0 +1,76 @@
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Pcs.Quorum;
+
+/// <summary><c>qdevice ...</c>: this host as the arbiter of other clusters (spec/cli-pcs.md section 12).</summary>
+internal static class ArbiterCommands
+{
+    private const string Tool = "corosync-qnetd-tool";
+
+    /// <summary>The commands of the group.</summary>
+    public static PcsCommand[] All() =>
+    [
+        new("qdevice setup model net", "[--enable] [--start]", "enable start", SetUp),
+        new("qdevice status net", "[--full] [CLUSTER]", "", Status),
+        new("qdevice start|stop|kill|enable|disable|destroy net", "", "", Control),
+        new("qdevice net-client destroy|setup|import-certificate", "", "", Client),
+    ];
+
+    /// <summary><c>qdevice status net [--full] [CLUSTER]</c>.</summary>
+    public static int Status(PcsSession session, IReadOnlyList<string> args)
+    {
+        var more = session.Options.Has("full") ? "v" : "";
+        string[] list = args switch { [] => ["-l" + more], [var cluster] => ["-l" + more, "-c", cluster], _ => throw new UsageFailure() };
+        session.Out.Write(Ask(session, "-s" + more) + Ask(session, list));
+        return 0;
+    }
+
+    private static string Ask(PcsSession session, params string[] words) =>
+        HostProgram.Run(Tool, words, session.Paths).OrFail("Asking the arbiter");
+
+    private static int SetUp(PcsSession session, IReadOnlyList<string> args)
+    {
+        var (database, daemon) = (NssDatabase.OfArbiter(session.Paths), session.Peers.Local.Qnetd);
+        if (database.Exists) throw new CommandFailure("Quorum device 'net' has been already initialized");
+        database.CreateArbiter();
+        session.Info("Quorum device 'net' initialized");
+        if (session.Options.Has("enable")) daemon.SetEnabled(isEnabled: true);
+        if (session.Options.Has("start")) daemon.Start();
+        return 0;
+    }
+
+    private static int Control(PcsSession session, IReadOnlyList<string> args)
+    {
+        var (verb, daemon) = (session.Options.Words[1], session.Peers.Local.Qnetd);
+        if (verb is "stop" or "destroy" && daemon.IsRunning && !session.Options.Force)
+        {
+            var clusters = Ask(session, "-l").Split('\n').Select(line => line.Split('"')).Where(parts => parts is ["Cluster ", _, ..])
+                .ToList();
+            if (clusters.Count > 0)
+            {
+                session.Overridable($"Quorum device is currently being used by {PcsArguments.Quoted(clusters.Select(parts => parts[1]))}");
+            }
+        }
+
+        if (verb == "start") daemon.Start();
+        if (verb == "kill") daemon.Kill();
+        if (verb is "stop" or "destroy") daemon.Stop();
+        if (verb is "enable" or "disable" or "destroy") daemon.SetEnabled(verb == "enable");
+        if (verb == "destroy") HostFile.Delete(NssDatabase.OfArbiter(session.Paths).Folder);
+        return 0;
+    }
+
+    /// <summary>What automation does by itself to give a node its certificate; the data comes in base64 on standard input.</summary>
+    private static int Client(PcsSession session, IReadOnlyList<string> args)
+    {
+        var database = NssDatabase.OfClient(session.Paths);
+        switch (session.Options.Words[2])
+        {
+            case "destroy": HostFile.Delete(database.Folder); break;
+            case "setup": database.CreateClient(HostCall.Decode(session.Context.In.ReadToEnd(), "standard input")); break;
+            default: database.Import(HostCall.Decode(session.Context.In.ReadToEnd(), "standard input")); break;
+        }
+
+        return 0;
+    }
+}

@@ -1,0 +1,161 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Commands.Pcs.Resources;
+using Mainstay.Cli.Commands.Pcs.Status;
+using Mainstay.Hosts;
+using Mainstay.Manager.Core;
+
+namespace Mainstay.Cli.Commands.Pcs.Sites;
+
+/// <summary>
+/// <c>booth ...</c>: the configuration and the resources of booth, which is a program of its own (spec/cli-pcs.md section 13).
+/// </summary>
+internal static class BoothCommands
+{
+    private const string Files = "name booth-conf booth-key";
+
+    /// <summary>The commands of the group.</summary>
+    public static PcsCommand[] All() =>
+    [
+        new("booth setup", "sites ADDRESS ADDRESS... [arbitrators ADDRESS...]", Files, (s, a) => new BoothFiles(s).SetUp(a)),
+        new("booth config", "[NODE]", Files, (s, a) =>
+            s.Print([(a.Count == 0 ? new BoothFiles(s).Content : new BoothFiles(s).Fetch(a).TextAt("config", "data") ?? "").TrimEnd()])),
+        new("booth pull", "NODE", "name", (s, a) => new BoothFiles(s).Pull(a)),
+        new("booth sync", "", Files, (s, _) => new BoothFiles(s).Send(s.Peers.Reach(s.Peers.Members))),
+        new("booth destroy", "", "name", Destroy),
+        new("booth create", "ip ADDRESS", "name dry-run", Create),
+        new("booth delete|remove", "", "name no-stop", (s, _) => ResourceDelete.Run(s, [.. Parts(s).Select(one => one.Id())])),
+        new("booth restart", "", "name", (s, _) => ResourceUpkeep.Restart(s, [Parts(s)[^1].Id()])),
+        new("booth status", "", "name", Status),
+        new("booth enable|disable|start|stop", "", "name", Arbitrator),
+        new("booth ticket add", "TICKET [OPTION=VALUE...]", Files, (s, a) => new BoothFiles(s).AddTicket(a)),
+        new("booth ticket delete|remove", "TICKET", Files, (s, a) => new BoothFiles(s).RemoveTicket(a)),
+        new("booth ticket grant|revoke", "TICKET [SITE]", "name", Grant),
+        new("booth ticket standby|unstandby", "TICKET", "", (s, a) =>
+            a is [var ticket]
+                ? TellCluster(s, ticket, s.Options.Words[2] == "standby" ? "--standby" : "--activate")
+                : throw new UsageFailure()),
+        new("booth ticket cleanup", "[TICKET]", "name", CleanUp),
+    ];
+
+    /// <summary><c>booth status</c>.</summary>
+    public static int Status(PcsSession session, IReadOnlyList<string> args)
+    {
+        foreach (var (heading, question) in new[] { ("TICKETS:", "list"), ("PEERS:", "peers"), ("DAEMON STATUS:", "status") })
+        {
+            session.Print([heading, HostProgram.Require("booth", question, "-c", new BoothFiles(session).Conf).TrimEnd()]);
+        }
+
+        return 0;
+    }
+
+    /// <summary>Gives new nodes the files of all instances.</summary>
+    public static void ShareAll(PcsSession session, List<string> hosts)
+    {
+        var folder = session.Paths.InEtc("booth");
+        foreach (var file in Directory.Exists(folder) ? Directory.GetFiles(folder, "*.conf") : [])
+        {
+            new BoothFiles(session, Path.GetFileNameWithoutExtension(file)).Send(hosts);
+        }
+    }
+
+    private static XElement? Service(PcsSession session) => CibTree.Resources(session.Cib)
+        .FirstOrDefault(one =>
+            one.Text("type") == "booth-site" && NvSetEditor.Value(one, "instance_attributes", "config") == new BoothFiles(session).Conf);
+
+    /// <summary>The address, where it and the service are all of their group, and the service.</summary>
+    private static List<XElement> Parts(PcsSession session)
+    {
+        var service = Service(session)
+            ?? throw new CommandFailure($"booth instance '{new BoothFiles(session).Instance}' is not in the cluster: use 'booth create'");
+        return CibTree.Parent(service)?.Elements("primitive").ToList() is [var first, _] && first.Text("type") == "IPaddr2"
+            ? [first, service]
+            : [service];
+    }
+
+    private static int Create(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not ["ip", var address]) throw new UsageFailure();
+        if (ValueRule.Address.Problem("ip", address) is { } problem) throw new CommandFailure(problem);
+        var files = new BoothFiles(session);
+        if (Service(session) is { } present)
+        {
+            throw new CommandFailure($"booth instance '{files.Instance}' is already the resource '{present.Id()}'");
+        }
+
+        XElement[] members =
+        [
+            ResourceCreate.Primitive(
+                session, $"booth-{files.Instance}-ip", new AgentId(AgentStandard.Ocf, "heartbeat", "IPaddr2"), ["ip=" + address]),
+            ResourceCreate.Primitive(session, $"booth-{files.Instance}-service", new AgentId(AgentStandard.Ocf, "pacemaker", "booth-site"),
+                ["config=" + files.Conf]),
+        ];
+        ResourceGroups.Insert(session, $"booth-{files.Instance}-group", members, null, null);
+        session.Push();
+        return 0;
+    }
+
+    private static int Destroy(PcsSession session, IReadOnlyList<string> args)
+    {
+        var files = new BoothFiles(session);
+        if (Daemon(session) is { IsRunning: true } or { IsEnabled: true }
+            || (session.Peers.Local.Manager.IsRunning && Service(session) is not null))
+        {
+            throw new CommandFailure(
+                $"booth instance '{files.Instance}' is in use: 'booth delete', or 'booth stop' and 'booth disable', come first");
+        }
+
+        if (files.Key is { } key && Path.GetDirectoryName(key) == Path.GetDirectoryName(files.Conf)) HostFile.Delete(key);
+        HostFile.Delete(files.Conf);
+        return 0;
+    }
+
+    private static HostService Daemon(PcsSession session) => new(session.Paths, "booth@" + new BoothFiles(session).Instance);
+
+    private static int Arbitrator(PcsSession session, IReadOnlyList<string> args)
+    {
+        switch (session.Options.Words[1])
+        {
+            case "start": Daemon(session).Start(); break;
+            case "stop": Daemon(session).Stop(); break;
+            case var verb: Daemon(session).SetEnabled(verb == "enable"); break;
+        }
+
+        return 0;
+    }
+
+    private static int Grant(PcsSession session, IReadOnlyList<string> args)
+    {
+        var site = args switch
+        {
+            [_] => NvSetEditor.Value(Parts(session)[0], "instance_attributes", "ip"),
+            [_, var named] => named,
+            _ => throw new UsageFailure(),
+        };
+        HostProgram.Require("booth", session.Options.Words[2], "-c", new BoothFiles(session).Conf, "-s", site
+            ?? throw new UsageFailure("name the site"), args[0]);
+        return 0;
+    }
+
+    /// <summary>Without a name: the tickets of this instance that its configuration has no longer.</summary>
+    private static int CleanUp(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 1) throw new UsageFailure();
+        var files = new BoothFiles(session);
+        var tickets = args.Count > 0
+            ? args
+            : session.Cib.Descendants("ticket_state").Where(state => state.Text("booth-cfg-name") == files.Instance)
+            .Select(state => state.Id()).Except(files.Values("ticket"), StringComparer.Ordinal);
+
+        // Standby first, or a loss policy might fence.
+        return tickets.All(ticket => TellCluster(session, ticket, "--standby") == 0 && StatusCommand.Wait(session, []) == 0
+            && TellCluster(session, ticket, "--cleanup") == 0) ? 0 : 1;
+    }
+
+    private static int TellCluster(PcsSession session, string ticket, string what)
+    {
+        session.RequireLive();
+        return Math.Min(1, session.Toolbox.Run(session.Context.WithName("crm_ticket"), [what, "--force", "--ticket", ticket]));
+    }
+}

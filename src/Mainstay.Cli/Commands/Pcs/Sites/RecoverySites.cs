@@ -1,0 +1,92 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Hosts;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Cli.Commands.Pcs.Sites;
+
+/// <summary><c>dr ...</c>: two clusters that know of each other, to show both states in one place (spec/cli-pcs.md section 13).</summary>
+internal static class RecoverySites
+{
+    private const string FileType = "pcs_disaster_recovery_conf";
+
+    /// <summary>The commands of the group.</summary>
+    public static PcsCommand[] All() =>
+    [
+        new("dr config", "", "", Config),
+        new("dr set-recovery-site", "NODE", "", Pair),
+        new("dr status", "[--full] [--hide-inactive]", "hide-inactive", Status),
+        new("dr destroy", "", "", Destroy),
+    ];
+
+    private static JsonNode? Stored(PcsSession session) => HostFile.ReadJson(session.Paths.OfAgent("disaster-recovery"));
+
+    /// <summary>This site, then the others.</summary>
+    private static List<(string Role, IReadOnlyList<string> Nodes)> Read(PcsSession session)
+    {
+        var file = Stored(session) ?? throw new CommandFailure("Disaster-recovery is not configured: use 'dr set-recovery-site NODE'");
+        return
+        [
+            (RoleOf(file.At("local")), session.Peers.Members),
+            .. file.ItemsAt("remote_sites")
+            .Select(site => (RoleOf(site), site.ItemsAt("nodes").Select(node => node.TextAt("name") ?? "").ToList())),
+        ];
+
+        static string RoleOf(JsonNode? site) => site.TextAt("role") == "PRIMARY" ? "Primary" : "Recovery";
+    }
+
+    private static int Config(PcsSession session, IReadOnlyList<string> args) =>
+        session.Print(Read(session).SelectMany(IEnumerable<string> (site, index) => index == 0
+        ? ["Local site:", $"  Role: {site.Role}"]
+        : ["Remote site:", $"  Role: {site.Role}", "  Nodes:", .. site.Nodes.Select(name => "    " + name)]));
+
+    private static int Pair(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count != 1) throw new UsageFailure();
+        if (Stored(session) is not null) throw new CommandFailure("Disaster-recovery is already configured: 'dr destroy' ends that");
+        var (peers, own) = (session.Peers, session.Peers.Members);
+        if (own.Contains(args[0], StringComparer.Ordinal)) throw new CommandFailure($"Node '{args[0]}' is part of the local cluster");
+        var other = Peers.All(args, name => CorosyncConf.Parse(peers.Call(name, "get_corosync_conf")))[0].NodeNames;
+        List<string> all = [.. own, .. other];
+        Peers.AllOrNothing(all, () => Peers.All(all, Send), name => peers.Remove(name, FileType), "run 'dr destroy' there");
+        return 0;
+
+        string Send(string node)
+        {
+            var (role, theirs, nodes) = own.Contains(node, StringComparer.Ordinal) ? ("PRIMARY", "RECOVERY", other) : ("RECOVERY", "PRIMARY", own);
+            var site = Json.Object(("role", theirs), ("nodes", Json.Array(nodes.Select(name => Json.Object(("name", name))))));
+            return peers.Put(
+                node, FileType,
+                Encoding.UTF8.GetBytes(
+                    Json.Print(Json.Object(("local", Json.Object(("role", role))), ("remote_sites", Json.Array([site]))))));
+        }
+    }
+
+    private static int Status(PcsSession session, IReadOnlyList<string> args)
+    {
+        var call = HostCall.Of(
+            "cluster_status_plaintext",
+            Json.Object(("hide_inactive_resources", session.Options.Has("hide-inactive")), ("verbose", session.Options.Has("full"))));
+        var findings = new Findings(session);
+        foreach (var (index, (role, nodes)) in Read(session).Index())
+        {
+            var answers = Peers.Each(nodes, name => session.Peers.Ask(name, call));
+            var text = answers.Find(answer => answer.Value.TextAt("status") == "success")?.Value.TextAt("data");
+            session.Print([$"--- {(index == 0 ? "Local" : "Remote")} cluster - {role} site ---", text ?? "No node tells the status.\n"]);
+            if (text is null)
+            {
+                answers.ForEach(answer => findings.Add(answer.Problem ?? $"{answer.Name}: {answer.Value.TextAt("status_msg")}"));
+            }
+        }
+
+        findings.StopIfAny();
+        return 0;
+    }
+
+    private static int Destroy(PcsSession session, IReadOnlyList<string> args)
+    {
+        Peers.All(session.Peers.Reach(Read(session).SelectMany(site => site.Nodes)), name => session.Peers.Remove(name, FileType));
+        return 0;
+    }
+}

@@ -1,0 +1,223 @@
+using Mainstay.Cli.Commands.Pcs.Cluster;
+using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Pcs.Stonith;
+
+/// <summary>
+/// <c>stonith sbd ...</c> (spec/pcsd-protocol.md section 3.6). Without shared disks Mainstay's manager feeds the watchdog itself, by sbd's
+/// settings; with them, and on Pacemaker's hosts, the daemon of sbd runs.
+/// </summary>
+internal static class SbdCommands
+{
+    private static readonly string[] s_timeouts = ["watchdog-timeout", "allocate-timeout", "loop-timeout", "msgwait-timeout"];
+
+    /// <summary>The commands.</summary>
+    public static PcsCommand[] All() =>
+    [
+        new("stonith sbd enable", "[watchdog=PATH[@NODE]]... [device=PATH[@NODE]]... [SBD_OPTION=VALUE]...", "no-watchdog-validation",
+            Enable),
+        new("stonith sbd disable", "", "", Disable),
+        new("stonith sbd status", "[--full]", "", Status),
+        new("stonith sbd config", "", "", Config),
+        new("stonith sbd device setup", $"device=PATH... [{string.Join('|', s_timeouts)}=SECONDS]... [--yes]", "", Format),
+        new("stonith sbd device message", "DEVICE NODE test|reset|off|crashdump|exit|clear", "", (session, args) =>
+            args is [var device, var node, "test" or "reset" or "off" or "crashdump" or "exit" or "clear"]
+                ? Sbd(session, "-d", device, "message", node, args[2])
+                : throw new UsageFailure()),
+        new("stonith sbd watchdog list", "", "", (session, _) => Sbd(session, "query-watchdog")),
+        new("stonith sbd watchdog test", "[PATH] [--yes]", "", TestWatchdog),
+    ];
+
+    /// <summary>Gives a new node this one's settings.</summary>
+    public static void Extend(PcsSession session, string node, List<KeyValuePair<string, string>> given)
+    {
+        var usesDaemon = session.Peers.Local.Sbd.IsEnabled;
+        if (!usesDaemon && !IsOwnWatchdog(ClusterConfig.Read(session)))
+        {
+            if (given.Exists(pair => pair.Key != "addr"))
+            {
+                throw new CommandFailure("'watchdog' and 'device' are for a cluster that uses SBD");
+            }
+
+            return;
+        }
+
+        var own = HostFile.ReadText(session.Paths.SbdConf);
+        if (own is null && given.TrueForAll(pair => pair.Key == "addr")) return;
+        Send(session, node, Checked(session, node, AgentSettings.Assignments(own ?? ""), given, usesDaemon));
+        if (usesDaemon) session.Peers.Call(node, "sbd_enable");
+    }
+
+    private static bool IsOwnWatchdog(CorosyncConf conf) => conf.Find("mainstay")?["watchdog"] == "yes";
+
+    private static int Enable(PcsSession session, IReadOnlyList<string> args)
+    {
+        var (given, findings) = (PcsArguments.PairList(args).FindAll(pair => pair.Key is "watchdog" or "device"), new Findings(session));
+        var options = PcsArguments.Pairs(args.Where(word => word.Split('=')[0] is not ("watchdog" or "device")));
+        var rules = ValueRule.Table(
+            ("SBD_DELAY_START SBD_TIMEOUT_ACTION", ValueRule.Any), ("SBD_STARTMODE", ValueRule.OneOf("always", "clean")),
+            ("SBD_WATCHDOG_TIMEOUT", ValueRule.Positive));
+        findings.Check("SBD", options, rules, isOverridable: true);
+        findings.StopIfAny();
+        var (change, peers, hasDisks) = (RingChange.OfCluster(session), session.Peers, given.Exists(pair => pair.Key == "device"));
+        foreach (var node in given.SelectMany(pair => pair.Value.Split('@').Skip(1))) ClusterNodes.Find(change.Conf, node);
+        var isMainstay = new Checkup(session, change.Conf, change.Members).Reports.Exists(host => host.Facts is not null);
+        var usesDaemon = hasDisks || !isMainstay;
+        KeyValuePair<string, string>[] usual =
+            [new("SBD_DELAY_START", "no"), new("SBD_PACEMAKER", isMainstay ? "no" : "yes"), new("SBD_STARTMODE", "always"),
+                new("SBD_WATCHDOG_TIMEOUT", "5")];
+        var texts = Peers.All(change.Members, node => Checked(session, node, usual.Concat(options), given, usesDaemon));
+
+        // Of two equal halves exactly one must reset itself.
+        if (!hasDisks && change.Conf.Nodes.Count % 2 == 0 && change.Conf.Device is null
+            && change.Conf.Require("quorum")["auto_tie_breaker"] != "1")
+        {
+            change.RequireStopped("auto_tie_breaker, which an even number of nodes needs for this,");
+            change.Conf.Require("quorum").Set("auto_tie_breaker", "1");
+            change.SetTwoNode();
+        }
+
+        Peers.All(change.Members, node => Send(session, node, texts[change.Members.IndexOf(node)]));
+        if (!isMainstay) SetTimeout(session, change, "remove_stonith_watchdog_timeout");
+        if (isMainstay) change.Conf.Require("mainstay").Set("watchdog", usesDaemon ? "no" : "yes");
+        change.Commit();
+        peers.Tell(change.Members, HostCall.Of(usesDaemon ? "sbd_enable" : "sbd_disable"));
+        session.Warn("Cluster restart is required in order to apply these changes.");
+        return 0;
+    }
+
+    private static int Disable(PcsSession session, IReadOnlyList<string> args)
+    {
+        // First: nobody may count on a reset that will not come.
+        var change = RingChange.OfCluster(session);
+        SetTimeout(session, change, "set_stonith_watchdog_timeout_to_zero");
+        session.Peers.Tell(change.Members, HostCall.Of("sbd_disable"));
+        change.Conf.Find("mainstay")?.Set("watchdog", "no");
+        change.Commit();
+        session.Warn("Cluster restart is required in order to apply these changes.");
+        return 0;
+    }
+
+    private static void SetTimeout(PcsSession session, RingChange change, string call)
+    {
+        var answers = change.Members.ConvertAll(node => Peers.Try(node, name => session.Peers.Call(name, call)));
+        if (answers.TrueForAll(answer => answer.Failure is not null)) Peers.Require(answers);
+    }
+
+    /// <summary>The text of a node's settings, after its host has said that it has the devices.</summary>
+    private static string Checked(
+        PcsSession session, string node, IEnumerable<KeyValuePair<string, string>> common, List<KeyValuePair<string, string>> given,
+        bool usesDaemon)
+    {
+        var settings = new SortedDictionary<string, string>(StringComparer.Ordinal) { ["SBD_WATCHDOG_DEV"] = "/dev/watchdog" };
+        foreach (var (name, value) in common) settings[name] = value;
+        settings["SBD_OPTS"] = "-n " + node;
+        if (Paths("watchdog") is [.., var watchdog]) settings["SBD_WATCHDOG_DEV"] = watchdog;
+        if (Paths("device") is { Count: > 0 } named) settings["SBD_DEVICE"] = string.Join(';', named);
+        var disks = settings.GetValueOrDefault("SBD_DEVICE", "").Split(';', StringSplitOptions.RemoveEmptyEntries);
+        if (disks.Length > 3 || (disks.Length == 0 && given.Exists(pair => pair.Key == "device")))
+        {
+            throw new HostException("every node needs one to three devices");
+        }
+
+        if (settings.Any(pair => (pair.Key + pair.Value).AsSpan().ContainsAny("\"\\$`\n")))
+        {
+            throw new HostException("quotes, '$' and line breaks cannot stand in sbd's settings");
+        }
+
+        var asked = session.Options.Has("no-watchdog-validation") ? "" : settings["SBD_WATCHDOG_DEV"];
+        var told = session.Peers.Ask(node, HostCall.Of("check_sbd", ("watchdog", asked), ("device_list", disks.ToJson().ToJsonString())));
+        List<string> problems = [.. told.ItemsAt("device_list").Where(disk => !disk.IsTrueAt("block_device"))
+            .Select(disk => $"'{disk.TextAt("path")}' is no block device")];
+        if (usesDaemon && !told.IsTrueAt("sbd", "installed")) problems.Add("sbd is not installed");
+        if (asked.Length > 0 && !told.IsTrueAt("watchdog", "exist"))
+        {
+            problems.Add($"there is no watchdog '{asked}': load its module, or softdog");
+        }
+
+        return problems.Count > 0
+            ? throw new HostException(string.Join("; ", problems))
+            : string.Concat(
+                settings.Select(
+                    pair => ShellScript.Quote(pair.Value) == pair.Value ? $"{pair.Key}={pair.Value}\n" : $"{pair.Key}=\"{pair.Value}\"\n"));
+
+        List<string> Paths(string kind)
+        {
+            var byNode = given.Where(pair => pair.Key == kind).Select(pair => pair.Value.Split('@'))
+                .ToLookup(parts => parts.ElementAtOrDefault(1), parts => parts[0], StringComparer.Ordinal);
+            return [.. byNode[byNode.Contains(node) ? node : null]];
+        }
+    }
+
+    private static string Send(PcsSession session, string node, string text) =>
+        session.Peers.Call(node, HostCall.Of("set_sbd_config", ("config", text)));
+
+    private static int Status(PcsSession session, IReadOnlyList<string> args)
+    {
+        session.Print(["SBD STATUS", "<node name>: <installed> | <enabled> | <running>"]);
+        foreach (var answer in Peers.Each(
+            session.Peers.Members, node => session.Peers.Ask(node, HostCall.Of("check_sbd", ("watchdog", ""), ("device_list", "[]")))))
+        {
+            var words = Array.ConvertAll(["installed", "enabled", "running"], fact =>
+                answer.Value is null ? "N/A" : answer.Value.IsTrueAt("sbd", fact) ? "YES" : " NO");
+            session.Print([$"{answer.Name}: {string.Join(" | ", words)}"]);
+        }
+
+        if (IsOwnWatchdog(ClusterConfig.Read(session))) session.Info("The managers feed the watchdogs themselves, and need no sbd for it.");
+        var disks = AgentSettings.Assignments(HostFile.ReadText(session.Paths.SbdConf) ?? "")
+            .LastOrDefault(pair => pair.Key == "SBD_DEVICE").Value ?? "";
+        foreach (var disk in disks.Split(';', StringSplitOptions.RemoveEmptyEntries))
+        {
+            session.Print(["", $"Messages list on device '{disk}':"]);
+            Sbd(session, "-d", disk, "list");
+            if (session.Options.Has("full")) Sbd(session, "-d", disk, "dump");
+        }
+
+        return 0;
+    }
+
+    private static int Config(PcsSession session, IReadOnlyList<string> args)
+    {
+        var nodes = session.Peers.Reach(session.Peers.Members);
+        var all = Peers.All(nodes, node => AgentSettings.Assignments(session.Peers.Call(node, "get_sbd_config")).ToList());
+        session.Print(all.Take(1).SelectMany(pairs => pairs)
+            .Where(pair => pair.Key is not ("SBD_WATCHDOG_DEV" or "SBD_DEVICE" or "SBD_OPTS")).Select(pair => $"{pair.Key}={pair.Value}"));
+        foreach (var (heading, name) in new[] { ("Watchdogs:", "SBD_WATCHDOG_DEV"), ("Devices:", "SBD_DEVICE") })
+        {
+            var lines = nodes.Zip(all)
+                .SelectMany(node => node.Second.Where(pair => pair.Key == name), (node, pair) => $"  {node.First}: {pair.Value}").ToList();
+            if (lines.Count > 0) session.Print(["", heading, .. lines]);
+        }
+
+        return 0;
+    }
+
+    private static int Format(PcsSession session, IReadOnlyList<string> args)
+    {
+        var (pairs, findings) = (PcsArguments.PairList(args), new Findings(session));
+        var disks = pairs.Where(pair => pair.Key == "device").Select(pair => pair.Value).ToList();
+        if (disks.Count == 0) throw new UsageFailure("No device defined");
+        var times = PcsArguments.Pairs(args.Where(word => !word.StartsWith("device=", StringComparison.Ordinal)));
+        findings.Check("device", times, ValueRule.Table((string.Join(' ', s_timeouts), ValueRule.Count)));
+        findings.StopIfAny();
+        Confirmation.Require(session, $"All current content on {PcsArguments.Quoted(disks)} will be overwritten");
+        return Sbd(
+            session,
+            [.. pairs.SelectMany(pair => new[] { pair.Key == "device" ? "-d" : $"-{Array.IndexOf(s_timeouts, pair.Key) + 1}", pair.Value }),
+                "create"]);
+    }
+
+    private static int TestWatchdog(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 1) throw new UsageFailure();
+        Confirmation.Require(session, "This host will be reset at once, without stopping anything");
+        return Sbd(session, [.. args.SelectMany(path => new[] { "-w", path }), "test-watchdog"]);
+    }
+
+    private static int Sbd(PcsSession session, params string[] words)
+    {
+        session.Out.Write(HostProgram.Require("sbd", words));
+        return 0;
+    }
+}

@@ -1,0 +1,148 @@
+using System.Net.Http.Headers;
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Hosts;
+
+/// <summary>Calls to another host's node agent or pcsd (spec/pcsd-protocol.md section 1).</summary>
+public sealed class AgentClient : IDisposable
+{
+    private const int AnswerSizeMax = 64 << 20;
+    private static readonly TimeSpan s_connectLimit = TimeSpan.FromSeconds(5);
+    private readonly HttpClient _http;
+    private readonly KnownHost _host;
+    private readonly HostCertificate? _own;
+    private string? _stranger;
+
+    /// <summary>A client that connects when it is used.</summary>
+    /// <param name="host">The host; without a fingerprint the first certificate seen counts.</param>
+    /// <param name="own">This host's certificate: who has its key was given it, by <c>pcsd sync-certificates</c>.</param>
+    public AgentClient(KnownHost host, HostCertificate? own = null)
+    {
+        (_host, _own, Fingerprint) = (host, own, host.Fingerprint);
+        var handler = new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            UseProxy = false,
+            ConnectCallback = ConnectAsync,
+        };
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null && Accept(certificate);
+
+        // No authority is asked, so none is loaded or fetched.
+        handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+            DisableCertificateDownloads = true,
+        };
+        _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = AnswerSizeMax };
+    }
+
+    /// <summary>The certificate that the host has.</summary>
+    public string? Fingerprint { get; private set; }
+
+    /// <summary>Makes a call; the body of the answer.</summary>
+    /// <exception cref="HostException">With the layer that failed, and what to do.</exception>
+    public string Call(HostCall call, TimeSpan limit)
+    {
+        if (Uri.CheckHostName(_host.Address) == UriHostNameType.Unknown)
+        {
+            throw new HostException($"'{_host.Address}' is no name or address", HostLayer.Name);
+        }
+
+        var place = new UriBuilder("https", _host.Address, _host.Port, call.Name.StartsWith('/') ? call.Name : "/remote/" + call.Name);
+        using var request = new HttpRequestMessage(call.Fields.Count > 0 ? HttpMethod.Post : HttpMethod.Get, place.Uri);
+        if (call.Fields.Count > 0)
+        {
+            request.Content = new StringContent(call.ToForm(), new MediaTypeHeaderValue("application/x-www-form-urlencoded"));
+        }
+
+        if (_host.Token is { } token) request.Headers.TryAddWithoutValidation("Cookie", "token=" + token);
+        if (call.Origin is { } origin) request.Headers.Add(HostCall.OriginHeader, Uri.EscapeDataString(origin));
+        using var end = new CancellationTokenSource(limit);
+        try
+        {
+            using var answer = _http.SendAsync(request, end.Token).GetAwaiter().GetResult();
+            using var body = new StreamReader(answer.Content.ReadAsStream(end.Token));
+            return answer.IsSuccessStatusCode
+                ? body.ReadToEnd()
+                : throw Refusal((int)answer.StatusCode, body.ReadToEnd().Trim(), call.Name);
+        }
+        catch (OperationCanceledException)
+        {
+            throw new HostException(
+                $"no answer to '{call.Name}' in {limit.TotalSeconds:0} s; --request-timeout gives it longer", HostLayer.Route);
+        }
+        catch (HttpRequestException error)
+        {
+            throw Failure(error);
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _http.Dispose();
+
+    private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellation)
+    {
+        // A stop may take half an hour; a host that is gone meanwhile is noticed within seconds.
+        const int UserTimeout = 18, SilenceMs = 15_000;
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, optionValue: true);
+            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 3);
+            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, 3);
+            socket.SetRawSocketOption((int)ProtocolType.Tcp, UserTimeout, BitConverter.GetBytes(SilenceMs));
+            await socket.ConnectAsync(context.DnsEndPoint, cancellation).AsTask().WaitAsync(s_connectLimit, cancellation)
+                .ConfigureAwait(false);
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    private bool Accept(X509Certificate certificate)
+    {
+        var shown = HostCertificate.FingerprintOf(certificate);
+        var isKnown = (Fingerprint ?? shown) == shown || (File.Exists(_own?.CertificateFile) && _own.Fingerprint() == shown);
+        (Fingerprint, _stranger) = isKnown ? (shown, null) : (Fingerprint, shown);
+        return isKnown;
+    }
+
+    private HostException Refusal(int status, string body, string call) => status switch
+    {
+        400 or 429 => new(body),
+        401 => new($"Unable to authenticate (HTTP error: 401), try running 'pcs host auth {_host.Name}'", HostLayer.Login),
+        403 => new($"Permission denied (HTTP error: 403): the user of the token may not call '{call}'", HostLayer.Permission),
+        404 => new($"Unsupported command '{call}' (HTTP error: 404): the host runs another version", HostLayer.Version),
+        _ => new($"'{call}' failed (HTTP error: {status}): the host's log says why"),
+    };
+
+    private HostException Failure(HttpRequestException error)
+    {
+        var place = $"{_host.Address} port {_host.Port}";
+        return error.GetBaseException() switch
+        {
+            _ when _stranger is not null => new(
+                $"its certificate is {_stranger}, not the expected {Fingerprint}. If 'mainstay host fingerprint' there shows the new one, "
+                + $"run 'host auth {_host.Name} --force'; if not, somebody else answers",
+                HostLayer.Tls),
+            SocketException { SocketErrorCode: SocketError.HostNotFound or SocketError.TryAgain or SocketError.NoData } =>
+                new($"Unable to resolve '{_host.Address}': put it into DNS or /etc/hosts, or give 'addr=ADDRESS'", HostLayer.Name),
+            SocketException { SocketErrorCode: SocketError.ConnectionRefused } => new(
+                $"Unable to connect to {place}, refused: run 'systemctl enable --now pcsd' or 'mainstay host invite' there",
+                HostLayer.Port),
+            TimeoutException =>
+                new($"Unable to connect to {place}, no answer: the host is off, or a firewall drops TCP {_host.Port}", HostLayer.Route),
+            var cause when error.HttpRequestError == HttpRequestError.SecureConnectionError =>
+                new($"no TLS with {place} ({cause.Message}): another program may have the port", HostLayer.Tls),
+            var cause =>
+                new($"Unable to connect to {place} ({cause.Message}): check that the host is on, the route and firewalls", HostLayer.Route),
+        };
+    }
+}

@@ -1,0 +1,168 @@
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
+using Mainstay.Client;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Hosts.Calls;
+
+/// <summary>Calls that tell the state of the host.</summary>
+public sealed class InspectionCalls(LocalHost host, AgentSettings settings, TimeProvider clock)
+{
+    /// <summary>The version of pcs whose commands and calls are followed.</summary>
+    public const string PcsVersion = "0.12.3";
+
+    /// <summary>The version of Pacemaker that the package stands in for.</summary>
+    public const string PacemakerVersion = "3.0.2";
+
+    /// <summary>
+    /// What the agent serves, in pcsd's words. Those of its task API are left out: automation then uses the command line.
+    /// </summary>
+    public const string Capabilities = "cluster.config.restore-local cluster.destroy corosync.config.get corosync.config.reload "
+        + "corosync.config.set corosync.quorum.device.client corosync.quorum.status node.start-stop-enable-disable pcs.auth.server "
+        + "pcs.automatic-pcs-configs-sync pcs.daemon-ssl-cert.set pcs.permissions sbd-node status.pcmk.local-node";
+
+    private const int LogLines = 20_000;
+
+    internal static JsonObject State(HostService service) =>
+        new() { ["installed"] = service.IsInstalled, ["enabled"] = service.IsEnabled, ["running"] = service.IsRunning };
+
+    internal CallKind[] All() =>
+    [
+        new("check_auth", HostRights.None, _ => new JsonObject { ["success"] = true }),
+        new("capabilities", HostRights.None, _ => new JsonObject { ["pcsd_capabilities"] = Capabilities.Split(' ').ToJson() }),
+        new("check_host", HostRights.Read, _ =>
+            new JsonObject { ["services"] = Services(), ["cluster_configuration_exists"] = IsConfigured() }),
+        new("status", HostRights.Read, call =>
+            call["version"] == "2" ? Status() : throw new HostException("Unsupported version of status requested")),
+        new("pacemaker_node_status", HostRights.Read, _ => NodeState()),
+
+        // Clients know a stopped ring by these words.
+        new("get_quorum_info", HostRights.Read,
+            _ => host.Ring.IsRunning ? host.Tool("corosync-quorumtool", "-p", "-s").Output : "Cannot initialize CMAP service"),
+        new("cluster_status_plaintext", HostRights.Read, call => PlainStatus(call.Data)),
+        new("mainstay_get_facts", HostRights.Full, call => Facts(call.Data.TextsAt("names"))),
+        new("mainstay_get_logs", HostRights.Full,
+            _ => new[] { host.Ring, host.Manager, host.Agent, host.Qdevice }.ToJson(daemon => daemon.Name, daemon => daemon.Log(LogLines))),
+        new("mainstay_probe", HostRights.Full, call =>
+            LinkProbe.Unheard(call.Data.TextAt("own") ?? "", call.Data.TextsAt("peers")).ToJson()),
+    ];
+
+    private static string? WriteProblem(string folder)
+    {
+        const int Room = 256 << 10;
+        var trial = Path.Combine(folder, ".trial-" + Path.GetRandomFileName());
+        try
+        {
+            HostFile.Write(trial, new byte[Room]);
+            HostFile.Delete(trial);
+            return null;
+        }
+        catch (HostException error)
+        {
+            return error.Message.Replace(trial + ".tmp", folder, StringComparison.Ordinal).Replace(trial, folder, StringComparison.Ordinal);
+        }
+    }
+
+    private bool IsConfigured()
+    {
+        try
+        {
+            return host.HasCib || host.Paths.ReadConf() is not null;
+        }
+        catch (HostException)
+        {
+            // A file that cannot be read is still somebody's.
+            return true;
+        }
+    }
+
+    // pcs sets up only hosts that tell the same versions (spec/pcsd-protocol.md section 7).
+    private JsonObject Services()
+    {
+        (string Name, HostService Service, string? Version)[] all =
+        [
+            ("pacemaker", host.Manager, PacemakerVersion), ("corosync", host.Ring, "3.1.7"), ("pcsd", host.Agent, PcsVersion),
+            ("sbd", host.Sbd, null),
+            ("qdevice", host.Qdevice, null), ("pacemaker_remote", new(host.Paths, "pacemaker_remote"), null),
+            ("booth", new(host.Paths, "booth@booth"), null),
+        ];
+        return all.ToJson(one => one.Name, one =>
+        {
+            var state = State(one.Service);
+            state["version"] = settings[$"MAINSTAY_{one.Name.ToUpperInvariant()}_VERSION"] ?? one.Version;
+            return state;
+        });
+    }
+
+    private JsonObject Status()
+    {
+        var (conf, status, services) = (host.Paths.ReadConf(), host.Status(), Services());
+        var node = new JsonObject { ["name"] = status?.Node, ["status"] = status is null ? "offline" : "online", ["services"] = services };
+        foreach (var name in new[] { "corosync", "pacemaker", "pcsd" })
+        {
+            (node[name], node[name + "_enabled"]) = (services.IsTrueAt(name, "running"), services.IsTrueAt(name, "enabled"));
+        }
+
+        return new JsonObject
+        {
+            ["cluster_name"] = conf?.ClusterName ?? "",
+            ["cluster_uuid"] = conf?.Find("totem")?["cluster_uuid"] ?? "",
+            ["known_nodes"] = (conf?.NodeNames ?? []).ToJson(),
+            ["pacemaker_online"] = Names(one => one.Online && !one.Standby),
+            ["pacemaker_standby"] = Names(one => one.Online && one.Standby),
+            ["pacemaker_offline"] = Names(one => !one.Online),
+            ["pcsd_capabilities"] = Capabilities.Split(' ').ToJson(),
+            ["node"] = node,
+        };
+
+        JsonArray Names(Func<NodeStatus, bool> belongs) => (status?.Nodes ?? []).Where(belongs).Select(one => one.Name).ToJson();
+    }
+
+    private JsonObject NodeState()
+    {
+        if (host.Status() is not { } status) return new JsonObject { ["pacemaker_not_running"] = true };
+        var own = status.Nodes.FirstOrDefault(node => node.Name == status.Node) ?? new NodeStatus { Name = status.Node };
+        var hasJoined = status is { Replica: "member", Coordinator: not null };
+        return new JsonObject
+        {
+            ["id"] = $"{own.Id}",
+            ["name"] = own.Name,
+            ["type"] = "member",
+            ["offline"] = !hasJoined,
+            ["online"] = hasJoined,
+            ["pending"] = !hasJoined,
+            ["standby"] = own.Standby,
+            ["maintenance"] = own.Maintenance,
+            ["unclean"] = own.Unclean,
+            ["is_dc"] = status.Coordinator == own.Name,
+            ["sees"] = status.Nodes.Where(node => node.Online).Select(node => node.Name).ToJson(),
+        };
+    }
+
+    private JsonObject PlainStatus(JsonNode? wishes)
+    {
+        List<string> words = ["pcs", "status"];
+        if (wishes.IsTrueAt("verbose")) words.Add("--full");
+        if (wishes.IsTrueAt("hide_inactive_resources")) words.Add("--hide-inactive");
+        var result = host.Tool([.. words]);
+        return new JsonObject
+        {
+            ["status"] = result.Code == 0 ? "success" : "error",
+            ["status_msg"] = result.Code == 0 ? null : result.Error.Trim(),
+            ["report_list"] = new JsonArray(),
+            ["data"] = result.Output,
+        };
+    }
+
+    private JsonObject Facts(IReadOnlyList<string> names) => new()
+    {
+        ["version"] = typeof(InspectionCalls).Assembly.GetName().Version!.ToString(3),
+        ["addresses"] = HostAddresses.Own().Select(address => address.ToString()).ToJson(),
+        ["resolved"] = names.ToJson(name => name, name => HostAddresses.Resolve(name) is [var first, ..] ? first.ToString() : null),
+        ["has_cib"] = host.HasCib,
+        ["has_watchdog"] = File.Exists("/dev/watchdog"),
+        ["key"] = HostFile.Read(host.Paths.RingKey) is { } key ? Convert.ToHexStringLower(SHA256.HashData(key)) : null,
+        ["disk"] = WriteProblem(host.Paths.BesideConf("")) ?? WriteProblem(host.Paths.StateDir) ?? WriteProblem(host.Paths.AgentDir),
+        ["time"] = clock.GetUtcNow().ToUnixTimeSeconds(),
+    };
+}

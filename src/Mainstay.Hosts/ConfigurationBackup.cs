@@ -1,0 +1,99 @@
+using System.Formats.Tar;
+using System.Text;
+using ICSharpCode.SharpZipLib.BZip2;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Hosts;
+
+/// <summary>The archive of <c>config backup</c>: a tar file in bzip2 that pcs reads too (spec/pcsd-protocol.md section 3.3).</summary>
+public static class ConfigurationBackup
+{
+    private const int UnpackedSizeMax = 256 << 20;
+    private const string Identities = "uidgid.d";
+
+    /// <summary>Packs the configuration of a host.</summary>
+    public static byte[] Create(HostPaths paths)
+    {
+        var files = new Dictionary<string, byte[]>(StringComparer.Ordinal) { ["version.txt"] = "1"u8.ToArray() };
+        var identities = Directory.Exists(paths.BesideConf(Identities)) ? Directory.GetFiles(paths.BesideConf(Identities)) : [];
+        foreach (var (name, path, _) in Places(paths, identities))
+        {
+            var newest = name == "cib.xml" ? HostFile.Read(Path.Combine(paths.CibDir, name)) : null;
+            if ((newest ?? HostFile.Read(path)) is { } content) files[name] = content;
+        }
+
+        return Pack(Complete(files, "this host"));
+    }
+
+    /// <summary>Puts an archive's files in place of a stopped host's; those that it had are kept in its state directory.</summary>
+    public static void Restore(LocalHost host, byte[] archive)
+    {
+        var files = Unpack(archive);
+        if (host.Ring.IsRunning || host.Manager.IsRunning) throw new HostException("the cluster is running here: stop it first");
+        if (host.HasCib) host.SetAside();
+        foreach (var (name, path, mode) in Places(host.Paths, files.Keys.Where(name => Path.GetDirectoryName(name) == Identities)))
+        {
+            if (files.TryGetValue(name, out var content)) HostFile.Write(path, content, mode);
+        }
+    }
+
+    /// <summary>Packs any files.</summary>
+    public static byte[] Pack(IEnumerable<KeyValuePair<string, byte[]>> files)
+    {
+        using var archive = new MemoryStream();
+        using (var tar = new TarWriter(new BZip2OutputStream(archive)))
+        {
+            foreach (var (name, content) in files)
+            {
+                tar.WriteEntry(
+                    new GnuTarEntry(TarEntryType.RegularFile, name) { DataStream = new MemoryStream(content), Mode = HostFile.Private });
+            }
+        }
+
+        return archive.ToArray();
+    }
+
+    /// <summary>The files of a backup, by name.</summary>
+    public static IReadOnlyDictionary<string, byte[]> Unpack(byte[] archive)
+    {
+        var files = new Dictionary<string, byte[]>(StringComparer.Ordinal);
+        try
+        {
+            using var tar = new TarReader(new BZip2InputStream(new MemoryStream(archive)));
+            for (long size = 0; tar.GetNextEntry() is { } entry;)
+            {
+                if ((size += entry.Length + 512) > UnpackedSizeMax)
+                {
+                    throw new HostException($"the archive holds more than {UnpackedSizeMax >> 20} MiB");
+                }
+
+                entry.DataStream?.ReadExactly(files[entry.Name] = new byte[entry.Length]);
+            }
+        }
+        catch (Exception error) when (error is not HostException)
+        {
+            throw new HostException($"this is no archive of 'config backup' (tar in bzip2), or a damaged one: {error.Message}");
+        }
+
+        return Encoding.UTF8.GetString(Complete(files, "the archive")["version.txt"]).Trim() is not "1" and var version
+            ? throw new HostException($"the backup has format '{version}'; this version reads format 1")
+            : files;
+    }
+
+    private static Dictionary<string, byte[]> Complete(Dictionary<string, byte[]> files, string source) =>
+        Array.Find(["version.txt", "corosync.conf", "cib.xml"], name => !files.ContainsKey(name)) is { } missing
+            ? throw new HostException($"{source} has no {missing}, which a backup needs")
+            : files;
+
+    // Only these are ever written, whatever names an archive has. The manager takes restored.xml while it has no revision.
+    private static IEnumerable<(string Name, string Path, UnixFileMode Mode)> Places(HostPaths paths, IEnumerable<string> identities) =>
+    [
+        ("cib.xml", Path.Combine(paths.CibDir, "restored.xml"), HostFile.Private),
+        ("corosync_authkey", paths.RingKey, HostFile.Secret),
+        ("pacemaker_authkey", paths.RemoteKey, HostFile.Secret),
+        ("pcs_settings.conf", paths.OfAgent(HostPermissions.FileName), HostFile.Open),
+        .. identities.Select(file => $"{Identities}/{Path.GetFileName(file)}")
+        .Select(name => (name, paths.BesideConf(name), HostFile.Open)),
+        ("corosync.conf", paths.CorosyncConf, HostFile.Open),
+    ];
+}

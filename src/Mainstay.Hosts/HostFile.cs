@@ -1,0 +1,115 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace Mainstay.Hosts;
+
+/// <summary>Files of a host: replaced whole and durably, and every failure names the file.</summary>
+public static class HostFile
+{
+    /// <summary>0400.</summary>
+    public const UnixFileMode Secret = UnixFileMode.UserRead;
+
+    /// <summary>0600.</summary>
+    public const UnixFileMode Private = Secret | UnixFileMode.UserWrite;
+
+    /// <summary>0644.</summary>
+    public const UnixFileMode Open = Private | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+
+    private const int WouldBlock = 11;
+    private static readonly TimeSpan s_lockLimit = TimeSpan.FromSeconds(10);
+
+    /// <summary>The content; null where there is no such file.</summary>
+    public static byte[]? Read(string path) => Guarded("read", path, () => File.Exists(path) ? File.ReadAllBytes(path) : null);
+
+    /// <inheritdoc cref="Read"/>
+    public static string? ReadText(string path) => Guarded("read", path, () => File.Exists(path) ? File.ReadAllText(path) : null);
+
+    /// <summary>A JSON file; null where it is missing or empty.</summary>
+    public static JsonNode? ReadJson(string path) =>
+        Guarded("read", path, () => ReadText(path)?.Trim() is { Length: > 0 } text ? JsonNode.Parse(text) : null);
+
+    /// <summary>Replaces the content. A link stays a link.</summary>
+    public static void Write(string path, byte[] content, UnixFileMode mode = Private) => Guarded("write", path, () =>
+    {
+        var target = Path.GetFullPath(path);
+        if (File.Exists(target)) target = File.ResolveLinkTarget(target, returnFinalTarget: true)?.FullName ?? target;
+        Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+        try
+        {
+            Manager.Storage.DurableFile.Write(target, content);
+        }
+        finally
+        {
+            File.Delete(target + ".tmp");
+        }
+
+        File.SetUnixFileMode(target, mode);
+        return true;
+    });
+
+    /// <inheritdoc cref="Write(string, byte[], UnixFileMode)"/>
+    public static void Write(string path, string text, UnixFileMode mode = Private) => Write(path, Encoding.UTF8.GetBytes(text), mode);
+
+    /// <summary>Removes a file or a folder.</summary>
+    /// <returns>Whether it was there.</returns>
+    public static bool Delete(string path) => Guarded("remove", path, () =>
+    {
+        if (!Path.Exists(path)) return false;
+        if (Directory.Exists(path)) Directory.Delete(path, recursive: true);
+        else File.Delete(path);
+        return true;
+    });
+
+    /// <summary>Changes a JSON file that the tool and the agent may both be at.</summary>
+    public static void Change<T>(string path, T empty, Action<T> change)
+        where T : JsonNode
+    {
+        using var held = Lock(path);
+        var document = ReadJson(path) is { } found ? found as T ?? throw new HostException($"'{path}' is damaged: remove it") : empty;
+        var before = document.ToJsonString();
+        change(document);
+        if (document.ToJsonString() != before) Write(path, document + "\n");
+    }
+
+    /// <summary>Waits for the lock that belongs to a file.</summary>
+    public static IDisposable Lock(string path)
+    {
+        IDisposable? held = null;
+        Waiting.Until(s_lockLimit, () => (held = TryLock(path)) is not null);
+        return held ?? throw new HostException($"'{path}' is being changed by another process: try again");
+    }
+
+    /// <summary>The lock that belongs to a file; null where somebody has it. It ends with its process.</summary>
+    public static IDisposable? TryLock(string path) => Guarded("lock", path, () =>
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        try
+        {
+            var options = new FileStreamOptions
+            {
+                Mode = FileMode.OpenOrCreate,
+                Access = FileAccess.Write,
+                Share = FileShare.None,
+                UnixCreateMode = Private,
+            };
+            return new FileStream(path + ".lock", options);
+        }
+        catch (IOException error) when (error.HResult == WouldBlock)
+        {
+            return null;
+        }
+    });
+
+    private static T Guarded<T>(string verb, string path, Func<T> action)
+    {
+        try
+        {
+            return action();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
+        {
+            throw new HostException($"Unable to {verb} '{path}': {error.Message}");
+        }
+    }
+}

@@ -1,0 +1,155 @@
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+
+namespace Mainstay.Hosts;
+
+/// <summary>A daemon of this host: run by systemd where that has a unit for it, else as a detached process.</summary>
+/// <param name="paths">The host.</param>
+/// <param name="name">The unit; for Mainstay's daemons also the program.</param>
+public sealed partial class HostService(HostPaths paths, string name)
+{
+    private const string Own = "mainstay-";
+    private const int SigKill = 9;
+    private const int SigTerm = 15;
+    private static readonly string[] s_unitFolders =
+        ["/etc/systemd/system", "/run/systemd/system", "/lib/systemd/system", "/usr/lib/systemd/system"];
+    private static readonly TimeSpan s_startLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_stopLimit = TimeSpan.FromMinutes(30);
+
+    /// <summary>The unit.</summary>
+    public string Name => name;
+
+    /// <summary>Whether systemd runs it.</summary>
+    public bool IsUnit => paths.AreUsual && Directory.Exists("/run/systemd/system")
+        && s_unitFolders.Any(folder => File.Exists($"{folder}/{(name.Split('@') is [var template, _] ? template + "@" : name)}.service"));
+
+    /// <summary>Whether it can be started.</summary>
+    public bool IsInstalled => IsUnit || (IsOwn && HostProgram.Find(name) is not null);
+
+    /// <summary>Whether it runs, whoever has started it.</summary>
+    public bool IsRunning => ProcessId is not null || (IsUnit && HostProgram.Run("systemctl", ["is-active", name]).Code == 0);
+
+    /// <summary>Whether it starts at boot; without systemd, when the node agent starts.</summary>
+    public bool IsEnabled => IsUnit ? HostProgram.Run("systemctl", ["is-enabled", name]).Code == 0 : File.Exists(EnabledMark);
+
+    /// <summary>The local socket that one of Mainstay's daemons opens when it is ready.</summary>
+    public string SocketPath => Path.Combine(paths.RunDir, name.Replace(Own, "", StringComparison.Ordinal) + ".sock");
+
+    private bool IsOwn => name.StartsWith(Own, StringComparison.Ordinal);
+
+    private string EnabledMark => paths.OfAgent(name + ".enabled");
+
+    private string PidFile => Path.Combine(paths.RunDir, name + ".pid");
+
+    private string LogFile => Path.Combine(paths.RunDir, name + ".log");
+
+    private int? ProcessId => Listener() ?? (int.TryParse(HostFile.ReadText(PidFile), out var pid) && IsDaemon(pid) ? pid : null);
+
+    /// <summary>Starts it unless it runs, and waits until it answers.</summary>
+    public void Start()
+    {
+        if (!IsInstalled) throw new HostException($"{name} is not installed as a service of this host");
+        if (IsUnit) HostProgram.Require("systemctl", "start", name);
+        else Detach();
+        if (!IsOwn || (Waiting.Until(s_startLimit, () => Listener() is not null || !IsRunning) && IsRunning)) return;
+        throw new HostException($"{name} {(IsRunning ? "does not answer" : "has ended")}: {Log(2).Trim()} "
+            + $"(whole log: {(IsUnit ? "journalctl -u " + name : LogFile)})");
+    }
+
+    /// <summary>Ends it in order, and waits for that.</summary>
+    public void Stop()
+    {
+        if (IsUnit) HostProgram.Require("systemctl", "stop", name);
+        End(SigTerm);
+    }
+
+    /// <summary>Ends it at once. What it has started runs on.</summary>
+    public void Kill()
+    {
+        End(SigKill);
+
+        // Or systemd would start it again.
+        Stop();
+    }
+
+    /// <summary>Says whether it starts at boot.</summary>
+    public void SetEnabled(bool isEnabled)
+    {
+        if (isEnabled == IsEnabled) return;
+        if (IsUnit) HostProgram.Require("systemctl", isEnabled ? "enable" : "disable", name);
+        else if (!isEnabled) HostFile.Delete(EnabledMark);
+        else if (IsInstalled) HostFile.Write(EnabledMark, "");
+        else throw new HostException($"{name} is not installed as a service of this host");
+    }
+
+    /// <summary>The last lines of its log.</summary>
+    public string Log(int lines) => IsUnit
+        ? HostProgram.Run("journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name]).Output
+        : string.Join('\n', File.Exists(LogFile) ? File.ReadLines(LogFile).TakeLast(lines) : []);
+
+    private void Detach()
+    {
+        using var held = HostFile.Lock(PidFile);
+        if (ProcessId is not null) return;
+        Directory.CreateDirectory(paths.StateDir);
+        string[] node = paths.Node is null ? [] : ["--node", paths.Node];
+        string[] options = name is Own + "ring" or Own + "manager"
+            ? ["--config", paths.CorosyncConf, "--state-dir", paths.StateDir, "--run-dir", paths.RunDir, "--foreground", .. node]
+            : [];
+        const string Script = "log=$1; shift; setsid \"$@\" >>\"$log\" 2>&1 </dev/null & echo $!";
+        var pid = HostProgram.Run("sh", ["-c", Script, "sh", LogFile, HostProgram.Find(name)!, .. options], paths)
+            .OrFail($"starting {name}");
+        HostFile.Write(PidFile, pid, HostFile.Open);
+    }
+
+    private void End(int signal)
+    {
+        if (ProcessId is not { } pid) return;
+        if (Signal(pid, signal) != 0 && IsDaemon(pid)) throw new HostException($"{name} (pid {pid}) cannot be stopped by this user");
+        if (!Waiting.Until(s_stopLimit, () => !IsDaemon(pid)))
+        {
+            throw new HostException(
+                $"{name} (pid {pid}) has not ended after {s_stopLimit.TotalMinutes:0} min; 'cluster kill' ends it at once");
+        }
+
+        HostFile.Delete(PidFile);
+    }
+
+    /// <summary>The process behind the socket, as the kernel tells it (SO_PEERCRED).</summary>
+    private int? Listener()
+    {
+        const int SocketLevel = 1, PeerCredentials = 17;
+        if (!File.Exists(SocketPath)) return null;
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified) { Blocking = false };
+        try
+        {
+            socket.Connect(new UnixDomainSocketEndPoint(SocketPath));
+            Span<byte> credentials = stackalloc byte[12];
+            socket.GetRawSocketOption(SocketLevel, PeerCredentials, credentials);
+            return BitConverter.ToInt32(credentials) is > 0 and var pid ? pid : null;
+        }
+        catch (SocketException)
+        {
+            return null;
+        }
+    }
+
+    private bool IsDaemon(int pid)
+    {
+        try
+        {
+            // The line is empty for a moment while a program is loaded, and for good in a process that has ended.
+            return File.ReadAllText($"/proc/{pid}/cmdline") is { Length: > 0 } line
+                ? line.Contains(name, StringComparison.Ordinal)
+                : new FileInfo($"/proc/{pid}/exe").LinkTarget is not null;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "kill")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial int Signal(int process, int signal);
+}

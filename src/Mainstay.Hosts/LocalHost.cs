@@ -1,0 +1,118 @@
+using Mainstay.Client;
+
+namespace Mainstay.Hosts;
+
+/// <summary>The cluster software of this host as a whole: its daemons in their order, and its membership.</summary>
+public sealed class LocalHost(HostPaths paths)
+{
+    /// <summary>Its files.</summary>
+    public HostPaths Paths => paths;
+
+    /// <summary>What pcs calls corosync.</summary>
+    public HostService Ring { get; } = new(paths, "mainstay-ring");
+
+    /// <summary>What pcs calls pacemaker.</summary>
+    public HostService Manager { get; } = new(paths, "mainstay-manager");
+
+    /// <summary>What pcs calls pcsd.</summary>
+    public HostService Agent { get; } = new(paths, "mainstay-node");
+
+    /// <summary>The client of a quorum device.</summary>
+    public HostService Qdevice { get; } = new(paths, "mainstay-qdevice");
+
+    /// <summary>The arbiter of other clusters.</summary>
+    public HostService Qnetd { get; } = new(paths, "mainstay-qnetd");
+
+    /// <summary>The daemon of sbd.</summary>
+    public HostService Sbd { get; } = new(paths, "sbd");
+
+    /// <summary>Whether a manager has stored a configuration here.</summary>
+    public bool HasCib => Directory.Exists(paths.CibDir) && Directory.EnumerateFiles(paths.CibDir).Any();
+
+    /// <summary>Starts ring, quorum device and manager.</summary>
+    public void Start()
+    {
+        if (!File.Exists(paths.CorosyncConf))
+        {
+            throw new HostException(
+                $"cluster is not currently configured on this node: '{paths.CorosyncConf}' does not exist; use 'cluster setup' first");
+        }
+
+        Ring.Start();
+        try
+        {
+            if (UsesDevice) Qdevice.Start();
+        }
+        finally
+        {
+            // A member of the ring without a manager would be fenced.
+            Manager.Start();
+        }
+    }
+
+    /// <summary>Resources move away, then the manager ends, then the ring.</summary>
+    public void Stop()
+    {
+        Manager.Stop();
+        Qdevice.Stop();
+        Ring.Stop();
+    }
+
+    /// <summary>Says whether the cluster starts at boot.</summary>
+    public void SetEnabled(bool isEnabled)
+    {
+        Ring.SetEnabled(isEnabled);
+        Qdevice.SetEnabled(isEnabled && UsesDevice);
+        Manager.SetEnabled(isEnabled);
+    }
+
+    /// <summary>Leaves the cluster for good. A new one must not inherit the state: it would fence the old members.</summary>
+    /// <param name="keepsCopy">The configuration is set aside, not deleted.</param>
+    public void Destroy(bool keepsCopy)
+    {
+        Stop();
+        SetEnabled(isEnabled: false);
+        Sbd.SetEnabled(isEnabled: false);
+        if (keepsCopy && HasCib) SetAside();
+        var state = Directory.Exists(paths.StateDir) && !keepsCopy ? Directory.GetFileSystemEntries(paths.StateDir) : [];
+        string[] gone =
+        [
+            .. state.Where(entry => entry != paths.AgentDir),
+            paths.RingKey, paths.RemoteKey, paths.OfAgent("disaster-recovery"), NssDatabase.OfClient(paths).Folder, paths.CorosyncConf,
+        ];
+
+        // The options that automation has prepared for this cluster; a file with a signature is a Pacemaker's.
+        const string Prepared = "/var/lib/pacemaker/cib/cib.xml";
+        if (paths.AreUsual && !keepsCopy && !File.Exists(Prepared + ".sig")) HostFile.Delete(Prepared);
+        foreach (var path in gone) HostFile.Delete(path);
+    }
+
+    /// <summary>Moves the stored configuration where no manager looks, with copies of the ring's files.</summary>
+    public void SetAside()
+    {
+        var kept = Path.Combine(paths.StateDir, $"earlier-{DateTimeOffset.Now:yyyyMMdd-HHmmss.fff}");
+        Directory.Move(paths.CibDir, kept);
+        foreach (var file in new[] { paths.CorosyncConf, paths.RingKey }.Where(File.Exists))
+        {
+            File.Copy(file, Path.Combine(kept, Path.GetFileName(file)));
+        }
+    }
+
+    /// <summary>Runs one of Mainstay's tools on this host.</summary>
+    public HostProgram Tool(params string[] words) => HostProgram.Run("mainstay", words, paths);
+
+    /// <summary>What the manager says; null where none answers.</summary>
+    public ManagerStatus? Status()
+    {
+        try
+        {
+            return new ManagerClient(paths.ManagerSocket).GetStatusAsync().GetAwaiter().GetResult();
+        }
+        catch (ManagerException)
+        {
+            return null;
+        }
+    }
+
+    private bool UsesDevice => Qdevice.IsInstalled && paths.ReadConf()?.Device?["model"] == "net";
+}

@@ -1,0 +1,71 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json.Nodes;
+
+namespace Mainstay.Hosts.Trust;
+
+/// <summary>The tokens and invitations that this host has given out.</summary>
+public sealed class IssuedTokens(HostPaths paths, TimeProvider clock)
+{
+    private string Tokens => paths.OfAgent("pcs_users.conf");
+
+    private string Invitations => paths.OfAgent("invitations");
+
+    /// <summary>A new token of a user, or the given one.</summary>
+    public string Issue(string user, string? token = null)
+    {
+        token ??= NewSecret();
+        JsonNode entry = new JsonObject
+        {
+            ["creation_date"] = $"{clock.GetUtcNow():yyyy-MM-dd HH:mm:ss} +0000",
+            ["token"] = token,
+            ["username"] = user,
+        };
+        HostFile.Change(Tokens, new JsonArray(), all => all.Add(entry));
+        return token;
+    }
+
+    /// <summary>Whose a token is; null for an unknown one.</summary>
+    public string? UserOf(string? token) => string.IsNullOrEmpty(token) ? null
+        : HostFile.ReadJson(Tokens).ItemsAt().FirstOrDefault(entry => CryptographicOperations.FixedTimeEquals(
+            Encoding.UTF8.GetBytes(entry.TextAt("token") ?? ""), Encoding.UTF8.GetBytes(token))).TextAt("username");
+
+    /// <summary>Withdraws tokens; none named: all, and all invitations.</summary>
+    public void Revoke(IReadOnlyCollection<string> tokens)
+    {
+        HostFile.Change(
+            Tokens, new JsonArray(), all => all.RemoveAll(entry => tokens.Count == 0 || tokens.Contains(entry.TextAt("token"), StringComparer.Ordinal)));
+        if (tokens.Count == 0) HostFile.Delete(Invitations);
+    }
+
+    /// <summary>A secret that can be exchanged for a token once, until its end. Only its digest is stored.</summary>
+    public string Invite(TimeSpan lifetime)
+    {
+        var secret = NewSecret();
+        ChangeInvitations(open => open[Digest(secret)] = (clock.GetUtcNow() + lifetime).ToUnixTimeSeconds());
+        return secret;
+    }
+
+    /// <summary>Uses an invitation up.</summary>
+    /// <returns>Whether it was good.</returns>
+    public bool Redeem(string secret)
+    {
+        var wasOpen = false;
+        ChangeInvitations(open => wasOpen = open.Remove(Digest(secret)));
+        return wasOpen;
+    }
+
+    private static string NewSecret() => RandomNumberGenerator.GetHexString(40, lowercase: true);
+
+    private static string Digest(string secret) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
+
+    private void ChangeInvitations(Action<JsonObject> change) => HostFile.Change(Invitations, new JsonObject(), open =>
+    {
+        foreach (var (digest, _) in open.Where(one => one.Value.NumberAt() <= clock.GetUtcNow().ToUnixTimeSeconds()).ToList())
+        {
+            open.Remove(digest);
+        }
+
+        change(open);
+    });
+}

@@ -1,0 +1,111 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Calls;
+using Mainstay.Hosts.Trust;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Microsoft.Extensions.Hosting;
+
+namespace Mainstay.Node;
+
+/// <summary>The listener: TLS for other hosts, and a local socket that only tells that the agent is up.</summary>
+internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccounts accounts, TimeProvider clock, TextWriter log)
+    : IAsyncDisposable
+{
+    private const int ConnectionsMax = 1000;
+    private readonly HostCertificate _certificate = new(host.Paths);
+    private readonly Lock _gate = new();
+    private (string? Text, SslStreamCertificateContext Context) _served;
+    private WebApplication? _application;
+    private IDisposable? _alone;
+    private ListenOptions? _listener;
+
+    /// <summary>The port that it has got.</summary>
+    public int Port => _listener!.IPEndPoint!.Port;
+
+    /// <summary>Begins to listen.</summary>
+    public async Task StartAsync()
+    {
+        _alone = HostFile.TryLock(host.Agent.SocketPath) ?? throw new HostException("another node agent runs on this host");
+        HostFile.Delete(host.Agent.SocketPath);
+        var fingerprint = _certificate.Fingerprint();
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(Configure);
+        _application = builder.Build();
+        _application.Run(new NodeRoutes(host, new CallTable(host, settings, clock), accounts, clock, log).HandleAsync);
+        try
+        {
+            await _application.StartAsync();
+        }
+        catch (Exception error) when (error is IOException or SocketException)
+        {
+            throw new HostException($"cannot listen on port {settings.Port}: {error.Message} Is a pcsd running?");
+        }
+
+        await log.WriteLineAsync($"listening on port {Port} with the certificate {fingerprint}");
+    }
+
+    /// <summary>Ends with SIGTERM or SIGINT.</summary>
+    public Task WaitForSignalAsync() => _application!.WaitForShutdownAsync();
+
+    /// <inheritdoc/>
+    public async ValueTask DisposeAsync()
+    {
+        if (_application is not null) await _application.DisposeAsync();
+        _alone?.Dispose();
+    }
+
+    private void Configure(KestrelServerOptions options)
+    {
+        options.AddServerHeader = false;
+        options.Limits.MaxConcurrentConnections = ConnectionsMax;
+        foreach (var name in settings.Addresses)
+        {
+            var address = HostAddresses.Resolve(name) is [var first, ..]
+                ? first
+                : throw new HostException($"PCSD_BIND_ADDR: '{name}' does not resolve");
+            options.Listen(address, settings.Port, Secure);
+        }
+
+        if (settings.Addresses.Count == 0) options.ListenAnyIP(settings.Port, Secure);
+        options.ListenUnixSocket(host.Agent.SocketPath, listen => listen.Use(_ => _ => Task.CompletedTask));
+    }
+
+    private void Secure(ListenOptions listen)
+    {
+        _listener = listen;
+        listen.Protocols = HttpProtocols.Http1;
+        listen.UseHttps(new TlsHandshakeCallbackOptions
+        {
+            OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions { ServerCertificateContext = Current() }),
+        });
+    }
+
+    /// <summary>New files count from the next connection; while they are no pair, the last good one does.</summary>
+    private SslStreamCertificateContext Current()
+    {
+        lock (_gate)
+        {
+            try
+            {
+                if (HostFile.ReadText(_certificate.CertificateFile) is { } text && text != _served.Text)
+                {
+                    var chain = new X509Certificate2Collection();
+                    chain.ImportFromPem(text);
+                    _served = (text, SslStreamCertificateContext.Create(_certificate.Load(), chain, offline: true));
+                }
+            }
+            catch (Exception error) when (error is HostException or CryptographicException)
+            {
+                log.WriteLine(error.Message);
+            }
+
+            return _served.Context;
+        }
+    }
+}

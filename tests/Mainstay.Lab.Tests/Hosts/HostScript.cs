@@ -1,0 +1,88 @@
+using System.Text.RegularExpressions;
+using Mainstay.Lab.Tests.Harness;
+using Mainstay.Lab.Tests.Package;
+using Mainstay.Testing;
+
+namespace Mainstay.Lab.Tests.Hosts;
+
+/// <summary>
+/// Plays what an administrator types, from a file in <c>Scripts</c>. Its lines:
+/// <code>
+/// up 3 --links 2            hosts with systemd and the reference's packages
+/// install n1,n2             Mainstay's package takes their place
+/// lab poweroff n3           a command of the lab
+/// play FILE                 the lines of another file
+/// n1: COMMAND               has to succeed; $SHARE is a folder that all hosts see
+/// n1 exits 1: COMMAND       has to end with that code
+/// n1 until: COMMAND         is repeated until it succeeds
+///   ~ PATTERN, !~ PATTERN   what the command before has, or has not, printed
+/// </code>
+/// </summary>
+internal sealed class HostScript : IDisposable
+{
+    private readonly DirectoryInfo _share = Directory.CreateDirectory(
+        Path.Combine(AppContext.BaseDirectory, "share-" + Path.GetRandomFileName()));
+    private PackagedHosts? _hosts;
+    private string _printed = "";
+
+    private static string Folder => Path.Combine(Repository.Root, "tests", "Mainstay.Lab.Tests", "Hosts", "Scripts");
+
+    /// <summary>The scripts with, or without, programs of the reference; MAINSTAY_SCRIPTS narrows them by a pattern.</summary>
+    public static TheoryData<string> Names(bool withReference) =>
+        [.. Directory.GetFiles(Folder, Environment.GetEnvironmentVariable("MAINSTAY_SCRIPTS") ?? "*.txt")
+            .Select(file => Path.GetFileName(file)).Where(name => name.StartsWith("real-", StringComparison.Ordinal) == withReference)];
+
+    public static async Task RunAsync(string name)
+    {
+        LabCluster.SkipWhereImpossible("pcsd", "certutil", "nft", "xmllint");
+        using var script = new HostScript();
+        await script.PlayFileAsync(name);
+    }
+
+    public Task PlayFileAsync(string name) => PlayAsync(File.ReadAllText(Path.Combine(Folder, name)).Replace("\\\n", "").Split('\n'));
+
+    public async Task PlayAsync(params IEnumerable<string> lines)
+    {
+        foreach (var line in lines.Select(line => line.Trim()).Where(line => line is [not '#', ..]))
+        {
+            TestContext.Current.TestOutputHelper?.WriteLine($"{DateTime.UtcNow:mm:ss.f} {line}");
+            switch (line.Split(' '))
+            {
+                case ["up", var count, .. var options]: _hosts = PackagedHosts.BeforeInstallation(int.Parse(count), options); break;
+                case ["install", var nodes]:
+                    _hosts!.Run($"{PackagedHosts.RemoveReference}; dpkg --install {PackagedHosts.Package}", nodes);
+                    break;
+                case ["lab", .. var words]: _printed = _hosts!.Lab.Lab(words); break;
+                case ["play", var name]: await PlayFileAsync(name); break;
+                case [("~" or "!~") and var sign, ..]:
+                    Assert.True(
+                        Regex.IsMatch(_printed, line[(sign.Length + 1)..], RegexOptions.Multiline) == (sign == "~"), $"{line}\n{_printed}");
+                    break;
+                default: await TypeAsync(line); break;
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        _hosts?.Dispose();
+        _share.Delete(recursive: true);
+    }
+
+    private async Task TypeAsync(string line)
+    {
+        var parts = line.Split(": ", 2);
+        var (head, command) = (parts[0].Split(' '), $"cd /var/tmp; export SHARE={_share.FullName}; {parts[1]}");
+        if (head is [_, "until"])
+        {
+            await _hosts!.UntilAsync(command, head[0]);
+            return;
+        }
+
+        var result = _hosts!.Lab.Try(head[0], "sh", "-ec", "exec 2>&1 </dev/null; " + command);
+        _printed = result.Output + result.Error;
+        if (result.ExitCode == (head is [_, "exits", var code] ? int.Parse(code) : 0)) return;
+        Assert.Fail(
+            $"{line}\nexit code {result.ExitCode}\n{_printed}\n{_hosts.Lab.Try(head[0], "journalctl", "-n", "20", "-o", "cat").Output}");
+    }
+}
