@@ -95,7 +95,9 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
         if (user != HostPermissions.Superuser)
         {
             var groups = accounts.GroupsOf(user);
-            return groups.Contains(HostPermissions.Group, StringComparer.Ordinal) ? (user, HostPermissions.Of(host.Paths, user, groups)) : null;
+            return groups.Contains(HostPermissions.Group, StringComparer.Ordinal)
+                ? (user, HostPermissions.Of(host.Paths, user, groups))
+                : null;
         }
 
         user = Cookie(context, "CIB_user") ?? user;
@@ -127,7 +129,8 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
 
         // The C library would read a name only up to a NUL.
         var isPlain = !(user + password).Contains('\0', StringComparison.Ordinal);
-        return isPlain && accounts.IsPassword(user, password) && accounts.GroupsOf(user).Contains(HostPermissions.Group, StringComparer.Ordinal)
+        return isPlain && accounts.IsPassword(user, password)
+            && accounts.GroupsOf(user).Contains(HostPermissions.Group, StringComparer.Ordinal)
             ? _tokens.Issue(user)
             : null;
     }

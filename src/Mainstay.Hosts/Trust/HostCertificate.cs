@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Mainstay.Ring.Core.Configuration;
 
 namespace Mainstay.Hosts.Trust;
 

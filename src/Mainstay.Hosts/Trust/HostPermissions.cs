@@ -40,9 +40,15 @@ public static class HostPermissions
     public static HostRights Of(HostPaths paths, string user, IReadOnlyCollection<string> groups)
     {
         if (user == Superuser) return HostRights.Full;
-        if (!File.Exists(paths.OfAgent(FileName))) return groups.Contains(Group, StringComparer.Ordinal) ? HostRights.Write | HostRights.Grant : HostRights.None;
+        if (!File.Exists(paths.OfAgent(FileName)))
+        {
+            return groups.Contains(Group, StringComparer.Ordinal) ? HostRights.Write | HostRights.Grant : HostRights.None;
+        }
+
         return Entries(HostFile.ReadJson(paths.OfAgent(FileName)))
-            .Where(entry => entry.Type == "user" ? entry.Name == user : entry.Type == "group" && groups.Contains(entry.Name, StringComparer.Ordinal))
+            .Where(entry => entry.Type == "user"
+                ? entry.Name == user
+                : entry.Type == "group" && groups.Contains(entry.Name, StringComparer.Ordinal))
             .Aggregate(HostRights.None, (sum, entry) => sum | entry.Rights);
     }
 

@@ -34,7 +34,8 @@ public sealed class IssuedTokens(HostPaths paths, TimeProvider clock)
     public void Revoke(IReadOnlyCollection<string> tokens)
     {
         HostFile.Change(
-            Tokens, new JsonArray(), all => all.RemoveAll(entry => tokens.Count == 0 || tokens.Contains(entry.TextAt("token"), StringComparer.Ordinal)));
+            Tokens, new JsonArray(),
+                all => all.RemoveAll(entry => tokens.Count == 0 || tokens.Contains(entry.TextAt("token"), StringComparer.Ordinal)));
         if (tokens.Count == 0) HostFile.Delete(Invitations);
     }
 

@@ -125,7 +125,11 @@ internal static class ClusterNodes
     {
         if (args is not [var name]) throw new UsageFailure();
         session.RequireLive();
-        if (session.Peers.Members.Contains(name, StringComparer.Ordinal)) session.Overridable($"node '{name}' is still in the cluster: use 'cluster node remove'");
+        if (session.Peers.Members.Contains(name, StringComparer.Ordinal))
+        {
+            session.Overridable($"node '{name}' is still in the cluster: use 'cluster node remove'");
+        }
+
         if (CibTree.Nodes(session.Cib).Any(node => node.Text("uname") == name)) Forget(session, [session.Paths.Name], args);
         return 0;
     }
@@ -180,7 +184,8 @@ internal static class ClusterNodes
     // Forgetting a node that may still run services would start them a second time.
     private static void RequireSafelyDown(PcsSession session, IEnumerable<string> names)
     {
-        foreach (var node in session.Peers.Local.Status()?.Nodes.Where(node => node.Unclean && names.Contains(node.Name, StringComparer.Ordinal)) ?? [])
+        foreach (var node in session.Peers.Local.Status()?.Nodes
+            .Where(node => node.Unclean && names.Contains(node.Name, StringComparer.Ordinal)) ?? [])
         {
             session.Overridable(
                 $"{node.Name} was lost and has not been fenced: make sure that it is off, then 'stonith confirm {node.Name}'");

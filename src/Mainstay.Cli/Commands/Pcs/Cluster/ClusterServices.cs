@@ -101,12 +101,12 @@ internal static class ClusterServices
 
     private static IReadOnlyList<string> Chosen(PcsSession session, IReadOnlyList<string> nodes) =>
         (session.Options.Has("all"), nodes.Count) switch
-    {
-        (true, > 0) => throw new CommandFailure("Cannot specify both --all and a list of nodes."),
-        (true, _) => session.Paths.ReadConf()?.NodeNames is { Count: > 0 } members ? members : [session.Paths.Name],
-        (_, > 0) => nodes,
-        _ => [session.Paths.Name],
-    };
+        {
+            (true, > 0) => throw new CommandFailure("Cannot specify both --all and a list of nodes."),
+            (true, _) => session.Paths.ReadConf()?.NodeNames is { Count: > 0 } members ? members : [session.Paths.Name],
+            (_, > 0) => nodes,
+            _ => [session.Paths.Name],
+        };
 
     private static List<PeerAnswer<string>> Do(PcsSession session, IReadOnlyList<string> nodes, HostCall call, string done)
     {

@@ -190,7 +190,8 @@ internal sealed class Checkup
                 Json.Object(("own", ends[name]), ("peers", ends.Values.Where(end => end != ends[name]).ToJson())))).TextsAt());
         foreach (var answer in answers)
         {
-            var silent = answers.Where(peer => peer.Failure is null && answer.Value?.Contains(ends[peer.Name], StringComparer.Ordinal) == true)
+            var silent = answers
+                .Where(peer => peer.Failure is null && answer.Value?.Contains(ends[peer.Name], StringComparer.Ordinal) == true)
                 .Select(peer => peer.Name).ToList();
             if (answer.Failure is { } failure) Add(answer.Name, "port", failure.Message);
             if (silent.Count == 0) continue;

@@ -27,7 +27,8 @@ internal static class HostCommands
         var isGood = Peers.Each(peers.Members, name => peers.CallAgent(name, HostCall.Of("check_auth")))
             .ToLookup(one => one.Failure is null, one => one.Name);
         session.Print(isGood[true].Select(name => $"{name}: Already authorized"));
-        LogIn(session, [.. session.Paths.ReadConf()!.Nodes.Where(node => isGood[false].Contains(node.NodeName, StringComparer.Ordinal)).Select(node =>
+        LogIn(session, [.. session.Paths.ReadConf()!.Nodes.Where(node => isGood[false].Contains(node.NodeName, StringComparer.Ordinal))
+            .Select(node =>
             (peers.Known.Find(node.NodeName)
                 ?? new KnownHost(node.NodeName, node["ring0_addr"] ?? node.NodeName)) with { Fingerprint = null })]);
         peers.Introduce(peers.Members, peers.Members);

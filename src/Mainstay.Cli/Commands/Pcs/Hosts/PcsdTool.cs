@@ -8,7 +8,11 @@ internal sealed class PcsdTool(Toolbox toolbox) : ITool
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
-        if (!args.Contains("--version", StringComparer.Ordinal)) return new PcsTool(toolbox).Run(context.WithName("mainstay"), ["pcsd", .. args]);
+        if (!args.Contains("--version", StringComparer.Ordinal))
+        {
+            return new PcsTool(toolbox).Run(context.WithName("mainstay"), ["pcsd", .. args]);
+        }
+
         context.Out.WriteLine(InspectionCalls.PcsVersion);
         if (args.Contains("--full", StringComparer.Ordinal)) context.Out.WriteLine(InspectionCalls.Capabilities);
         return 0;

@@ -20,7 +20,8 @@ internal sealed record QuorumReport(int Spare, Dictionary<string, int> Votes, in
                 case ["Total", "votes:", var text] when int.TryParse(text, out var number): total = number; break;
                 case ["Quorum:", var text, ..] when int.TryParse(text, out var number): needed = number; break;
                 case [[>= '1' and <= '9', ..], var text, _, var name, ..]
-                    when int.TryParse(text, out var number): votes[name] = number; break;
+                    when int.TryParse(text, out var number):
+                    votes[name] = number; break;
             }
         }
 

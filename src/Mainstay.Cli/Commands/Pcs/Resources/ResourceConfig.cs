@@ -47,7 +47,8 @@ internal static class ResourceConfig
             session.Warn($"Unable to find resource '{id}'{Suggestion.For(id, all.Select(resource => resource.Id()))}");
         }
 
-        var named = all.FindAll(resource => ids.Contains(resource.Id(), StringComparer.Ordinal) && !resource.Ancestors().Any(outer => ids.Contains(outer.Id(), StringComparer.Ordinal)));
+        var named = all.FindAll(resource => ids.Contains(resource.Id(), StringComparer.Ordinal)
+            && !resource.Ancestors().Any(outer => ids.Contains(outer.Id(), StringComparer.Ordinal)));
         return named.Count > 0 ? named : throw new CommandFailure("No resource found");
     }
 

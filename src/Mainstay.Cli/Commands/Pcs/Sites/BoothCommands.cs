@@ -4,7 +4,6 @@ using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Commands.Pcs.Status;
 using Mainstay.Hosts;
-using Mainstay.Manager.Core;
 
 namespace Mainstay.Cli.Commands.Pcs.Sites;
 

@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Hosts;
-using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Sites;
 
@@ -54,7 +53,9 @@ internal static class RecoverySites
 
         string Send(string node)
         {
-            var (role, theirs, nodes) = own.Contains(node, StringComparer.Ordinal) ? ("PRIMARY", "RECOVERY", other) : ("RECOVERY", "PRIMARY", own);
+            var (role, theirs, nodes) = own.Contains(node, StringComparer.Ordinal)
+                ? ("PRIMARY", "RECOVERY", other)
+                : ("RECOVERY", "PRIMARY", own);
             var site = Json.Object(("role", theirs), ("nodes", Json.Array(nodes.Select(name => Json.Object(("name", name))))));
             return peers.Put(
                 node, FileType,
