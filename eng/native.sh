@@ -21,7 +21,7 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
     mkdir -p "$tree"
     touch "$tree/begun"
     cp -a --parents "${sources[@]}" "$tree/"
-    for project in Ring Manager Node Cli Simulator; do
+    for project in Ring Manager Node Qdevice Cli Simulator; do
         # Half of a tool's time went into placing its type tables. At a fixed address the linker does that; daemons keep a random one.
         fixed=()
         [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
@@ -40,9 +40,9 @@ if [ -z "$folder" ]; then
     done <src/Mainstay.Cli/native-tools.txt
 fi
 mkdir -p "$folder"
-for program in mainstay mainstay-ring mainstay-manager mainstay-node mainstay-sim; do
+for program in mainstay mainstay-{ring,manager,node,qdevice,qnetd,sim}; do
     # In one step: somebody may be running the old one.
-    cp "$tree/out/$program" "$folder/.$program.new"
+    cp "$tree/out/${program/qnetd/qdevice}" "$folder/.$program.new"
     mv "$folder/.$program.new" "$folder/$program"
 done
 [ "$folder" != "$PWD/artifacts/bin" ] || touch "$folder/.native" "$folder/.built"

@@ -16,18 +16,19 @@ mkdir -p "$root/usr/sbin" "$man"
 
 bash eng/native.sh "$lib"
 install -m 755 packaging/systemd/stop-manager "$lib/"
-for program in mainstay mainstay-ring mainstay-manager mainstay-node; do
+for program in mainstay mainstay-{ring,manager,node,qdevice,qnetd}; do
     ln -s "../lib/mainstay/$program" "$root/usr/sbin/$program"
     gzip -9n <"packaging/man/$program.8" >"$man/$program.8.gz"
 done
 while read -r tool; do
     [ -n "$tool" ] || continue
     ln -s ../lib/mainstay/mainstay "$root/usr/sbin/$tool"
-    ln -s mainstay.8.gz "$man/$tool.8.gz"
+    # The package corosync-qnetd may stay beside this one, and has those pages.
+    [[ $tool = corosync-qnetd-* ]] || ln -s mainstay.8.gz "$man/$tool.8.gz"
 done < <(cat src/Mainstay.Cli/native-tools.txt; echo pacemakerd)
 install -D -m 644 -t "$root/lib/systemd/system" packaging/systemd/*.service
 # Automation knows the services by these names.
-for pair in corosync:ring pacemaker:manager pcsd:node; do
+for pair in corosync:ring pacemaker:manager pcsd:node corosync-qdevice:qdevice; do
     ln -s "mainstay-${pair#*:}.service" "$root/lib/systemd/system/${pair%:*}.service"
 done
 install -D -m 644 packaging/default/mainstay "$root/etc/default/mainstay"

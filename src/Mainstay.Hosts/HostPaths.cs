@@ -20,6 +20,9 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
     /// <summary>Tokens, known hosts and the certificate: pcsd's folder and formats, so either can take over from the other.</summary>
     public string AgentDir => AreUsual ? "/var/lib/pcsd" : Path.Combine(StateDir, "node");
 
+    /// <summary>What an arbiter remembers. It is about other clusters, so it outlives this host's own.</summary>
+    public string ArbiterDir => Path.Combine(StateDir, "qnetd");
+
     /// <summary>The key of the ring.</summary>
     public string RingKey => BesideConf("authkey");
 

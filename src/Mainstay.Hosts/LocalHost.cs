@@ -77,7 +77,7 @@ public sealed class LocalHost(HostPaths paths)
         var state = Directory.Exists(paths.StateDir) && !keepsCopy ? Directory.GetFileSystemEntries(paths.StateDir) : [];
         string[] gone =
         [
-            .. state.Where(entry => entry != paths.AgentDir),
+            .. state.Where(entry => entry != paths.AgentDir && entry != paths.ArbiterDir),
             paths.RingKey, paths.RemoteKey, paths.OfAgent("disaster-recovery"), NssDatabase.OfClient(paths).Folder, paths.CorosyncConf,
         ];
 

@@ -16,6 +16,9 @@ public sealed record NssDatabase(string Folder, string Nickname)
     /// <summary>Whether it has been made.</summary>
     public bool Exists => File.Exists(In("cert9.db")) || File.Exists(In("cert8.db"));
 
+    /// <summary>Whether it has a certificate of its own.</summary>
+    public bool HasOwn => CertUtil(["-L"]).Contains(Nickname, StringComparison.Ordinal);
+
     /// <summary>The certificate of the authority, as a file to hand out.</summary>
     public string AuthorityFile => In("qnetd-cacert.crt");
 

@@ -24,8 +24,11 @@ public sealed class ProjectReferenceTests
         ],
         ["Mainstay.Hosts"] = ["Mainstay.Client", "Mainstay.Ring.Core"],
         ["Mainstay.Node"] = ["Mainstay.Hosts"],
+        ["Mainstay.Qnetd"] = [],
+        ["Mainstay.Qdevice"] = ["Mainstay.Qnetd", "Mainstay.Hosts", "Mainstay.Ring.Client"],
         ["Mainstay.Simulator"] =
         [
+            "Mainstay.Qnetd",
             "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
         ],
         ["Mainstay.Cli"] =
@@ -37,6 +40,7 @@ public sealed class ProjectReferenceTests
 
     private static readonly string[] Cores =
     [
+        "Mainstay.Qnetd",
         "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
     ];
 

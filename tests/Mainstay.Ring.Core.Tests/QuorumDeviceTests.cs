@@ -32,6 +32,24 @@ public sealed class QuorumDeviceTests
     }
 
     [Fact]
+    public void A_vote_ends_at_once_and_an_older_message_does_not_bring_it_back()
+    {
+        var ring = Formed();
+        ring.Isolate(2);
+        ring.RunUntilFormed(1);
+        Poll(ring, 1, castsVote: true);
+        ring.Run(200);
+        Assert.True(ring[1].Quorum.IsQuorate);
+        Poll(ring, 1, castsVote: false);
+        Assert.False(ring[1].Quorum.IsQuorate);
+        ring.QuorumChanges(1).Clear();
+        Poll(ring, 1, castsVote: true);
+        Poll(ring, 1, castsVote: false);
+        ring.Run(200);
+        Assert.DoesNotContain("1 quorate 2/3", ring.QuorumChanges(1));
+    }
+
+    [Fact]
     public void Synchronisation_waits_for_the_device_and_goes_on_without_it_after_its_timeout()
     {
         var ring = Formed();

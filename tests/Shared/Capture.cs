@@ -9,11 +9,17 @@ internal sealed record CapturedDatagram(double Time, IPAddress Source, int Sourc
 /// <summary>Reads classic pcap files (Ethernet, IPv4 and IPv6, fragments put together): just what the golden captures need.</summary>
 internal static class Capture
 {
+    private const int Tcp = 6;
     private const int Udp = 17;
     private const int Ipv6Fragment = 44;
 
     /// <summary>All UDP datagrams, in capture order.</summary>
-    public static List<CapturedDatagram> ReadUdp(string path)
+    public static List<CapturedDatagram> ReadUdp(string path) => Read(path, Udp);
+
+    /// <summary>All TCP segments that carry data; one without any stands for a FIN.</summary>
+    public static List<CapturedDatagram> ReadTcp(string path) => Read(path, Tcp);
+
+    private static List<CapturedDatagram> Read(string path, int protocol)
     {
         var file = File.ReadAllBytes(path);
         Assert.Equal(0xA1B2C3D4u, BinaryPrimitives.ReadUInt32LittleEndian(file));
@@ -29,7 +35,7 @@ internal static class Capture
             offset += 16 + length;
             first ??= time;
             var type = BinaryPrimitives.ReadUInt16BigEndian(frame[12..]);
-            if (type is 0x0800 or 0x86DD && Decode(frame[14..], type == 0x0800, time - first.Value, fragments) is { } datagram)
+            if (type is 0x0800 or 0x86DD && Decode(frame[14..], type == 0x0800, protocol, time - first.Value, fragments) is { } datagram)
             {
                 datagrams.Add(datagram);
             }
@@ -39,7 +45,7 @@ internal static class Capture
     }
 
     private static CapturedDatagram? Decode(
-        ReadOnlySpan<byte> packet, bool isIpv4, double time, Dictionary<string, SortedDictionary<int, byte[]>> fragments)
+        ReadOnlySpan<byte> packet, bool isIpv4, int wanted, double time, Dictionary<string, SortedDictionary<int, byte[]>> fragments)
     {
         IPAddress source, target;
         int protocol, place = 0;
@@ -69,7 +75,7 @@ internal static class Capture
             }
         }
 
-        if (protocol != Udp)
+        if (protocol != wanted)
         {
             return null;
         }
@@ -94,12 +100,14 @@ internal static class Capture
             body = whole;
         }
 
+        var payload = body[(protocol == Udp ? 8 : (body[12] >> 4) * 4)..];
+        if (protocol == Tcp && payload.IsEmpty && (body[13] & 1) == 0) return null;
         return new CapturedDatagram(
             time,
             source,
             BinaryPrimitives.ReadUInt16BigEndian(body),
             target,
             BinaryPrimitives.ReadUInt16BigEndian(body[2..]),
-            body[8..].ToArray());
+            payload.ToArray());
     }
 }

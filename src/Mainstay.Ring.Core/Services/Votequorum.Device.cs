@@ -143,7 +143,11 @@ internal sealed partial class Votequorum
     private void SetDeviceFlags(VoteFlags flags)
     {
         if (flags == _self.Flags) return;
+        var losesVote = (_self.Flags & ~flags).HasFlag(VoteFlags.DeviceCastsVote);
         _self.Flags = flags;
+
+        // The arbiter may give the vote to another side before our message has come round.
+        if (losesVote) Recalculate(false, false);
         SendNodeInfo();
     }
 

@@ -24,7 +24,9 @@ internal sealed partial class Votequorum
         var before = (node.Votes, node.Expected, node.Flags, node.State);
         var allowDecrease = false;
         var byNodes = false;
-        node.Flags = info.Flags;
+
+        // Our own message may be older than the device's last word, and must not bring back a vote that is gone.
+        node.Flags = node == _self ? (info.Flags & ~DeviceFlags) | (node.Flags & DeviceFlags) : info.Flags;
         node.Votes = info.Votes;
         node.State = VoteNodeState.Member;
         if (info.Flags.HasFlag(VoteFlags.Leaving))

@@ -26,7 +26,7 @@ internal static class ArbiterCommands
     }
 
     private static string Ask(PcsSession session, params string[] words) =>
-        HostProgram.Run(Tool, words, session.Paths).OrFail("Asking the arbiter");
+        session.Peers.Local.Tool([Tool, .. words]).OrFail("Asking the arbiter");
 
     private static int SetUp(PcsSession session, IReadOnlyList<string> args)
     {
@@ -56,7 +56,9 @@ internal static class ArbiterCommands
         if (verb == "kill") daemon.Kill();
         if (verb is "stop" or "destroy") daemon.Stop();
         if (verb is "enable" or "disable" or "destroy") daemon.SetEnabled(verb == "enable");
-        if (verb == "destroy") HostFile.Delete(NssDatabase.OfArbiter(session.Paths).Folder);
+        if (verb != "destroy") return 0;
+        HostFile.Delete(NssDatabase.OfArbiter(session.Paths).Folder);
+        HostFile.Delete(session.Paths.ArbiterDir);
         return 0;
     }
 

@@ -44,10 +44,15 @@ internal static class QuorumDevice
             return change.Commit();
         }
 
-        CheckArbiter(session, change.Conf);
+        var answers = CheckArbiter(session, change.Conf);
         Certify(session, change);
         change.Commit();
-        return Tell(session, change, "qdevice_client_enable", "qdevice_client_start");
+        Tell(session, change, "qdevice_client_enable", "qdevice_client_start");
+        if (!answers) return 0;
+        var hasVote = Waiting.Until(TimeSpan.FromSeconds(20), () =>
+            !Peers.Each(change.Members, name => QuorumReport.Ask(session.Peers, name)).Exists(seen => seen.Value is { DeviceVotes: 0 }));
+        if (!hasVote) session.Warn("the device is configured, but does not vote on all nodes yet: 'quorum device status' there says why");
+        return 0;
     }
 
     /// <summary><c>quorum device update</c>.</summary>
@@ -92,7 +97,7 @@ internal static class QuorumDevice
     public static int Status(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 0) throw new UsageFailure();
-        session.Out.Write(HostProgram.Run("corosync-qdevice-tool", [session.Options.Has("full") ? "-sv" : "-s"], session.Paths)
+        session.Out.Write(session.Peers.Local.Tool("corosync-qdevice-tool", session.Options.Has("full") ? "-sv" : "-s")
             .OrFail("Asking the quorum device"));
         return 0;
     }
@@ -133,7 +138,7 @@ internal static class QuorumDevice
         }
     }
 
-    private static void CheckArbiter(PcsSession session, CorosyncConf conf)
+    private static bool CheckArbiter(PcsSession session, CorosyncConf conf)
     {
         var net = conf.Device!.Require("net");
         var (host, port) = (net["host"]!, ushort.TryParse(net["port"], out var given) ? given : 5403);
@@ -141,11 +146,13 @@ internal static class QuorumDevice
         {
             using var client = new TcpClient();
             client.ConnectAsync(host, port).WaitAsync(TimeSpan.FromSeconds(5)).GetAwaiter().GetResult();
+            return true;
         }
         catch (Exception error) when (error is SocketException or TimeoutException)
         {
             session.Warn($"no arbiter answers at {host} port {port} ({error.Message}): until one does, the device has no vote. "
                 + "Run 'pcs qdevice start net' there, and open the port");
+            return false;
         }
     }
 

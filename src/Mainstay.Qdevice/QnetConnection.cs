@@ -1,0 +1,116 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using Mainstay.Qnetd.Wire;
+
+namespace Mainstay.Qdevice;
+
+/// <summary>Whole messages over TCP, and later TLS. Sending never waits; reading takes no byte of what follows a message.</summary>
+internal sealed class QnetConnection(Socket socket) : IDisposable
+{
+    private const int UnsentMax = 1024;
+    private readonly byte[] _header = new byte[QnetMessage.HeaderSize];
+    private Stream _stream = new NetworkStream(socket, ownsSocket: true);
+    private Task _sent = Task.CompletedTask;
+    private int _unsent;
+
+    /// <summary>Whether an exception says that a connection has ended.</summary>
+    public static bool IsEnd(Exception error) =>
+        error is IOException or SocketException or ObjectDisposedException or AuthenticationException
+            or OperationCanceledException or CryptographicException;
+
+    /// <summary>The next connection; a lack of file descriptors is waited out.</summary>
+    public static async Task<Socket> AcceptAsync(Socket listener, CancellationToken ending)
+    {
+        while (true)
+        {
+            try
+            {
+                return await listener.AcceptAsync(ending);
+            }
+            catch (SocketException)
+            {
+                await Task.Delay(100, ending);
+            }
+        }
+    }
+
+    /// <summary>The next message, or null at the end. One that is too long is skipped, and only its header given.</summary>
+    public async ValueTask<byte[]?> ReadAsync()
+    {
+        // While nothing comes, TLS then holds no buffer.
+        if (_stream is SslStream) _ = await _stream.ReadAsync(Memory<byte>.Empty);
+        for (var count = 0; count < _header.Length;)
+        {
+            if (await _stream.ReadAsync(_header.AsMemory(count)) is not (> 0 and var more)) return null;
+            count += more;
+        }
+
+        return await ReadBodyAsync();
+    }
+
+    /// <summary>Queues a message, behind those before it and a task. Not for two threads at once.</summary>
+    public void Send(byte[] message, Task? after = null)
+    {
+        // The other end reads nothing.
+        if (Interlocked.Increment(ref _unsent) > UnsentMax) socket.Dispose();
+        else _sent = SendAsync(_sent, after ?? Task.CompletedTask, message);
+    }
+
+    /// <summary>Puts TLS over the connection when all is sent; the handshake is the caller's.</summary>
+    public async Task<SslStream> SecureAsync()
+    {
+        await _sent;
+        var secure = new SslStream(_stream);
+        _stream = secure;
+        return secure;
+    }
+
+    /// <summary>Ends it from any thread; the reader learns of it, and disposes.</summary>
+    public void Close()
+    {
+        try
+        {
+            socket.Shutdown(SocketShutdown.Both);
+        }
+        catch (Exception error) when (IsEnd(error))
+        {
+            socket.Dispose();
+        }
+    }
+
+    public void Dispose() => _stream.Dispose();
+
+    private async ValueTask<byte[]> ReadBodyAsync()
+    {
+        const int ForeignSize = 16 << 20;
+        var size = QnetMessage.SizeIn(_header);
+        if (size > ForeignSize) throw new IOException("what comes is not the protocol of a quorum device");
+        var message = new byte[Math.Min(size, QnetMessage.SizeMax)];
+        _header.CopyTo(message, 0);
+        var body = message.AsMemory(_header.Length);
+        for (var left = size - _header.Length; left > 0; left -= body.Length)
+        {
+            await _stream.ReadExactlyAsync(body[..(int)Math.Min(left, body.Length)]);
+        }
+
+        return size == message.Length ? message : [.. _header];
+    }
+
+    private async Task SendAsync(Task before, Task after, byte[] message)
+    {
+        await before;
+        await after;
+        try
+        {
+            await _stream.WriteAsync(message);
+            Interlocked.Decrement(ref _unsent);
+        }
+        catch (Exception error) when (IsEnd(error))
+        {
+            // Not an orderly end: the reader must not take it for the other side's.
+            socket.Dispose();
+        }
+    }
+}

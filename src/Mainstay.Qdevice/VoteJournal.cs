@@ -1,0 +1,71 @@
+using Mainstay.Hosts;
+using Mainstay.Qnetd.Arbitration;
+
+namespace Mainstay.Qdevice;
+
+/// <summary>
+/// Which parts of clusters have the vote, for the arbiter's next life. One line each: milliseconds, node ids, cluster. Changes that come
+/// during a write share the next one.
+/// </summary>
+internal sealed class VoteJournal(string path, TextWriter log)
+{
+    private readonly SortedDictionary<string, string> _lines = new(StringComparer.Ordinal);
+    private readonly Lock _gate = new();
+    private bool _isQueued;
+
+    /// <summary>Ends when all that was stored so far is on disk, or has failed to get there.</summary>
+    public Task Written { get; private set; } = Task.CompletedTask;
+
+    /// <summary>What the last life has stored.</summary>
+    public List<ArbiterOutput.Remember> Load()
+    {
+        try
+        {
+            var stored = (HostFile.ReadText(path) ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries)
+                .Select(line => line.Split(' ', 3))
+                .GroupBy(
+                    words => words[2],
+                    words => new GivenVote(Array.ConvertAll(words[1].Split(','), uint.Parse), long.Parse(words[0])),
+                    StringComparer.Ordinal)
+                .Select(cluster => new ArbiterOutput.Remember(cluster.Key, [.. cluster])).ToList();
+            stored.ForEach(Store);
+            return stored;
+        }
+        catch (Exception error) when (error is FormatException or OverflowException or IndexOutOfRangeException)
+        {
+            throw new HostException($"{path} is damaged: remove it, and start again half a minute after the arbiter has last run");
+        }
+    }
+
+    public void Store(ArbiterOutput.Remember state)
+    {
+        lock (_gate)
+        {
+            _lines[state.Cluster] =
+                string.Concat(state.Votes.Select(vote => $"{vote.LastsMs} {string.Join(',', vote.Members)} {state.Cluster}\n"));
+            if (state.Votes.Count == 0) _lines.Remove(state.Cluster);
+            if (!_isQueued)
+            {
+                Written = Written.ContinueWith(
+                    _ => Write(), CancellationToken.None, TaskContinuationOptions.LongRunning, TaskScheduler.Default);
+            }
+
+            _isQueued = true;
+        }
+    }
+
+    private void Write()
+    {
+        string text;
+        lock (_gate) (text, _isQueued) = (string.Concat(_lines.Values), false);
+        try
+        {
+            HostFile.Write(path, text);
+        }
+        catch (HostException error)
+        {
+            // A full disk here must not cost a cluster its quorum.
+            log.WriteLine($"{error.Message}; votes are given all the same, and a restart of the arbiter will not know of them");
+        }
+    }
+}

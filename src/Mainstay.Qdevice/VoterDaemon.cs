@@ -1,0 +1,227 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Threading.Channels;
+using Mainstay.Hosts;
+using Mainstay.Qnetd.Voting;
+using Mainstay.Qnetd.Wire;
+using Mainstay.Ring.Client;
+
+namespace Mainstay.Qdevice;
+
+/// <summary>The shell of <see cref="Voter"/>, for one life of the ring daemon: everything that happens is a step in one queue.</summary>
+internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Voter core, Lazy<QnetIdentity> identity) : IDisposable
+{
+    private readonly Channel<Step> _steps = Channel.CreateUnbounded<Step>();
+    private readonly string _name = arguments["votequorum_device_name"] ?? "Qdevice";
+    private readonly VoterText _text = new(core);
+    private readonly Lock _gate = new();
+    private CancellationTokenSource _attempt = new();
+    private CancellationTokenSource _heuristics = new();
+    private QnetConnection? _connection;
+    private bool _wantsTls;
+
+    private static long Now => Environment.TickCount64;
+
+    /// <summary>The daemon. It outlives the ring, and reads the configuration anew when that is back.</summary>
+    public static async Task RunAsync(DeviceArguments arguments, ControlSocket control, CancellationToken ending)
+    {
+        var socket = Environment.GetEnvironmentVariable(RingClient.SocketVariable) ?? new LocalHost(arguments.Paths).Ring.SocketPath;
+        for (string? told = null; ; await Task.Delay(500, ending))
+        {
+            try
+            {
+                await using var ring = await RingClient.ConnectAsync(socket, ending);
+                var changes = await ring.Map.TrackAsync("config.reload_in_progress", isPrefix: false, RingMapChangeKinds.All, ending);
+                var settings = await ReadAsync(ring, ending);
+                using var daemon = new VoterDaemon(arguments, ring, new Voter(settings), Prepare(arguments, settings));
+                told = null;
+                control.Serve(daemon.Answer);
+                await daemon.VoteAsync(changes, ending);
+            }
+            catch (Exception error) when (error is RingException or IOException)
+            {
+                control.Serve(_ => QnetWords.Line("State", 24, "Waiting for the ring"));
+                if (error.Message != told) await Console.Error.WriteLineAsync($"waiting for the ring: {told = error.Message}");
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        _steps.Writer.TryComplete();
+        while (_steps.Reader.TryRead(out var step)) step.Done.SetCanceled(CancellationToken.None);
+        _attempt.Cancel();
+        _heuristics.Cancel();
+    }
+
+    private static Lazy<QnetIdentity> Prepare(DeviceArguments arguments, VoterSettings settings)
+    {
+        if (settings.Problems.Count > 0) throw new HostException(string.Join("; ", settings.Problems));
+        if (settings.Algorithm == QnetAlgorithm.Test && !arguments.IsOn("net_test_algorithm_enabled", usual: false))
+        {
+            throw new HostException("the algorithm 'test' gives the vote to every side: -S net_test_algorithm_enabled=on allows it");
+        }
+
+        // At once where there are certificates; else when an arbiter offers TLS, until they have come.
+        return settings.Tls != QnetTls.Unsupported && arguments.Database.Exists
+            ? new(Load())
+            : new(Load, LazyThreadSafetyMode.PublicationOnly);
+
+        QnetIdentity Load() => QnetIdentity.Load(arguments.Database, needsOwn: false);
+    }
+
+    private static async Task<VoterSettings> ReadAsync(RingClient ring, CancellationToken ending)
+    {
+        var keys = (await ring.Map.ListAsync("", ending)).ToDictionary(key => key.Key, key => key.Value.ToString(), StringComparer.Ordinal);
+
+        // Ids that the file does not give are made from the addresses.
+        var lacksIds = !keys.ContainsKey("nodelist.node.0.nodeid");
+        foreach (var (index, node) in ring.Identity.Nodes.Index().Where(_ => lacksIds))
+        {
+            keys[$"nodelist.node.{index}.nodeid"] = $"{node.NodeId}";
+        }
+
+        return new VoterSettings(ring.Identity.LocalNodeId, keys);
+    }
+
+    private string? Answer(List<string> words)
+    {
+        lock (_gate) return words is ["status", ..] ? _text.Status(words.Contains("verbose"), Now) : null;
+    }
+
+    private async Task VoteAsync(RingMapTrack changes, CancellationToken ending)
+    {
+        await ring.Votes.RegisterDeviceAsync(_name, ending);
+        await ring.Votes.SetDeviceMasterWinsAsync(_name, core.Settings.MasterWins, ending);
+        _ = FollowRingAsync(ending);
+        _ = FollowReloadsAsync(changes, ending);
+        await using var timer = new Timer(_ => _ = DoAsync(() => core.HandleTime(Now)));
+        try
+        {
+            await foreach (var step in _steps.Reader.ReadAllAsync(ending))
+            {
+                lock (_gate) step.Input();
+                foreach (var output in core.Outbox) await CarryOutAsync(output, ending);
+                core.Outbox.Clear();
+                timer.Change(Math.Clamp(core.NextDeadline - Now, 1, int.MaxValue), Timeout.Infinite);
+                step.Done.SetResult();
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            // The vote goes before the arbiter can give it to another. The poll lets a ring go on that waits for it.
+            using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(3));
+            await CarryOutAsync(new VoterOutput.Poll(Casts: false, core.Ring), limit.Token);
+            await ring.Votes.UnregisterDeviceAsync(_name, limit.Token);
+            throw;
+        }
+    }
+
+    /// <summary>Ends when the input's outputs have been carried out.</summary>
+    private Task DoAsync(Action input)
+    {
+        var step = new Step(input, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
+        return _steps.Writer.TryWrite(step) ? step.Done.Task : Task.FromCanceled(new CancellationToken(canceled: true));
+    }
+
+    private async Task FollowRingAsync(CancellationToken ending)
+    {
+        await foreach (var item in ring.Events.ReadAllAsync(ending))
+        {
+            if (item is RingDevicePollWanted wanted) await DoAsync(() => core.HandleMembership(Now, Of(wanted.Ring), wanted.Members));
+            if (item is not RingQuorumChange { Members.Count: > 0 } counted) continue;
+            _text.ExpectedVotes = counted.ExpectedVotes;
+            await DoAsync(() => core.HandleQuorum(Now, Of(counted.Ring), counted.Members, counted.IsQuorate));
+        }
+
+        _steps.Writer.TryComplete();
+
+        static QnetRing Of(RingConfigurationId id) => new(id.Representative, id.Sequence);
+    }
+
+    private async Task FollowReloadsAsync(RingMapTrack changes, CancellationToken ending)
+    {
+        await foreach (var _ in changes.Changes.ReadAllAsync(ending))
+        {
+            var latest = await ReadAsync(ring, ending);
+            await DoAsync(() => core.HandleConfiguration(Now, latest));
+        }
+    }
+
+    private async Task CarryOutAsync(VoterOutput output, CancellationToken ending)
+    {
+        switch (output)
+        {
+            case VoterOutput.Connect: _ = TalkAsync((_attempt = new CancellationTokenSource()).Token); break;
+            case VoterOutput.Close: await _attempt.CancelAsync(); break;
+            case VoterOutput.Send send: _connection?.Send(send.Bytes); break;
+            case VoterOutput.Secure: _wantsTls = true; break;
+            case VoterOutput.Log line: await Console.Error.WriteLineAsync(line.Text); break;
+            case VoterOutput.RunHeuristics run:
+                await _heuristics.CancelAsync();
+                _ = ExamineAsync(run.Run, (_heuristics = new CancellationTokenSource(TimeSpan.FromMilliseconds(run.TimeoutMs))).Token);
+                break;
+            case VoterOutput.Poll poll:
+                try
+                {
+                    await ring.Votes.PollDeviceAsync(
+                        _name, poll.Casts, new RingConfigurationId(poll.Ring.Representative, poll.Ring.Sequence), ending);
+                    _text.LastPoll = $"{DateTimeOffset.Now:s}{(poll.Casts ? " (cast vote)" : "")}";
+                }
+                catch (RingException error) when (error.Error != RingError.InvalidParameter)
+                {
+                    // The ring has changed or ended meanwhile, and the news of that is under way.
+                }
+
+                break;
+        }
+    }
+
+    private async Task ExamineAsync(long run, CancellationToken end)
+    {
+        var hasPassed = await Task.Run(() => HeuristicsRun.PassesAsync(core.Settings.Commands, Console.Error, end), CancellationToken.None);
+        await DoAsync(() => core.HandleHeuristics(Now, run, hasPassed));
+    }
+
+    private async Task TalkAsync(CancellationToken attempt)
+    {
+        var reason = "it has closed the connection";
+        try
+        {
+            var family = core.Settings.IpVersion switch
+            {
+                4 => AddressFamily.InterNetwork,
+                6 => AddressFamily.InterNetworkV6,
+                _ => AddressFamily.Unspecified,
+            };
+            using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+            await socket.ConnectAsync(await Dns.GetHostAddressesAsync(core.Settings.Host, family, attempt), core.Settings.Port, attempt);
+            using var connection = new QnetConnection(socket);
+            await using var closing = attempt.Register(connection.Close);
+            await Tell(() => (_connection, _wantsTls) = (connection, false));
+            await Tell(() => core.HandleConnected(Now));
+            while (await connection.ReadAsync() is { } message)
+            {
+                await Tell(() => core.HandleMessage(Now, message));
+                if (!_wantsTls || core.IsSecure) continue;
+                var secure = await connection.SecureAsync();
+                await identity.Value.ConnectAsync(secure, arguments["net_nss_qnetd_cn"] ?? "Qnetd Server", Console.Error);
+                _text.HasSentCertificate = secure.IsMutuallyAuthenticated;
+                await Tell(() => core.HandleSecured(Now));
+            }
+        }
+        catch (Exception error) when (QnetConnection.IsEnd(error) || error is HostException or ArgumentException)
+        {
+            reason = error.GetBaseException().Message;
+        }
+
+        await Tell(() => core.HandleClosed(Now, reason));
+
+        Task Tell(Action input) => DoAsync(() =>
+        {
+            if (!attempt.IsCancellationRequested) input();
+        }).WaitAsync(attempt);
+    }
+
+    private sealed record Step(Action Input, TaskCompletionSource Done);
+}

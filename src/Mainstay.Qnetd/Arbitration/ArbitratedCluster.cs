@@ -1,0 +1,166 @@
+using Mainstay.Qnetd.Wire;
+
+namespace Mainstay.Qnetd.Arbitration;
+
+/// <summary>
+/// The clients of one cluster, and the rule above all algorithms: a side gets the vote only when no side apart from it can still be casting
+/// it. Sides that share a node need no such care, because the older one's ring has stopped.
+/// </summary>
+internal sealed class ArbitratedCluster(string name)
+{
+    // Votes of nodes that cannot be asked to give them back.
+    private readonly List<(uint Node, GivenVote Vote, long Until)> _lost = [];
+    private IReadOnlyList<GivenVote> _stored = [];
+    private uint[] _active = [];
+
+    public string Name => name;
+
+    /// <summary>Ascending by node id.</summary>
+    public List<ArbiterClient> Clients { get; } = [];
+
+    public QnetAlgorithm Algorithm { get; set; }
+
+    public QnetTieBreaker TieBreaker { get; set; }
+
+    /// <summary>Whether time alone can change anything.</summary>
+    public bool HasLostVotes => _lost.Count > 0;
+
+    /// <summary>Takes what an earlier life of the arbiter has given.</summary>
+    public void Restore(long now, IReadOnlyList<GivenVote> votes) =>
+        _lost.AddRange((_stored = votes).SelectMany(vote => vote.Members, (vote, node) => (node, vote, now + vote.LastsMs)));
+
+    /// <summary>A client has another ring. It casts nothing there before it is told, but may be back with the vote that it had.</summary>
+    public void ChangeMembers(ArbiterClient client, QnetRing ring, uint[] members)
+    {
+        client.MayCast = (client.MayCast && client.Members.SequenceEqual(members))
+            || _lost.Exists(lost => lost.Node == client.NodeId && lost.Vote.Members.SequenceEqual(members));
+        _lost.RemoveAll(lost => lost.Node == client.NodeId);
+        (client.Ring, client.Members, client.Verdict, client.OwesConfirmation) = (ring, members, QnetVote.WaitForReply, false);
+    }
+
+    /// <summary>A client is gone; its vote ends by itself at a time.</summary>
+    public void Remove(ArbiterClient client, long voteEnds)
+    {
+        Clients.Remove(client);
+        if (IsPartialVote(client)) _lost.Add((client.NodeId, new GivenVote(client.Members, client.VoteLastsMs), voteEnds));
+        Decide(null);
+    }
+
+    /// <summary>Runs the algorithm, for news from a client or after the loss of one.</summary>
+    public void Decide(ArbiterClient? sender)
+    {
+        var clients = Clients.FindAll(
+            one => one.Members.Length > 0 && (one.Configured.Length > 0 || Algorithm != QnetAlgorithm.FiftyFifty));
+        if (Algorithm == QnetAlgorithm.FiftyFifty)
+        {
+            var isStable = Verdicts.IsStable(clients);
+            if (isStable) _active = Verdicts.FiftyFifty(clients, TieBreaker, _active);
+            foreach (var one in clients)
+            {
+                Set(one, !isStable ? QnetVote.WaitForReply : _active.Contains(one.NodeId) ? QnetVote.Ack : QnetVote.Nack);
+            }
+
+            return;
+        }
+
+        foreach (var one in clients.Where(one => one == sender || one.Verdict == QnetVote.WaitForReply)) Judge(one, clients);
+
+        // A side that has just lost would otherwise leave the vote with nobody.
+        if (sender is null || !clients.TrueForAll(one => one.Verdict == QnetVote.Nack)) return;
+        foreach (var one in clients.Where(one => one.Ring != sender.Ring)) Judge(one, clients);
+    }
+
+    /// <summary>The vote for the reply to a client whose news has been decided on.</summary>
+    public QnetVote Reply(ArbiterClient client, List<ArbiterOutput> outbox)
+    {
+        if (client.Verdict is not (QnetVote.Ack or QnetVote.Nack))
+        {
+            return client.Verdict == QnetVote.None ? QnetVote.AskLater : client.Verdict;
+        }
+
+        if (Algorithm == QnetAlgorithm.FiftyFifty) return QnetVote.NoChange;
+        if (client.Verdict == QnetVote.Ack) return TryGive(client, outbox) ? QnetVote.Ack : QnetVote.WaitForReply;
+
+        // Nobody confirms a reply: a vote that is out is taken back by a message of its own.
+        client.IsTold = !client.MayCast;
+        return QnetVote.Nack;
+    }
+
+    /// <summary>Sends the refusals that are due, then the votes that are safe.</summary>
+    public void Settle(long now, List<ArbiterOutput> outbox)
+    {
+        _lost.RemoveAll(lost => lost.Until <= now);
+        foreach (var client in Clients.Where(one => one is { Verdict: QnetVote.Nack, IsTold: false })) Tell(client, outbox);
+        foreach (var client in Clients.Where(one => one is { Verdict: QnetVote.Ack, IsTold: false }))
+        {
+            if (TryGive(client, outbox)) Tell(client, outbox);
+        }
+
+        if (_stored.Count > 0 && _lost.Count == 0 && !Clients.Exists(IsPartialVote))
+        {
+            outbox.Add(new ArbiterOutput.Remember(name, _stored = []));
+        }
+    }
+
+    /// <summary>The lost nodes whose vote keeps a client waiting.</summary>
+    public IEnumerable<uint> Obstacles(ArbiterClient client) =>
+        _lost.Where(lost => !lost.Vote.Members.Any(client.Sees)).Select(lost => lost.Node);
+
+    private static void Set(ArbiterClient client, QnetVote verdict) => (client.Verdict, client.IsTold) = (verdict, false);
+
+    private static void Tell(ArbiterClient client, List<ArbiterOutput> outbox)
+    {
+        (client.IsTold, client.OwesConfirmation) = (true, client.Verdict == QnetVote.Nack);
+        var message = QnetWriter.Of(QnetType.VoteInfo, ++client.Sequence).Add(client.NoteSent(client.Verdict)).Add(client.Ring);
+        outbox.Add(new ArbiterOutput.Send(client.Connection, message.ToBytes(), client.Verdict == QnetVote.Ack));
+    }
+
+    /// <summary>Whether the nodes outside a client's side could be a side with the vote.</summary>
+    private bool IsPartialVote(ArbiterClient client) => client.MayCast && Algorithm switch
+    {
+        QnetAlgorithm.Test => false,
+        QnetAlgorithm.FiftyFifty => 2 * client.Members.Length <= client.Configured.Length,
+        _ => !client.Members.SequenceEqual(client.Configured),
+    };
+
+    private bool AreApart(ArbiterClient one, ArbiterClient other) => Algorithm != QnetAlgorithm.Test && !other.Members.Any(one.Sees);
+
+    private void Judge(ArbiterClient client, List<ArbiterClient> clients)
+    {
+        Set(client, Algorithm switch
+        {
+            QnetAlgorithm.Lms => Verdicts.LastManStanding(client, clients, TieBreaker),
+            QnetAlgorithm.TwoNodeLms => Verdicts.TwoNodes(client, clients, TieBreaker),
+            _ => QnetVote.Ack,
+        });
+        if (client.Verdict != QnetVote.Ack) return;
+        foreach (var other in clients)
+        {
+            if (other.Ring == client.Ring && other.Verdict == QnetVote.Nack) Set(other, QnetVote.Ack);
+            if ((other.MayCast || other.Verdict == QnetVote.Ack) && other.Verdict != QnetVote.Nack && AreApart(client, other))
+            {
+                Set(other, QnetVote.Nack);
+            }
+        }
+    }
+
+    private bool TryGive(ArbiterClient client, List<ArbiterOutput> outbox)
+    {
+        var awaitsRefusals = Algorithm == QnetAlgorithm.FiftyFifty
+            && Clients.Exists(other => other is { Verdict: QnetVote.Nack, OwesConfirmation: true });
+        if (awaitsRefusals || Obstacles(client).Any() || Clients.Exists(other => other.MayCast && AreApart(client, other))) return false;
+        (client.MayCast, client.IsTold, client.OwesConfirmation) = (true, true, false);
+        if (!IsPartialVote(client)
+            || (_stored is [var only] && only.Members.SequenceEqual(client.Members) && only.LastsMs >= client.VoteLastsMs))
+        {
+            return true;
+        }
+
+        var votes = Clients.Where(IsPartialVote).Select(one => new GivenVote(one.Members, one.VoteLastsMs))
+            .Concat(_lost.Select(lost => lost.Vote));
+        _stored = [.. votes.DistinctBy(vote => $"{vote.LastsMs} {string.Join(' ', vote.Members)}", StringComparer.Ordinal)];
+        outbox.Add(new ArbiterOutput.Remember(name, _stored));
+        outbox.Add(new ArbiterOutput.Log($"cluster {name}: the vote goes to the side of the nodes {string.Join(", ", client.Members)}"));
+        return true;
+    }
+}

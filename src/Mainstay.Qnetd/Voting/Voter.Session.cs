@@ -1,0 +1,180 @@
+using Mainstay.Qnetd.Wire;
+
+namespace Mainstay.Qnetd.Voting;
+
+/// <summary>The connection to the arbiter (spec/qdevice-wire.md section 2). It is made again whatever has ended it.</summary>
+public sealed partial class Voter
+{
+    private Phase _phase;
+
+    // Idle: when to connect. Otherwise: when to give up.
+    private long _sessionAt = Never;
+    private long _echoAt = Never;
+    private long _askedAt;
+    private uint _sequence;
+    private uint _echo;
+    private int _failures;
+    private bool _isIntroduced;
+
+    private enum Phase
+    {
+        Idle,
+        Connecting,
+        Greeting,
+        Securing,
+        Applying,
+        Admitted,
+    }
+
+    /// <summary>Whether the arbiter has admitted it.</summary>
+    public bool IsConnected => _phase == Phase.Admitted;
+
+    /// <summary>Whether the connection has TLS.</summary>
+    public bool IsSecure { get; private set; }
+
+    /// <summary>Why it is not connected; null while it is, and at first.</summary>
+    public string? Problem { get; private set; }
+
+    /// <summary>When it was admitted.</summary>
+    public long ConnectedAt { get; private set; }
+
+    /// <summary>The connection stands.</summary>
+    public void HandleConnected(long now)
+    {
+        Advance(now);
+        if (_phase != Phase.Connecting) return;
+        (_phase, _sequence, _echo, IsSecure, _isIntroduced) = (Phase.Greeting, 0, 0, false, false);
+        Send(Next(QnetType.Preinit).AddCluster(settings.Cluster));
+    }
+
+    /// <summary>TLS stands.</summary>
+    public void HandleSecured(long now)
+    {
+        Advance(now);
+        if (_phase != Phase.Securing) return;
+        IsSecure = true;
+        Apply();
+    }
+
+    /// <summary>The connection has ended, or was not made.</summary>
+    public void HandleClosed(long now, string reason)
+    {
+        _now = now;
+        var hint = _phase == Phase.Applying && IsSecure
+            ? $"; it may not take this node's certificate for the cluster '{settings.Cluster}'"
+            : "";
+        if (_phase != Phase.Idle) Fail(reason + hint);
+    }
+
+    /// <summary>A whole message has come.</summary>
+    public void HandleMessage(long now, ReadOnlySpan<byte> bytes)
+    {
+        Advance(now);
+        var message = QnetMessage.Read(bytes);
+        switch (_phase, message)
+        {
+            case (Phase.Idle, _): break;
+            case (_, null): Fail("what comes is not the protocol of an arbiter"); break;
+            case (_, { Error: not QnetError.None }): Fail("it refuses: " + QnetWords.Of(message.Error)); break;
+            case (Phase.Greeting, { Type: QnetType.PreinitReply }) when message[QnetField.Tls] is { } tls: Negotiate((QnetTls)tls); break;
+            case (Phase.Applying, { Type: QnetType.InitReply }) when message.Sequence == _sequence: Enter(message); break;
+            case (Phase.Admitted, { Type: QnetType.SetOptionReply }): break;
+            case (Phase.Admitted, { Type: QnetType.EchoReply }) when message.Sequence == _echo: Renew(); break;
+            case (Phase.Admitted,
+                { Type: QnetType.NodeListReply or QnetType.HeuristicsChangeReply or QnetType.VoteInfo, Vote: not QnetVote.None }):
+                Follow(message);
+                if (message.Type == QnetType.VoteInfo) Send(QnetWriter.Of(QnetType.VoteInfoReply, message.Sequence));
+                break;
+            default: Fail($"it has sent an unexpected message ({message.Type})"); break;
+        }
+    }
+
+    // Before anything else: a process that has stood still must not act on what waited for it.
+    private void Advance(long now)
+    {
+        _now = now;
+        if (_phase != Phase.Idle && now >= _sessionAt) Fail("it does not answer");
+    }
+
+    private void KeepSession()
+    {
+        if (_phase == Phase.Idle && _now >= _sessionAt)
+        {
+            (_phase, _sessionAt) = (Phase.Connecting, _now + settings.ConnectTimeoutMs);
+            Outbox.Add(new VoterOutput.Connect());
+        }
+
+        if (_now < _echoAt) return;
+        (_askedAt, _echoAt) = (_now, Never);
+        Send(QnetWriter.Of(QnetType.EchoRequest, ++_echo));
+    }
+
+    /// <summary>The session is a lease, counted from the question: it ends before an arbiter drops us, after 1.5 heartbeats.</summary>
+    private void Renew() => (_sessionAt, _echoAt) = (_askedAt + (settings.HeartbeatMs * 5 / 4), _askedAt + (settings.HeartbeatMs / 2));
+
+    private void Negotiate(QnetTls theirs)
+    {
+        if (theirs != QnetTls.Unsupported && settings.Tls != QnetTls.Unsupported)
+        {
+            _phase = Phase.Securing;
+            Send(Next(QnetType.StartTls));
+            Outbox.Add(new VoterOutput.Secure());
+        }
+        else if (theirs == QnetTls.Required || settings.Tls == QnetTls.Required)
+        {
+            Fail($"TLS is {theirs} there and {settings.Tls} here: change quorum.device.net.tls, or the arbiter's option -s");
+        }
+        else
+        {
+            Apply();
+        }
+    }
+
+    private void Apply()
+    {
+        (_phase, _askedAt) = (Phase.Applying, _now);
+        Send(Next(QnetType.Init).AddAbilities().Add(QnetField.NodeId, settings.NodeId).Add(QnetField.Algorithm, (ulong)settings.Algorithm)
+            .Add(QnetField.Heartbeat, (ulong)settings.HeartbeatMs).Add(settings.TieBreaker).Add(Ring));
+    }
+
+    private void Enter(QnetMessage reply)
+    {
+        if (!reply.Lists(QnetField.Algorithms, (int)settings.Algorithm)
+            || (settings.Commands.Count > 0 && !reply.Lists(QnetField.Options, (int)QnetField.Heuristics)))
+        {
+            Fail("it does not know the algorithm, or heuristics: upgrade it");
+            return;
+        }
+
+        (_phase, Problem, ConnectedAt) = (Phase.Admitted, null, _now);
+        Outbox.Add(new VoterOutput.Log($"connected to the arbiter {settings.Host}{(IsSecure ? "" : " without TLS")}"));
+        Renew();
+        if (reply.Lists(QnetField.Options, (int)QnetField.KeepActive))
+        {
+            Send(Next(QnetType.SetOption).Add(QnetField.KeepActive, settings.KeepsActive ? 1u : 0u));
+        }
+
+        Examine(settings.HeuristicsSyncTimeoutMs);
+    }
+
+    private void Fail(string reason)
+    {
+        var keeps = settings.Algorithm is QnetAlgorithm.TwoNodeLms or QnetAlgorithm.Test
+            || (settings.Algorithm == QnetAlgorithm.Lms && settings.WaitsForAll && IsQuorate);
+        Vote(keeps && Casts == true);
+        Outbox.Add(new VoterOutput.Close());
+        if (reason != Problem)
+        {
+            Outbox.Add(new VoterOutput.Log($"no connection to the arbiter {settings.Host} port {settings.Port}: {reason}"));
+        }
+
+        // Soon after a session that has lasted, then at intervals of up to 3.2 s; not all nodes at the same moment.
+        _failures = IsConnected && _now - ConnectedAt > settings.HeartbeatMs ? 0 : Math.Min(_failures + 1, 5);
+        _sessionAt = _now + (100L << _failures) + (settings.NodeId % 16 * 10);
+        (_phase, Problem, _owesMembership, _echoAt, _heuristicsAt) = (Phase.Idle, reason, true, Never, Never);
+    }
+
+    private QnetWriter Next(QnetType type) => QnetWriter.Of(type, ++_sequence);
+
+    private void Send(QnetWriter message) => Outbox.Add(new VoterOutput.Send(message.ToBytes()));
+}

@@ -1,0 +1,151 @@
+using Mainstay.Qnetd.Wire;
+
+namespace Mainstay.Qnetd.Voting;
+
+/// <summary>
+/// A node's quorum device: tells the arbiter of the ring, and the ring of the vote (spec/qdevice-wire.md sections 3 and 5). Times are
+/// milliseconds of a monotonic clock.
+/// </summary>
+public sealed partial class Voter(VoterSettings settings)
+{
+    private const long Never = long.MaxValue;
+    private long _now;
+    private long _pollAt = Never;
+    private long _heuristicsAt = Never;
+    private long _run;
+
+    // The membership has not been told on this connection: whatever the arbiter says is about an older one.
+    private bool _owesMembership = true;
+    private bool _isQuorumOfRing;
+
+    /// <summary>What is to be done; the caller clears it.</summary>
+    public List<VoterOutput> Outbox { get; } = [];
+
+    /// <summary>The settings that it was started with.</summary>
+    public VoterSettings Settings => settings;
+
+    /// <summary>The settings as last read, for their nodes.</summary>
+    public VoterSettings Latest { get => field ?? settings; private set; }
+
+    /// <summary>The present ring.</summary>
+    public QnetRing Ring { get; private set; }
+
+    /// <summary>Its members.</summary>
+    public IReadOnlyList<uint> Members { get; private set; } = [];
+
+    /// <summary>What the ring has last said.</summary>
+    public bool IsQuorate { get; private set; }
+
+    /// <summary>Whether it votes; null while it waits for the arbiter.</summary>
+    public bool? Casts { get; private set; } = false;
+
+    /// <summary>The results of heuristics: the last of all, and the last at each occasion.</summary>
+    public (QnetHeuristics Last, QnetHeuristics Regular, QnetHeuristics Membership, QnetHeuristics Connect) Heuristics { get; private set; }
+
+    /// <summary>When <see cref="HandleTime"/> is due.</summary>
+    public long NextDeadline => Math.Min(Math.Min(_pollAt, _heuristicsAt), Math.Min(_sessionAt, _echoAt));
+
+    /// <summary>The ring has new members, and may be waiting for the vote. The first call starts the device.</summary>
+    public void HandleMembership(long now, QnetRing ring, IReadOnlyList<uint> members)
+    {
+        Advance(now);
+        if (Members.Count > 0 && ring.Sequence <= Ring.Sequence) return;
+        if (Members.Count == 0) _sessionAt = now;
+        (Ring, Members, _isQuorumOfRing, _owesMembership) = (ring, members, false, true);
+        Vote(IsConnected ? null : false);
+        if (IsConnected) Examine(settings.HeuristicsSyncTimeoutMs);
+    }
+
+    /// <summary>The ring has counted the votes.</summary>
+    public void HandleQuorum(long now, QnetRing ring, IReadOnlyList<uint> members, bool isQuorate)
+    {
+        HandleMembership(now, ring, members);
+        if (ring != Ring || (_isQuorumOfRing && isQuorate == IsQuorate)) return;
+        (IsQuorate, _isQuorumOfRing) = (isQuorate, true);
+        if (!_owesMembership) SendQuorum();
+    }
+
+    /// <summary>The ring has read its configuration again.</summary>
+    public void HandleConfiguration(long now, VoterSettings latest)
+    {
+        Advance(now);
+        var isChanged = !latest.Nodes.SequenceEqual(Latest.Nodes) || latest.ConfigVersion != Latest.ConfigVersion;
+        Latest = latest;
+        if (isChanged && IsConnected && _isIntroduced) SendConfiguration(QnetList.ChangedConfig);
+    }
+
+    /// <summary>A run of the heuristics has ended.</summary>
+    public void HandleHeuristics(long now, long run, bool hasPassed)
+    {
+        Advance(now);
+        if (run == _run && IsConnected) Report(hasPassed ? QnetHeuristics.Pass : QnetHeuristics.Fail);
+    }
+
+    /// <summary>Time has passed.</summary>
+    public void HandleTime(long now)
+    {
+        Advance(now);
+        KeepSession();
+        if (now >= _pollAt) Vote(Casts ?? false);
+        if (now >= _heuristicsAt) Examine(settings.HeuristicsTimeoutMs);
+    }
+
+    /// <summary>Without an answer the ring is told "no" before its own patience ends.</summary>
+    private void Vote(bool? casts)
+    {
+        (Casts, _pollAt) = (casts, _now + Math.Max(1, casts is null ? settings.SyncTimeoutMs * 4 / 5 : settings.TimeoutMs / 2));
+        if (casts is { } decided) Outbox.Add(new VoterOutput.Poll(decided, Ring));
+    }
+
+    private void Follow(QnetMessage message)
+    {
+        if (message.Ring != Ring || _owesMembership || message.Vote is QnetVote.NoChange) return;
+        if (message.Vote is QnetVote.Ack or QnetVote.Nack)
+        {
+            var casts = message.Vote == QnetVote.Ack;
+            if (casts != Casts)
+            {
+                Outbox.Add(new VoterOutput.Log(
+                    $"the arbiter {(casts ? "gives" : "refuses")} its vote to the nodes {string.Join(", ", Members)}"));
+            }
+
+            Vote(casts);
+        }
+        else if (Casts == true)
+        {
+            Vote(null);
+        }
+    }
+
+    private void Examine(long timeoutMs)
+    {
+        _heuristicsAt = Never;
+        if (settings.Commands.Count > 0) Outbox.Add(new VoterOutput.RunHeuristics(++_run, timeoutMs));
+        else Report(QnetHeuristics.Undefined);
+    }
+
+    private void Report(QnetHeuristics result)
+    {
+        var (last, regular, membership, connect) = Heuristics;
+        Heuristics = (result, _owesMembership ? regular : result, _owesMembership ? result : membership, _isIntroduced ? connect : result);
+        _heuristicsAt = _now + settings.HeuristicsIntervalMs ?? Never;
+        if (!_owesMembership)
+        {
+            if (result != last) Send(Next(QnetType.HeuristicsChange).Add(result));
+            return;
+        }
+
+        if (!_isIntroduced) SendConfiguration(QnetList.InitialConfig);
+        (_isIntroduced, _owesMembership) = (true, false);
+        Send(List(QnetList.Membership).Add(Ring).AddNodes(Members).Add(result));
+        if (_isQuorumOfRing) SendQuorum();
+    }
+
+    private void SendConfiguration(QnetList kind) =>
+        Send(List(kind).Add(QnetField.ConfigVersion, Latest.ConfigVersion).AddNodes(Latest.Nodes));
+
+    private void SendQuorum() =>
+        Send(List(QnetList.Quorum).Add(QnetField.Quorate, IsQuorate ? 1u : 0u).AddNodes(Latest.Nodes.Union(Members), Members));
+
+    private QnetWriter List(QnetList kind) => Next(QnetType.NodeList).Add(QnetField.ListType, (ulong)kind);
+}

@@ -1,0 +1,142 @@
+namespace Mainstay.Qnetd.Wire;
+
+#pragma warning disable CS1591 // the names are those of the specification, in the order of their numbers
+
+/// <summary>The kind of a message (spec/qdevice-wire.md section 1.1).</summary>
+public enum QnetType : ushort
+{
+    Preinit,
+    PreinitReply,
+    StartTls,
+    Init,
+    InitReply,
+    ServerError,
+    SetOption,
+    SetOptionReply,
+    EchoRequest,
+    EchoReply,
+    NodeList,
+    NodeListReply,
+    AskForVote,
+    AskForVoteReply,
+    VoteInfo,
+    VoteInfoReply,
+    HeuristicsChange,
+    HeuristicsChangeReply,
+}
+
+/// <summary>The kind of a field (spec/qdevice-wire.md section 1.2).</summary>
+public enum QnetField : ushort
+{
+    Sequence,
+    ClusterName,
+    Tls,
+    ClientCertificate,
+    Messages,
+    Options,
+    Error,
+    RequestSizeMax,
+    ReplySizeMax,
+    NodeId,
+    Algorithms,
+    Algorithm,
+    Heartbeat,
+    Ring,
+    ConfigVersion,
+    DataCenter,
+    NodeState,
+    Node,
+    ListType,
+    Vote,
+    Quorate,
+    TieBreaker,
+    Heuristics,
+    KeepActive,
+}
+
+/// <summary>Why a request is refused (spec/qdevice-wire.md section 1.3).</summary>
+public enum QnetError : ushort
+{
+    None,
+    UnsupportedNeededMessage,
+    UnsupportedNeededOption,
+    TlsRequired,
+    UnsupportedMessage,
+    MessageTooLong,
+    PreinitRequired,
+    MissingOption,
+    UnexpectedMessage,
+    Undecodable,
+    Internal,
+    InitRequired,
+    UnsupportedAlgorithm,
+    InvalidHeartbeat,
+    UnsupportedByAlgorithm,
+    TieBreakerDiffers,
+    AlgorithmDiffers,
+    DuplicateNodeId,
+    InvalidConfigList,
+    InvalidMembershipList,
+}
+
+/// <summary>How the arbiter decides.</summary>
+public enum QnetAlgorithm : ushort
+{
+    Test,
+    FiftyFifty,
+    TwoNodeLms,
+    Lms,
+}
+
+/// <summary>What one end says of TLS.</summary>
+public enum QnetTls : byte
+{
+    Unsupported,
+    Supported,
+    Required,
+}
+
+/// <summary>What a list of nodes is.</summary>
+public enum QnetList : byte
+{
+    InitialConfig,
+    ChangedConfig,
+    Membership,
+    Quorum,
+}
+
+/// <summary>What the arbiter says; <see cref="None"/> is not sent.</summary>
+public enum QnetVote : byte
+{
+    None,
+    Ack,
+    Nack,
+    AskLater,
+    WaitForReply,
+    NoChange,
+}
+
+/// <summary>What a node's own checks have found.</summary>
+public enum QnetHeuristics : byte
+{
+    Undefined,
+    Pass,
+    Fail,
+}
+
+/// <summary>The identity of a membership.</summary>
+public readonly record struct QnetRing(uint Representative, ulong Sequence)
+{
+    public override string ToString() => $"{Representative:x}.{Sequence:x}";
+}
+
+/// <summary>Whose side wins when all else is equal.</summary>
+/// <param name="Mode">1: the lowest id; 2: the highest; 3: a given one.</param>
+/// <param name="Node">The given one, else 0.</param>
+public readonly record struct QnetTieBreaker(byte Mode, uint Node = 0)
+{
+    public uint Among(IEnumerable<uint> nodes) => Mode switch { 1 => nodes.Min(), 2 => nodes.Max(), _ => Node };
+
+    public override string ToString() =>
+        "Node with " + Mode switch { 1 => "lowest node ID", 2 => "highest node ID", _ => $"node ID {Node}" };
+}

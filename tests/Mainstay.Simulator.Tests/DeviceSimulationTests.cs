@@ -1,0 +1,29 @@
+using Mainstay.Simulator.Arbitration;
+
+namespace Mainstay.Simulator.Tests;
+
+/// <summary>Rings with quorum devices and their arbiter.</summary>
+public sealed class DeviceSimulationTests
+{
+    private static IEnumerable<ulong> Seeds => Enumerable.Range(1, 200).Select(seed => (ulong)seed);
+
+    [Fact]
+    public void Never_two_sides_and_at_last_one() => Assert.All(Seeds, seed => Assert.Null(new DeviceSimulation(seed).Run()));
+
+    [Theory]
+    [InlineData("test", true)]
+    [InlineData("2nodelms", false)]
+    [InlineData("ffsplit", false)]
+    public void An_arbiter_that_is_careless_or_forgets_is_found_out(string algorithm, bool hasDisk) =>
+        Assert.Contains(Seeds, seed => new DeviceSimulation(seed, algorithm, hasDisk: hasDisk).Run()?.Contains("two sides") == true);
+
+    [Fact]
+    public void A_seed_decides_everything()
+    {
+        using StringWriter first = new(), second = new();
+        new DeviceSimulation(7, trace: first).Run();
+        new DeviceSimulation(7, trace: second).Run();
+        Assert.Contains("gives its vote", first.ToString());
+        Assert.Equal(first.ToString(), second.ToString());
+    }
+}
