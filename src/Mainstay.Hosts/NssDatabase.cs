@@ -34,9 +34,10 @@ public sealed record NssDatabase(string Folder, string Nickname)
     /// <summary>Makes an arbiter's database: an authority, and a server certificate signed by it.</summary>
     public void CreateArbiter() => Create(made =>
     {
-        made.CertUtil(
-            ["-S", "-n", Authority, "-s", "CN=" + Authority, "-x", "-t", "CT,,", "-v", Months, "-2", .. made.NewKey], "y\n0\ny\n");
-        made.CertUtil(["-S", "-n", Nickname, "-s", "CN=Qnetd Server", "-c", Authority, "-t", ",,", "-v", Months, .. made.NewKey]);
+        // Left to itself, certutil takes the serial number from the clock: two certificates in one moment would get the same.
+        string[] common = ["-S", "-v", Months, .. made.NewKey];
+        made.CertUtil([.. common, "-m", "1", "-n", Authority, "-s", "CN=" + Authority, "-x", "-t", "CT,,", "-2"], "y\n0\ny\n");
+        made.CertUtil([.. common, "-m", "2", "-n", Nickname, "-s", "CN=Qnetd Server", "-c", Authority, "-t", ",,"]);
         HostFile.Write(made.AuthorityFile, made.CertUtil(["-L", "-n", Authority, "-a"]), HostFile.Open);
     });
 
