@@ -107,6 +107,7 @@ class Cell:
         self.lab("poweroff", self.third)
         without = self.look(hosts, len(hosts))
         self.start_arbiter()
+        self.shell(",".join(hosts), "ip neighbour flush all")  # a host of the lab comes back with another hardware address
         return [without, self.look(hosts, len(hosts))]
 
     def play(self) -> list[str]:
@@ -114,7 +115,8 @@ class Cell:
         try:
             self.start()
             seen = [self.look(self.nodes, self.size)]
-            self.lab("cut", ",".join(lower), ",".join(upper))
+            with ThreadPoolExecutor() as pool:  # at once: a ring that is cut in part is another experiment
+                list(pool.map(lambda pair: self.lab("cut", *pair), itertools.product(lower, upper)))
             seen.append(self.look(self.nodes, len(lower)))
             self.lab("heal")
             seen += [self.look(self.nodes, self.size), *self.lose_arbiter(self.nodes)]
