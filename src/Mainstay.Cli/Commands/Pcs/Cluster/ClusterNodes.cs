@@ -17,6 +17,12 @@ internal static class ClusterNodes
         var change = args.Count > 0 ? RingChange.OfCluster(session) : throw new UsageFailure();
         Enlist(session, change, change.Conf, args);
         change.SetTwoNode();
+        if (QuorumReport.IsLostUnder(session.Peers, change.Members, change.Conf))
+        {
+            session.Overridable($"Until {args[0]} has joined, the nodes that run would be too few for the quorum, and stop their services: "
+                + "start or remove the nodes that are off first");
+        }
+
         Equip(session, [args[0]], () =>
         {
             SbdCommands.Extend(session, args[0], PcsArguments.PairList(args.Skip(1)));

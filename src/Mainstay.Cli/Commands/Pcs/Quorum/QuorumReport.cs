@@ -1,4 +1,5 @@
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Quorum;
 
@@ -19,9 +20,9 @@ internal sealed record QuorumReport(int Spare, Dictionary<string, int> Votes, in
                 case ["Quorate:", "Yes"]: isQuorate = true; break;
                 case ["Total", "votes:", var text] when int.TryParse(text, out var number): total = number; break;
                 case ["Quorum:", var text, ..] when int.TryParse(text, out var number): needed = number; break;
-                case [[>= '1' and <= '9', ..], var text, _, var name, ..]
-                    when int.TryParse(text, out var number):
-                    votes[name] = number; break;
+                case [[>= '1' and <= '9', ..], var text, _, var name, ..] when int.TryParse(text, out var number):
+                    votes[name] = number;
+                    break;
             }
         }
 
@@ -32,4 +33,14 @@ internal sealed record QuorumReport(int Spare, Dictionary<string, int> Votes, in
     public static bool IsLostWithout(Peers peers, IReadOnlyList<string> leaving) => Peers.Each(leaving, name => Ask(peers, name))
         .Exists(answer => answer.Value is { Spare: >= 0 } report && !report.Votes.Keys.All(leaving.Contains)
             && report.Votes.Where(node => leaving.Contains(node.Key, StringComparer.Ordinal)).Sum(node => node.Value) > report.Spare);
+
+    /// <summary>Whether members would lose the quorum that they have as soon as a longer list of nodes is in force.</summary>
+    public static bool IsLostUnder(Peers peers, IReadOnlyList<string> members, CorosyncConf conf)
+    {
+        var ofNodes = conf.Nodes.Sum(node => int.TryParse(node["quorum_votes"], out var votes) ? votes : 1);
+        var ofDevice = conf.Device is not { } device ? 0 : int.TryParse(device["votes"], out var given) ? given : conf.Nodes.Count - 1;
+        var needed = conf.Find("quorum")?["two_node"] == "1" ? 1 : ((ofNodes + ofDevice) / 2) + 1;
+        return Peers.Each(members, name => Ask(peers, name))
+            .Exists(answer => answer.Value is { Spare: >= 0 } report && report.Votes.Values.Sum() + report.DeviceVotes < needed);
+    }
 }
