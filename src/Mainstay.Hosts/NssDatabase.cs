@@ -65,7 +65,14 @@ public sealed record NssDatabase(string Folder, string Nickname)
     public void Accept(byte[] certificate) => Through(certificate, (input, _) => CertUtil(["-A", "-n", Nickname, "-t", ",,", "-i", input]));
 
     /// <summary>Key and certificates as PKCS#12 with an empty password.</summary>
-    public byte[] Export() => Through([], (_, output) => Run("pk12util", ["-o", output, "-n", Nickname, "-W", "", "-k", PasswordFile]));
+    public byte[] Export() => Through([], (_, output) =>
+    {
+        // pk12util opens a database for writing, and the arbiter's unit may only read it.
+        RequireFolder();
+        var copy = this with { Folder = Path.GetDirectoryName(output)! };
+        foreach (var file in Directory.GetFiles(Folder, "*.db")) HostFile.Write(copy.In(Path.GetFileName(file)), HostFile.Read(file) ?? []);
+        copy.Run("pk12util", ["-o", output, "-n", Nickname, "-W", "", "-k", PasswordFile]);
+    });
 
     /// <summary>Takes what another node has exported.</summary>
     public void Import(byte[] pkcs12) => Through(pkcs12, (input, _) => Run("pk12util", ["-i", input, "-W", "", "-k", PasswordFile]));
@@ -120,12 +127,14 @@ public sealed record NssDatabase(string Folder, string Nickname)
     private string Run(string tool, string[] arguments, string input = "")
     {
         if (HostProgram.Find(tool) is null) throw new HostException($"'{tool}' is missing: install NSS's tools (Debian: libnss3-tools)");
-        if (!Directory.Exists(Folder))
-        {
-            throw new HostException(
-                $"there are no certificates in {Folder}: 'qdevice setup model net' makes an arbiter's, 'quorum device add' a node's");
-        }
-
+        RequireFolder();
         return HostProgram.Run(tool, [.. arguments, "-d", Folder], input: input).OrFail($"{tool} {arguments[0]} in {Folder}");
+    }
+
+    private void RequireFolder()
+    {
+        if (Directory.Exists(Folder)) return;
+        throw new HostException(
+            $"there are no certificates in {Folder}: 'qdevice setup model net' makes an arbiter's, 'quorum device add' a node's");
     }
 }
