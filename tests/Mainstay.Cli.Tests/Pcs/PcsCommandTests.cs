@@ -118,7 +118,7 @@ public sealed class PcsCommandTests : IDisposable
               resource 'A' (id: location-A)
                 Rules:
                   Rule: boolean-op=or score=100 (id: location-A-rule)
-                    Rule: boolean-op=and (id: location-A-rule-rule)
+                    Rule: boolean-op=and score=0 (id: location-A-rule-rule)
                       Expression: defined rack (id: location-A-rule-rule-expr)
                       Expression: rack ne 3 (id: location-A-rule-rule-expr-1)
                     Expression: #uname eq node1 (id: location-A-rule-expr)

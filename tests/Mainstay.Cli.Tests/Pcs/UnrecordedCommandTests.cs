@@ -13,15 +13,30 @@ public sealed class UnrecordedCommandTests : IDisposable
     [Fact]
     public void Relations_are_drawn_as_in_the_specification()
     {
-        foreach (var rest in new[] { "VIP ocf:x:y --group g1", "Web ocf:x:y --group g1", "DB ocf:x:y promotable" })
+        foreach (var rest in new[] { "VIP ocf:x:y --group g1", "Web ocf:x:y --group g1", "DB ocf:x:y promotable", "X ocf:x:y" })
         {
             Do("resource create --force " + rest);
         }
 
         Do("constraint order promote DB-clone then g1");
-        Do("constraint order set g1 DB-clone");
+        Do("constraint order set g1 X setoptions id=a");
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "spec", "cli-pcs.md"));
         Assert.StartsWith(page.Split("`resource relations VIP`\n```\n")[1].Split("```")[0], Do("resource relations VIP"));
+
+        // As pcs 0.11.5 draws it: in full where it is nearest to the root.
+        Do("constraint order set g1 DB-clone");
+        Assert.EndsWith(
+            """
+                  |     `- order set [displayed elsewhere]
+                  |- order set
+                  |  |     set g1 X
+                  |  `- X
+                  `- order set
+                     |     set g1 DB-clone
+                     `- DB-clone [displayed elsewhere]
+
+            """,
+            Do("resource relations VIP"));
     }
 
     [Fact]

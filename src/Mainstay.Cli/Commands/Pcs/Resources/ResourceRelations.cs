@@ -2,74 +2,143 @@ using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Constraints;
-using Mainstay.Cli.Text.Constraints;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
-/// <summary><c>resource relations</c>: the tree of all that is grouped or ordered with a resource (spec/cli-pcs.md section 17).</summary>
+/// <summary>
+/// <c>resource relations</c>: the tree of all that is grouped or ordered with a resource (spec/cli-pcs.md section 17). As with pcs, a
+/// resource or relation is drawn in full where it is nearest to the root, and left out below itself.
+/// </summary>
 internal sealed class ResourceRelations(PcsSession session)
 {
     private readonly List<string> _lines = [];
-    private readonly HashSet<XElement> _resources = [];
-    private readonly HashSet<XElement> _orders = [];
     private readonly bool _isFull = session.Options.Has("full");
+
+    // In the order in which they are drawn.
+    private enum Kind
+    {
+        Resource,
+        Inner,
+        Outer,
+        Order,
+        OrderSet,
+    }
 
     /// <summary><c>resource relations ID [--full]</c>.</summary>
     public static int Run(PcsSession session, IReadOnlyList<string> args)
     {
         var tree = new ResourceRelations(session);
-        tree.Add(args is [var id] ? ResourceSort.Find(session, id) : throw new UsageFailure(), null, "", "");
+        var root = new Branch(Kind.Resource, args is [var id] ? ResourceSort.Find(session, id) : throw new UsageFailure(), null);
+        tree.Grow(root);
+        tree.Draw(root, "", "");
         return session.Print(tree._lines);
     }
 
-    private static (string Head, string Below) Branch(string indent, bool isLast) =>
-        isLast ? (indent + "`- ", indent + "   ") : (indent + "|- ", indent + "|  ");
+    private static string Options(XElement element, params string[] names) =>
+        string.Join(' ', names.Where(name => element.Attribute(name) is not null).Select(name => $"{name}={element.Text(name)}"));
 
-    private void Add(XElement resource, XElement? cameBy, string head, string indent)
+    private static IEnumerable<string> Details(Branch branch)
     {
-        var kind = resource.Name == "primitive" ? ConfiguredAgent.AgentOf(resource)?.ToString() : resource.Name.LocalName;
-        var isNew = _resources.Add(resource);
-        _lines.Add($"{head}{resource.Id()}{(_isFull ? $" (resource: {kind})" : "")}{(isNew ? "" : " [displayed elsewhere]")}");
-        var ties = isNew ? Ties(resource, cameBy).ToList() : [];
-        foreach (var (index, tie) in ties.Index())
+        var source = branch.Source;
+        var options = Options(source, "kind", "score", "symmetrical");
+        return branch.Kind switch
         {
-            var (tieHead, below) = Branch(indent, index == ties.Count - 1);
-            var isShown = tie.Source.Name == "rsc_order" && !_orders.Add(tie.Source);
-            _lines.Add(tieHead + tie.Title + (isShown ? " [displayed elsewhere]" : ""));
-            if (isShown) continue;
-            _lines.AddRange(tie.Details.Select(detail => below + (tie.Members.Count > 0 ? "|  " : "   ") + detail));
-            foreach (var (place, member) in tie.Members.Index())
-            {
-                var (memberHead, memberBelow) = Branch(below, place == tie.Members.Count - 1);
-                Add(member, tie.Source, memberHead, memberBelow);
-            }
+            Kind.Inner when source.Elements().Where(CibTree.IsResource).ToList() is { Count: > 1 } members =>
+                [$"members: {string.Join(' ', members.Select(member => member.Id()))}"],
+            Kind.Order =>
+            [
+                $"{source.Text("first-action") ?? "start"} {source.Text("first")} then {source.Text("then-action") ?? "start"} "
+                + source.Text("then"),
+                options,
+            ],
+            Kind.OrderSet => source.Elements("resource_set").Select(set =>
+                $"   set {string.Join(' ', set.Elements().Select(member => member.Id()))}"
+                + (Options(set, "action", "require-all", "score", "sequential") is [_, ..] own ? $" ({own})" : "")).Prepend(options),
+            _ => [],
+        };
+    }
+
+    private void Grow(Branch root)
+    {
+        var resources = CibTree.Resources(session.Cib).DistinctBy(one => one.Id(), StringComparer.Ordinal)
+            .ToDictionary(one => one.Id(), StringComparer.Ordinal);
+        HashSet<(Kind, XElement)> drawn = [];
+        var waiting = new Queue<Branch>([root]);
+        while (waiting.TryDequeue(out var branch))
+        {
+            branch.IsElsewhere = !drawn.Add((branch.Kind, branch.Source));
+            if (branch.IsElsewhere) continue;
+            branch.Children.AddRange(Neighbours(branch, resources).Distinct().Where(next => !branch.Descends(next.Kind, next.Source))
+                .Select(next => new Branch(next.Kind, next.Source, branch)));
+            branch.Children.ForEach(waiting.Enqueue);
         }
     }
 
-    private IEnumerable<Tie> Ties(XElement resource, XElement? cameBy)
+    private IEnumerable<(Kind Kind, XElement Source)> Neighbours(Branch branch, Dictionary<string, XElement> resources)
     {
-        var inner = resource.Elements().Where(CibTree.IsResource).ToList();
-        if (inner.Exists(member => member != cameBy))
+        var source = branch.Source;
+        if (branch.Kind == Kind.Resource) return Relations(source);
+        var members = branch.Kind switch
         {
-            string[] details = inner.Count > 1 ? [$"members: {string.Join(' ', inner.Select(member => member.Id()))}"] : [];
-            yield return new Tie("inner resource(s)", resource, details, inner.FindAll(member => member != cameBy));
-        }
+            Kind.Inner => source.Elements().Where(CibTree.IsResource),
+            Kind.Outer => [source],
+            _ => source.Descendants("resource_ref").Select(member => member.Id()).Append(source.Text("first")).Append(source.Text("then"))
+                .Select(id => resources.GetValueOrDefault(id ?? "")).OfType<XElement>().OrderBy(one => one.Id(), StringComparer.Ordinal),
+        };
+        return members.Select(member => (Kind.Resource, member));
+    }
 
-        if (CibTree.Parent(resource) is { } outer && outer != cameBy) yield return new Tie("outer resource", resource, [], [outer]);
-        foreach (var order in ConstraintRemoval.Mentioning(session, resource.Id()).Where(one => one.Name == "rsc_order" && one != cameBy))
+    private IEnumerable<(Kind, XElement)> Relations(XElement resource)
+    {
+        var orders = ConstraintRemoval.Mentioning(session, resource.Id()).Where(one => one.Name == "rsc_order").ToList();
+        foreach (var order in orders.Where(one => !one.HasElements)) yield return (Kind.Order, order);
+        foreach (var order in orders.Where(one => one.HasElements)) yield return (Kind.OrderSet, order);
+        if (resource.Elements().Any(CibTree.IsResource)) yield return (Kind.Inner, resource);
+        if (CibTree.Parent(resource) is { } outer) yield return (Kind.Outer, outer);
+    }
+
+    private void Draw(Branch branch, string head, string indent)
+    {
+        _lines.Add(head + Title(branch) + (branch.IsElsewhere ? " [displayed elsewhere]" : ""));
+        if (branch.IsElsewhere) return;
+        var bar = branch.Children.Count > 0 ? "|  " : "   ";
+        _lines.AddRange(Details(branch).Where(line => line.Length > 0).Select(line => indent + bar + line));
+        var children = branch.Children.OrderBy(one => one.Kind).ThenBy(one => one.Source.Id(), StringComparer.Ordinal);
+        foreach (var (index, child) in children.Index())
         {
-            var sets = order.Elements("resource_set").ToList();
-            var details = sets.Select(set => $"set {string.Join(' ', set.Elements().Select(member => member.Id()))}").DefaultIfEmpty(
-                $"{order.Text("first-action") ?? "start"} {order.Text("first")} then {order.Text("then-action") ?? "start"} "
-                + $"{order.Text("then")}");
-            string?[] ids = [order.Text("first"), order.Text("then"), .. sets.Elements().Select(member => member.Id())];
-            yield return new Tie(
-                (sets.Count > 0 ? "order set" : "order") + (_isFull ? $" ({order.Id()})" : ""),
-                order,
-                [.. details.Append(ConstraintText.Options(order)).Where(line => line.Length > 0)],
-                [.. CibTree.Resources(session.Cib).Where(other => other != resource && ids.Contains(other.Id()))]);
+            var isLast = index == branch.Children.Count - 1;
+            Draw(child, indent + (isLast ? "`- " : "|- "), indent + (isLast ? "   " : "|  "));
         }
     }
 
-    private sealed record Tie(string Title, XElement Source, string[] Details, List<XElement> Members);
+    private string Title(Branch branch)
+    {
+        var source = branch.Source;
+        var (title, addition) = branch.Kind switch
+        {
+            Kind.Resource => (source.Id(),
+                "resource: " + (source.Name == "primitive" ? ConfiguredAgent.AgentOf(source)?.ToString() : source.Name.LocalName)),
+            Kind.Inner => ("inner resource(s)", source.Id()),
+            Kind.Outer => ("outer resource", source.Id()),
+            Kind.Order => ("order", source.Id()),
+            _ => ("order set", source.Id()),
+        };
+        return _isFull ? $"{title} ({addition})" : title;
+    }
+
+    private sealed class Branch(Kind kind, XElement source, Branch? parent)
+    {
+        public Kind Kind => kind;
+
+        public XElement Source => source;
+
+        public List<Branch> Children { get; } = [];
+
+        public bool IsElsewhere { get; set; }
+
+        // The way into a group is also the way out of it.
+        public bool Descends(Kind otherKind, XElement other) =>
+            (source == other && (kind == otherKind || (kind, otherKind) is (Kind.Inner, Kind.Outer)))
+            || parent?.Descends(otherKind, other) == true;
+    }
 }
