@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the recorded command lines (../shared/cases) against the built tools and rewrites docs/conformance-cli.md and the lists of cases that
-# must keep passing (tests/Mainstay.Conformance.Tests/cli-passing.txt, guides-passing.txt).
+# must keep passing (tests/Mainstay.Conformance.Tests/cli-passing.txt, guides-passing.txt, crm-passing.txt).
 # usage: eng/conformance-cli.sh [NAME]   with NAME: shows how one case of the native tools differs, and changes nothing
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)

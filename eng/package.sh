@@ -33,6 +33,7 @@ for pair in corosync:ring pacemaker:manager pcsd:node corosync-qdevice:qdevice; 
 done
 install -D -m 644 packaging/default/mainstay "$root/etc/default/mainstay"
 install -D -m 644 packaging/completions/mainstay.bash "$root/usr/share/bash-completion/completions/mainstay"
+for name in pcs crm; do ln -s mainstay "$root/usr/share/bash-completion/completions/$name"; done
 install -D -m 644 packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/mainstay"
 install -D -m 644 -t "$doc" packaging/debian/copyright docs/*.md
 gzip -9n <packaging/debian/changelog >"$doc/changelog.gz"

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Commands.Crm.Interactive;
 using Mainstay.Cli.Commands.Pcs;
 
 namespace Mainstay.Cli;
@@ -10,13 +11,28 @@ internal sealed class CompletionTool : ITool
 {
     /// <summary>The shell's part: asks for the words that may follow.</summary>
     public const string BashScript = """
-        # bash completion for mainstay and pcs; made by 'mainstay completion bash'
+        # bash completion for mainstay, pcs and crm; made by 'mainstay completion bash'
         _mainstay() {
             local IFS=$'\n'
             local words=$(mainstay completion words "${COMP_WORDS[@]:1:COMP_CWORD-1}" 2>/dev/null)
             COMPREPLY=($(compgen -W "$words" -- "${COMP_WORDS[COMP_CWORD]}"))
         }
         complete -F _mainstay mainstay pcs
+
+        # Words of crm have colons and equals signs, at which bash cuts them.
+        _mainstay_crm() {
+            local words begun= IFS=$' \t'
+            read -ra words <<<"${COMP_LINE:0:COMP_POINT}"
+            [[ ${COMP_LINE:COMP_POINT-1:1} = ' ' ]] || { begun=${words[-1]}; unset 'words[-1]'; }
+            local word head=${begun%"${begun##*[:=]}"}
+            COMPREPLY=()
+            while IFS= read -r word; do
+                [[ $word = "$begun"* ]] && COMPREPLY+=("${word#"$head"}")
+            done < <(mainstay completion words crm "${words[@]:1}" 2>/dev/null)
+            [[ ${COMPREPLY[0]} != *[:=] ]] || compopt -o nospace 2>/dev/null
+            return 0
+        }
+        complete -o default -F _mainstay_crm crm
         """;
 
     /// <inheritdoc/>
@@ -40,6 +56,7 @@ internal sealed class CompletionTool : ITool
     /// fits.</summary>
     internal static IEnumerable<string> Words(ToolContext context, IReadOnlyList<string> given)
     {
+        if (given is ["crm", ..]) return Completion.ForShell(context, ToolRegistry.Toolbox, [.. given.Skip(1)]);
         var words = given.Where(g => !g.StartsWith('-')).ToList();
         if (words.Count == 0)
         {

@@ -1,4 +1,5 @@
 using Mainstay.Cli.Commands.Agents;
+using Mainstay.Cli.Commands.Crm;
 using Mainstay.Cli.Commands.Demo;
 using Mainstay.Cli.Commands.Explain;
 using Mainstay.Cli.Commands.Explain.Replay;
@@ -28,6 +29,7 @@ internal static class ToolRegistry
     private static Func<ITool>? CreatorOf(string name) => name switch
     {
         "pcs" => static () => new PcsTool(Toolbox),
+        "crm" => static () => new CrmTool(Toolbox),
         "pcsd" => static () => new PcsdTool(Toolbox),
         "pacemakerd" => static () => new PacemakerdTool(),
         "crm_mon" => static () => new MonitorTool(),
@@ -126,7 +128,7 @@ internal static class ToolRegistry
     // Every native tool tells its version; those whose options are no business of getopt leave it to this place.
     private static int RunNative(ITool tool, ToolContext context, IReadOnlyList<string> args)
     {
-        if (args is ["--version"] && tool is not (PcsTool or PcsdTool or PacemakerdTool or MonitorTool or NativeTool))
+        if (args is ["--version"] && tool is not (PcsTool or CrmTool or PcsdTool or PacemakerdTool or MonitorTool or NativeTool))
         {
             context.Out.WriteLine($"Mainstay {ProductVersion.Text}");
             return 0;

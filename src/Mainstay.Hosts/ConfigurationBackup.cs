@@ -37,11 +37,11 @@ public static class ConfigurationBackup
         }
     }
 
-    /// <summary>Packs any files.</summary>
-    public static byte[] Pack(IEnumerable<KeyValuePair<string, byte[]>> files)
+    /// <summary>Packs any files; by bzip2, unless another compression is given.</summary>
+    public static byte[] Pack(IEnumerable<KeyValuePair<string, byte[]>> files, Func<Stream, Stream>? compress = null)
     {
         using var archive = new MemoryStream();
-        using (var tar = new TarWriter(new BZip2OutputStream(archive)))
+        using (var tar = new TarWriter(compress?.Invoke(archive) ?? new BZip2OutputStream(archive)))
         {
             foreach (var (name, content) in files)
             {

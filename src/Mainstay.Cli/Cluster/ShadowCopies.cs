@@ -6,6 +6,15 @@ internal static class ShadowCopies
     /// <summary>The name of the one that is in use, or <see langword="null"/>.</summary>
     public static string? Active(ToolContext context) => context.Environment("CIB_shadow") is { Length: > 0 } name ? name : null;
 
+    /// <summary>A context whose tools work on a copy; on none where that is null.</summary>
+    public static ToolContext Using(ToolContext context, string? name) =>
+        context.With(variable => variable == "CIB_shadow" ? name : context.Environment(variable));
+
+    /// <summary>The names of all, sorted.</summary>
+    public static List<string> Names(ToolContext context) => !Directory.Exists(Folder(context)) ? [] :
+        [.. Directory.GetFiles(Folder(context), "shadow.*").Select(file => Path.GetFileName(file)["shadow.".Length..])
+            .Order(StringComparer.Ordinal)];
+
     /// <summary>Where they are kept.</summary>
     public static string Folder(ToolContext context) =>
         context.Environment("CIB_shadow_dir") is { Length: > 0 } folder ? folder : "/var/lib/pacemaker/cib";

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Unicode;
 
 namespace Mainstay.Cli.Tools;
 
@@ -16,6 +17,23 @@ internal static class InputFile
         using var content = new MemoryStream();
         reader.BaseStream.CopyTo(content);
         return content.ToArray();
+    }
+
+    /// <summary>
+    /// The characters of a text that does not name its encoding: Unicode as editors save it, else Windows' western code page.
+    /// </summary>
+    /// <exception cref="CommandFailure">It is no text.</exception>
+    public static string Decode(byte[] content, string source)
+    {
+        var unmarked = content switch
+        {
+            [> 0, 0, ..] => Encoding.Unicode,
+            [0, > 0, ..] => Encoding.BigEndianUnicode,
+            _ => Utf8.IsValid(content) ? Encoding.UTF8 : CodePagesEncodingProvider.Instance.GetEncoding(1252)!,
+        };
+        using var reader = new StreamReader(new MemoryStream(content), unmarked, detectEncodingFromByteOrderMarks: true);
+        var text = reader.ReadToEnd().TrimEnd('\x1a');
+        return text.Contains('\0') ? throw new CommandFailure($"{source} is no text: save it as UTF-8") : text;
     }
 
     /// <summary>What messages call it.</summary>

@@ -15,6 +15,9 @@ internal class OptionDialect
     /// <summary>Whether the value of <c>-f=x</c> is <c>x</c>; else it is <c>=x</c>.</summary>
     public virtual bool AllowsEqualsAfterLetter => true;
 
+    /// <summary>Whether all words from the first operand on are operands.</summary>
+    public virtual bool EndsAtFirstOperand => false;
+
     /// <summary>Whether a word that begins with one dash is no option all the same.</summary>
     public virtual bool IsOperand(string word) => false;
 

@@ -42,6 +42,9 @@ internal sealed class OptionReader
                 case ['-', _, ..] word when !_dialect.IsOperand(word):
                     ReadLetters(word);
                     break;
+                case var _ when _dialect.EndsAtFirstOperand:
+                    _result.Rest.AddRange(_args.Skip(_next - 1));
+                    return _result;
                 case var word:
                     _result.Rest.Add(word);
                     break;

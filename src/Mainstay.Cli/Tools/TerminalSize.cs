@@ -14,6 +14,9 @@ internal static partial class TerminalSize
     /// <summary>Columns; <see langword="null"/> where the terminal does not know (a serial line).</summary>
     public static int? Columns => Ioctl(StandardOutput, GetWindowSize, out var size) == 0 && size.Columns > 0 ? size.Columns : null;
 
+    /// <summary>The same for rows.</summary>
+    public static int? Rows => Ioctl(StandardOutput, GetWindowSize, out var size) == 0 && size.Rows > 0 ? size.Rows : null;
+
     [LibraryImport("libc", EntryPoint = "ioctl")]
     private static partial int Ioctl(int descriptor, nuint request, out WindowSize size);
 

@@ -62,6 +62,9 @@ internal sealed class ToolContext
     /// <summary>Standard input.</summary>
     public TextReader In => field ??= _openInput();
 
+    /// <summary>Whether standard input is a terminal.</summary>
+    public bool IsTyped => In is StreamReader && !Console.IsInputRedirected;
+
     /// <summary>Looks up an environment variable; <see langword="null"/> where it is not set.</summary>
     public Func<string, string?> Environment { get; }
 
@@ -99,6 +102,23 @@ internal sealed class ToolContext
             StandIns = StandIns,
             Clock = Clock,
             DeferCollections = DeferCollections,
+        };
+
+    /// <summary>The same context with another environment, and with stand-ins before its own.</summary>
+    public ToolContext With(Func<string, string?> environment, params object[] standIns) =>
+        new(InvokedName, Out, () => Error, () => In, environment, () => Terminal, () => Cancellation)
+        {
+            StandIns = [.. standIns, .. StandIns],
+            Clock = Clock,
+            DeferCollections = DeferCollections,
+        };
+
+    /// <summary>The same context for a tool that goes on after those it calls: their garbage is collected.</summary>
+    public ToolContext Lasting() =>
+        new(InvokedName, Out, () => Error, () => In, Environment, () => Terminal, () => Cancellation)
+        {
+            StandIns = StandIns,
+            Clock = Clock
         };
 
     /// <summary>The context of this process.</summary>

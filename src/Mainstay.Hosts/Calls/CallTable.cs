@@ -22,7 +22,7 @@ public sealed class CallTable
         CallKind[] all =
         [
             .. new InspectionCalls(host, settings, clock).All(), .. new ServiceCalls(host).All(), .. new FileCalls(host).All(),
-            .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(),
+            .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(), .. new AdministrationCalls(host).All(),
             new("mainstay_claim", HostRights.Full, Doing(call => _claim.Take(call.Origin ?? "", call.Required("purpose")))),
             new("mainstay_release", HostRights.Full, Doing(call => _claim.Release(call.Origin ?? ""))),
         ];

@@ -21,8 +21,6 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         + "corosync.config.set corosync.quorum.device.client corosync.quorum.status node.start-stop-enable-disable pcs.auth.server "
         + "pcs.automatic-pcs-configs-sync pcs.daemon-ssl-cert.set pcs.permissions sbd-node status.pcmk.local-node";
 
-    private const int LogLines = 20_000;
-
     internal static JsonObject State(HostService service) =>
         new() { ["installed"] = service.IsInstalled, ["enabled"] = service.IsEnabled, ["running"] = service.IsRunning };
 
@@ -41,8 +39,6 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
             _ => host.Ring.IsRunning ? host.Tool("corosync-quorumtool", "-p", "-s").Output : "Cannot initialize CMAP service"),
         new("cluster_status_plaintext", HostRights.Read, call => PlainStatus(call.Data)),
         new("mainstay_get_facts", HostRights.Full, call => Facts(call.Data.TextsAt("names"))),
-        new("mainstay_get_logs", HostRights.Full,
-            _ => new[] { host.Ring, host.Manager, host.Agent, host.Qdevice }.ToJson(daemon => daemon.Name, daemon => daemon.Log(LogLines))),
         new("mainstay_probe", HostRights.Full, call =>
             LinkProbe.Unheard(call.Data.TextAt("own") ?? "", call.Data.TextsAt("peers")).ToJson()),
     ];

@@ -29,12 +29,16 @@ public static class ResourceStatus
     /// <param name="resources">The resources.</param>
     public static IReadOnlyList<(string Node, bool IsPromoted)> Locations(IEnumerable<ClusterResource> resources) =>
     [
-        .. resources.SelectMany(r => r.Primitives())
-            .SelectMany(p => p.Active.Select(node => (node.Name, IsPromoted: p.CurrentRole == Role.Promoted)))
-            .GroupBy(place => place.Name, StringComparer.Ordinal)
+        .. Copies(resources)
+            .GroupBy(place => place.Node, StringComparer.Ordinal)
             .OrderBy(group => group.Key, NaturalOrder.Comparer)
             .Select(group => (group.Key, group.Any(place => place.IsPromoted))),
     ];
+
+    /// <summary>Where each primitive of the resources is active, in their order.</summary>
+    /// <param name="resources">Any resources.</param>
+    public static IEnumerable<(string Node, bool IsPromoted)> Copies(IEnumerable<ClusterResource> resources) =>
+        resources.SelectMany(r => r.Primitives()).SelectMany(p => p.Active.Select(node => (node.Name, p.CurrentRole == Role.Promoted)));
 
     /// <summary>Class, provider and type of a primitive.</summary>
     /// <param name="primitive">The primitive.</param>

@@ -51,7 +51,7 @@ internal sealed class PcsConsole : IDisposable
     {
         var output = new StringWriter();
         var error = new StringWriter();
-        var context = new ToolContext("pcs", output, error, TextReader.Null, static _ => null, TerminalFacts.Plain) { StandIns = [new KnownAgents()] };
+        var context = new ToolContext("pcs", output, error, TextReader.Null, static _ => null, TerminalFacts.Plain) { StandIns = [new TestAgents()] };
         var code = new PcsTool(ToolRegistry.Toolbox).Run(context, args);
         (Output, Error) = (output.ToString(), error.ToString());
         return code;
@@ -61,7 +61,7 @@ internal sealed class PcsConsole : IDisposable
         [.. line.Split('\'').SelectMany((part, index) => index % 2 == 1 ? [part] : part.Split(' ', StringSplitOptions.RemoveEmptyEntries))];
 
     /// <summary>Two OCF agents and one fence agent; nothing of the machine.</summary>
-    private sealed class KnownAgents : IAgentCatalog
+    internal sealed class TestAgents : IAgentCatalog
     {
         private static readonly Dictionary<string, AgentMetadata> s_agents = new(StringComparer.Ordinal)
         {

@@ -24,9 +24,16 @@ public sealed class CommandLineConformanceTests
     public void Lines_of_published_guides_that_worked_as_recorded_still_do() => Hold("guides-passing.txt", RecordedCommands.Guides);
 
     [Fact]
+    public void All_cases_of_crmsh_have_their_effect_and_those_that_had_their_text_still_do()
+    {
+        Assert.Empty(RecordedCommands.Crm.OtherEffect);
+        Hold("crm-passing.txt", RecordedCommands.Crm);
+    }
+
+    [Fact]
     public void Cases_that_need_what_this_machine_lacks_are_named()
     {
-        var leftOut = RecordedCommands.Tools.LeftOut.Concat(RecordedCommands.Guides.LeftOut).Order(StringComparer.Ordinal).ToList();
+        var leftOut = RecordedCommands.Tools.LeftOut.Concat(RecordedCommands.Guides.LeftOut).Concat(RecordedCommands.Crm.LeftOut).Order(StringComparer.Ordinal).ToList();
         Assert.SkipWhen(leftOut.Count > 0, $"{leftOut.Count} recorded cases need packages that are not installed: {string.Join(' ', leftOut)}");
     }
 
@@ -36,6 +43,7 @@ public sealed class CommandLineConformanceTests
         WriteListsWhereWanted();
         AssertNearly(RecordedCommands.ToolAreas(), Entries("cli-passing.txt"));
         AssertNearly(RecordedCommands.GuideAreas(), Entries("guides-passing.txt"));
+        AssertNearly(RecordedCommands.CrmAreas(), Entries("crm-passing.txt"));
     }
 
     [Fact]
@@ -43,7 +51,8 @@ public sealed class CommandLineConformanceTests
     {
         WriteListsWhereWanted();
         var table = Table("Native tool", RecordedCommands.ToolAreas(), Entries("cli-passing.txt"))
-            + "\n" + Table("Guides", RecordedCommands.GuideAreas(), Entries("guides-passing.txt"));
+            + "\n" + Table("Guides", RecordedCommands.GuideAreas(), Entries("guides-passing.txt"))
+            + "\n" + Table("crm", RecordedCommands.CrmAreas().ToDictionary(one => one.Key, _ => "on files", StringComparer.Ordinal), Entries("crm-passing.txt"));
         var page = File.ReadAllText(PagePath);
         var begin = page.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = page.IndexOf(End, StringComparison.Ordinal);
@@ -64,6 +73,7 @@ public sealed class CommandLineConformanceTests
         {
             Hold("cli-passing.txt", RecordedCommands.Tools);
             Hold("guides-passing.txt", RecordedCommands.Guides);
+            Hold("crm-passing.txt", RecordedCommands.Crm);
         }
     }
 
@@ -98,7 +108,7 @@ public sealed class CommandLineConformanceTests
             AddRow(area.Key, [.. area.Select(a => a.Key)]);
         }
 
-        AddRow("**all**", [.. areas.Keys]);
+        if (areas.Values.Distinct(StringComparer.Ordinal).Count() > 1) AddRow("**all**", [.. areas.Keys]);
         return text.ToString();
 
         void AddRow(string name, List<string> cases) => text.Append(

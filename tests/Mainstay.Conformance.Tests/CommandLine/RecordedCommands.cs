@@ -16,6 +16,21 @@ internal sealed record RecordedCommands(
 
     private static readonly Lazy<RecordedCommands> s_tools = new(static () => RunTools());
     private static readonly Lazy<RecordedCommands> s_guides = new(static () => RunGuides());
+    private static readonly Lazy<RecordedCommands> s_crm = new(static () => RunCrm());
+
+    /// <summary>Those of the failed cases whose exit code or configuration differs, where the checker tells that.</summary>
+    public IReadOnlySet<string> OtherEffect { get; private init; } = new HashSet<string>(StringComparer.Ordinal);
+
+    /// <summary><c>check_crm.py</c>. Runs once per process.</summary>
+    public static RecordedCommands Crm => s_crm.Value;
+
+    /// <summary>The file of every case of crmsh but those that record a fault of it.</summary>
+    public static IReadOnlyDictionary<string, string> CrmAreas() => (
+        from file in Directory.GetFiles(Repository.SharedPath("cases", "crm"), "*.cmds")
+        from text in File.ReadAllText(file).Split("# case: ").Skip(1)
+        where !text.Contains("\n# doubt: ", StringComparison.Ordinal)
+        select (Name: text[..text.IndexOf('\n')], Area: Path.GetFileNameWithoutExtension(file)))
+        .ToDictionary(one => one.Name, one => one.Area, StringComparer.Ordinal);
 
     /// <summary><c>check_cli.py</c>: the native tools. Runs once per process.</summary>
     public static RecordedCommands Tools => s_tools.Value;
@@ -30,12 +45,12 @@ internal sealed record RecordedCommands(
             .Select(line => JsonDocument.Parse(line).RootElement.GetProperty("name").GetString()!)
             .ToDictionary(name => name, name => name[..name.LastIndexOf('-')], StringComparer.Ordinal);
 
-    /// <summary>The file of every scenario that runs without a cluster; the grammar of crm is not spoken yet.</summary>
+    /// <summary>The file of every scenario that runs without a cluster.</summary>
     public static IReadOnlyDictionary<string, string> GuideAreas()
     {
         var areas = new Dictionary<string, string>(StringComparer.Ordinal);
         var files = Directory.GetFiles(Repository.SharedPath("cases", "guides"), "*.cmds").Select(path => Path.GetFileName(path)!)
-            .Where(file => file != "live.cmds" && !file.StartsWith("crm-", StringComparison.Ordinal));
+            .Where(file => file != "live.cmds");
         foreach (var file in files.Order(StringComparer.Ordinal))
         {
             var scenario = "";
@@ -78,7 +93,15 @@ internal sealed record RecordedCommands(
         var text = Check("check_guides.py", [
             "--pcs", Path.Combine(tools, "pcs"), "--crm", "/bin/false", "--path", tools, "--match", "^(?!crm)", "--ignore-output", "-q",
         ]);
+        text += Check("check_guides.py", ["--crm", Path.Combine(tools, "crm"), "--path", tools, "--file", "crm-guides.cmds", "-q"]);
         return Read(text, GuideAreas(), "^=== (\\S+) \\(");
+    }
+
+    private static RecordedCommands RunCrm()
+    {
+        var text = Check("crm/check_crm.py", [Path.Combine(CommandLineTools.Folder, "crm"), "--path", CommandLineTools.Folder]);
+        var leftOut = Names(text, "^left out, agents missing: (.*)").SelectMany(names => names.Split(' ')).ToHashSet(StringComparer.Ordinal);
+        return new(CrmAreas(), Names(text, @"^failed: (\S+)"), leftOut) { OtherEffect = Names(text, @"^failed: (\S+) \((?:rc|cib)") };
     }
 
     private static RecordedCommands Read(string text, IReadOnlyDictionary<string, string> areas, string failed) => new(

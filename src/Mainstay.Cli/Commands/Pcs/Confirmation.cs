@@ -34,7 +34,7 @@ internal static class Confirmation
     /// <summary>A line from the terminal or from a pipe, for an option that was not given.</summary>
     public static string Ask(PcsSession session, string what, string option, bool isSecret)
     {
-        var isTerminal = session.Context.In is StreamReader && !Console.IsInputRedirected;
+        var isTerminal = session.Context.IsTyped;
         if (isTerminal) session.Context.Error.Write(what + ": ");
         if (!isTerminal || !isSecret)
         {

@@ -35,6 +35,7 @@ internal static class PcsCommandTable
         ("property", "options of the cluster", PropertyCommands.All),
         ("qdevice", "this host as the arbiter of other clusters", ArbiterCommands.All),
         ("quorum", "votes and quorum", QuorumCommands.All),
+        ("report", "one archive of all nodes: recordings, configurations, logs, status", ClusterReport.All),
         ("resource", "resources: create, change, move, group, clone", ResourceCommands.All),
         ("status", "what runs where", StatusCommands.All),
         ("stonith", "fence devices and fencing", StonithCommands.All),

@@ -6,15 +6,16 @@ internal sealed class PcsOptions
     private static readonly string[] s_withValue =
     [
         "after", "before", "booth-conf", "booth-key", "bundle", "corosync_conf", "from", "group", "lifetime", "name", "output-format",
-        "request-timeout", "to", "token",
+        "request-timeout", "show-as", "to", "token",
     ];
 
     private static readonly string[] s_flags =
     [
-        "agent-validation", "all", "autodelete", "brief", "clone", "config", "debug", "defaults", "disabled", "dry-run", "enable",
-        "expired", "force", "full", "future", "help", "hide-inactive", "interactive", "local", "master", "monitor", "no-cluster-uuid",
-        "no-default-ops", "no-expire-check", "no-keys-sync", "no-stop", "no-strict", "no-watchdog-validation", "nodesc", "off",
-        "overwrite", "promoted", "quiet", "safe", "show-secrets", "simulate", "skip-offline", "start", "strict", "version", "watch", "yes",
+        "agent-validation", "all", "autodelete", "brief", "checksum", "clone", "config", "debug", "defaults", "disabled", "dry-run",
+        "enable", "expired", "force", "full", "future", "help", "hide-inactive", "interactive", "local", "master", "monitor",
+        "no-cluster-uuid", "no-default-ops", "no-expire-check", "no-keys-sync", "no-stop", "no-strict", "no-watchdog-validation", "nodesc",
+        "off", "overwrite", "promoted", "quiet", "safe", "show-secrets", "simulate", "skip-offline", "start", "strict", "version", "watch",
+        "yes",
     ];
 
     private static readonly Option[] s_known =

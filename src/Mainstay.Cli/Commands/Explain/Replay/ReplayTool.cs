@@ -1,3 +1,4 @@
+using Mainstay.Cli.Cluster;
 using Mainstay.Manager.Core;
 
 namespace Mainstay.Cli.Commands.Explain.Replay;
@@ -6,11 +7,11 @@ namespace Mainstay.Cli.Commands.Explain.Replay;
 internal sealed class ReplayTool : ITool
 {
     private const string Usage = """
-        Usage: mainstay replay DIR [OPTIONS]
+        Usage: mainstay replay DIR|ARCHIVE [OPTIONS]
 
         Shows step by step what a manager was told and what it did, and proves that the same core does the same again. DIR is the
         state directory of a manager (by default /var/lib/mainstay), or one that holds those of several nodes: these are shown together,
-        in the order of their clocks. Nothing is changed, and no cluster is needed.
+        in the order of their clocks. ARCHIVE is one of 'mainstay report'. Nothing is changed, and no cluster is needed.
 
           --from TIME, --to TIME  only what happened then (hh:mm:ss is today; YYYY-MM-DD hh:mm:ss)
           --node NAME[,NAME...]   only these nodes
@@ -42,13 +43,28 @@ internal sealed class ReplayTool : ITool
 
         try
         {
-            return Replay(context, options);
+            using var report = File.Exists(options.Directory) ? ReportArchive.Extract(options.Directory) : null;
+            options = options with { Directory = report?.Path ?? options.Directory };
+            return ToldSteps.Find(options) is { } told ? Tell(context, options, told) : Replay(context, options);
         }
         catch (CommandFailure failure)
         {
             foreach (var message in failure.Messages) context.Error.WriteLine($"Error: {message}");
             return failure.ExitCode;
         }
+    }
+
+    private static int Tell(ToolContext context, ReplayOptions options, List<ReplayLine> lines)
+    {
+        var width = lines.Select(line => line.Node.Length).DefaultIfEmpty().Max();
+        foreach (var line in lines)
+        {
+            context.Out.Write(options.IsJson ? ReplayJson.Print(line) : ReplayText.Print(line, width));
+            if (options.IsStepwise && context.In.ReadLine() is null or "q") break;
+        }
+
+        if (!options.IsJson) context.Out.WriteLine($"{lines.Count} steps, as the nodes have replayed them for the report");
+        return lines.Exists(line => line.Difference is not null) ? NativeExit.Error : NativeExit.Ok;
     }
 
     private static int Replay(ToolContext context, ReplayOptions options)

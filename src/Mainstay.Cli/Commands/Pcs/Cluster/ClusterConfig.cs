@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Text;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;

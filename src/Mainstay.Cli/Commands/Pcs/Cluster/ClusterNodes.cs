@@ -4,6 +4,7 @@ using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Quorum;
 using Mainstay.Cli.Commands.Pcs.Sites;
 using Mainstay.Cli.Commands.Pcs.Stonith;
+using Mainstay.Cli.Text;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;

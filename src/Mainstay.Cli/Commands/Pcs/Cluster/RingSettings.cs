@@ -1,5 +1,6 @@
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Text;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;

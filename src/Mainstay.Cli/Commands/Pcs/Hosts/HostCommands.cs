@@ -1,3 +1,4 @@
+using Mainstay.Cli.Text;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 

@@ -130,7 +130,9 @@ internal sealed class Peers : IDisposable
 
     /// <summary>How long a call may take: one that stops resources, as long as the manager gives them.</summary>
     public TimeSpan LimitOf(HostCall call) =>
-        _limit ?? TimeSpan.FromMinutes(call.Name is "cluster_stop" or "cluster_destroy" or RelayedCommands.Route ? 31 : 1);
+        _limit ?? TimeSpan.FromMinutes(call.Name is "cluster_stop" or "cluster_destroy" or "mainstay_run" or RelayedCommands.Route
+            ? 31
+            : 1);
 
     /// <summary>Those that answer. The others end the command, unless <c>--skip-offline</c> leaves them out.</summary>
     public List<string> Reach(IEnumerable<string> names)

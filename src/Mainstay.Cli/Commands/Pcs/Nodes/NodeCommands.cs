@@ -4,6 +4,7 @@ using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Resources;
+using Mainstay.Cli.Text;
 using Mainstay.Cli.Text.Listings;
 
 namespace Mainstay.Cli.Commands.Pcs.Nodes;

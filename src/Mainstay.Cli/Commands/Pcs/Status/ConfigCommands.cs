@@ -1,4 +1,5 @@
 using System.Text;
+using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Alerts;
 using Mainstay.Cli.Commands.Pcs.Cluster;
@@ -18,8 +19,8 @@ internal static class ConfigCommands
     /// <summary>The commands of the group.</summary>
     public static PcsCommand[] All() =>
     [
-        new("config", "[show]", "show-secrets", Show, IsGroup: true),
-        new("config show", "", "show-secrets", Show),
+        new("config", "[show] [--show-as pcs|crm]", "show-secrets show-as", Show, IsGroup: true),
+        new("config show", "[--show-as pcs|crm]", "show-secrets show-as", Show),
         new("config backup", "[FILE]", "", ConfigArchives.Backup),
         new("config restore", "[--local] [FILE]", "local", ConfigArchives.Restore),
         new("config checkpoint", "[list]", "", ConfigCheckpoints.List, IsGroup: true),
@@ -33,6 +34,11 @@ internal static class ConfigCommands
     public static int Show(PcsSession session, IReadOnlyList<string> args)
     {
         SecretValues.Reveal(session);
+        if (session.Options["show-as"] is { } grammar)
+        {
+            return session.Toolbox.Run(MemoryCib.In(session.Context, session.Cib).WithName("crm"), ["--show-as", grammar]);
+        }
+
         var cib = session.Cib;
         var conf = File.Exists(ClusterConfig.PathOf(session)) ? ClusterConfig.Read(session) : null;
         var text = new StringBuilder(

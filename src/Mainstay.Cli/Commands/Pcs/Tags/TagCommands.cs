@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Constraints;
+using Mainstay.Cli.Text;
 
 namespace Mainstay.Cli.Commands.Pcs.Tags;
 

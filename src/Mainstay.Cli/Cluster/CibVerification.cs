@@ -2,7 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Scheduler;
 
-namespace Mainstay.Cli.Commands.Native.Documents;
+namespace Mainstay.Cli.Cluster;
 
 /// <summary>What is wrong with a configuration: its schema, the values of its options, and what makes it useless.</summary>
 internal static class CibVerification
@@ -10,8 +10,9 @@ internal static class CibVerification
     /// <summary>Checks a document.</summary>
     /// <param name="document">The document.</param>
     /// <param name="now">The time, for rules.</param>
+    /// <param name="needsFencing">Whether it is an error that fencing is on and has no device.</param>
     /// <returns>Errors and warnings.</returns>
-    public static IReadOnlyList<CibProblem> Check(CibDocument document, DateTimeOffset now)
+    public static IReadOnlyList<CibProblem> Check(CibDocument document, DateTimeOffset now, bool needsFencing = true)
     {
         var problems = new List<CibProblem>(CibValidator.Validate(document));
         if (problems.Exists(problem => problem.Severity == CibSeverity.Error))
@@ -25,7 +26,7 @@ internal static class CibVerification
             upgraded.Document, new PlannerOptions { Now = now.ToUnixTimeSeconds(), LocalOffsetSeconds = (int)now.Offset.TotalSeconds });
         var options = ClusterOptions.Read(
             upgraded.Document, new CibDateTime(now.ToUnixTimeSeconds(), (int)now.Offset.TotalSeconds), problems);
-        CheckFencing(upgraded.Document, options, planned.State, problems);
+        if (needsFencing) CheckFencing(upgraded.Document, options, planned.State, problems);
         CheckPromotable(upgraded.Document, problems);
         problems.AddRange(IneffectiveSettings.Find(upgraded.Document.Root));
 

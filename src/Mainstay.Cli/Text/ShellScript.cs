@@ -1,4 +1,4 @@
-namespace Mainstay.Cli.Commands.Pcs;
+namespace Mainstay.Cli.Text;
 
 /// <summary>Writing of command lines that a shell reads back (<c>--output-format cmd</c>).</summary>
 internal static class ShellScript

@@ -1,0 +1,29 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+
+namespace Mainstay.Cli.Cluster;
+
+/// <summary>A CIB that is written nowhere yet, for a tool that is to read it as if it were a file.</summary>
+internal sealed class MemoryCib(XDocument cib) : CibSource
+{
+    /// <inheritdoc/>
+    public override string FilePath => "the configuration that is being edited";
+
+    /// <summary>A context whose tools see this CIB.</summary>
+    public static ToolContext In(ToolContext context, XDocument cib) =>
+        context.With(name => name is "CIB_file" or "CIB_shadow" ? null : context.Environment(name), new MemoryCib(cib));
+
+    /// <inheritdoc/>
+    public override XDocument Read() => new(cib);
+
+    /// <inheritdoc/>
+    public override CibLoad Load() => new(CibDocument.FromRoot(new XElement(cib.Root!)), NativeExit.Ok, null);
+
+    /// <inheritdoc/>
+    public override void Write(XDocument original, XDocument changed) => throw ReadOnly();
+
+    /// <inheritdoc/>
+    protected override CibResult Change(CibDocument document, CibRequest request, string? user) => throw ReadOnly();
+
+    private CommandFailure ReadOnly() => new($"{FilePath} can only be read here");
+}

@@ -1,0 +1,50 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Cli.Cluster.Editing;
+
+namespace Mainstay.Cli.Cluster;
+
+/// <summary>Takes secrets out of configurations, by their names, and then out of any text, by their values.</summary>
+internal sealed partial class SecretMask
+{
+    private const string Mask = "******";
+    private const int ValueLengthMin = 4;
+    private static readonly string[] s_names = ["pass", "secret", "token", "key", "community", "credential"];
+    private readonly HashSet<string> _values = new(StringComparer.Ordinal);
+
+    /// <summary>Masks a CIB, and notes what it had.</summary>
+    public XDocument Apply(XDocument cib)
+    {
+        foreach (var pair in cib.Descendants("nvpair"))
+        {
+            var (name, value) = (pair.Text("name") ?? "", pair.Text("value") ?? "");
+            if (name.StartsWith("#digests", StringComparison.Ordinal)) pair.SetAttributeValue("value", Mask);
+            if (!Array.Exists(s_names, part => name.Contains(part, StringComparison.OrdinalIgnoreCase))
+                || CibBoolean.Parse(value) is not null)
+            {
+                continue;
+            }
+
+            pair.SetAttributeValue("value", Mask);
+
+            // Shorter ones would be found everywhere.
+            if (value.Length >= ValueLengthMin)
+            {
+                _values.UnionWith([value, JsonEncodedText.Encode(value).Value, new XAttribute("v", value).ToString()[3..^1]]);
+            }
+        }
+
+        // A digest of parameters lets a password be guessed at leisure.
+        cib.Descendants("lrm_rsc_op").Attributes().Where(one => one.Name.LocalName is "op-digest" or "op-restart-digest").Remove();
+        return cib;
+    }
+
+    /// <summary>A text without the values that were noted, and without the passwords of URLs.</summary>
+    public string Apply(string text) => _values.OrderByDescending(value => value.Length)
+        .Aggregate(Login().Replace(text, "${user}" + Mask + "@"), (masked, value) => masked.Replace(value, Mask, StringComparison.Ordinal));
+
+    [GeneratedRegex("""(?<user>://[^\s/:@"]+:)[^\s/@"]+@""", RegexOptions.NonBacktracking)]
+    private static partial Regex Login();
+}

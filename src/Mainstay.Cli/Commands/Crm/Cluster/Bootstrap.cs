@@ -1,0 +1,215 @@
+using Mainstay.Cli.Commands.Crm.Configure;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Crm.Cluster;
+
+/// <summary><c>cluster init</c>, <c>join</c> and <c>remove</c>: crmsh's questions and defaults, carried out by the node agents.</summary>
+internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
+{
+    private static readonly Option s_yes = new('y', "yes", Help: "Ask nothing, and take the defaults");
+    private static readonly Option s_interface = new('i', "interface", "INTERFACE", "The interface or address of a link; once for each");
+    private static readonly Option s_member = new('c', "cluster-node", "NODE", "A node of the cluster");
+    private static readonly Option[] s_common = [s_yes, new('q', "quiet"), new('F', "force"), new('\0', "use-ssh-agent")];
+
+    /// <summary>The options of <c>init</c>.</summary>
+    public static readonly Option[] InitOptions =
+    [
+        .. s_common, new('n', "name", "NAME", "Of the cluster; the default is hacluster"),
+        new('N', "node", "NODE", "Another node; once for each"),
+        new('\0', "nodes", "NODE", AliasOf: "node"), s_interface, new('t', "transport", "knet|udpu|udp", "The default is knet"),
+        new('u', "unicast"), new('U', "multicast"), new('M', "multi-heartbeats", Help: "Two links"),
+        new('I', "ipv6", Help: "Addresses of IPv6"),
+        new('A', "admin-ip", "ADDRESS", "An address that follows the cluster"),
+        new('s', "sbd-device", "DEVICE", "A shared disk for fencing; up to three"),
+        new('S', "enable-sbd", Help: "Fencing by watchdogs alone"), new('w', "watchdog", "DEVICE", "The watchdog"),
+        new('\0', "qnetd-hostname", "HOST", "The arbiter of a quorum device"), new('\0', "qdevice-port", "PORT", "Its port"),
+        new('\0', "qdevice-algo", "ffsplit|lms", "Its algorithm"),
+        new('\0', "qdevice-tie-breaker", "lowest|highest|ID", "The side that wins a tie"),
+        new('\0', "qdevice-tls", "on|off|required", "Whether it uses TLS"),
+        new('\0', "qdevice-heuristics", "COMMAND", "Checks, with ; between them"),
+        new('\0', "qdevice-heuristics-mode", "on|sync|off", "When they run"), new('\0', "no-overwrite-sshkey"),
+        new('x', "skip-csync2-sync"),
+    ];
+
+    /// <summary>The options of <c>join</c>.</summary>
+    public static readonly Option[] JoinOptions = [.. s_common, s_member, s_interface, new('w', "watchdog", "DEVICE", "The watchdog")];
+
+    /// <summary>The options of <c>remove</c>.</summary>
+    public static readonly Option[] RemoveOptions = [.. s_common, s_member, new('\0', "qdevice", Help: "Remove the quorum device")];
+
+    private readonly Questions _questions = new(shell, given.Has("yes"));
+    private readonly HostLinks _links = new(shell, given.Has("ipv6"));
+
+    /// <summary><c>cluster init [STAGE]</c>.</summary>
+    public void Init()
+    {
+        var stage = given.Rest switch
+        {
+            [] => null,
+            [("ssh" or "csync2" or "firewalld" or "corosync" or "sbd" or "cluster" or "admin" or "qdevice") and var word] => word,
+            _ => throw new UsageMistake(
+                $"Unknown stage {given.Rest[^1]}{Suggestion.For(given.Rest[^1], ["corosync", "sbd", "cluster", "admin", "qdevice"])}"),
+        };
+        if (stage is "ssh" or "csync2" or "firewalld")
+        {
+            shell.Report.Info($"Nothing to do for {stage}: the node agents on port 2224 carry commands and files");
+        }
+
+        if (stage is null or "corosync") SetUp();
+        var fencing = stage is null or "sbd" ? SbdLevel.Prepare(shell, given, _questions, isWanted: stage == "sbd") : [];
+        if (stage is null or "cluster")
+        {
+            shell.Report.Info("Starting the cluster");
+            shell.Call("mainstay", "cluster", "enable", "--all");
+            shell.Call("mainstay", "cluster", "start", "--all", "--wait=120");
+            Configure(["op_defaults", "timeout=600", "record-pending=true"],
+                ["rsc_defaults", "build-resource-defaults:", "resource-stickiness=1", "migration-threshold=3"]);
+            if (fencing.Length == 0)
+            {
+                shell.Report.Warning(
+                    "Not configuring SBD - STONITH will be disabled. Data is not safe until a fence device is configured.");
+            }
+
+            Configure(fencing.Length == 0 ? [["property", "stonith-enabled=false"]] : fencing);
+        }
+        else if (fencing.Length > 0)
+        {
+            SbdLevel.Activate(shell, () => Configure(fencing));
+        }
+
+        if (stage is null or "admin") AddAddress(isWanted: stage == "admin");
+        if (stage is null or "qdevice") AddQuorumDevice(isWanted: stage == "qdevice");
+        shell.Report.Info("Done");
+    }
+
+    /// <summary><c>cluster join</c>.</summary>
+    public void Join()
+    {
+        var member = Host(
+            given["cluster-node"] ?? _questions.Text("IP address or hostname of existing node (e.g.: 192.168.1.1)", null, "-c"));
+        if (new LocalHost(shell.Paths).Ring.IsRunning)
+        {
+            throw new CommandFailure("Cluster is currently active - can't run; 'cluster remove' takes this node out first");
+        }
+
+        _links.Introduce([member]);
+        var theirs = CorosyncConf.Parse(_links.Ask(member, HostCall.Of("get_corosync_conf"))).Nodes[0].Addresses;
+        var named = given.All("interface").Select(_links.OfInterface).ToList();
+        var addresses = theirs.Select((link, index) => _questions.Text(
+            $"Address for ring{link.Link}", named.ElementAtOrDefault(index) ?? _links.OwnBeside(link.Address), "-i")).ToList();
+        _links.OpenDoor();
+        shell.Call(
+        [
+            "mainstay", "--enable", "--start", "--wait=120", "--", "cluster", "node", "add-outside", member, shell.Paths.Name,
+            .. addresses.Select(address => "addr=" + address), .. given.All("watchdog").Select(path => "watchdog=" + path),
+        ]);
+        shell.Report.Info("Done");
+    }
+
+    /// <summary><c>cluster remove</c>.</summary>
+    public void Remove()
+    {
+        var conf = shell.Paths.ReadConf() ?? throw new CommandFailure("this host is in no cluster");
+        var isForced = given.Has("force") || shell.IsForced;
+        if (given.Has("qdevice"))
+        {
+            if (conf.Device is null) throw new CommandFailure("No QDevice configuration in this cluster");
+            if (!isForced) _questions.Insist("Removing QDevice service and configuration from cluster: Are you sure?");
+            shell.Call("mainstay", "quorum", "device", "remove");
+            return;
+        }
+
+        var typed = given.Rest.Concat(given.All("cluster-node")).ToList();
+        if (typed.Count == 0) typed.Add(_questions.Text("IP address or hostname of cluster node (e.g.: 192.168.1.1)", null, "-c"));
+        var names = typed.ConvertAll(word => conf.Nodes.FirstOrDefault(node => node.Addresses.Any(link => link.Address == word))?.NodeName
+            ?? word);
+        if (names.Contains(shell.Paths.Name) && !isForced) throw new CommandFailure("Removing self requires --force");
+        if (!isForced) _questions.Insist($"Removing node \"{string.Join(' ', names)}\" from the cluster: Are you sure?");
+        shell.Call(conf.NodeNames.All(names.Contains)
+            ? ["mainstay", "cluster", "destroy", "--all", "--yes"]
+            : ["mainstay", "--", "cluster", "node", "remove", .. names]);
+    }
+
+    // Guides name the user of ssh too.
+    private static string Host(string word) => word.Split('@')[^1];
+
+    private void Configure(params string[][] definitions)
+    {
+        shell.DropDraft();
+        new Definitions(shell, shell.Draft)
+            .Apply(Array.ConvertAll(definitions, words => ("", shell.Syntax.Read(words))), isAdding: true, []);
+        CrmShell.Require(Commit.Verify(shell, shell.Draft.Changed()) || shell.IsForced);
+        Commit.Write(shell);
+    }
+
+    private void SetUp()
+    {
+        var host = new LocalHost(shell.Paths);
+        if (host.Ring.IsRunning)
+        {
+            throw new CommandFailure("Cluster is currently active - can't run; name a stage, or stop the cluster first");
+        }
+
+        var replaces = shell.Paths.ReadConf() is not null || host.HasCib;
+        if (replaces && !given.Has("force") && !shell.IsForced)
+        {
+            // Not by -y: it would drop a stopped cluster's configuration.
+            shell.Insist($"{shell.Paths.CorosyncConf} already exists - overwrite?");
+        }
+
+        var others = given.All("node").SelectMany(words => words.Split([' ', ';'], StringSplitOptions.RemoveEmptyEntries)).Select(Host)
+            .Where(name => name != shell.Paths.Name).ToList();
+        _links.Introduce(others);
+        var usual = given.Has("interface")
+            ? given.All("interface").Select(_links.OfInterface)
+            : _links.Own().Take(given.Has("multi-heartbeats") ? 2 : 1);
+        var addresses = usual.DefaultIfEmpty().Select((address, link) => _questions.Text($"Address for ring{link}", address, "-i"))
+            .ToList();
+        var port = _questions.Text("Port for ring0", "5405", "");
+        var transport = given["transport"] ?? (given.Has("unicast") ? "udpu" : given.Has("multicast") ? "udp" : "knet");
+        shell.Report.Info("Configuring corosync");
+        shell.Call(
+        [
+            "mainstay", .. replaces ? ["--force"] : Array.Empty<string>(), "--", "cluster", "setup", given["name"] ?? "hacluster",
+            shell.Paths.Name, .. addresses.Select(address => "addr=" + address),
+            .. others.SelectMany(name => addresses.Select(address => "addr=" + _links.Beside(name, address)).Prepend(name)),
+            "transport", transport, .. port == "5405" ? Array.Empty<string>() : ["link", "mcastport=" + port],
+        ]);
+        _links.OpenDoor();
+    }
+
+    private void AddAddress(bool isWanted)
+    {
+        if (!given.Has("admin-ip") && !isWanted && !_questions.Wish("Do you wish to configure a virtual IP address?")) return;
+        var address = given["admin-ip"] ?? _questions.Text("Virtual IP", null, "-A");
+        if (!System.Net.IPAddress.TryParse(address, out _))
+        {
+            throw new CommandFailure($"'{address}' is no IP address: 'cluster init admin -A ADDRESS' tries again");
+        }
+
+        shell.Report.Info($"Configuring virtual IP ({address})");
+        Configure(["primitive", "admin-ip", "IPaddr2", "ip=" + address, "op", "monitor", "interval=10", "timeout=20"]);
+        shell.Call("crm_resource", "--wait");
+    }
+
+    private void AddQuorumDevice(bool isWanted)
+    {
+        if (!given.Has("qnetd-hostname") && !isWanted && !_questions.Wish("Do you want to configure QDevice?")) return;
+        var arbiter = Host(
+            given["qnetd-hostname"] ?? _questions.Text("HOST or IP of the QNetd server to be used", null, "--qnetd-hostname"));
+        shell.Report.Info($"Configuring the quorum device with the arbiter {arbiter}");
+        _links.Introduce([arbiter]);
+        _links.StartArbiter(arbiter);
+        var checks = (given["qdevice-heuristics"] ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        shell.Call(
+        [
+            "mainstay", "--", "quorum", "device", shell.Paths.ReadConf()?.Device is null ? "add" : "update", "model",
+            .. shell.Paths.ReadConf()?.Device is null ? ["net"] : Array.Empty<string>(), "host=" + arbiter,
+            "algorithm=" + (given["qdevice-algo"] ?? "ffsplit"),
+            .. given.All("qdevice-port").Select(port => "port=" + port), .. given.All("qdevice-tls").Select(tls => "tls=" + tls),
+            .. given.All("qdevice-tie-breaker").Select(node => "tie_breaker=" + node),
+            .. checks.Length == 0 ? Array.Empty<string>() : ["heuristics", "mode=" + (given["qdevice-heuristics-mode"] ?? "sync")],
+            .. checks.Select((command, index) => $"exec_check{index}={command}"),
+        ]);
+    }
+}

@@ -1,0 +1,61 @@
+using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Crm.Cluster;
+
+/// <summary><c>sbd</c>, and the stage of that name (docs/fencing.md).</summary>
+internal static class SbdLevel
+{
+    /// <summary>The commands of the level.</summary>
+    public static CrmCommand[] All() =>
+    [
+        CrmCommand.Forward("status", "", "Show it for each node", "mainstay stonith sbd status"),
+        new("configure", "show", "Print the settings; 'cluster init sbd' makes them", (shell, args) =>
+            shell.Call(args is ["show"] ? ["mainstay", "stonith", "sbd", "config"] : throw new UsageMistake("Expected show")), 1),
+        CrmCommand.Forward("purge", "", "Switch it off", "mainstay stonith sbd disable"),
+    ];
+
+    /// <summary>
+    /// Prepares disks and hosts, and gives the definitions that make the cluster count on them; none where SBD is not wanted.
+    /// </summary>
+    public static string[][] Prepare(CrmShell shell, GivenOptions given, Questions questions, bool isWanted)
+    {
+        var typed = given.All("sbd-device").ToList();
+        if (typed.Count == 0 && !given.Has("enable-sbd"))
+        {
+            if (!isWanted && !questions.Wish("Do you wish to use SBD?")) return [];
+            typed.Add(
+                questions.Text("Path to storage device (e.g. /dev/disk/by-id/...), or \"none\" for diskless sbd", null, "-s DEVICE or -S"));
+        }
+
+        var disks = typed.Where(word => word != "none").SelectMany(word => word.Split(';', StringSplitOptions.RemoveEmptyEntries)).ToList();
+        var devices = disks.ConvertAll(disk => "device=" + disk);
+        if (disks.Count > 0)
+        {
+            questions.Insist($"All data on {string.Join(", ", disks)} will be destroyed! Are you sure?");
+            shell.Call(["mainstay", "--yes", "--", "stonith", "sbd", "device", "setup", .. devices]);
+        }
+
+        shell.Call(["mainstay", "--", "stonith", "sbd", "enable", .. devices, .. given.All("watchdog").Select(path => "watchdog=" + path)]);
+
+        // Twice the watchdog's time, and for a disk also sbd's wait for a message, with some to spare.
+        return disks.Count == 0
+            ? [["property", "stonith-enabled=true", "stonith-watchdog-timeout=10", "stonith-timeout=60"]]
+            : [["primitive", "stonith-sbd", "stonith:fence_sbd", "devices=" + string.Join(',', disks), "pcmk_delay_max=30"],
+                ["property", "stonith-enabled=true", "stonith-timeout=83"]];
+    }
+
+    /// <summary>A running cluster may count on watchdogs only after a restart, which is not done under services.</summary>
+    public static void Activate(CrmShell shell, Action configure)
+    {
+        if (new LocalHost(shell.Paths).Ring.IsRunning && shell.Active(CibTree.Resources(shell.Draft.Cib).Select(one => one.Id())).Count > 0)
+        {
+            throw new CommandFailure(
+                "To start SBD, need to restart cluster service, and resources are running: stop them, and repeat this command");
+        }
+
+        shell.Call("mainstay", "cluster", "stop", "--all");
+        shell.Call("mainstay", "cluster", "start", "--all", "--wait=120");
+        configure();
+    }
+}

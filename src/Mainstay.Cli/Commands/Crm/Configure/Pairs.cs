@@ -1,0 +1,60 @@
+using System.Xml.Linq;
+using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Commands.Crm.Language;
+
+namespace Mainstay.Cli.Commands.Crm.Configure;
+
+/// <summary>Single values in the sets of an object. New parts get their ids from <see cref="Draft.Change"/>.</summary>
+internal static class Pairs
+{
+    /// <summary>A pair without an id.</summary>
+    public static XElement Make(string name, string value) => new("nvpair", new XAttribute("name", name), new XAttribute("value", value));
+
+    /// <summary>The pairs of a name.</summary>
+    public static IEnumerable<XElement> Named(XElement owner, string kind, string name) =>
+        owner.Elements(kind).Elements("nvpair").Where(pair => pair.Text("name") == name);
+
+    /// <summary>Sets a value wherever the name has one, else in the first set that always holds.</summary>
+    /// <param name="owner">The element with the sets.</param>
+    /// <param name="kind">The sets' element.</param>
+    /// <param name="name">The name.</param>
+    /// <param name="value">The value.</param>
+    /// <param name="setId">The id of a set that has to be made, where it is not the usual one.</param>
+    public static void Set(XElement owner, string kind, string name, string value, Func<string>? setId = null)
+    {
+        var present = Named(owner, kind, name).ToList();
+        present.ForEach(pair => pair.SetAttributeValue("value", value));
+        if (present.Exists(pair => pair.Parent!.Element("rule") is null)) return;
+        var set = owner.Elements(kind).FirstOrDefault(one => one.Attribute("id-ref") is null && one.Element("rule") is null);
+        if (set is null) owner.Add(set = new XElement(kind, setId is null ? null : new XAttribute("id", setId())));
+        set.Add(Make(name, value));
+    }
+
+    /// <summary>Removes a name, and the sets that it leaves empty.</summary>
+    public static void Remove(XElement owner, string kind, string name)
+    {
+        foreach (var pair in Named(owner, kind, name).ToList())
+        {
+            var set = pair.Parent!;
+            pair.Remove();
+            if (!set.HasElements) set.Remove();
+        }
+    }
+
+    /// <summary>Offers to remove a value from objects that would outweigh a new one above them.</summary>
+    public static void OfferRemoval(CrmShell shell, IEnumerable<XElement> owners, string name)
+    {
+        foreach (var owner in owners.ToList())
+        {
+            var kind = owner.Name == "node" ? PairSyntax.Parameters : PairSyntax.Meta;
+            if (Named(owner, kind, name).Any()
+                && shell.Confirm($"'{name}' attribute already exists in {owner.Text("uname") ?? owner.Id()}. Remove it?"))
+            {
+                shell.Draft.Change(owner, () => Remove(owner, kind, name));
+            }
+        }
+    }
+
+    /// <summary>All resources: primitives, then groups, then clones.</summary>
+    public static IEnumerable<XElement> Resources(Draft draft) => CibTree.Resources(draft.Cib).OrderBy(CrmObject.Rank);
+}

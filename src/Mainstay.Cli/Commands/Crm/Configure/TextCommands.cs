@@ -1,0 +1,164 @@
+using System.Text;
+using System.Xml.Linq;
+using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Commands.Crm.Language;
+
+namespace Mainstay.Cli.Commands.Crm.Configure;
+
+/// <summary>The configuration as a text: shown, saved, loaded, edited and filtered. A text is taken whole or not at all.</summary>
+internal static class TextCommands
+{
+    private const int DownloadSizeMax = 256 << 20;
+
+    /// <summary><c>show [xml] [obscure:PATTERN]... [SELECTION...]</c>.</summary>
+    public static void Show(CrmShell shell, string[] args)
+    {
+        var given = OptionReader.Read([Option.Valued("show-as")], args);
+        switch (given["show-as"] ?? shell.Options["show-as"])
+        {
+            case var _ when given.Error is { } error: throw new UsageMistake(error);
+            case "pcs" when given.Rest.Count == 0:
+                shell.Screen.Page(PcsText.Of(shell, shell.Draft.Cib));
+                return;
+            case "crm":
+                shell.Screen.Page(Whole(shell, isXml: false, Selection.Of(shell, given.Rest)));
+                return;
+            case not null: throw new UsageMistake("--show-as takes crm, or pcs without a selection");
+        }
+
+        var words = given.Rest.ToLookup(word => word.StartsWith("obscure:", StringComparison.Ordinal));
+        string[] hidden = [.. words[true].Select(word => word["obscure:".Length..])];
+        var usual = shell.Settings["obscure_pattern"].Split([' ', '|'], StringSplitOptions.RemoveEmptyEntries);
+        var style = TextStyle.ToShow(shell.Draft.Cib, hidden.Length > 0 ? hidden : usual);
+        var (isXml, objects) = Choose(shell, [.. words[false]]);
+        shell.Screen.Page(isXml ? Selection.Xml(shell.Draft, objects) : shell.Screen.Coloured(Selection.Text(shell, objects, style)));
+    }
+
+    /// <summary><c>save [xml] [SELECTION...] FILE</c>.</summary>
+    public static void Save(CrmShell shell, string[] args)
+    {
+        var (isXml, objects) = Choose(shell, args[..^1]);
+        var text = Whole(shell, isXml, objects);
+        if (args[^1] == InputFile.StandardInput) shell.Context.Out.Write(text);
+        else if (File.Exists(args[^1]) && args[^1].StartsWith("/dev/", StringComparison.Ordinal)) File.WriteAllText(args[^1], text);
+        else WholeFile.Write(args[^1], text);
+    }
+
+    /// <summary><c>load [xml] replace|update|push FILE|URL|-</c>.</summary>
+    public static void Load(CrmShell shell, string[] args)
+    {
+        var isXml = args[0] == "xml";
+        if (args[(isXml ? 1 : 0)..] is not [var method, var file]) throw new UsageMistake("Expected a method and a file");
+        if (method is not ("replace" or "update" or "push"))
+        {
+            throw new UsageMistake($"Unknown method {method}{Suggestion.For(method, ["replace", "update", "push"])}");
+        }
+
+        // The nodes of a running cluster are the ring's to say.
+        var keepsNodes = method == "replace" || shell.Source.IsLive;
+        var scope = shell.Draft.Objects.Where(element => method != "update" && !(keepsNodes && element.Name == "node")).ToList();
+        Take(shell, Read(shell, Fetch(shell, file), InputFile.Title(file), isXml), isAdding: method == "update", scope);
+    }
+
+    /// <summary><c>edit [xml] [SELECTION...]</c>. After a mistake the text is offered again as it was left.</summary>
+    public static void Edit(CrmShell shell, string[] args)
+    {
+        if (shell.IsScript)
+        {
+            shell.Report.Info("edit not allowed in batch mode");
+            throw new ReportedFailure();
+        }
+
+        var (isXml, objects) = Choose(shell, args);
+        var before = Encoding.UTF8.GetBytes(Whole(shell, isXml, objects));
+        for (var text = before; !(text = OutsidePrograms.Edit(shell, text, isXml ? "xml" : "pcmk")).SequenceEqual(before);)
+        {
+            try
+            {
+                Take(shell, Read(shell, text, "the text", isXml), isAdding: false, objects);
+                return;
+            }
+            catch (CommandFailure failure)
+            {
+                shell.Report.Error(failure.Messages);
+                if (!shell.Ask("Edit or discard changes (yes to edit, no to discard)")) throw new ReportedFailure();
+            }
+        }
+    }
+
+    /// <summary><c>filter PROGRAM [xml] [SELECTION...]</c>.</summary>
+    public static void Filter(CrmShell shell, string[] args)
+    {
+        var (isXml, objects) = Choose(shell, args[1..]);
+        var text = OutsidePrograms.Filter(args[0], Whole(shell, isXml, objects, isOneLine: true));
+        Take(shell, Read(shell, text, "the filter's output", isXml), isAdding: false, objects);
+    }
+
+    /// <summary>The definitions in a text or in a CIB, each with its place; all mistakes at once.</summary>
+    public static List<(string Place, XElement Element)> Read(CrmShell shell, byte[] content, string source, bool isXml)
+    {
+        if (isXml)
+        {
+            var root = CibXml.Load(content, source).Root!;
+            var configuration = root.Name == "configuration" ? root : root.Element("configuration")
+                ?? new XElement(
+                    "configuration", root.Name == "resources" || !CrmObject.IsObject(root) ? root : new XElement("resources", root));
+            return [.. CrmObject.All(configuration).Where(element => CibTree.Parent(element) is null)
+                .Select(element => ($"{source}: ", element))];
+        }
+
+        var (read, mistakes, nodes) = (new List<(string, XElement)>(), new List<string>(), shell.Draft.NodeNames.ToList());
+        var syntax = new ObjectSyntax(() => nodes, shell.Agents.ProviderOf);
+        foreach (var line in ScriptText.Lines(new StringReader(InputFile.Decode(content, source))))
+        {
+            var place = $"{source}, line {line.Number}: ";
+            try
+            {
+                var element = syntax.Read(ScriptText.Words(line.Text));
+                element.AddFirst(line.Comments.Select(text => new XComment(text.Replace("--", "- -", StringComparison.Ordinal) + " ")));
+                if (element.Name == "node" && element.Text("uname") is { } name && !nodes.Contains(name)) nodes.Add(name);
+                read.Add((place, element));
+            }
+            catch (CommandFailure failure) when (mistakes.Count < Cib.CibValidator.ProblemCountMax)
+            {
+                mistakes.Add(place + failure.Message);
+            }
+        }
+
+        return mistakes.Count > 0 ? throw new CommandFailure([.. mistakes, "nothing of it was taken"]) : read;
+    }
+
+    /// <summary>Puts definitions into the draft, or after a mistake none.</summary>
+    public static void Take(CrmShell shell, List<(string Place, XElement Element)> read, bool isAdding, List<XElement> scope)
+    {
+        var (before, trial) = (shell.Draft, shell.Draft.Copy());
+        new Definitions(shell, trial).Apply(read, isAdding, [.. scope.Select(trial.Counterpart).OfType<XElement>()]);
+        new Removal(shell, before).RequireStopped(
+            CibTree.Resources(before.Cib).Where(one => one.Name == "primitive" && trial.Counterpart(one) is null), "delete");
+        shell.Draft = trial;
+    }
+
+    private static (bool IsXml, List<XElement> Objects) Choose(CrmShell shell, string[] words) =>
+        words is ["xml", .. var rest] ? (true, Selection.Of(shell, rest)) : (false, Selection.Of(shell, words));
+
+    private static string Whole(CrmShell shell, bool isXml, List<XElement> objects, bool isOneLine = false) =>
+        isXml ? Selection.Xml(shell.Draft, objects) : Selection.Text(shell, objects, TextStyle.ToSave(shell.Draft.Cib), isOneLine);
+
+    private static byte[] Fetch(CrmShell shell, string file)
+    {
+        if (!Uri.TryCreate(file, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
+        {
+            return shell.ReadFile(file.StartsWith("file://", StringComparison.Ordinal) ? file["file://".Length..] : file);
+        }
+
+        try
+        {
+            using var client = new HttpClient { MaxResponseContentBufferSize = DownloadSizeMax };
+            return client.GetByteArrayAsync(address, shell.Context.Cancellation).GetAwaiter().GetResult();
+        }
+        catch (Exception error) when (error is HttpRequestException or OperationCanceledException)
+        {
+            throw new CommandFailure($"could not open {file}: {error.Message}");
+        }
+    }
+}

@@ -1,0 +1,32 @@
+namespace Mainstay.Cli.Commands.Crm;
+
+/// <summary>A word of a level: a command, or the way into another level.</summary>
+/// <param name="Name">The word.</param>
+/// <param name="Usage">What follows it. Its words in small letters are offered for completion, and so is what its capitals name.</param>
+/// <param name="Help">One line; more lines are shown for the command alone.</param>
+/// <param name="Run">Carries it out, or throws.</param>
+/// <param name="Least">The fewest arguments.</param>
+/// <param name="Most">The most.</param>
+internal sealed record CrmCommand(
+    string Name, string Usage, string Help, Action<CrmShell, string[]> Run, int Least = 0, int Most = int.MaxValue)
+{
+    /// <summary>Former names, with blanks between them.</summary>
+    public string Aliases { get; init; } = "";
+
+    /// <summary>The commands of a level; null for a command.</summary>
+    public Lazy<CrmCommand[]>? Commands { get; private init; }
+
+    /// <summary>A level. Its table is made when it is used.</summary>
+    public static CrmCommand Level(string name, string help, Func<CrmCommand[]> commands) =>
+        new(name, "COMMAND...", help, static (_, _) => { }) { Commands = new(commands) };
+
+    /// <summary>A command that is another tool's with other words.</summary>
+    public static CrmCommand Forward(string name, string usage, string help, string line, int least = 0, int most = 0) =>
+        new(name, usage, help, (shell, args) => shell.Call([.. line.Split(' '), .. args]), least, most);
+}
+
+/// <summary>The arguments are not the command's: its usage is shown.</summary>
+internal sealed class UsageMistake(string message) : Exception(message);
+
+/// <summary>A command has failed, and the reason has been printed.</summary>
+internal sealed class ReportedFailure : Exception;

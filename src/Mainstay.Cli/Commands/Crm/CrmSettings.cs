@@ -1,0 +1,85 @@
+using Mainstay.Cib;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Crm;
+
+/// <summary>The preferences that have an effect, in crmsh's files: <c>/etc/crm/crm.conf</c>, then the user's own.</summary>
+internal sealed class CrmSettings(ToolContext context)
+{
+    private static readonly string[] s_switch = ["yes", "no", "true", "false", "on", "off", "1", "0"];
+
+    /// <summary>Each with its section, its default and the values that it may have; any where there are none.</summary>
+    public static readonly (string Section, string Name, string Default, string[] Choices)[] Known =
+    [
+        ("color", "style", "color", []), ("core", "add_quotes", "yes", s_switch),
+        ("core", "check_frequency", "always", ["always", "on-verify", "never"]), ("core", "check_mode", "strict", ["strict", "relaxed"]),
+        ("core", "editor", "vi", []), ("core", "force", "false", s_switch), ("core", "ignore_missing_metadata", "no", s_switch),
+        ("core", "manage_children", "ask", ["ask", "never", "always"]), ("core", "obscure_pattern", "passw*", []),
+        ("core", "pager", "less", []),
+        ("core", "skill_level", "expert", ["operator", "administrator", "expert"]), ("core", "sort_elements", "yes", s_switch),
+        ("core", "strict", "no", s_switch), ("core", "wait", "false", s_switch),
+    ];
+
+    private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
+
+    /// <summary>The user's file; null without a home.</summary>
+    public string? File => context.Environment("CRM_CONFIG_FILE")
+        ?? (Folder("XDG_CONFIG_HOME", ".config") is { } folder ? folder + "/crm.conf" : null);
+
+    /// <summary>A value.</summary>
+    public string this[string name] => _values.GetValueOrDefault(name) is { } value and not ['$', ..] ? value
+        : (name is "editor" or "pager" ? context.Environment(name.ToUpperInvariant()) : null)
+            ?? Array.Find(Known, one => one.Name == name).Default;
+
+    /// <summary>The folder of crm below one of the user's; null without a home.</summary>
+    public string? Folder(string variable, string usual) =>
+        (context.Environment(variable) ?? (context.Environment("HOME") is { } home ? Path.Combine(home, usual) : null)) is { } folder
+            ? Path.Combine(folder, "crm")
+            : null;
+
+    /// <summary>Whether a switch is on.</summary>
+    public bool IsOn(string name) => CibBoolean.IsTrue(this[name]);
+
+    /// <summary>Whether a file has set it.</summary>
+    public bool IsSet(string name) => _values.ContainsKey(name);
+
+    /// <summary>Reads the files.</summary>
+    public void Load()
+    {
+        _values.Clear();
+        var section = "";
+        foreach (var line in Lines("/etc/crm/crm.conf").Concat(Lines(File)).Select(line => line.Trim()))
+        {
+            if (line is ['[', .. var name, ']']) section = name;
+            else if (line.Split('=', 2, StringSplitOptions.TrimEntries) is [var key, var value]
+                && section is "core" or "color") _values[key] = value;
+        }
+    }
+
+    /// <summary>Writes a value into the user's file, whose other lines stay.</summary>
+    public void Set(string path, string value)
+    {
+        var (section, name, _, choices) = Array.Find(Known, one => path == $"{one.Section}.{one.Name}");
+        if (name is null)
+        {
+            throw new CommandFailure($"unknown option {path}{Suggestion.For(path, Known.Select(one => $"{one.Section}.{one.Name}"))}");
+        }
+
+        if (value.Any(char.IsControl) || (choices.Length > 0 && !choices.Contains(value)))
+        {
+            throw new CommandFailure(
+                $"{path} cannot be '{value}'{Suggestion.For(value, choices)}: use {string.Join(", ", choices.DefaultIfEmpty("one line"))}");
+        }
+
+        var lines = Lines(File).FindAll(line => line.Split('=')[0].Trim() != name);
+        if (!lines.Contains($"[{section}]")) lines.Add($"[{section}]");
+        lines.Insert(lines.IndexOf($"[{section}]") + 1, $"{name} = {value}");
+        if (File is not null) HostFile.Write(File, string.Concat(lines.Select(line => line + "\n")));
+        _values[name] = value;
+    }
+
+    private static List<string> Lines(string? file) => file is not null && HostFile.Read(file) is { } content
+        ? [.. InputFile.Decode(content, file).ReplaceLineEndings("\n").TrimEnd().Split('\n')
+            .Where((line, index) => index > 0 || line.Length > 0)]
+        : [];
+}

@@ -1,0 +1,157 @@
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Commands.Crm.Configure;
+using Mainstay.Cli.Commands.Crm.Language;
+using Mainstay.Cli.Commands.Crm.Levels;
+using Mainstay.Hosts;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Cli.Commands.Crm;
+
+/// <summary>What the commands of one run of <c>crm</c> share.</summary>
+internal sealed class CrmShell(ToolContext context, Toolbox toolbox, GivenOptions options) : IDisposable
+{
+    private HistoryLevel? _history;
+    private Draft? _draft;
+
+    /// <summary>Streams and environment; the environment names the shadow copy in use.</summary>
+    public ToolContext Context { get; set; } = context;
+
+    /// <summary>The options of the command line.</summary>
+    public GivenOptions Options => options;
+
+    /// <summary>The user's preferences.</summary>
+    public CrmSettings Settings { get; } = new(context);
+
+    /// <summary>Messages.</summary>
+    public Reporter Report => field ??= new Reporter(Context, Screen);
+
+    /// <summary>Long and coloured output.</summary>
+    public Screen Screen => field ??= new Screen(Context, Settings, options["display"]);
+
+    /// <summary>The agents of this host.</summary>
+    public KnownAgents Agents => field ??= new KnownAgents(InstalledAgents.Open(Context));
+
+    /// <summary>The language.</summary>
+    public ObjectSyntax Syntax => field ??= new ObjectSyntax(() => Draft.NodeNames, type => Agents.ProviderOf(type));
+
+    /// <summary>What <c>cibstatus</c> pretends.</summary>
+    public StatusSimulation Simulation { get; } = new();
+
+    /// <summary>What <c>history</c> looks at.</summary>
+    public HistoryLevel History => _history ??= new HistoryLevel(this);
+
+    /// <summary>The files of this host.</summary>
+    public HostPaths Paths => HostPaths.Of(Context.Environment);
+
+    /// <summary>Where the CIB is.</summary>
+    public CibSource Source => CibSource.Of(Context);
+
+    /// <summary>The configuration, read at first use.</summary>
+    public Draft Draft
+    {
+        get => _draft ??= new Draft(Source.Read());
+        set => _draft = value;
+    }
+
+    /// <summary>What runs where, as of now.</summary>
+    public ClusterState ReadState() => ClusterSnapshot.Read(Source.Read(), Context.Now.ToUnixTimeSeconds()).State;
+
+    /// <summary>Those of some resources that are active; none on a file, whose status may be of any time.</summary>
+    public List<string> Active(IEnumerable<string> ids) =>
+        Source.IsLive && ReadState() is var state ? [.. ids.Where(id => ResourceStatus.Copies(ResourceStatus.Find(state, id)).Any())] : [];
+
+    /// <summary>Whether there are changes that have not been committed.</summary>
+    public bool HasChanges => _draft is { IsChanged: true };
+
+    /// <summary>Whether commands come from a file or a pipe.</summary>
+    public bool IsScript { get; set; }
+
+    /// <summary>Whether a script has failed so that its changes are committed only if it says so itself.</summary>
+    public bool IsSpoilt { get; set; }
+
+    /// <summary>Whether checks are overridden and questions answered with yes.</summary>
+    public bool IsForced => options.Has("force") || Settings.IsOn("force");
+
+    /// <summary>Whether a script ends at its first error.</summary>
+    public bool IsStrict => options.Has("strict") || Settings.IsOn("strict");
+
+    /// <summary>The command that runs, with its levels: <c>configure.show</c>.</summary>
+    public string CommandPath { get; set; } = "";
+
+    /// <summary>Fails without a word of its own.</summary>
+    public static void Require(bool hasSucceeded)
+    {
+        if (!hasSucceeded) throw new ReportedFailure();
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _history?.Dispose();
+
+    /// <summary>Forgets the draft; the next use reads the configuration again.</summary>
+    public void DropDraft() => _draft = null;
+
+    /// <summary>A question that <c>--force</c> answers with yes.</summary>
+    public bool Confirm(string question)
+    {
+        if (IsForced) Report.Info(question + " [YES]");
+        return IsForced || Ask(question);
+    }
+
+    /// <summary>A question to the person at the terminal; where there is none, the answer is no.</summary>
+    public bool Ask(string question)
+    {
+        while (Context.IsTyped && !options.Has("no"))
+        {
+            Context.Out.Write($"{question.TrimEnd('?')} (y/n)? ");
+            switch (Context.In.ReadLine()?.Trim().ToLowerInvariant())
+            {
+                case "y" or "yes": return true;
+                case "n" or "no" or null: return false;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Goes on where a question is answered with yes.</summary>
+    public void Insist(string question)
+    {
+        if (!Confirm(question)) throw new CommandFailure($"not confirmed: {question} 'crm --force ...' answers yes");
+    }
+
+    /// <summary>Runs another of Mainstay's tools, which has to succeed; the first word is its name.</summary>
+    public void Call(params string[] words) => Call(Context, words);
+
+    /// <summary>The same in another context.</summary>
+    public void Call(ToolContext other, params string[] words) => Require(TryCall(other, words));
+
+    /// <summary>Whether another tool succeeds.</summary>
+    public bool TryCall(ToolContext other, params string[] words) => toolbox.Run(other.WithName(words[0]), words[1..]) == 0;
+
+    /// <summary>What another tool prints.</summary>
+    public string Output(ToolContext other, params string[] words)
+    {
+        using var output = new StringWriter();
+        Call(other.WithName(words[0], output), words);
+        return output.ToString();
+    }
+
+    /// <summary>Waits for the cluster after a change, where that is wished.</summary>
+    public void AwaitCluster()
+    {
+        if ((options.Has("wait") || Settings.IsOn("wait")) && Source.IsLive) Call("crm_resource", "--wait");
+    }
+
+    /// <summary>The content of a file that the user has named.</summary>
+    public byte[] ReadFile(string file)
+    {
+        try
+        {
+            return InputFile.Read(Context, file);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new CommandFailure($"could not open {file}: {(Directory.Exists(file) ? "it is a directory" : error.Message)}");
+        }
+    }
+}

@@ -1,0 +1,213 @@
+using Mainstay.Cli.Commands.Crm.Configure;
+using Mainstay.Cli.Commands.Crm.Language;
+using Mainstay.Cli.Commands.Crm.Levels;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Crm;
+
+/// <summary>Finds the command of a line among the levels, and commits the draft when <c>configure</c> is left.</summary>
+internal sealed class Interpreter(CrmShell shell)
+{
+    /// <summary>The commands that every level has. They are carried out here.</summary>
+    public static readonly CrmCommand[] Everywhere =
+    [
+        new("help", "[LEVEL...] [COMMAND]", "Explain a level or a command", Nothing) { Aliases = "?" },
+        new("ls", "", "List the commands of this level", Nothing, 0, 0),
+        new("cd", "[..|LEVEL]", "Go to a level", Nothing, 0, 1),
+        new("up", "", "Leave this level", Nothing, 0, 0) { Aliases = "end back" },
+        new("quit", "", "End", Nothing, 0, 0) { Aliases = "bye exit" },
+    ];
+
+    private readonly List<CrmCommand> _levels = [RootLevel.Entry];
+
+    /// <summary>The levels that have been entered, the root first.</summary>
+    public IReadOnlyList<CrmCommand> Levels => _levels;
+
+    /// <summary>Whether a level below the root has been entered.</summary>
+    public bool IsInLevel => _levels.Count > 1;
+
+    /// <summary>Whether <c>quit</c> was typed.</summary>
+    public bool HasEnded { get; private set; }
+
+    /// <summary>Whether a person types the commands, and is asked before changes are committed.</summary>
+    public bool IsPrompting { get; set; }
+
+    private bool IsConfiguring => _levels.Exists(level => level.Name == "configure");
+
+    /// <summary>The command that a word means: by its name, a former name, or a beginning that only it has.</summary>
+    public static CrmCommand? Find(CrmCommand level, string word)
+    {
+        CrmCommand[] all = [.. level.Commands!.Value, .. Everywhere];
+        word = word.ToLowerInvariant();
+        return Array.Find(all, one => one.Name == word)
+            ?? Array.Find(all, one => one.Aliases.Length > 0 && one.Aliases.Split(' ').Contains(word))
+            ?? (Array.FindAll(all, one => one.Name.StartsWith(word, StringComparison.Ordinal)) is [var only] ? only : null);
+    }
+
+    /// <summary>Runs commands to their end, then leaves all levels.</summary>
+    /// <param name="reader">The commands.</param>
+    /// <param name="isFile">
+    /// After an error nothing is committed but by <c>commit</c>; a pipe's changes are, as scripts for crmsh expect.
+    /// </param>
+    public void RunScript(TextReader reader, bool isFile)
+    {
+        shell.IsScript = true;
+        foreach (var line in ScriptText.Lines(reader))
+        {
+            shell.Report.Line = line.Number;
+            if (!Execute(line.Text) && (isFile || shell.IsStrict)) shell.IsSpoilt = IsConfiguring;
+            if (HasEnded || (shell.IsStrict && shell.Report.HasFailed)) break;
+        }
+
+        shell.Report.Line = null;
+        Guard(() => LeaveTo(1));
+    }
+
+    /// <summary>Runs one line, and says whether it has succeeded.</summary>
+    public bool Execute(string line) => Guard(() => Run(ScriptText.Words(line)));
+
+    /// <summary>The same for its words.</summary>
+    public bool Execute(List<string> words) => Guard(() => Run(words));
+
+    /// <summary>Runs something, prints its failure, and says whether there was none.</summary>
+    public bool Guard(Action action)
+    {
+        try
+        {
+            action();
+            return true;
+        }
+        catch (Exception error) when (error is CommandFailure or HostException or UnauthorizedAccessException or FileNotFoundException
+            or DirectoryNotFoundException or ReportedFailure)
+        {
+            shell.Report.Fail(error is ReportedFailure ? [] : (error as CommandFailure)?.Messages ?? [error.Message]);
+            return false;
+        }
+    }
+
+    private static void Nothing(CrmShell shell, string[] args)
+    {
+    }
+
+    private string PathOf(string word) => string.Join('.', _levels.Skip(1).Select(level => level.Name).Append(word));
+
+    private void Run(List<string> words)
+    {
+        var depth = _levels.Count;
+        if (words is [] or [['#', ..], ..]) return;
+        try
+        {
+            var (command, used) = (Resolve(words[0]), 1);
+            for (; command.Commands is not null; command = Resolve(words[used++]))
+            {
+                _levels.Add(command);
+                if (used == words.Count)
+                {
+                    depth = _levels.Count;
+                    return;
+                }
+            }
+
+            Carry(command, [.. words.Skip(used)]);
+            if (Everywhere.Contains(command) && command.Name is "cd" or "up") depth = _levels.Count;
+        }
+        finally
+        {
+            if (!IsConfiguring) shell.DropDraft();
+            LeaveTo(depth);
+        }
+    }
+
+    private CrmCommand Resolve(string word)
+    {
+        var known = _levels[^1].Commands!.Value.Concat(Everywhere).Select(one => one.Name);
+        var command = Find(_levels[^1], word is "--help" or "-h" ? "help" : word is ".." ? "up" : word) ?? throw new CommandFailure(
+            $"{PathOf(word)}: No such command{Suggestion.For(word, known)}; 'help' lists the commands");
+        if (word == command.Name || word is "?" or ".." or ['-', ..]) return command;
+        if (command.Aliases.Split(' ').Contains(word))
+        {
+            shell.Report.Warning($"This command '{word}' is deprecated, please use '{command.Name}'");
+        }
+
+        shell.Report.Info($"\"{word}\" is accepted as \"{command.Name}\"");
+        return command;
+    }
+
+    private void Carry(CrmCommand command, string[] args)
+    {
+        shell.CommandPath = PathOf(command.Name);
+        try
+        {
+            if (args is ["--help" or "-h"]) shell.Screen.Page(HelpText.Of(_levels, [command.Name]));
+            else if (args.Length < command.Least) throw new UsageMistake(
+                $"Expected at least {command.Least} argument(s), {args.Length} given");
+            else if (args.Length > command.Most) throw new UsageMistake($"Unexpected argument {args[command.Most]}");
+            else if (Everywhere.Contains(command)) Navigate(command.Name, args);
+            else command.Run(shell, args);
+        }
+        catch (UsageMistake mistake)
+        {
+            throw new CommandFailure($"{shell.CommandPath}: {mistake.Message}; usage: {command.Name} {command.Usage}".TrimEnd());
+        }
+
+        shell.IsSpoilt &= shell.HasChanges;
+    }
+
+    private void Navigate(string name, string[] args)
+    {
+        switch (name, args)
+        {
+            case ("help", _): shell.Screen.Page(HelpText.Of(_levels, args)); break;
+            case ("ls", _):
+                shell.Screen.Columns(_levels[^1].Commands!.Value.Concat(Everywhere).Select(one => one.Name).Order(StringComparer.Ordinal));
+                break;
+            case ("up", _) or ("cd", [".."]): LeaveTo(Math.Max(1, _levels.Count - 1)); break;
+            case ("cd", [] or ["/"]): LeaveTo(1); break;
+            case ("cd", [var word]):
+                _levels.Add(Resolve(word) is { Commands: not null } level ? level : throw new UsageMistake($"{word} is no level"));
+                break;
+            default:
+                LeaveTo(1);
+                HasEnded = true;
+                break;
+        }
+    }
+
+    private void LeaveTo(int depth)
+    {
+        while (_levels.Count > depth)
+        {
+            var ends = _levels[^1].Name == "configure";
+            try
+            {
+                if (ends && shell.HasChanges) Conclude();
+            }
+            catch (CommandFailure) when (!IsPrompting)
+            {
+                Leave(ends);
+                throw;
+            }
+
+            Leave(ends);
+        }
+    }
+
+    private void Leave(bool endsDraft)
+    {
+        _levels.RemoveAt(_levels.Count - 1);
+        if (!endsDraft) return;
+        shell.DropDraft();
+        shell.IsSpoilt = false;
+    }
+
+    // At the prompt a commit that fails keeps the level, and so the changes.
+    private void Conclude()
+    {
+        if (shell.IsSpoilt || (shell.IsStrict && shell.Report.HasFailed && !IsPrompting))
+        {
+            throw new CommandFailure("the script had errors: what it has not committed itself is dropped");
+        }
+
+        if (!IsPrompting || shell.Confirm("There are changes pending. Do you want to commit them?")) Commit.Run(shell, []);
+    }
+}

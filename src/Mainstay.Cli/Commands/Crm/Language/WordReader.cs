@@ -1,0 +1,63 @@
+using Mainstay.Cli.Cluster.Editing;
+
+namespace Mainstay.Cli.Commands.Crm.Language;
+
+/// <summary>The words of one definition, from left to right. Keywords are read in any case.</summary>
+internal sealed class WordReader(IReadOnlyList<string> words)
+{
+    private int _next = 1;
+
+    /// <summary>The next word; null at the end.</summary>
+    public string? Next => _next < words.Count ? words[_next] : null;
+
+    /// <summary>The word after the next.</summary>
+    public string? AfterNext => _next + 1 < words.Count ? words[_next + 1] : null;
+
+    /// <summary>The name of the next word, if that is NAME=VALUE.</summary>
+    public string? NextName => Next?.IndexOf('=', StringComparison.Ordinal) is > 0 and var end ? Next[..end] : null;
+
+    /// <summary>Whether the next word is one of the keywords.</summary>
+    public bool IsAt(params ReadOnlySpan<string> keywords) => Next is { } word && keywords.Contains(word.ToLowerInvariant());
+
+    /// <summary>Takes the next word if it is one of the keywords, and gives it in small letters.</summary>
+    public string? TryKeyword(params ReadOnlySpan<string> keywords) => IsAt(keywords) ? words[_next++].ToLowerInvariant() : null;
+
+    /// <summary>Takes NAME=VALUE of one of the names, and gives the value.</summary>
+    public string? TryValue(params ReadOnlySpan<string> names) => NextName is { } name && names.Contains(name) ? TakePair().Value : null;
+
+    /// <summary>Takes a word that ends in a colon, and gives it without.</summary>
+    public string? TryLabel() => Next is [_, .., ':'] && NextName is null ? words[_next++][..^1] : null;
+
+    /// <summary>Takes any word.</summary>
+    public string Take(string expected) => Next is null ? throw Failure($"Expected {expected}") : words[_next++];
+
+    /// <summary>Takes NAME=VALUE.</summary>
+    public (string Name, string Value) TakePair() =>
+        NextName is { } name ? (name, words[_next++][(name.Length + 1)..]) : throw Failure("Expected NAME=VALUE");
+
+    /// <summary>Takes the id of a new object.</summary>
+    public string TakeId() => Checked(TryValue("id", "$id") ?? Take("an id"));
+
+    /// <summary>An id, if it is a possible one.</summary>
+    public static string Checked(string id) =>
+        CibTree.IdProblem(id, "id") is { } problem ? throw new CommandFailure($"{id}: invalid object id: {problem}") : id;
+
+    /// <summary>Refuses words that are left.</summary>
+    /// <param name="possible">What could have stood here.</param>
+    public void End(params string[] possible)
+    {
+        if (Next is not null) throw Failure($"Unknown arguments: {string.Join(' ', words.Skip(_next))}", possible);
+    }
+
+    /// <summary>A mistake at the next word.</summary>
+    /// <param name="message">What is wrong.</param>
+    /// <param name="possible">What could have stood here.</param>
+    public CommandFailure Failure(string message, params string[] possible) => new(
+        $"syntax in {words[0]}: {message} "
+        + (Next is null ? "at the end of the line" : $"near <{Next}>, word {_next + 1}{Suggestion.For(NextName ?? Next, possible)}"));
+
+    /// <summary>One of some values, in its own spelling.</summary>
+    public string Choose(string what, string typed, params string[] known) =>
+        Array.Find(known, one => one.Equals(typed, StringComparison.OrdinalIgnoreCase)) ?? throw new CommandFailure(
+            $"syntax in {words[0]}: Invalid {what} '{typed}'{Suggestion.For(typed, known)}: use {string.Join(", ", known)}");
+}

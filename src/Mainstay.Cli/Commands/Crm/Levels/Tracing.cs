@@ -1,0 +1,70 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Commands.Crm.Configure;
+using Mainstay.Cli.Commands.Crm.Language;
+
+namespace Mainstay.Cli.Commands.Crm.Levels;
+
+/// <summary><c>resource trace</c> and <c>untrace</c>: parameters of operations that the agents' shell library heeds.</summary>
+internal static class Tracing
+{
+    /// <summary><c>trace RESOURCE [OPERATION [INTERVAL]] [DIRECTORY]</c>.</summary>
+    public static void Begin(CrmShell shell, string[] args)
+    {
+        var folder = args.Skip(1).FirstOrDefault(word => word is ['/', ..]);
+        var (primitive, name, operations) = Choose(shell, [.. args.Where(word => word != folder)]);
+        if (operations.Count == 0 && args.ElementAtOrDefault(1) == "monitor")
+        {
+            throw new CommandFailure($"No monitor operation configured for {args[0]}");
+        }
+
+        shell.Draft.Change(primitive, () =>
+        {
+            var missing = name is null ? ObjectChecks.Implied(primitive).Where(one => !EditCommands.Operations(primitive, one).Any())
+                : operations.Count == 0 ? [name] : [];
+            operations.AddRange(missing.ToList().Select(one => EditCommands.AddOperation(primitive, one, ("interval", "0"))));
+            foreach (var operation in operations)
+            {
+                Pairs.Set(operation, PairSyntax.Parameters, "trace_ra", "1");
+                if (folder is not null) Pairs.Set(operation, PairSyntax.Parameters, "trace_dir", folder);
+            }
+        });
+        var type = ConfiguredAgent.AgentOf(primitive)?.Type;
+        Commit.Write(shell);
+        shell.Report.Info(
+            $"Trace for {args[0]}{(name is null ? "" : ":" + name)} is written to {folder ?? "/var/lib/heartbeat/trace_ra"}/{type}");
+        shell.Report.Info(
+            $"Trace set, restart {args[0]} to trace {(name is null or "monitor" ? "non-monitor operations" : $"the {name} operation")}");
+    }
+
+    /// <summary><c>untrace RESOURCE [OPERATION [INTERVAL]]</c>. An operation that was there only for the trace goes.</summary>
+    public static void End(CrmShell shell, string[] args)
+    {
+        var (primitive, name, operations) = Choose(shell, args);
+        if (operations.Count == 0 && name is not null) throw new CommandFailure($"Operation {name} not found in {args[0]}");
+        shell.Draft.Change(primitive, () =>
+        {
+            foreach (var operation in operations.Where(one => Pairs.Named(one, PairSyntax.Parameters, "trace_ra").Any()))
+            {
+                Pairs.Remove(operation, PairSyntax.Parameters, "trace_ra");
+                Pairs.Remove(operation, PairSyntax.Parameters, "trace_dir");
+                if (!operation.HasElements && TextStyle.Attributes(operation, "id", "name") == "interval=0") operation.Remove();
+            }
+
+            primitive.Elements("operations").Where(all => !all.HasElements && !all.HasAttributes).Remove();
+        });
+        Commit.Write(shell);
+        shell.Report.Info($"Stop tracing {args[0]}{(name is null ? "" : " for operation " + name)}");
+    }
+
+    private static (XElement Primitive, string? Name, List<XElement> Operations) Choose(CrmShell shell, string[] args)
+    {
+        var primitive = EditCommands.Primitive(shell, args[0]);
+        var (name, interval) = args[1..] is ["probe", ..] ? ("monitor", "0") : (args.ElementAtOrDefault(1), args.ElementAtOrDefault(2));
+        return (primitive, name,
+            [.. primitive.Elements("operations").Elements("op").Where(operation => (name is null || operation.Text("name") == name)
+            && (interval is null || Interval.Parse(operation.Text("interval")) == Interval.Parse(interval, -1)))]);
+    }
+}

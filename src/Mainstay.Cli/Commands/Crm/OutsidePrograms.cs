@@ -1,0 +1,41 @@
+using System.Diagnostics;
+using System.Text;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Crm;
+
+/// <summary>The user's editor, pager and filters. Each is a command line of the user's own, and so is given to a shell.</summary>
+internal static class OutsidePrograms
+{
+    /// <summary>A text after the user has edited it. The file is in a private folder: it may hold passwords.</summary>
+    public static byte[] Edit(CrmShell shell, byte[] text, string extension)
+    {
+        using var folder = new ScratchFolder();
+        var file = folder.Write("edit." + extension, text);
+        using var editor = Process.Start("/bin/sh", ["-c", shell.Settings["editor"] + " \"$1\"", "sh", file]);
+        editor.WaitForExit();
+        return editor.ExitCode == 0 ? File.ReadAllBytes(file) : throw new CommandFailure(
+            $"the editor '{shell.Settings["editor"]}' has ended with {editor.ExitCode}, and nothing is changed; 'options editor' names "
+                + "another");
+    }
+
+    /// <summary>What a program makes of a text.</summary>
+    public static byte[] Filter(string command, string text)
+    {
+        using var folder = new ScratchFolder();
+        var input = folder.Write("input", Encoding.UTF8.GetBytes(text));
+        return Encoding.UTF8.GetBytes(
+            HostProgram.Run("sh", ["-c", $"exec <\"$1\"; {command}", "sh", input]).OrFail($"the filter '{command}'"));
+    }
+
+    /// <summary>Shows a text by a pager; false where there is no such program.</summary>
+    public static bool TryPage(string pager, string text)
+    {
+        if (pager.Split(' ')[0] is not [_, ..] program || !(File.Exists(program) || HostProgram.Find(program) is not null)) return false;
+        using var folder = new ScratchFolder();
+        var file = folder.Write("text", Encoding.UTF8.GetBytes(text));
+        using var process = Process.Start("/bin/sh", ["-c", $"LESS=${{LESS-FRX}} {pager} <\"$1\"", "sh", file]);
+        process.WaitForExit();
+        return true;
+    }
+}

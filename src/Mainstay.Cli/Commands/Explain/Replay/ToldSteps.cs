@@ -1,0 +1,45 @@
+using System.Text.Json;
+using Mainstay.Cli.Cluster;
+using Mainstay.Manager.Core;
+
+namespace Mainstay.Cli.Commands.Explain.Replay;
+
+/// <summary>Steps that a node has replayed itself for a report without secrets. They can be read, but not played again.</summary>
+internal static class ToldSteps
+{
+    /// <summary>The steps of all nodes below a folder, in the order of time; null where it has no such file.</summary>
+    public static List<ReplayLine>? Find(ReplayOptions options)
+    {
+        var search = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 2, IgnoreInaccessible = true };
+        var files = Directory.Exists(options.Directory) ? Directory.GetFiles(options.Directory, ReportArchive.Steps, search) : [];
+        if (files.Length == 0) return null;
+        if (options.Why is not null || options.IsVerbose)
+        {
+            throw new CommandFailure(
+                "--why and --verbose need the recordings themselves: 'mainstay report --show-secrets' has them", NativeExit.NoInput);
+        }
+
+        return [.. files.Order(StringComparer.Ordinal).SelectMany(Read)
+            .Where(line => line.Time.WallMs >= options.From && line.Time.WallMs <= options.To
+            && (options.Nodes.Count == 0 || options.Nodes.Contains(line.Node, StringComparer.Ordinal)))
+            .OrderBy(line => line.Time.WallMs)];
+    }
+
+    private static List<ReplayLine> Read(string file)
+    {
+        try
+        {
+            // The last line counts the steps, and is none.
+            return [.. File.ReadLines(file).SkipLast(1)
+                .Select(line => JsonSerializer.Deserialize(line, ReplayJson.Default.ReplayedStepJson))
+                .Where(step => step is { Node: not null, Input: not null, Outputs: not null })
+                .Select(step => new ReplayLine(
+                    step!.Node, new CoreTime(0, step.Time.ToUnixTimeMilliseconds(), (int)step.Time.Offset.TotalSeconds), step.Input,
+                        step.Outputs, [], step.Difference))];
+        }
+        catch (JsonException error)
+        {
+            throw new CommandFailure($"{file} is damaged: {error.Message}", NativeExit.Data);
+        }
+    }
+}

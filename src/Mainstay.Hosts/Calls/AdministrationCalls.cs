@@ -1,0 +1,35 @@
+using System.Text.Json.Nodes;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Hosts.Calls;
+
+/// <summary>
+/// What crmsh does over ssh: commands, any files, and reports. They need the permission <c>full</c>, which is as much as root without them
+/// too: who may replace the configuration may have any program run as an agent.
+/// </summary>
+internal sealed class AdministrationCalls(LocalHost host)
+{
+    public CallKind[] All() =>
+    [
+        new("mainstay_run", HostRights.Full, call =>
+        {
+            var result = HostProgram.Run("sh", ["-c", call.Required("command")], host.Paths);
+            return new JsonObject { ["stdout"] = result.Output, ["stderr"] = result.Error, ["code"] = result.Code };
+        }),
+        new("mainstay_put_path", HostRights.Full, CallTable.Doing(call => HostFile.Write(
+            PathOf(call),
+            call["data"] is null ? [] : call.Bytes("data"),
+            ushort.TryParse(call["mode"], out var mode) && mode < 1 << 12 ? (UnixFileMode)mode : HostFile.Private))),
+        new("mainstay_get_path", HostRights.Full, call =>
+            Convert.ToBase64String(HostFile.Read(PathOf(call)) ?? throw new HostException($"there is no {PathOf(call)}"))),
+        new("mainstay_get_report", HostRights.Full, call => host.Tool(
+        [
+            "report", "--local", "--from=" + call.Required("from"), "--to=" + call.Required("to"),
+            .. call["secrets"] is null ? [] : new[] { "--show-secrets" }, "-",
+        ]).OrFail("Collecting the report")),
+    ];
+
+    private static string PathOf(HostCall call) => call.Required("path") is ['/', ..] path && !path.Contains('\0', StringComparison.Ordinal)
+        ? path
+        : throw new HostException("the path has to be absolute");
+}
