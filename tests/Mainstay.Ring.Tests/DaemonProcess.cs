@@ -52,9 +52,12 @@ internal sealed partial class DaemonCluster : IDisposable
                 i => $"    node {{\n        ring0_addr: {Address(i)}\n        name: node{i}\n        nodeid: {i}\n    }}\n"));
         }
 
+        // The multicast group is made from the name: under one name, tests that run at once would hear each other. Its hash gives
+        // binary numbers a value each.
+        var name = transport == "udp" ? $"test{_block:b8}" : "test";
         File.WriteAllText(
             ConfigFile,
-            $"totem {{\n    version: 2\n    cluster_name: test\n    transport: {transport}\n    token: 1000\n{totem}}}\nnodelist "
+            $"totem {{\n    version: 2\n    cluster_name: {name}\n    transport: {transport}\n    token: 1000\n{totem}}}\nnodelist "
                 + $"{{\n{nodes}}}\n"
             + $"quorum {{\n    provider: corosync_votequorum\n{quorum}}}\nlogging {{\n    to_syslog: no\n}}\nsystem {{\n    sched_rr: "
                 + $"no\n}}\n");
