@@ -16,6 +16,7 @@ packages=(
     zlib1g-dev binutils lintian dpkg-repack                                        # machine code, and the package
     dbus systemd                                                                   # hosts with a real systemd
     pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates
+    prometheus prometheus-hacluster-exporter                                       # the reader of our metrics, and their reference
 )
 
 missing=()

@@ -36,6 +36,7 @@ install -D -m 644 packaging/completions/mainstay.bash "$root/usr/share/bash-comp
 for name in pcs crm; do ln -s mainstay "$root/usr/share/bash-completion/completions/$name"; done
 install -D -m 644 packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/mainstay"
 install -D -m 644 -t "$doc" packaging/debian/copyright docs/*.md
+install -D -m 644 -t "$root/usr/share/mainstay/metrics" packaging/metrics/*
 gzip -9n <packaging/debian/changelog >"$doc/changelog.gz"
 gzip -9n <CHANGELOG.md >"$doc/NEWS.gz"
 mkdir -p "$root/etc/corosync" "$root/var/log/corosync"

@@ -39,6 +39,9 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
     /// <summary>The manager's socket.</summary>
     public string ManagerSocket => Path.Combine(RunDir, "manager.sock");
 
+    /// <summary>The digest of the token that reads metrics.</summary>
+    public string MetricsToken => OfAgent("metrics-token");
+
     /// <summary>The environment in which another program means the same host.</summary>
     public IReadOnlyList<(string Name, string? Value)> Variables => AreUsual ? [] :
     [

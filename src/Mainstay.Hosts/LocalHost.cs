@@ -78,7 +78,8 @@ public sealed class LocalHost(HostPaths paths)
         string[] gone =
         [
             .. state.Where(entry => entry != paths.AgentDir && entry != paths.ArbiterDir),
-            paths.RingKey, paths.RemoteKey, paths.OfAgent("disaster-recovery"), NssDatabase.OfClient(paths).Folder, paths.CorosyncConf,
+            paths.RingKey, paths.RemoteKey, paths.OfAgent("disaster-recovery"), paths.MetricsToken,
+            NssDatabase.OfClient(paths).Folder, paths.CorosyncConf,
         ];
 
         // The options that automation has prepared for this cluster; a file with a signature is a Pacemaker's.

@@ -22,7 +22,8 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
     {
         var (status, body) = await AnswerAsync(context);
         var (response, content) = (context.Response, Encoding.UTF8.GetBytes(body));
-        (response.StatusCode, response.ContentType, response.ContentLength) = (status, "text/plain; charset=utf-8", content.Length);
+        (response.StatusCode, response.ContentLength) = (status, content.Length);
+        response.ContentType ??= "text/plain; charset=utf-8";
         (response.Headers.CacheControl, response.Headers.XContentTypeOptions) = ("no-store", "nosniff");
         await response.Body.WriteAsync(content, context.RequestAborted);
     }
@@ -57,6 +58,7 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
         var name = path == "/capabilities" ? path[1..] : path.StartsWith(Remote, StringComparison.Ordinal) ? path[Remote.Length..] : path;
         try
         {
+            if (path == "/metrics") return await MetricsAsync(context);
             if (name is "auth" or "mainstay_join")
             {
                 return await LogInAsync(context, await ReadAsync(context, name, LoginSizeMax, query: null));
@@ -86,6 +88,21 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
             Log(context, $"{name}: {error}");
             return (500, "Internal Server Error");
         }
+    }
+
+    /// <summary>The tool reads them, so that this daemon stays small and knows no scheduler.</summary>
+    private async Task<(int Status, string Body)> MetricsAsync(HttpContext context)
+    {
+        if (context.Request.Headers.Authorization.ToString().Split(' ', 2) is not [var scheme, var token]
+            || !scheme.Equals("Bearer", StringComparison.OrdinalIgnoreCase) || !_tokens.ReadsMetrics(token.Trim()))
+        {
+            context.Response.Headers.WWWAuthenticate = "Bearer";
+            return (401, "Metrics take the token that 'mainstay metrics enable FOLDER' makes on a node\n");
+        }
+
+        var text = await OnThreadAsync(() => host.Tool("metrics").OrFail("Reading the metrics"));
+        context.Response.ContentType = "application/openmetrics-text; version=1.0.0; charset=utf-8";
+        return (200, text);
     }
 
     /// <summary>Groups are looked up at every request, so that leaving one counts at once.</summary>

@@ -61,6 +61,11 @@ public sealed class NodeServerTests : IAsyncLifetime, IAccounts
     [InlineData("config_restore")]
     [InlineData("booth_get_config")]
     [InlineData("qdevice_net_sign_node_certificate")]
+    [InlineData("mainstay_set_metrics")]
+    [InlineData("mainstay_run")]
+    [InlineData("mainstay_put_path")]
+    [InlineData("mainstay_get_path")]
+    [InlineData("mainstay_get_report")]
     [InlineData("put_file")]
     [InlineData("remove_file")]
     public void Files_keys_and_tokens_need_full_access(string name)
@@ -153,6 +158,19 @@ public sealed class NodeServerTests : IAsyncLifetime, IAccounts
         HostFile.Write(_paths.OfAgent(KnownHosts.FileName), """{"data_version":99999999999,"known_hosts":{"new":{"token":"t"}}}""");
         Assert.True(new SharedFileCalls(late).CatchUp());
         Assert.Equal(["new", "here"], known.All().Select(host => host.Name));
+    }
+
+    [Fact]
+    public void The_token_of_the_metrics_is_not_stored_opens_nothing_else_and_ends_with_all_others()
+    {
+        var tokens = new IssuedTokens(_paths, _clock);
+        Assert.False(tokens.ReadsMetrics(""));
+        Assert.StartsWith("-----BEGIN CERTIFICATE", Call(LogIn("hacluster"), HostCall.Of("mainstay_set_metrics", ("token", "scraper"))));
+        Assert.Equal([true, false, false], new[] { "scraper", "", File.ReadAllText(_paths.MetricsToken) }.Select(tokens.ReadsMetrics));
+        Assert.Equal(HostLayer.Login, Refusal("scraper", HostCall.Of("check_auth")).Layer);
+        Assert.Equal(HostLayer.Login, Refusal(LogIn("hacluster"), HostCall.Of("/metrics")).Layer);
+        tokens.Revoke([]);
+        Assert.False(tokens.ReadsMetrics("scraper"));
     }
 
     [Fact]

@@ -9,10 +9,16 @@ namespace Mainstay.Cli.Cluster;
 /// <summary>Takes secrets out of configurations, by their names, and then out of any text, by their values.</summary>
 internal sealed partial class SecretMask
 {
-    private const string Mask = "******";
+    /// <summary>What stands for a secret.</summary>
+    public const string Mask = "******";
+
     private const int ValueLengthMin = 4;
     private static readonly string[] s_names = ["pass", "secret", "token", "key", "community", "credential"];
     private readonly HashSet<string> _values = new(StringComparer.Ordinal);
+
+    /// <summary>Whether a pair is named like a secret, and is no switch.</summary>
+    public static bool IsSecret(string name, string value) =>
+        Array.Exists(s_names, part => name.Contains(part, StringComparison.OrdinalIgnoreCase)) && CibBoolean.Parse(value) is null;
 
     /// <summary>Masks a CIB, and notes what it had.</summary>
     public XDocument Apply(XDocument cib)
@@ -21,12 +27,7 @@ internal sealed partial class SecretMask
         {
             var (name, value) = (pair.Text("name") ?? "", pair.Text("value") ?? "");
             if (name.StartsWith("#digests", StringComparison.Ordinal)) pair.SetAttributeValue("value", Mask);
-            if (!Array.Exists(s_names, part => name.Contains(part, StringComparison.OrdinalIgnoreCase))
-                || CibBoolean.Parse(value) is not null)
-            {
-                continue;
-            }
-
+            if (!IsSecret(name, value)) continue;
             pair.SetAttributeValue("value", Mask);
 
             // Shorter ones would be found everywhere.

@@ -23,6 +23,12 @@ public sealed class CallTable
         [
             .. new InspectionCalls(host, settings, clock).All(), .. new ServiceCalls(host).All(), .. new FileCalls(host).All(),
             .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(), .. new AdministrationCalls(host).All(),
+            new("mainstay_set_metrics", HostRights.Full, call =>
+            {
+                new IssuedTokens(host.Paths, clock).SetForMetrics(call["token"]);
+                using var certificate = new HostCertificate(host.Paths).Load();
+                return certificate.ExportCertificatePem() + "\n";
+            }),
             new("mainstay_claim", HostRights.Full, Doing(call => _claim.Take(call.Origin ?? "", call.Required("purpose")))),
             new("mainstay_release", HostRights.Full, Doing(call => _claim.Release(call.Origin ?? ""))),
         ];

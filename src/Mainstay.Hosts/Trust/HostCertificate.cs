@@ -6,6 +6,9 @@ namespace Mainstay.Hosts.Trust;
 /// <summary>The certificate of this host's agent.</summary>
 public sealed class HostCertificate(HostPaths paths)
 {
+    /// <summary>A name in every certificate that an agent makes, for clients that trust a list of them and insist on a name.</summary>
+    public const string SharedName = "mainstay-node";
+
     /// <summary>The certificate's file.</summary>
     public string CertificateFile => paths.OfAgent("pcsd.crt");
 
@@ -58,6 +61,10 @@ public sealed class HostCertificate(HostPaths paths)
         var subject = new X500DistinguishedNameBuilder();
         subject.AddCommonName(paths.Name);
         var request = new CertificateRequest(subject.Build(), key, HashAlgorithmName.SHA256);
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddDnsName(SharedName);
+        if (Uri.CheckHostName(paths.Name) == UriHostNameType.Dns) names.AddDnsName(paths.Name);
+        request.CertificateExtensions.Add(names.Build());
         using var certificate = request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddYears(10));
         HostFile.Write(KeyFile, key.ExportPkcs8PrivateKeyPem() + "\n");
         HostFile.Write(CertificateFile, certificate.ExportCertificatePem() + "\n");

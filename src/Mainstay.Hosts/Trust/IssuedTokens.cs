@@ -11,6 +11,9 @@ public sealed class IssuedTokens(HostPaths paths, TimeProvider clock)
 
     private string Invitations => paths.OfAgent("invitations");
 
+    /// <summary>Something that nobody can guess.</summary>
+    public static string NewSecret() => RandomNumberGenerator.GetHexString(40, lowercase: true);
+
     /// <summary>A new token of a user, or the given one.</summary>
     public string Issue(string user, string? token = null)
     {
@@ -30,13 +33,15 @@ public sealed class IssuedTokens(HostPaths paths, TimeProvider clock)
         : HostFile.ReadJson(Tokens).ItemsAt().FirstOrDefault(entry => CryptographicOperations.FixedTimeEquals(
             Encoding.UTF8.GetBytes(entry.TextAt("token") ?? ""), Encoding.UTF8.GetBytes(token))).TextAt("username");
 
-    /// <summary>Withdraws tokens; none named: all, and all invitations.</summary>
+    /// <summary>Withdraws tokens; none named: all, also the invitations and that of the metrics.</summary>
     public void Revoke(IReadOnlyCollection<string> tokens)
     {
         HostFile.Change(
             Tokens, new JsonArray(),
                 all => all.RemoveAll(entry => tokens.Count == 0 || tokens.Contains(entry.TextAt("token"), StringComparer.Ordinal)));
-        if (tokens.Count == 0) HostFile.Delete(Invitations);
+        if (tokens.Count > 0) return;
+        HostFile.Delete(Invitations);
+        SetForMetrics(null);
     }
 
     /// <summary>A secret that can be exchanged for a token once, until its end. Only its digest is stored.</summary>
@@ -56,7 +61,15 @@ public sealed class IssuedTokens(HostPaths paths, TimeProvider clock)
         return wasOpen;
     }
 
-    private static string NewSecret() => RandomNumberGenerator.GetHexString(40, lowercase: true);
+    /// <summary>Sets the one token that reads metrics and nothing else; null: none does. Only its digest is stored.</summary>
+    public void SetForMetrics(string? token)
+    {
+        if (token is null) HostFile.Delete(paths.MetricsToken);
+        else HostFile.Write(paths.MetricsToken, Digest(token));
+    }
+
+    /// <summary>Whether a token is that one.</summary>
+    public bool ReadsMetrics(string token) => HostFile.ReadText(paths.MetricsToken) == Digest(token);
 
     private static string Digest(string secret) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
 

@@ -12,7 +12,7 @@ namespace Mainstay.Lab.Tests.Hosts;
 /// install n1,n2             Mainstay's package takes their place
 /// lab poweroff n3           a command of the lab
 /// play FILE                 the lines of another file
-/// n1: COMMAND               has to succeed; $SHARE is a folder that all hosts see
+/// n1: COMMAND               has to succeed; $SHARE is a folder that all hosts see, $SCRIPTS this one
 /// n1 exits 1: COMMAND       has to end with that code
 /// n1 until: COMMAND         is repeated until it succeeds
 ///   ~ PATTERN, !~ PATTERN   what the command before has, or has not, printed
@@ -34,7 +34,7 @@ internal sealed class HostScript : IDisposable
 
     public static async Task RunAsync(string name)
     {
-        LabCluster.SkipWhereImpossible("pcsd", "certutil", "nft", "xmllint");
+        LabCluster.SkipWhereImpossible("pcsd", "certutil", "nft", "xmllint", "prometheus", "ha_cluster_exporter");
         using var script = new HostScript();
         await script.PlayFileAsync(name);
     }
@@ -72,7 +72,7 @@ internal sealed class HostScript : IDisposable
     private async Task TypeAsync(string line)
     {
         var parts = line.Split(": ", 2);
-        var (head, command) = (parts[0].Split(' '), $"cd /var/tmp; export SHARE={_share.FullName}; {parts[1]}");
+        var (head, command) = (parts[0].Split(' '), $"cd /var/tmp; export SHARE={_share.FullName} SCRIPTS={Folder}; {parts[1]}");
         if (head is [_, "until"])
         {
             await _hosts!.UntilAsync(command, head[0]);

@@ -3,6 +3,7 @@ using Mainstay.Cli.Commands.Pcs.Alerts;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Constraints;
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Commands.Pcs.Metrics;
 using Mainstay.Cli.Commands.Pcs.Nodes;
 using Mainstay.Cli.Commands.Pcs.Properties;
 using Mainstay.Cli.Commands.Pcs.Quorum;
@@ -30,6 +31,7 @@ internal static class PcsCommandTable
         ("doctor", "what is wrong between the hosts, and what to do", Doctor.All),
         ("dr", "the status of a recovery site beside this one's", RecoverySites.All),
         ("host", "hosts that this one may talk to", HostCommands.All),
+        ("metrics", "values for Prometheus: print them, or have all nodes serve them", MetricsCommands.All),
         ("node", "nodes: standby, maintenance, attributes, utilization", NodeCommands.All),
         ("pcsd", "the node agent: its certificate and tokens", NodeAgentCommands.All),
         ("property", "options of the cluster", PropertyCommands.All),

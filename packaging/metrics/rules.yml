@@ -1,0 +1,76 @@
+# Alerts for Prometheus. Every node tells of the whole cluster; "max by" and "min by" make one alert of that.
+groups:
+  - name: mainstay
+    rules:
+      - alert: ClusterNodeNotScraped
+        expr: up{cluster!=""} == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "The agent of {{ $labels.instance }} does not answer"}
+      - alert: ClusterSourceDown
+        expr: ha_cluster_scrape_success == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has no values of {{ $labels.collector }}: 'mainstay metrics' there says why"}
+      - alert: ClusterWithoutQuorum
+        expr: ha_cluster_corosync_quorate == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has no quorum"}
+      - alert: ClusterNodeUnclean
+        expr: max by (cluster, node) (ha_cluster_pacemaker_nodes{status="unclean"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.node }} is lost and not fenced: its services run nowhere"}
+      - alert: ClusterNodeOffline
+        expr: max by (cluster, node) (ha_cluster_pacemaker_nodes{status="online"}) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.node }} is offline"}
+      - alert: ClusterNodeLeftAside
+        expr: max by (cluster, node, status) (ha_cluster_pacemaker_nodes{status=~"standby|maintenance"}) == 1
+        for: 12h
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.node }} is still in {{ $labels.status }}"}
+      - alert: ClusterLeftInMaintenance
+        expr: max by (cluster) (mainstay_maintenance_mode) == 1
+        for: 12h
+        labels: {severity: warning}
+        annotations: {summary: "The cluster is still in maintenance, and recovers nothing"}
+      - alert: ClusterResourceFailed
+        expr: max by (cluster, resource, status) (ha_cluster_pacemaker_resources{status=~"failed|blocked"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.resource }} is {{ $labels.status }}: see 'mainstay explain {{ $labels.resource }}'"}
+      - alert: ClusterResourceHasFailed
+        expr: max by (cluster, node, resource) (ha_cluster_pacemaker_fail_count) > 0
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.resource }} has failed on {{ $labels.node }}, and is not cleaned up"}
+      - alert: ClusterMoveForgotten
+        expr: count by (cluster, constraint, resource) (ha_cluster_pacemaker_location_constraints{constraint=~"cli-.*"})
+        for: 12h
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.constraint }} still binds {{ $labels.resource }}: 'resource clear' removes it"}
+      - alert: ClusterFencingOff
+        expr: min by (cluster) (ha_cluster_pacemaker_stonith_enabled) == 0
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "Fencing is off: data is not safe"}
+      - alert: ClusterFencingFails
+        expr: max by (cluster, node) (mainstay_fencing_failures) > 0
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.node }} cannot be fenced: 'mainstay status' says why"}
+      - alert: ClusterLinkFaulty
+        expr: ha_cluster_corosync_ring_errors > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A link of {{ $labels.instance }} does not reach all members"}
+      - alert: ClusterManagerInTrouble
+        expr: mainstay_storage_failed + mainstay_planning_failures > 0
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} cannot store the configuration, or the cluster has no plan"}
+      - alert: ClusterSbdDiskUnreadable
+        expr: ha_cluster_sbd_devices{status!="healthy"}
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} cannot read {{ $labels.device }}"}

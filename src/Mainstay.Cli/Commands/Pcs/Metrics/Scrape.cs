@@ -1,0 +1,100 @@
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Text.Metrics;
+using Mainstay.Hosts;
+using Mainstay.Ring.Client;
+
+namespace Mainstay.Cli.Commands.Pcs.Metrics;
+
+/// <summary>
+/// <c>metrics</c>: one reading of this node. It is wanted most when something is down, so each source is asked on its own and for a
+/// limited time, and one that fails is a value and not an error.
+/// </summary>
+internal sealed class Scrape(PcsSession session)
+{
+    // Prometheus waits ten seconds.
+    private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(5);
+    private readonly ToolContext _context = session.Context;
+
+    /// <summary>Prints the values; the reasons of failures go to standard error.</summary>
+    public int Run()
+    {
+        var readings = Task.WhenAll(Sources().Select(source => ReadAsync(source.Name, source.Collect))).GetAwaiter().GetResult();
+        var own = new MetricSet();
+        own.Gauge("mainstay_build_info", "The version of this node; always 1.", "node", "version")
+            .Add(1, session.Paths.Name, ProductVersion.Text);
+        var successes = own.Gauge("ha_cluster_scrape_success", "Whether a source has answered.", "collector");
+        var durations = own.Gauge("ha_cluster_scrape_duration_seconds", "How long it took.", "collector");
+        foreach (var (name, _, problem, took) in readings)
+        {
+            successes.Add(problem is null, name);
+            durations.Add(took.TotalSeconds, name);
+            if (problem is not null) session.Warn($"no values of {name}: {problem}");
+        }
+
+        MetricSet.Print(session.Out, readings.Select(reading => reading.Values).Append(own));
+        return 0;
+    }
+
+    // Or every scrape would leave one more that hangs.
+    private static HostProgram Limited(string program, params string[] words) =>
+        HostProgram.Run("timeout", ["--signal=KILL", $"{s_limit.TotalSeconds + 1}", HostProgram.Find(program) ?? program, .. words]);
+
+    private IEnumerable<(string Name, Action<MetricSet> Collect)> Sources()
+    {
+        yield return ("pacemaker", set =>
+            ResourceMetrics.Collect(set, SnapshotSource.Read(_context, session.Options.CibFile, _context.Now, withConstraints: false),
+                _context.Now));
+        if (!session.IsLive) yield break;
+        yield return ("manager", AddManager);
+        yield return ("corosync", set =>
+            RingMetrics.CollectAsync(set, LocalRing.SocketPath(_context, null), _context.Cancellation).GetAwaiter().GetResult());
+        if (File.Exists(session.Paths.SbdConf) && HostProgram.Find("sbd") is not null) yield return ("sbd", AddSbd);
+        if (HostProgram.Find("drbdsetup") is not null) yield return ("drbd", AddDrbd);
+    }
+
+    private async Task<(string Name, MetricSet Values, string? Problem, TimeSpan Took)> ReadAsync(string name, Action<MetricSet> collect)
+    {
+        var (set, start, clock) = (new MetricSet(), _context.Clock.GetTimestamp(), _context.Clock);
+        try
+        {
+            await Task.Factory.StartNew(() => collect(set), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+                .WaitAsync(s_limit, clock, CancellationToken.None);
+            return (name, set, null, clock.GetElapsedTime(start));
+        }
+        catch (Exception error) when (error is CommandFailure or HostException or RingException or TimeoutException or IOException
+            or UnauthorizedAccessException)
+        {
+            var problem = error is TimeoutException ? $"no answer in {s_limit.TotalSeconds} s" : error.Message;
+            return (name, new MetricSet(), problem, clock.GetElapsedTime(start));
+        }
+    }
+
+    private void AddManager(MetricSet set)
+    {
+        var status = LocalManager.Ask(_context, static (client, token) => client.GetStatusAsync(token));
+        set.Gauge("mainstay_manager_joined", "Whether this node's manager has joined the others.").Add(status.Replica == "member");
+        set.Gauge("mainstay_storage_failed", "Whether this node cannot store the configuration.").Add(status.StorageError is not null);
+        set.Gauge("mainstay_planning_failures", "Failures in a row to make a plan.").Add(status.PlanningProblem?.Failures ?? 0);
+        set.Gauge("mainstay_transition_running", "Whether the cluster is carrying out a plan.").Add(status.Transition.IsRunning);
+        set.Gauge("mainstay_pending_actions", "Actions that are under way.").Add(status.Transition.PendingActions.Count);
+    }
+
+    private void AddSbd(MetricSet set)
+    {
+        var disks = AgentSettings.Assignments(HostFile.ReadText(session.Paths.SbdConf) ?? "")
+            .LastOrDefault(pair => pair.Key == "SBD_DEVICE").Value ?? "";
+
+        // At once: a dead disk takes its time.
+        StorageMetrics.AddSbd(set, Hosts.Peers.All(
+            disks.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
+            disk => (disk, Limited("sbd", "-d", disk, "dump"))));
+    }
+
+    private static void AddDrbd(MetricSet set)
+    {
+        var marks = new DirectoryInfo("/var/run/drbd/splitbrain");
+        StorageMetrics.AddDrbd(
+            set, JsonReading.Parse(Limited("drbdsetup", "status", "--json").OrFail("drbdsetup"), "the status of DRBD"),
+            marks.Exists ? marks.GetFiles().Select(file => file.Name).Order(StringComparer.Ordinal) : []);
+    }
+}

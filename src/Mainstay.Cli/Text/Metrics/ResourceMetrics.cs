@@ -1,0 +1,141 @@
+using System.Globalization;
+using System.Xml.Linq;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Text.Status;
+using Score = Mainstay.Cib.Score;
+
+namespace Mainstay.Cli.Text.Metrics;
+
+/// <summary>
+/// Nodes, resources and fencing. They are read from the status as XML, as by ha_cluster_exporter, so labels have its words.
+/// </summary>
+internal static class ResourceMetrics
+{
+    private const string Prefix = "ha_cluster_pacemaker_";
+    private static readonly string[] s_nodeStates =
+        ["online", "standby", "standby_onfail", "maintenance", "pending", "unclean", "shutdown", "expected_up", "dc"];
+    private static readonly string[] s_resourceStates = ["active", "orphaned", "blocked", "failed", "failure_ignored"];
+
+    /// <summary>Adds all of them.</summary>
+    public static void Collect(MetricSet set, ClusterSnapshot snapshot, DateTimeOffset now)
+    {
+        var options = new MonitorOptions { Sections = StatusSections.All & ~StatusSections.Bans, ShowInactive = true };
+        var status = new XElement("status", StatusXml.Elements(snapshot, options, now));
+        AddNodes(set, status);
+        AddResources(set, status);
+        AddHistory(set, status);
+        AddConfiguration(set, snapshot, status);
+        AddFencing(set, snapshot);
+    }
+
+    private static bool Is(XElement element, string flag) => element.Text(flag) == "true";
+
+    private static double ScoreOf(string? text) => Score.Parse(text) switch
+    {
+        { IsInfinity: true } => double.PositiveInfinity,
+        { IsMinusInfinity: true } => double.NegativeInfinity,
+        var score => score.Value,
+    };
+
+    private static void AddNodes(MetricSet set, XElement status)
+    {
+        var nodes = set.Gauge(Prefix + "nodes", "Whether a node is in a state.", "node", "status", "type");
+        foreach (var node in status.Elements("nodes").Elements())
+        {
+            foreach (var state in s_nodeStates)
+            {
+                nodes.Add(Is(node, state == "dc" ? "is_dc" : state), node.Text("name"), state, node.Text("type"));
+            }
+        }
+
+        var attributes = set.Gauge(Prefix + "node_attributes", "An attribute of a node; always 1.", "name", "node", "value");
+        foreach (var one in status.Elements("node_attributes").Elements().Elements())
+        {
+            var (name, value) = (one.Text("name") ?? "", one.Text("value") ?? "");
+            attributes.Add(1, name, one.Parent!.Text("name"), SecretMask.IsSecret(name, value) ? SecretMask.Mask : value);
+        }
+    }
+
+    private static void AddResources(MetricSet set, XElement status)
+    {
+        var resources = set.Gauge(
+            Prefix + "resources", "Whether a resource is in a state.",
+            "agent", "clone", "group", "managed", "node", "resource", "role", "status");
+        foreach (var one in status.Elements("resources").Descendants("resource"))
+        {
+            var (clone, group) = (one.Ancestors("clone").FirstOrDefault()?.Id(), one.Ancestors("group").FirstOrDefault()?.Id()
+                .Split(':')[0]);
+            foreach (var node in one.Elements("node").Select(node => node.Text("name")).DefaultIfEmpty())
+            {
+                foreach (var state in s_resourceStates)
+                {
+                    resources.Add(
+                        Is(one, state), one.Text("resource_agent"), clone, group, one.Text("managed"), node, one.Id(),
+                        one.Text("role")?.ToLowerInvariant(), state);
+                }
+            }
+        }
+    }
+
+    private static void AddHistory(MetricSet set, XElement status)
+    {
+        var counts = set.Gauge(Prefix + "fail_count", "Failures of a resource on a node.", "node", "resource");
+        var limits = set.Gauge(Prefix + "migration_threshold", "The failures after which it leaves the node.", "node", "resource");
+        var times = set.Gauge(
+            "mainstay_operation_duration_seconds", "How long the last recorded operation of a kind took.", "node", "operation", "resource");
+        foreach (var one in status.Elements("node_history").Elements().Elements())
+        {
+            var node = one.Parent!.Text("name");
+            counts.Add(ScoreOf(one.Text("fail-count")), node, one.Id());
+            limits.Add(Score.Parse(one.Text("migration-threshold")).Value, node, one.Id());
+            foreach (var operation in one.Elements().Reverse().DistinctBy(operation => operation.Text("task"), StringComparer.Ordinal))
+            {
+                if (DurationText.Milliseconds(operation.Text("exec-time") ?? "") is { } took)
+                {
+                    times.Add(took / 1000.0, node, operation.Text("task"), one.Id());
+                }
+            }
+        }
+
+        var failures = set.Gauge(
+            "mainstay_failed_operation", "An operation that has failed and is not cleaned up; always 1.", "node", "operation", "reason",
+            "result");
+        foreach (var one in status.Elements("failures").Elements())
+        {
+            failures.Add(1, one.Text("node"), one.Text("op_key"), one.Text("exitreason"), one.Text("exitstatus"));
+        }
+    }
+
+    private static void AddConfiguration(MetricSet set, ClusterSnapshot snapshot, XElement status)
+    {
+        var options = status.Descendants("cluster_options").First();
+        set.Gauge(Prefix + "stonith_enabled", "Whether fencing is on.").Add(Is(options, "stonith-enabled"));
+        set.Gauge("mainstay_maintenance_mode", "Whether the cluster leaves all resources alone.").Add(Is(options, "maintenance-mode"));
+
+        // The reference calls it a counter, whose name OpenMetrics would want otherwise.
+        if (DateTimeOffset.TryParseExact(
+            snapshot.Cib.Root!.Text("cib-last-written"), "ddd MMM d HH:mm:ss yyyy", CultureInfo.InvariantCulture,
+            DateTimeStyles.AllowInnerWhite, out var written))
+        {
+            set.Gauge(Prefix + "config_last_change", "When the configuration was changed, in seconds since 1970.")
+                .Add(written.ToUnixTimeSeconds());
+        }
+
+        var locations = set.Gauge(
+            Prefix + "location_constraints", "The score of a location constraint.", "constraint", "node", "resource", "role");
+        foreach (var one in CibTree.FindSection(snapshot.Cib, "constraints")?.Elements("rsc_location") ?? [])
+        {
+            locations.Add(ScoreOf(one.Text("score")), one.Id(), one.Text("node"), one.Text("rsc"), one.Text("role")?.ToLowerInvariant());
+        }
+    }
+
+    private static void AddFencing(MetricSet set, ClusterSnapshot snapshot)
+    {
+        var last = set.Gauge(
+            "mainstay_fencing_last_timestamp_seconds", "When fencing of a node last ended so, in seconds since 1970.", "node", "result");
+        foreach (var one in snapshot.Fencing.Where(one => one.Completed > 0)) last.Add(one.Completed, one.Target, one.State);
+        var problems = set.Gauge("mainstay_fencing_failures", "Failures in a row to fence a node that is still needed down.", "node");
+        foreach (var one in snapshot.FencingProblems) problems.Add(one.Failures, one.Node);
+    }
+}

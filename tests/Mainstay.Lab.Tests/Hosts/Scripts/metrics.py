@@ -1,0 +1,57 @@
+"""The checks of metrics.txt, on a lab host."""
+import json
+import re
+import sys
+import urllib.parse
+import urllib.request
+from pathlib import Path
+
+SBD = """#!/bin/sh
+[ "$2" = /dev/a ] && printf '%s\\n' 'Header version     : 2.1' 'Timeout (watchdog) : 5' 'Timeout (msgwait)  : 10'
+"""
+VOLUME = {"volume": 0, "disk-state": "UpToDate", "quorum": True, "read": 11, "written": 12, "al-writes": 13, "bm-writes": 14,
+          "upper-pending": 15, "lower-pending": 16}
+PEER = {"volume": 0, "peer-disk-state": "Inconsistent", "received": 21, "sent": 22, "pending": 23, "unacked": 24, "percent-in-sync": 99.5}
+DRBD = [{"name": "r0", "role": "Primary", "devices": [VOLUME],
+         "connections": [{"peer-node-id": 2, "peer-role": "Secondary", "peer_devices": [PEER]}]}]
+
+
+def holds(*queries: str) -> None:
+    for query in queries:
+        with urllib.request.urlopen("http://127.0.0.1:9090/api/v1/query?" + urllib.parse.urlencode({"query": query})) as answer:
+            if not json.load(answer)["data"]["result"]:
+                sys.exit("nothing for " + query)
+
+
+def dashboard(file: str, cluster: str) -> None:
+    panels = json.loads(Path(file).read_text())["panels"]
+    holds(*(target["expr"].replace("$cluster", cluster).removesuffix(" or vector(0)") for one in panels for target in one["targets"]))
+
+
+def stand_ins() -> None:
+    for name, text in {
+        "/usr/sbin/sbd": SBD,
+        "/sbin/drbdsetup": f"#!/bin/sh\necho '{json.dumps(DRBD)}'\n",
+        "/etc/default/sbd": 'SBD_DEVICE="/dev/a;/dev/b"\n',
+        "/var/run/drbd/splitbrain/drbd-split-brain-detected-r0-0": "",
+    }.items():
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_text(text)
+        Path(name).chmod(0o755)
+
+
+def samples(file: str) -> dict[str, float]:
+    found = re.findall(r"^(ha_cluster_(?!scrape_duration).*) (\S+)$", Path(file).read_text(), re.MULTILINE)
+    # The exporter has no such collector, and finds no rings in what corosync-cfgtool 3.1 prints.
+    return {name: float(value) for name, value in found if not re.search('collector="manager"|_rings{', name)}
+
+
+def compare(theirs: str, ours: str) -> None:
+    expected, got = samples(theirs), samples(ours)
+    differing = [f"{name}: {expected.get(name)} {got.get(name)}" for name in sorted(expected | got) if expected.get(name) != got.get(name)]
+    failed = [name for name, value in expected.items() if "scrape_success" in name and value != 1]
+    if differing or failed or len(expected) < 100:
+        sys.exit("\n".join([f"{len(expected)} samples", *failed, *differing]))
+
+
+{"holds": holds, "dashboard": dashboard, "stand-ins": stand_ins, "compare": compare}[sys.argv[1]](*sys.argv[2:])
