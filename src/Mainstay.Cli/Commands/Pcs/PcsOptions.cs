@@ -15,7 +15,7 @@ internal sealed class PcsOptions
         "enable", "expired", "force", "full", "future", "help", "hide-inactive", "interactive", "local", "master", "monitor",
         "no-cluster-uuid", "no-default-ops", "no-expire-check", "no-keys-sync", "no-stop", "no-strict", "no-watchdog-validation", "nodesc",
         "off", "overwrite", "promoted", "quiet", "safe", "show-secrets", "simulate", "skip-offline", "start", "strict", "version", "watch",
-        "yes",
+        "without-watchdog", "yes",
     ];
 
     private static readonly Option[] s_known =

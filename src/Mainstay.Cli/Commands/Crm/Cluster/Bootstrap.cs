@@ -168,10 +168,12 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         var port = _questions.Text("Port for ring0", "5405", "");
         var transport = given["transport"] ?? (given.Has("unicast") ? "udpu" : given.Has("multicast") ? "udp" : "knet");
         shell.Report.Info("Configuring corosync");
+
+        // Whether hosts reset themselves is the question of the stage sbd.
         shell.Call(
         [
-            "mainstay", .. replaces ? ["--force"] : Array.Empty<string>(), "--", "cluster", "setup", given["name"] ?? "hacluster",
-            shell.Paths.Name, .. addresses.Select(address => "addr=" + address),
+            "mainstay", "--without-watchdog", .. replaces ? ["--force"] : Array.Empty<string>(), "--", "cluster", "setup",
+            given["name"] ?? "hacluster", shell.Paths.Name, .. addresses.Select(address => "addr=" + address),
             .. others.SelectMany(name => addresses.Select(address => "addr=" + _links.Beside(name, address)).Prepend(name)),
             "transport", transport, .. port == "5405" ? Array.Empty<string>() : ["link", "mcastport=" + port],
         ]);

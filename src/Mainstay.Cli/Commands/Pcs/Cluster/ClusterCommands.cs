@@ -17,8 +17,8 @@ internal static class ClusterCommands
             "cluster setup",
             "NAME (NODE [addr=ADDRESS]...)... [transport knet|udpu|udp [OPTION=VALUE...]] [link OPTION=VALUE...]... "
                 + "[compression OPTION=VALUE...] [crypto OPTION=VALUE...] [totem OPTION=VALUE...] [quorum OPTION=VALUE...] "
-            + "[--no-cluster-uuid] [--enable] [--start [--wait[=N]]] | ... --corosync_conf FILE [--overwrite]",
-            "name enable start wait no-cluster-uuid no-keys-sync overwrite dry-run",
+            + "[--no-cluster-uuid] [--without-watchdog] [--enable] [--start [--wait[=N]]] | ... --corosync_conf FILE [--overwrite]",
+            "name enable start wait no-cluster-uuid without-watchdog no-keys-sync overwrite dry-run",
             ClusterSetup.Run),
         new("cluster start", "[--all | NODE...] [--wait[=N]]", "all wait", ClusterServices.Start),
         new("cluster stop", "[--all | NODE...]", "all wait", ClusterServices.Stop),

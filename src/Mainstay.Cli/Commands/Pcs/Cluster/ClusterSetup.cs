@@ -27,7 +27,8 @@ internal static class ClusterSetup
         checkup.CheckLinks();
         var holders = Holders(session, checkup, plan);
         checkup.StopIfAny();
-        plan.UsesWatchdog = checkup.Reports.TrueForAll(host => host.Facts.IsTrueAt("has_watchdog"));
+        plan.UsesWatchdog = !session.Options.Has("without-watchdog")
+            && checkup.Reports.TrueForAll(host => host.Facts.IsTrueAt("has_watchdog"));
         var text = plan.ToConf(NewUuid(session)).Print();
         if (session.Options.Has("dry-run")) return session.Print([text.TrimEnd()]);
 
