@@ -32,6 +32,19 @@ public sealed class QuorumDeviceTests
     }
 
     [Fact]
+    public void A_device_that_registers_again_begins_without_its_earlier_vote()
+    {
+        var ring = Formed();
+        ring.Isolate(2);
+        ring.RunUntilFormed(1);
+        Poll(ring, 1, castsVote: true);
+        ring.Run(200);
+        Assert.True(ring[1].Quorum.IsQuorate);
+        Assert.Equal(VoteResult.Accepted, Register(ring, 1, Device));
+        Assert.False(ring[1].Quorum.IsQuorate);
+    }
+
+    [Fact]
     public void A_vote_ends_at_once_and_an_older_message_does_not_bring_it_back()
     {
         var ring = Formed();

@@ -18,6 +18,10 @@ public sealed class DeviceSimulationTests
         Assert.Contains(Seeds, seed => new DeviceSimulation(seed, algorithm, hasDisk: hasDisk).Run()?.Contains("two sides") == true);
 
     [Fact]
+    public void A_device_that_is_restarted_while_its_ring_synchronises_leaves_no_vote_behind() =>
+        Assert.Null(new DeviceSimulation(7350).Run());
+
+    [Fact]
     public void A_seed_decides_everything()
     {
         using StringWriter first = new(), second = new();

@@ -32,7 +32,15 @@ internal sealed partial class Votequorum
     public VoteResult Register(string name)
     {
         if (!DeviceCanOperate || !IsDeviceName(name)) return VoteResult.InvalidParameter;
-        if (_self.Flags.HasFlag(VoteFlags.DeviceRegistered)) return name == DeviceName ? VoteResult.Accepted : VoteResult.Exists;
+        if (_self.Flags.HasFlag(VoteFlags.DeviceRegistered))
+        {
+            if (name != DeviceName) return VoteResult.Exists;
+
+            // A device that was restarted does not know of its earlier vote, and may tell the arbiter so before a poll of it is taken.
+            SetDeviceFlags(_self.Flags & ~VoteFlags.DeviceCastsVote);
+            return VoteResult.Accepted;
+        }
+
         if (_registering is not null) return VoteResult.Exists;
         _registering = name;
         SendRegistration(true, name);
