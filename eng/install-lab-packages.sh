@@ -17,6 +17,7 @@ packages=(
     dbus systemd                                                                   # hosts with a real systemd
     pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates
     prometheus prometheus-hacluster-exporter                                       # the reader of our metrics, and their reference
+    chromium fonts-dejavu-core                                                     # the browser of the interface's tests
 )
 
 missing=()

@@ -29,6 +29,14 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
             -p:PublishAot=true -p:CppCompilerAndLinker="${compiler##*/}" -p:OptimizationPreference=Speed \
             -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false
     done
+    # The web interface cannot be machine code: it takes its runtime along, without the parts that it never loads.
+    rm -rf "$tree/out/web"
+    dotnet publish "$tree/src/Mainstay.Web" -c Release -r "$rid" -o "$tree/out/web" -v quiet -nologo --self-contained \
+        -p:PublishReadyToRun=true -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false \
+        -p:RestoreLockedMode=false
+    (cd "$tree/out/web" && rm -f createdump libclrgc*.so libcoreclrtraceptprovider.so libmscord*.so Microsoft.VisualBasic*.dll \
+        Microsoft.AspNetCore.{Identity,Server.IIS,Server.HttpSys,Mvc}*.dll Microsoft.Extensions.Identity.*.dll Microsoft.CSharp.dll \
+        System.{Data,Transactions,Net.Mail,Net.HttpListener,Private.DataContract,Threading.Tasks.Dataflow}*.dll)
     mv "$tree/begun" "$tree/built"
 fi
 
@@ -45,4 +53,6 @@ for program in mainstay mainstay-{ring,manager,node,qdevice,qnetd,sim}; do
     cp "$tree/out/${program/qnetd/qdevice}" "$folder/.$program.new"
     mv "$folder/.$program.new" "$folder/$program"
 done
+rm -rf "$folder/web"
+cp -r "$tree/out/web" "$folder/web"
 [ "$folder" != "$PWD/artifacts/bin" ] || touch "$folder/.native" "$folder/.built"

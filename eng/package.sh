@@ -15,6 +15,7 @@ rm -rf "$root"
 mkdir -p "$root/usr/sbin" "$man"
 
 bash eng/native.sh "$lib"
+find "$lib/web" -type f ! -name mainstay-web -exec chmod 644 {} +
 install -m 755 packaging/systemd/stop-manager "$lib/"
 for program in mainstay mainstay-{ring,manager,node,qdevice,qnetd}; do
     ln -s "../lib/mainstay/$program" "$root/usr/sbin/$program"
@@ -44,10 +45,10 @@ mkdir -p "$root/etc/corosync" "$root/var/log/corosync"
 install -D -m 755 -t "$root/DEBIAN" packaging/debian/{preinst,postinst,prerm,postrm}
 echo /etc/default/mainstay >"$root/DEBIAN/conffiles"
 (cd "$root" && find usr lib -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
-libc=$(objdump -T "$lib"/mainstay* | grep -o 'GLIBC_[0-9][0-9.]*' | sort -uV | tail -1)
+libc=$(objdump -T "$lib"/mainstay* "$lib"/web/*.so | grep -o 'GLIBC_[0-9][0-9.]*' | sort -uV | tail -1)
 sed "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@LIBC@/${libc#GLIBC_}/; s/@SIZE@/$(du -sk "$root" | cut -f1)/" \
     packaging/debian/control >"$root/DEBIAN/control"
-dpkg-deb --root-owner-group -z1 --build "$root" "artifacts/package/mainstay_${version}_$arch.deb"
+dpkg-deb --root-owner-group -Zgzip -z4 --build "$root" "artifacts/package/mainstay_${version}_$arch.deb"
 
 for library in Mainstay.Client Mainstay.Ring.Client; do
     dotnet pack "src/$library" -o artifacts/package -v quiet -nologo -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false

@@ -1,3 +1,4 @@
+using Mainstay.Cli.Api;
 using Mainstay.Cli.Commands.Agents;
 using Mainstay.Cli.Commands.Crm;
 using Mainstay.Cli.Commands.Demo;
@@ -68,6 +69,8 @@ internal static class ToolRegistry
     [
         ("agent", "Run, list and describe resource agents by hand", static () => new AgentTool()),
         ("agent-service", "Service processes of the built-in agents (started by them)", static () => new AgentServiceTool()),
+        ("api", "The HTTP API: tokens, roles, and commands on another host", static () => new ApiTool(Toolbox)),
+        ("apply", "Make the cluster have what a file says, and show what will move", static () => new ApplyTool(Toolbox)),
         ("check", "Which services the loss of a node would stop: check resilience", static () => new ResilienceTool()),
         ("completion", "Completion for bash: mainstay completion bash", static () => new CompletionTool()),
         ("demo", "A cluster of three nodes on this machine that really fails over", static () => new DemoTool()),

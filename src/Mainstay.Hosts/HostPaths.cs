@@ -39,6 +39,12 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
     /// <summary>The manager's socket.</summary>
     public string ManagerSocket => Path.Combine(RunDir, "manager.sock");
 
+    /// <summary>Where the node agent serves its API without TLS, to who has a token.</summary>
+    public string ApiSocket => Path.Combine(RunDir, "api.sock");
+
+    /// <summary>Sessions, tokens and roles of the API.</summary>
+    public string AccessBook => OfAgent("access");
+
     /// <summary>The digest of the token that reads metrics.</summary>
     public string MetricsToken => OfAgent("metrics-token");
 

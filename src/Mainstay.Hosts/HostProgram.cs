@@ -14,8 +14,8 @@ public sealed record HostProgram(int Code, string Output, string Error)
         $"{AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin:/usr/bin:/bin"
         .Split(':', StringSplitOptions.RemoveEmptyEntries).Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
 
-    /// <summary>Runs a program to its end. It works on the running cluster, whatever copy the caller has chosen.</summary>
-    public static HostProgram Run(string name, IEnumerable<string> arguments, HostPaths? paths = null, string input = "")
+    /// <summary>How a program is started, with pipes. It works on the running cluster, whatever copy the caller has chosen.</summary>
+    public static ProcessStartInfo Prepare(string name, IEnumerable<string> arguments, HostPaths? paths)
     {
         var start = new ProcessStartInfo(Find(name) ?? throw new HostException($"'{name}' is not installed on this host"), arguments)
         {
@@ -26,9 +26,15 @@ public sealed record HostProgram(int Code, string Output, string Error)
         };
         foreach (var variable in new[] { "CIB_file", "CIB_shadow", "NOTIFY_SOCKET" }) start.Environment.Remove(variable);
         foreach (var (variable, value) in paths?.Variables ?? []) start.Environment[variable] = value;
+        return start;
+    }
+
+    /// <summary>Runs a program to its end.</summary>
+    public static HostProgram Run(string name, IEnumerable<string> arguments, HostPaths? paths = null, string input = "")
+    {
         try
         {
-            using var process = Process.Start(start)!;
+            using var process = Process.Start(Prepare(name, arguments, paths))!;
             var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
             using (process.StandardInput) process.StandardInput.Write(input);
             process.WaitForExit();

@@ -1,4 +1,5 @@
 using Mainstay.Client;
+using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Hosts;
 
@@ -73,6 +74,9 @@ public sealed class LocalHost(HostPaths paths)
         Stop();
         SetEnabled(isEnabled: false);
         Sbd.SetEnabled(isEnabled: false);
+
+        // Setting up begins with this too, and who sets up a first cluster through the API stays signed in.
+        if (HasCib) new AccessBook(paths, TimeProvider.System).Forget();
         if (keepsCopy && HasCib) SetAside();
         var state = Directory.Exists(paths.StateDir) && !keepsCopy ? Directory.GetFileSystemEntries(paths.StateDir) : [];
         string[] gone =

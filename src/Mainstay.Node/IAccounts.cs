@@ -1,3 +1,5 @@
+using Mainstay.Hosts.Trust;
+
 namespace Mainstay.Node;
 
 /// <summary>The users of the host.</summary>
@@ -8,4 +10,8 @@ internal interface IAccounts
 
     /// <summary>The names of a user's groups; none for an unknown user.</summary>
     IReadOnlyCollection<string> GroupsOf(string user);
+
+    /// <summary>Whether a user with this password is let in. The C library would read a name only up to a NUL.</summary>
+    bool MayLogIn(string user, string password) => !(user + password).Contains('\0', StringComparison.Ordinal)
+        && IsPassword(user, password) && GroupsOf(user).Contains(HostPermissions.Group, StringComparer.Ordinal);
 }

@@ -3,19 +3,20 @@ using System.Text;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
+using Mainstay.Node.Api;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Mainstay.Node;
 
 /// <summary>From a request to its answer: who calls, with which rights, and what (spec/pcsd-protocol.md sections 1, 2 and 4.1).</summary>
-internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts accounts, TimeProvider clock, TextWriter log)
+internal sealed class NodeRoutes(
+    LocalHost host, CallTable calls, IAccounts accounts, LoginThrottle throttle, Auditor auditor, TimeProvider clock)
 {
     private const int LoginSizeMax = 16 << 10;
     private const int CallSizeMax = 64 << 20;
     private const string Remote = "/remote/";
     private readonly IssuedTokens _tokens = new(host.Paths, clock);
-    private readonly LoginThrottle _throttle = new(clock);
 
     /// <summary>Answers one request.</summary>
     public async Task HandleAsync(HttpContext context)
@@ -28,9 +29,9 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
         await response.Body.WriteAsync(content, context.RequestAborted);
     }
 
-    // A stop takes as long as the resources do: not on a thread of the pool.
-    private static Task<T> OnThreadAsync<T>(Func<T> work) =>
-        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    /// <summary>The caller's address; null on the local socket.</summary>
+    public static IPAddress? Source(HttpContext context) =>
+        context.Connection.RemoteIpAddress is { IsIPv4MappedToIPv6: true } mapped ? mapped.MapToIPv4() : context.Connection.RemoteIpAddress;
 
     private static async Task<HostCall> ReadAsync(HttpContext context, string name, int sizeMax, string? query)
     {
@@ -45,11 +46,6 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
     private static string? Cookie(HttpContext context, string name) => string.Join(';', context.Request.Headers.Cookie.ToArray()).Split(';')
         .Select(part => part.Split('=', 2, StringSplitOptions.TrimEntries))
         .FirstOrDefault(pair => pair[0] == name && pair is [_, not ""])?[1];
-
-    private static IPAddress Source(HttpContext context) =>
-        context.Connection.RemoteIpAddress is { IsIPv4MappedToIPv6: true } mapped
-            ? mapped.MapToIPv4()
-            : context.Connection.RemoteIpAddress!;
 
     private async Task<(int Status, string Body)> AnswerAsync(HttpContext context)
     {
@@ -72,7 +68,8 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
                 Origin = origin,
             };
             if (calls.IsChange(name) || name == RelayedCommands.Route) Log(context, $"{user} asks for {name}");
-            return (200, await OnThreadAsync(() => name == RelayedCommands.Route ? RelayedCommands.Run(host, call) : calls.Serve(call)));
+            return (200,
+                await Background.RunAsync(() => name == RelayedCommands.Route ? RelayedCommands.Run(host, call) : calls.Serve(call)));
         }
         catch (HostException error)
         {
@@ -100,7 +97,7 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
             return (401, "Metrics take the token that 'mainstay metrics enable FOLDER' makes on a node\n");
         }
 
-        var text = await OnThreadAsync(() => host.Tool("metrics").OrFail("Reading the metrics"));
+        var text = await Background.RunAsync(() => host.Tool("metrics").OrFail("Reading the metrics"));
         context.Response.ContentType = "application/openmetrics-text; version=1.0.0; charset=utf-8";
         return (200, text);
     }
@@ -125,32 +122,23 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
     /// <summary>A refusal is an empty answer, as pcs expects it.</summary>
     private async Task<(int Status, string Body)> LogInAsync(HttpContext context, HostCall call)
     {
-        var (isJoin, source) = (call.Name != "auth", Source(context));
+        var (isJoin, source) = (call.Name != "auth", Source(context)!);
         var who = isJoin ? $"host '{call.Required("name")}' by invitation" : $"user '{call.Required("username")}'";
-        if (_throttle.Admit(source) is not { } wait)
+        if (throttle.Admit(source) is not { } wait)
         {
             Log(context, $"login of {who} not tried: too many have failed");
             return (429, "Too many failed logins from this address: try again in a minute");
         }
 
         await Task.Delay(wait, clock, context.RequestAborted);
-        var token = await OnThreadAsync(() => isJoin ? Join(call, source) : Authenticate(call));
-        if (token is not null) _throttle.Succeeded(source);
+        var token = await Background.RunAsync(() => isJoin ? Join(call, source) : Authenticate(call));
+        if (token is not null) throttle.Succeeded(source);
         Log(context, token is null ? $"failed login of {who}" : $"login of {who}");
         return (200, token ?? "");
     }
 
-    private string? Authenticate(HostCall call)
-    {
-        var (user, password) = (call.Required("username"), call["password"] ?? "");
-
-        // The C library would read a name only up to a NUL.
-        var isPlain = !(user + password).Contains('\0', StringComparison.Ordinal);
-        return isPlain && accounts.IsPassword(user, password)
-            && accounts.GroupsOf(user).Contains(HostPermissions.Group, StringComparer.Ordinal)
-            ? _tokens.Issue(user)
-            : null;
-    }
+    private string? Authenticate(HostCall call) =>
+        accounts.MayLogIn(call.Required("username"), call["password"] ?? "") ? _tokens.Issue(call.Required("username")) : null;
 
     private string? Join(HostCall call, IPAddress source)
     {
@@ -161,8 +149,5 @@ internal sealed class NodeRoutes(LocalHost host, CallTable calls, IAccounts acco
         return _tokens.Issue(HostPermissions.Superuser);
     }
 
-    // What a caller has written must not begin a line of its own.
-    private void Log(HttpContext context, string message) =>
-        log.WriteLine(
-            $"{clock.GetUtcNow():s}Z {Source(context)}: {string.Concat(message.Take(4000).Select(c => char.IsControl(c) ? ' ' : c))}");
+    private void Log(HttpContext context, string message) => auditor.Log($"{Source(context)}: {message}");
 }

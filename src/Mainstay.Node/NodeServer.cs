@@ -5,25 +5,35 @@ using System.Security.Cryptography.X509Certificates;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
+using Mainstay.Node.Api;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Yarp.ReverseProxy.Forwarder;
 
 namespace Mainstay.Node;
 
-/// <summary>The listener: TLS for other hosts, and a local socket that only tells that the agent is up.</summary>
+/// <summary>
+/// The listener: TLS for other hosts and browsers, a local socket for the API, and one that only tells that the agent is up.
+/// </summary>
 internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccounts accounts, TimeProvider clock, TextWriter log)
     : IAsyncDisposable
 {
     private const int ConnectionsMax = 1000;
     private readonly HostCertificate _certificate = new(host.Paths);
+    private readonly WebProcess _web = new(host.Paths, accounts, clock);
     private readonly Lock _gate = new();
     private (string? Text, SslStreamCertificateContext Context) _served;
     private WebApplication? _application;
     private IDisposable? _alone;
     private ListenOptions? _listener;
+
+    /// <summary>The product's version.</summary>
+    public static string Version => typeof(NodeServer).Assembly.GetName().Version!.ToString(3);
 
     /// <summary>The port that it has got.</summary>
     public int Port => _listener!.IPEndPoint!.Port;
@@ -33,11 +43,13 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
     {
         _alone = HostFile.TryLock(host.Agent.SocketPath) ?? throw new HostException("another node agent runs on this host");
         HostFile.Delete(host.Agent.SocketPath);
+        HostFile.Delete(host.Paths.ApiSocket);
         var fingerprint = _certificate.Fingerprint();
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(Configure);
+        builder.Services.AddHttpForwarder();
         _application = builder.Build();
-        _application.Run(new NodeRoutes(host, new CallTable(host, settings, clock), accounts, clock, log).HandleAsync);
+        _application.Run(Doors(_application));
         try
         {
             await _application.StartAsync();
@@ -47,6 +59,8 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
             throw new HostException($"cannot listen on port {settings.Port}: {error.Message} Is a pcsd running?");
         }
 
+        // Every request there needs a token, as over TLS.
+        File.SetUnixFileMode(host.Paths.ApiSocket, HostFile.Open | UnixFileMode.GroupWrite | UnixFileMode.OtherWrite);
         await log.WriteLineAsync($"listening on port {Port} with the certificate {fingerprint}");
     }
 
@@ -57,7 +71,28 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
     public async ValueTask DisposeAsync()
     {
         if (_application is not null) await _application.DisposeAsync();
+        _web.Dispose();
         _alone?.Dispose();
+    }
+
+    private RequestDelegate Doors(WebApplication application)
+    {
+        var (throttle, auditor) = (new LoginThrottle(clock), new Auditor(host.Paths, clock, log));
+        var stopping = application.Lifetime.ApplicationStopping;
+        var callers = new Callers(host.Paths, settings, accounts, throttle, auditor, clock)
+        {
+            CaughtUp = Background.RunAsync(() => NodeUpkeep.Try(() => new AccessBook(host.Paths, clock).Share(), log)),
+        };
+        var api = new ApiDoor(host.Paths, callers, auditor, clock, stopping);
+        var web = new WebDoor(_web, callers, application.Services.GetRequiredService<IHttpForwarder>(), settings);
+        var pcsd = new NodeRoutes(host, new CallTable(host, settings, clock), accounts, throttle, auditor, clock);
+        return context => (context.Request.Path.Value ?? "") switch
+        {
+            var path when ApiDoor.Owns(path) => api.HandleAsync(context),
+            _ when NodeRoutes.Source(context) is null => Task.FromResult(context.Response.StatusCode = StatusCodes.Status404NotFound),
+            var path when WebDoor.Owns(path) => web.HandleAsync(context, stopping),
+            _ => pcsd.HandleAsync(context),
+        };
     }
 
     private void Configure(KestrelServerOptions options)
@@ -73,6 +108,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         }
 
         if (settings.Addresses.Count == 0) options.ListenAnyIP(settings.Port, Secure);
+        options.ListenUnixSocket(host.Paths.ApiSocket);
         options.ListenUnixSocket(host.Agent.SocketPath, listen => listen.Use(_ => _ => Task.CompletedTask));
     }
 

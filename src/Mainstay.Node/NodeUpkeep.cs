@@ -1,5 +1,6 @@
 using Mainstay.Hosts;
 using Mainstay.Hosts.Calls;
+using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Node;
 
@@ -13,27 +14,35 @@ internal static class NodeUpkeep
         var mark = Path.Combine(host.Paths.RunDir, "node.booted");
         if (!File.Exists(mark))
         {
-            Try(() => HostFile.Write(mark, ""));
-            if (host.Ring is { IsUnit: false, IsEnabled: true }) Try(host.Start);
-            if (host.Qnetd is { IsUnit: false, IsEnabled: true }) Try(host.Qnetd.Start);
+            Try(() => HostFile.Write(mark, ""), log);
+            if (host.Ring is { IsUnit: false, IsEnabled: true }) Try(host.Start, log);
+            if (host.Qnetd is { IsUnit: false, IsEnabled: true }) Try(host.Qnetd.Start, log);
         }
 
-        for (var hasHeard = false; ;)
+        const int CatchUpMinutes = 10;
+        var book = new AccessBook(host.Paths, TimeProvider.System);
+        for (var (minutes, hasHeard) = (1, false); ; minutes++)
         {
-            await Task.Delay(TimeSpan.FromMinutes(hasHeard ? 10 : 1));
-            Try(() => hasHeard = new SharedFileCalls(host.Paths).CatchUp());
+            await Task.Delay(TimeSpan.FromMinutes(1));
+            if (book.IsUsed) Try(() => book.Share(), log);
+            if (hasHeard && minutes < CatchUpMinutes) continue;
+            minutes = 0;
+            Try(() => hasHeard = new SharedFileCalls(host.Paths).CatchUp(), log);
         }
+    }
 
-        void Try(Action action)
+    /// <summary>Does something whose failure is only worth a line of the log; says whether it worked.</summary>
+    public static bool Try(Action action, TextWriter log)
+    {
+        try
         {
-            try
-            {
-                action();
-            }
-            catch (HostException error)
-            {
-                log.WriteLine(error.Message);
-            }
+            action();
+            return true;
+        }
+        catch (HostException error)
+        {
+            log.WriteLine(error.Message);
+            return false;
         }
     }
 }

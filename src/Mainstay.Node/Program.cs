@@ -9,14 +9,15 @@ switch (args)
         Environment.SetEnvironmentVariable("MAINSTAY_STATE_DIR", folder);
         break;
     case ["--version"]:
-        Console.WriteLine($"Mainstay {typeof(NodeServer).Assembly.GetName().Version!.ToString(3)}");
+        Console.WriteLine($"Mainstay {NodeServer.Version}");
         return 0;
     default:
         var isAsked = args is ["--help" or "-h"];
         (isAsked ? Console.Out : Console.Error).WriteLine("""
             usage: mainstay-node [--foreground | --state-dir DIR | --version | --help]
 
-            The node agent: lets other hosts set up, start and stop the cluster on this one. It stays in the foreground.
+            The node agent: lets other hosts set up, start and stop the cluster on this one, and serves the API and the web
+            interface. It stays in the foreground.
             PCSD_PORT (2224) and PCSD_BIND_ADDR (all addresses), in the environment or /etc/default/pcsd, say where it listens.
             """);
         return isAsked ? 0 : 1;

@@ -32,6 +32,15 @@ public sealed class BuiltInAgentTests : IAsyncDisposable
         }
     }
 
+    [Theory]
+    [InlineData("Dummy")]
+    [InlineData("HttpServer")]
+    public async Task A_stop_succeeds_where_nothing_has_started_since_the_boot(string type) => Assert.Equal(
+        0, (await _shop.RunAsync(_shop.Action(Dummy with { Type = type }, "stop") with
+        {
+            Parameters = new Dictionary<string, string> { ["state"] = "/nonexistent/state", ["port"] = "8080" },
+        })).ExitCode);
+
     [Fact]
     public async Task Dummy_runs_from_start_to_stop()
     {

@@ -5,7 +5,7 @@ public sealed class FloorTests
 {
     private const string Root = "src/Mainstay.Cli/";
 
-    private static readonly string[] s_floors = ["Tools", "Cluster", "Text", "Commands", ""];
+    private static readonly string[] s_floors = ["Tools", "Cluster", "Text", "Commands", "Api", ""];
 
     [Fact]
     public void A_floor_uses_only_those_below_and_no_family_of_commands_another()

@@ -22,7 +22,9 @@ public sealed class ProjectReferenceTests
         [
             "Mainstay.Manager.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Client",
         ],
-        ["Mainstay.Hosts"] = ["Mainstay.Client", "Mainstay.Ring.Core"],
+        ["Mainstay.Api"] = [],
+        ["Mainstay.Web"] = ["Mainstay.Api"],
+        ["Mainstay.Hosts"] = ["Mainstay.Api", "Mainstay.Client", "Mainstay.Ring.Core"],
         ["Mainstay.Node"] = ["Mainstay.Hosts"],
         ["Mainstay.Qnetd"] = [],
         ["Mainstay.Qdevice"] = ["Mainstay.Qnetd", "Mainstay.Hosts", "Mainstay.Ring.Client"],
@@ -34,7 +36,7 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Cli"] =
         [
             "Mainstay.Client", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Ring.Core",
-            "Mainstay.Manager.Core", "Mainstay.Hosts",
+            "Mainstay.Manager.Core", "Mainstay.Hosts", "Mainstay.Api",
         ],
     };
 
@@ -44,7 +46,7 @@ public sealed class ProjectReferenceTests
         "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
     ];
 
-    private static readonly string[] AllowedPackages = ["SharpZipLib", "Spectre.Console"];
+    private static readonly string[] AllowedPackages = ["Radzen.Blazor", "SharpZipLib", "Spectre.Console", "Yarp.ReverseProxy"];
 
     public static TheoryData<string> Projects() =>
         [.. Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "Mainstay.*").Select(folder => Path.GetFileName(folder)!).Order(StringComparer.Ordinal)];

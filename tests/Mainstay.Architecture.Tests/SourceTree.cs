@@ -11,6 +11,8 @@ internal static class SourceTree
     public static IEnumerable<string> Sources(params string[] folders) =>
         Files.Where(file => file.EndsWith(".cs", StringComparison.Ordinal) && folders.Any(folder => file.StartsWith(folder + "/", StringComparison.Ordinal)));
 
+    public static IEnumerable<string> Components => Files.Where(file => file.EndsWith(".razor", StringComparison.Ordinal));
+
     public static string[] Lines(string file) => File.ReadAllLines(Path.Combine(Repository.Root, file));
 
     private static string[] ListFiles()

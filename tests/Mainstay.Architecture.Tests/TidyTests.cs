@@ -24,6 +24,10 @@ public sealed partial class TidyTests
     public void Lines_are_short() => Assert.Empty(Matching(["src"], line => line.Length > ColumnsMax));
 
     [Fact]
+    public void Components_are_as_short() => Assert.Empty(SourceTree.Components
+        .Where(file => SourceTree.Lines(file) is var lines && (lines.Length > LinesMax || lines.Any(line => line.Length > ColumnsMax))));
+
+    [Fact]
     public void Nothing_is_left_unfinished() => Assert.Empty(Matching(["src", "bench"], line => Unfinished().IsMatch(line)));
 
     /// <summary>The banned-symbol analyzer sees types and members, not keywords (CONTRIBUTING.md).</summary>

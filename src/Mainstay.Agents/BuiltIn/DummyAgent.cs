@@ -68,7 +68,8 @@ internal sealed class DummyAgent : IBuiltInAgent
                 await File.WriteAllTextAsync(file, call.Runtime.Options.NodeName + "\n", cancellationToken);
                 return RunOutcome.Done(OcfExitCode.Success);
             case "stop" or "migrate_to":
-                File.Delete(file);
+                // Without its folder, as after a boot, deleting would fail, and a failed stop fences the node.
+                if (File.Exists(file)) File.Delete(file);
                 return RunOutcome.Done(OcfExitCode.Success);
             case "monitor":
                 return File.Exists(file)

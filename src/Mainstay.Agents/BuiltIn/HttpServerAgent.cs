@@ -160,8 +160,8 @@ internal sealed class HttpServerAgent : IBuiltInAgent
             }
         }
 
-        File.Delete(file);
-        File.Delete(file + ".error");
+        // The folder is made by the first start since the boot.
+        foreach (var left in new[] { file, file + ".error" }.Where(File.Exists)) File.Delete(left);
         return RunOutcome.Done(OcfExitCode.Success);
     }
 

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster.Editing;
@@ -15,26 +16,15 @@ internal sealed class CibLiveSource(ToolContext context, string? user) : CibSour
         CibXml.Parse(LocalManager.Ask(context, static (client, token) => client.GetCibAsync(null, token)), "the running cluster");
 
     /// <inheritdoc/>
-    public override void Write(XDocument original, XDocument changed)
-    {
-        var before = CibTree.Configuration(original);
-        var after = CibTree.Configuration(changed);
-        if (XNode.DeepEquals(before, after))
-        {
-            return;
-        }
+    public override CibDocument ReadForPlanning() => CibDocument.ParseForPlanning(
+        Encoding.UTF8.GetBytes(LocalManager.Ask(context, static (client, token) => client.GetCibAsync(null, token))), "the running cluster")
+        .DocumentOrThrow();
 
-        // The manager refuses where another change came in between: nobody's work is overwritten.
-        var request = new CibOperationRequest
-        {
-            Operation = CibOperation.Replace,
-            Scope = "configuration",
-            Xml = after.ToString(SaveOptions.DisableFormatting),
-            IfVersion = Version(original),
-            Client = context.InvokedName,
-        };
-        Send(request);
-    }
+    /// <inheritdoc/>
+    public override void Write(XDocument original, XDocument changed) => Replace(original, changed, isDryRun: false);
+
+    /// <summary>Has the manager check a change as it would check its write.</summary>
+    public void Try(XDocument original, XDocument changed) => Replace(original, changed, isDryRun: true);
 
     /// <summary>Sends a change in the API's own form; returns its warnings.</summary>
     /// <exception cref="CommandFailure">It was refused.</exception>
@@ -83,6 +73,23 @@ internal sealed class CibLiveSource(ToolContext context, string? user) : CibSour
         {
             return new CibResult((CibCode)ExitCode(error), document) { Message = error.Message };
         }
+    }
+
+    private void Replace(XDocument original, XDocument changed, bool isDryRun)
+    {
+        var after = CibTree.Configuration(changed);
+        if (XNode.DeepEquals(CibTree.Configuration(original), after)) return;
+
+        // The manager refuses where another change came in between: nobody's work is overwritten.
+        Send(new CibOperationRequest
+        {
+            Operation = CibOperation.Replace,
+            Scope = "configuration",
+            Xml = after.ToString(SaveOptions.DisableFormatting),
+            IfVersion = Version(original),
+            DryRun = isDryRun,
+            Client = context.InvokedName,
+        });
     }
 
     private static int ExitCode(ManagerException error) => error.Error.Code;

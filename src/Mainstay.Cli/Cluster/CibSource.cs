@@ -17,6 +17,11 @@ internal abstract class CibSource
     /// <summary>Whether this is the running cluster.</summary>
     public bool IsLive => FilePath is null;
 
+    /// <summary>
+    /// Whether its nodes are all that there are: it is the running cluster, or a draft that is about to be written to it.
+    /// </summary>
+    public virtual bool KnowsNodes => IsLive;
+
     /// <summary>Whether this is a shadow copy.</summary>
     public bool IsShadow { get; private init; }
 
@@ -41,6 +46,10 @@ internal abstract class CibSource
     /// <summary>Reads the whole CIB, status included.</summary>
     /// <exception cref="CommandFailure">It cannot be read; the message names the file or socket.</exception>
     public abstract XDocument Read();
+
+    /// <summary>Reads the whole CIB for the scheduler, which is quicker where the recorded operations stay text.</summary>
+    /// <exception cref="CommandFailure">It cannot be read.</exception>
+    public virtual CibDocument ReadForPlanning() => CibDocument.FromRoot(new XElement(Read().Root!));
 
     /// <summary>Writes a changed CIB.</summary>
     /// <param name="original">The document as <see cref="Read"/> gave it: what the change is based on.</param>

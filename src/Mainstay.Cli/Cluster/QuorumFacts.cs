@@ -46,4 +46,7 @@ internal sealed record QuorumFacts(
             return null;
         }
     }
+
+    /// <summary>The name of a node, else its id.</summary>
+    public string NameOf(uint id) => Identity.Nodes.FirstOrDefault(node => node.NodeId == id)?.Name ?? $"{id}";
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Mainstay.Api;
 using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Hosts.Calls;
@@ -29,6 +30,8 @@ public sealed class CallTable
                 using var certificate = new HostCertificate(host.Paths).Load();
                 return certificate.ExportCertificatePem() + "\n";
             }),
+            new(AccessBook.Call, HostRights.Full, call => new AccessBook(host.Paths, clock).Exchange(call.Data)),
+            new(AuditLog.Call, HostRights.Full, _ => ContractJson.Write(new AuditLog(host.Paths, clock).Own())),
             new("mainstay_claim", HostRights.Full, Doing(call => _claim.Take(call.Origin ?? "", call.Required("purpose")))),
             new("mainstay_release", HostRights.Full, Doing(call => _claim.Release(call.Origin ?? ""))),
         ];
@@ -37,7 +40,8 @@ public sealed class CallTable
 
     /// <summary>Whether a call changes the host.</summary>
     public bool IsChange(string name) =>
-        _kinds.GetValueOrDefault(name)?.Needs > HostRights.Read && !name.Contains("get_", StringComparison.Ordinal);
+        _kinds.GetValueOrDefault(name)?.Needs > HostRights.Read && !name.Contains("get_", StringComparison.Ordinal)
+        && name != AccessBook.Call;
 
     /// <summary>Carries a call out; the body of the answer.</summary>
     /// <exception cref="HostException">It is unknown, not permitted, or has failed.</exception>

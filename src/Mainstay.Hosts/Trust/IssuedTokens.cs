@@ -71,7 +71,8 @@ public sealed class IssuedTokens(HostPaths paths, TimeProvider clock)
     /// <summary>Whether a token is that one.</summary>
     public bool ReadsMetrics(string token) => HostFile.ReadText(paths.MetricsToken) == Digest(token);
 
-    private static string Digest(string secret) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
+    /// <summary>What is stored of a secret.</summary>
+    internal static string Digest(string secret) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
 
     private void ChangeInvitations(Action<JsonObject> change) => HostFile.Change(Invitations, new JsonObject(), open =>
     {

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 
@@ -51,6 +52,9 @@ internal sealed class DemoLayout
     /// <summary>The nodes, by id.</summary>
     public IReadOnlyList<DemoNodePlace> Nodes { get; }
 
+    /// <summary>A token of the API that may do everything.</summary>
+    public string Token { get; private set; } = "";
+
     /// <summary>The configuration of the ring, the same on all nodes.</summary>
     public string ConfigurationFile => Path.Combine(Root, "corosync.conf");
 
@@ -68,8 +72,21 @@ internal sealed class DemoLayout
         File.WriteAllText(layout.ConfigurationFile, layout.RingConfiguration());
         var hosts = layout.Nodes.Select(layout.Introduction).ToList();
         foreach (var node in layout.Nodes) new KnownHosts(layout.PathsOf(node).AgentDir).Change(hosts);
+
+        // The demo has no users of its own.
+        var credentials = new Credentials(layout.PathsOf(layout.Nodes[0]), TimeProvider.System);
+        if (credentials.Tokens.Any(token => token.Name == "demo")) credentials.RemoveToken("demo");
+        layout.Token = credentials.AddToken(new TokenRequest("demo", "admin"), HostPermissions.Superuser, ApiScopes.All).Secret!;
+        foreach (var node in layout.Nodes.Skip(1))
+        {
+            File.Copy(layout.PathsOf(layout.Nodes[0]).AccessBook, layout.PathsOf(node).AccessBook, overwrite: true);
+        }
+
         return layout;
     }
+
+    /// <summary>The address of a node's web interface, with the token.</summary>
+    public string InterfaceOf(DemoNodePlace node) => $"https://{node.Address}:{AgentPort}/ui/sign-in#token={Token}";
 
     /// <summary>A node as a host of its own.</summary>
     public HostPaths PathsOf(DemoNodePlace node) => new(ConfigurationFile, node.StateDirectory, node.RunDirectory, node.Name);
@@ -87,11 +104,11 @@ internal sealed class DemoLayout
             totem {
                 version: 2
                 cluster_name: demo
-                transport: udpu
+                transport: knet
                 token: {{TokenMs}}
                 token_coefficient: 1
                 interface {
-                    ringnumber: 0
+                    linknumber: 0
                     mcastport: {{RingPort}}
                 }
             }

@@ -76,6 +76,10 @@ internal sealed class DemoTool : ITool
     {
         var script = new DemoScript(cluster, layout, timeline, probe);
         var serving = await script.StartAsync(context.Cancellation).ConfigureAwait(false);
+        timeline.Heading("The web interface, on every node");
+        foreach (var node in layout.Nodes) timeline.Say($"{node.Name}: {layout.InterfaceOf(node)}");
+        timeline.Say("the browser will warn of the demo's own certificate"
+            + (options.Interactive || options.Keep ? "" : "; with --interactive or --keep there is time to look"));
         FailoverTimes? times = null;
         TimeSpan? rejoin = null;
         if (options.Interactive)
@@ -146,6 +150,7 @@ internal sealed class DemoTool : ITool
               ./mainstay ring status
               curl http://127.0.0.1:{layout.ServicePort}/
 
+            Its web interface is at {layout.InterfaceOf(node)}
             Logs are in {layout.Root}/node*/*.log. To end it:
 
               pkill -KILL -f {layout.Root} ; rm -r {layout.Root}

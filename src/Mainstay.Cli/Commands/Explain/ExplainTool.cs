@@ -67,19 +67,21 @@ internal sealed class ExplainTool : ITool
         {
             ExplainSubject.Node => new NodeAnswers(cluster).Explain(Node(cluster, options.Name), options.TriesChanges),
             ExplainSubject.Action => new ActionAnswers(cluster).Explain(options.Name),
-            _ => Resource(cluster, options),
+            _ => Resource(cluster, options.Name, options.OnNode, options.TriesChanges),
         };
     }
 
-    private static Answer Resource(PlannedCluster cluster, ExplainOptions options)
+    /// <summary>The answer about a resource, or about it on a node.</summary>
+    internal static Answer Resource(PlannedCluster cluster, string id, string? onNode, bool triesChanges)
     {
-        var resource = cluster.Find(options.Name) ?? throw new CommandFailure(
-            $"there is no resource '{options.Name}'{Suggestion.For(options.Name, cluster.ResourceNames)}", NativeExit.NoSuchObject);
-        var node = options.OnNode is { } name ? Node(cluster, name) : null;
-        return new ResourceAnswers(cluster).Explain(resource, node, options.TriesChanges);
+        var resource = cluster.Find(id) ?? throw new CommandFailure(
+            $"there is no resource '{id}'{Suggestion.For(id, cluster.ResourceNames)}", NativeExit.NoSuchObject);
+        var node = onNode is { } name ? Node(cluster, name) : null;
+        return new ResourceAnswers(cluster).Explain(resource, node, triesChanges);
     }
 
-    private static ClusterNode Node(PlannedCluster cluster, string name) => cluster.State.FindNode(name) ?? throw new CommandFailure(
+    /// <summary>A node by its name.</summary>
+    internal static ClusterNode Node(PlannedCluster cluster, string name) => cluster.State.FindNode(name) ?? throw new CommandFailure(
         $"there is no node '{name}'{Suggestion.ForNode(name, cluster.State.Nodes.Select(n => n.Name))}", NativeExit.NoSuchObject);
 
     private static PlannedCluster Load(ToolContext context, ExplainOptions options)

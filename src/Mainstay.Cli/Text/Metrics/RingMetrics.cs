@@ -30,9 +30,6 @@ internal static class RingMetrics
         }
     }
 
-    private static string NameOf(QuorumFacts facts, uint id) =>
-        facts.Identity.Nodes.FirstOrDefault(node => node.NodeId == id)?.Name ?? $"{id}";
-
     private static void AddVotes(MetricSet set, QuorumFacts facts)
     {
         set.Gauge(Prefix + "quorate", "Whether this node's partition has quorum.").Add(facts.Quorum.IsQuorate);
@@ -45,7 +42,7 @@ internal static class RingMetrics
         var members = set.Gauge(Prefix + "member_votes", "The votes of a member.", "local", "node", "node_id");
         foreach (var member in facts.Members)
         {
-            members.Add(member.Votes, member == own ? "true" : "false", NameOf(facts, member.NodeId), $"{member.NodeId}");
+            members.Add(member.Votes, member == own ? "true" : "false", facts.NameOf(member.NodeId), $"{member.NodeId}");
         }
 
         if (own.Flags.HasFlag(RingVoteFlags.DeviceRegistered))
@@ -77,7 +74,7 @@ internal static class RingMetrics
         ];
         foreach (var link in links.Where(link => link.NodeId != self))
         {
-            string[] labels = [$"{link.Link}", NameOf(facts, link.NodeId)];
+            string[] labels = [$"{link.Link}", facts.NameOf(link.NodeId)];
             connected.Add(link.IsConnected, labels);
 
             // Only knet measures.

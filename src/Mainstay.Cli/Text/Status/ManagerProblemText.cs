@@ -22,7 +22,8 @@ internal static class ManagerProblemText
         return $"{what}: {problem.Reason}; {times}, {next}";
     }
 
-    private static string Problem(PlanningProblem problem)
+    /// <summary>Why the cluster has no plan.</summary>
+    public static string Problem(PlanningProblem problem)
     {
         var times = problem.Failures == 1 ? "once" : $"{problem.Failures} times";
         return $"Nothing is started, moved or recovered: the scheduler has failed {times} since {LocalTime.Text(problem.Since)}, "

@@ -73,7 +73,7 @@ internal static class Location
 
     private static void CheckNode(PcsSession session, string node)
     {
-        if (session.IsLive && CibTree.Nodes(session.Cib).All(n => n.Text("uname") != node))
+        if (session.Store.KnowsNodes && CibTree.Nodes(session.Cib).All(n => n.Text("uname") != node))
         {
             session.Overridable(
                 $"Node '{node}' does not seem to be in the cluster"

@@ -92,7 +92,7 @@ internal static class NodeCommands
             return missing.Count > 0 ? throw new CommandFailure(missing) : [.. names.Select(session.Node)];
         }
 
-        if (!session.IsLive)
+        if (!session.Store.KnowsNodes)
         {
             throw new CommandFailure("Node(s) must be specified if -f is used");
         }

@@ -42,6 +42,7 @@ internal static class StonithCommands
         new("stonith level delete|remove", "LEVEL [target TARGET] [stonith DEVICE...]", Edit, FencingLevels.Delete),
         new("stonith level clear", "[target TARGET | stonith DEVICE...]", Edit, FencingLevels.Clear),
         new("stonith level verify", "", "", FencingLevels.Verify),
+        new("stonith test", "DEVICE [NODE...]", "", FenceTest.Run),
         new("stonith fence", "NODE [--off]", "off", FenceActions.Fence),
         new("stonith confirm", "NODE [--yes]", "", FenceActions.Confirm),
         new("stonith history", "[show [NODE]]", "output-format", FenceActions.History, IsGroup: true),

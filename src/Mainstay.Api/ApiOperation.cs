@@ -1,0 +1,77 @@
+namespace Mainstay.Api;
+
+/// <summary>One operation of the API. The table routes requests, checks scopes and makes the OpenAPI document.</summary>
+public sealed record ApiOperation(string Name, string Method, string Path, string? Scope, Type? Answer, string Summary)
+{
+    /// <summary>What all paths begin with.</summary>
+    public const string Root = "/api/v1";
+
+    /// <summary>The cookie of a browser's session.</summary>
+    public const string Cookie = "__Host-mainstay";
+
+    private const string Read = ApiScopes.Read;
+    private const string Access = ApiScopes.Access;
+
+    /// <summary>All of them. Those without a scope need no signing in.</summary>
+    public static IReadOnlyList<ApiOperation> All { get; } =
+    [
+        new("openapi", "GET", "/openapi.json", null, null, "This document"),
+        new("signIn", "POST", "/session", null, typeof(SessionView), "Signs in; the secret is a bearer token on all nodes")
+        {
+            Body = typeof(SignInRequest),
+        },
+        Get<SessionView>("session", "/session", "Who calls"),
+        new("signOut", "DELETE", "/session", Read, typeof(SharedChange), "Ends the session on all nodes"),
+        Get<ClusterView>("state", "/state", "Nodes, resources, fencing and problems; answers while the cluster is down", "at"),
+        new("events", "GET", "/events", Read, null, "Server-sent events: 'state' at once and after each change, 'event' for what happens"),
+        Get<IReadOnlyList<NodeView>>("nodes", "/nodes", "All nodes", "at"),
+        Get<NodeView>("node", "/nodes/{name}", "One node", "at"),
+        Get<WhyView>("whyNode", "/nodes/{name}/why", "Why a node is fenced, or runs nothing", "at"),
+        Get<ChangePreview>("whatIf", "/nodes/{name}/what-if", "The failover if the node dies, and what would not run"),
+        Get<IReadOnlyList<ResourceView>>("resources", "/resources", "All resources", "at"),
+        Get<ResourceView>("resource", "/resources/{name}", "One resource", "at"),
+        Get<WhyView>("whyResource", "/resources/{name}/why", "Why it is where it is, or (not) on a node", "at", "node"),
+        Get<ConfigurationView>("configuration", "/configuration", "Resources, constraints, ACLs, alerts and all other objects", "at"),
+        Get<OptionsView>("options", "/options", "Properties and defaults, with help"),
+        Get<IReadOnlyList<string>>("agents", "/agents", "The resource and fence agents of the node"),
+        Get<AgentView>("agent", "/agents/{name}", "An agent's parameters"),
+        Get<IReadOnlyList<RuleMatch>>("ruleMatches", "/rule-matches", "The nodes for which a location rule holds now", "rule"),
+        Get<NetworkView>("network", "/network", "Votes, and latency and loss of each link"),
+        Get<HistoryView>("history", "/history", "What has happened; by default in the last day", "from", "to"),
+        Get<DifferenceView>("difference", "/history/difference", "What differs between two moments; by default until now", "from", "to"),
+        Get<IReadOnlyList<CommandView>>("commands", "/commands", "The commands that a step can name"),
+        new("preview", "POST", "/previews", Read, typeof(ChangePreview), "What a change would do") { Body = typeof(ChangeRequest) },
+        new("start", "POST", "/tasks", Read, typeof(TaskView), "Begins a change; each step takes the scope of its command")
+        {
+            Body = typeof(ChangeRequest),
+            Query = ["wait"],
+        },
+        Get<IReadOnlyList<TaskView>>("tasks", "/tasks", "The caller's recent tasks on this node"),
+        Get<TaskView>("task", "/tasks/{name}", "One task", "wait"),
+        new("keep", "POST", "/tasks/{name}/keep", Read, typeof(TaskView), "Keeps a change that is on trial"),
+        new("takeBack", "POST", "/tasks/{name}/take-back", Read, typeof(TaskView), "Takes back a change that is on trial"),
+        new("tokens", "GET", "/tokens", Access, typeof(IReadOnlyList<TokenView>), "All tokens"),
+        new("addToken", "POST", "/tokens", Access, typeof(SharedChange), "Makes a token") { Body = typeof(TokenRequest) },
+        new("removeToken", "DELETE", "/tokens/{name}", Access, typeof(SharedChange), "Withdraws a token"),
+        new("roles", "GET", "/roles", Access, typeof(IReadOnlyList<RoleView>), "The roles that were given"),
+        new("setRole", "POST", "/roles", Access, typeof(SharedChange), "Gives a role") { Body = typeof(RoleView) },
+        new("removeRole", "DELETE", "/roles/{name}", Access, typeof(SharedChange), "Takes a role away"),
+        new("audit", "GET", "/audit", Access, typeof(IReadOnlyList<AuditEntry>), "The newest entries of all nodes that answer"),
+        Get<IReadOnlyList<ClusterSummary>>("clusters", "/clusters", "This cluster and the others that were added"),
+        new("addCluster", "POST", "/clusters", Access, typeof(SharedChange), "Adds a cluster") { Body = typeof(ClusterLink) },
+        new("removeCluster", "DELETE", "/clusters/{name}", Access, typeof(SharedChange), "Forgets a cluster"),
+    ];
+
+    /// <summary>The type of the request's JSON.</summary>
+    public Type? Body { get; init; }
+
+    /// <summary>The parameters of the query.</summary>
+    public IReadOnlyList<string> Query { get; init; } = [];
+
+    /// <summary>Whether the segments below <see cref="Root"/> are this operation's.</summary>
+    public bool Matches(IReadOnlyList<string> segments) => Path[1..].Split('/') is var own && own.Length == segments.Count
+        && own.Zip(segments).All(pair => pair.First == pair.Second || pair is ("{name}", not ""));
+
+    private static ApiOperation Get<T>(string name, string path, string summary, params string[] query) =>
+        new(name, "GET", path, Read, typeof(T), summary) { Query = query };
+}

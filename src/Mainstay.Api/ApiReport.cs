@@ -1,0 +1,96 @@
+namespace Mainstay.Api;
+
+/// <summary>A message for people with the same for programs. The severity is <c>error</c>, <c>warning</c> or <c>info</c>.</summary>
+public sealed record ApiReport(string Severity, string Code, string Message, IReadOnlyDictionary<string, string> Parameters)
+{
+    /// <summary>Whether <see cref="ChangeRequest.Force"/> makes a warning of it.</summary>
+    public bool CanForce { get; init; }
+
+    /// <summary>An error.</summary>
+    public static ApiReport Error(string code, string message, params (string Name, string Value)[] parameters) =>
+        new("error", code, message, parameters.ToDictionary(pair => pair.Name, pair => pair.Value, StringComparer.Ordinal));
+
+    /// <summary>A warning.</summary>
+    public static ApiReport Warning(string code, string message, params (string Name, string Value)[] parameters) =>
+        Error(code, message, parameters) with { Severity = "warning" };
+}
+
+/// <summary>The body of every refusal: the code and message of its first error, and all reports.</summary>
+public sealed record ApiProblem(string Code, string Message, IReadOnlyList<ApiReport> Reports);
+
+/// <summary>A request is refused, or has failed.</summary>
+public sealed class ApiException(ApiProblem problem) : Exception(problem.Message)
+{
+    /// <summary>For one reason.</summary>
+    public ApiException(string code, string message, params (string Name, string Value)[] parameters)
+        : this([ApiReport.Error(code, message, parameters)])
+    {
+    }
+
+    /// <summary>With reports of which at least one is an error.</summary>
+    public ApiException(IReadOnlyList<ApiReport> reports)
+        : this(reports.Where(one => one.Severity == "error").Select(one => new ApiProblem(one.Code, one.Message, reports)).First())
+    {
+    }
+
+    /// <summary>What the caller is told.</summary>
+    public ApiProblem Problem => problem;
+}
+
+/// <summary>The codes that decide the status of an answer. docs/api.md lists the others.</summary>
+public static class ApiCodes
+{
+    /// <summary>The request is not understood.</summary>
+    public const string InvalidRequest = "invalid-request";
+
+    /// <summary>No session or token, or one that has ended.</summary>
+    public const string NotSignedIn = "not-signed-in";
+
+    /// <summary>The role or token does not allow it.</summary>
+    public const string ScopeMissing = "scope-missing";
+
+    /// <summary>The access control lists do not allow it.</summary>
+    public const string AclDenied = "acl-denied";
+
+    /// <summary>A page of another site has asked.</summary>
+    public const string CrossSite = "cross-site";
+
+    /// <summary>There is no such thing.</summary>
+    public const string NotFound = "not-found";
+
+    /// <summary>The name is taken.</summary>
+    public const string AlreadyExists = "already-exists";
+
+    /// <summary>The configuration is not the one that the change was made on.</summary>
+    public const string VersionConflict = "version-conflict";
+
+    /// <summary>The change names no version.</summary>
+    public const string VersionMissing = "version-missing";
+
+    /// <summary>Too many at once.</summary>
+    public const string TooMany = "too-many";
+
+    /// <summary>The cluster does not run on the node.</summary>
+    public const string ClusterDown = "cluster-down";
+
+    /// <summary>No answer came.</summary>
+    public const string Unreachable = "unreachable";
+
+    /// <summary>A fault of the node; its log says more.</summary>
+    public const string Internal = "internal";
+
+    /// <summary>The HTTP status of a refusal.</summary>
+    public static int StatusOf(string code) => code switch
+    {
+        InvalidRequest => 400,
+        NotSignedIn => 401,
+        ScopeMissing or AclDenied or CrossSite => 403,
+        NotFound => 404,
+        AlreadyExists or VersionConflict => 409,
+        VersionMissing => 428,
+        TooMany => 429,
+        Internal => 500,
+        ClusterDown or Unreachable => 503,
+        _ => 422,
+    };
+}

@@ -1,0 +1,60 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace Mainstay.Api;
+
+/// <summary>
+/// The JSON of the API, without reflection. Requests refuse unknown members: a misspelt limit must not be passed over in silence.
+/// </summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata)]
+[JsonSerializable(typeof(AgentView))]
+[JsonSerializable(typeof(ApiProblem))]
+[JsonSerializable(typeof(ChangePreview))]
+[JsonSerializable(typeof(ClusterLink))]
+[JsonSerializable(typeof(ClusterView))]
+[JsonSerializable(typeof(ConfigurationView))]
+[JsonSerializable(typeof(DifferenceView))]
+[JsonSerializable(typeof(HistoryView))]
+[JsonSerializable(typeof(NetworkView))]
+[JsonSerializable(typeof(OptionsView))]
+[JsonSerializable(typeof(SessionView))]
+[JsonSerializable(typeof(SharedChange))]
+[JsonSerializable(typeof(SignInRequest))]
+[JsonSerializable(typeof(TokenRequest))]
+[JsonSerializable(typeof(WhyView))]
+[JsonSerializable(typeof(WorkOrder))]
+[JsonSerializable(typeof(IReadOnlyList<AuditEntry>))]
+[JsonSerializable(typeof(IReadOnlyList<ClusterSummary>))]
+[JsonSerializable(typeof(IReadOnlyList<CommandView>))]
+[JsonSerializable(typeof(IReadOnlyList<RoleView>))]
+[JsonSerializable(typeof(IReadOnlyList<RuleMatch>))]
+[JsonSerializable(typeof(IReadOnlyList<TaskView>))]
+[JsonSerializable(typeof(IReadOnlyList<TokenView>))]
+public sealed partial class ContractJson : JsonSerializerContext
+{
+    /// <summary>A value in one line.</summary>
+    public static string Write<T>(T value) => JsonSerializer.Serialize(value, InfoOf<T>());
+
+    /// <summary>A value from its text.</summary>
+    /// <exception cref="ApiException">It is not of that shape.</exception>
+    public static T Read<T>(string text)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(text.TrimStart('\uFEFF'), InfoOf<T>()) ?? throw new JsonException("It is null.");
+        }
+        catch (JsonException error)
+        {
+            throw new ApiException(
+                ApiCodes.InvalidRequest, $"the JSON is not as /api/v1/openapi.json describes it: {error.Message}",
+                ("path", error.Path ?? "$"));
+        }
+    }
+
+    private static JsonTypeInfo<T> InfoOf<T>() => (JsonTypeInfo<T>)Default.GetTypeInfo(typeof(T))!;
+}

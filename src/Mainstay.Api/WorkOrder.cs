@@ -1,0 +1,13 @@
+namespace Mainstay.Api;
+
+/// <summary>
+/// What the node agent hands to <c>mainstay api serve</c> as its first line of input. Each line of the answer is a word and JSON:
+/// <c>result</c> or <c>problem</c>; for a task <c>task</c> at each new state; for the events <c>state</c> and <c>event</c>.
+/// </summary>
+public sealed record WorkOrder(
+    string Operation, IReadOnlyDictionary<string, string> Arguments, string User, IReadOnlyList<string> Scopes,
+    ChangeRequest? Change = null)
+{
+    /// <summary>The later line of input that ends a trial well. Any other, and the end of input, takes the change back.</summary>
+    public const string Keep = "keep";
+}

@@ -1,0 +1,120 @@
+using System.Text.Json.Nodes;
+using Mainstay.Api;
+using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Cli.Api;
+
+/// <summary><c>mainstay api</c>: tokens and roles on a node, and the API's client from anywhere.</summary>
+internal sealed class ApiTool(Toolbox toolbox) : ITool
+{
+    private const string Usage = """
+        Usage: mainstay api token create NAME viewer|operator|admin [scopes=SCOPE,...] [days=N] [user=USER]
+               mainstay api token list | delete NAME
+               mainstay api role set user:NAME|group:NAME viewer|operator|admin
+               mainstay api role list | delete user:NAME|group:NAME
+               mainstay api run COMMAND...       any command of 'mainstay', as a task on another host
+               mainstay api preview COMMAND...   what it would do
+               mainstay api get PATH             a resource as JSON: /state, /nodes/node1/what-if ...
+               mainstay api openapi              the description of the API
+
+        Tokens and roles are changed as root on a node, and hold on all. 'run', 'preview' and 'get' take the node from MAINSTAY_API
+        (https://node1:2224), the token from MAINSTAY_TOKEN, and the certificate from MAINSTAY_FINGERPRINT ('mainstay host fingerprint').
+
+        """;
+
+    /// <inheritdoc/>
+    public int Run(ToolContext context, IReadOnlyList<string> args)
+    {
+        if (args is ["serve"]) return ApiWorker.Run(context, toolbox);
+        return ReportText.Guard(context, () => args.ToArray() switch
+        {
+            ["openapi"] => Print(context, [OpenApiText.Make(ProductVersion.Text)]),
+            ["token" or "role", ..] and var words => Administer(context, words) ?? Explain(context, isAsked: false),
+            ["get", ['/', ..] path] =>
+                Ask(context, async api => Print(context, [Json.Print(JsonNode.Parse(await api.SendAsync(HttpMethod.Get, path))!)])),
+            ["run", _, ..] and var words => Ask(context, async api => ReportText.Print(context, await api.RunAsync(Change(words[1..])))),
+            ["preview", _, ..] and var words => Ask(context, async api =>
+            {
+                var preview = await api.PreviewAsync(Change(words[1..]));
+                ReportText.Print(context, preview.Reports);
+                context.Out.Write(preview.IsPredicted ? ReportText.Of(preview) : "What this does cannot be planned.\n");
+                return 0;
+            }),
+            var other => Explain(context, other is ["--help" or "-h" or "help"]),
+        });
+    }
+
+    private static int Explain(ToolContext context, bool isAsked)
+    {
+        (isAsked ? context.Out : context.Error).Write(Usage);
+        return isAsked ? 0 : NativeExit.Usage;
+    }
+
+    private static int Print(ToolContext context, IEnumerable<string> lines)
+    {
+        context.Out.Write(string.Concat(lines.Select(line => line + "\n")));
+        return 0;
+    }
+
+    // As on a node, the command is made on the configuration that it finds.
+    private static ChangeRequest Change(string[] words)
+    {
+        if (Changes.CommandCatalog.IsNative(words[0])) return new() { Version = "*", Steps = [ChangeStep.Of(words[0], words[1..])] };
+        var options = PcsOptions.Parse(words);
+        if (options.Words is not [var group, .. var rest]) throw new CommandFailure("name a command");
+        var given = options.Typed.Select(option => option.TrimStart('-').Split('=', 2))
+            .ToDictionary(pair => pair[0], pair => pair.ElementAtOrDefault(1) ?? "", StringComparer.Ordinal);
+        return new() { Version = "*", Steps = [new ChangeStep(group, rest, given)] };
+    }
+
+    private static int Ask(ToolContext context, Func<ApiClient, Task<int>> request)
+    {
+        string Needed(string name) => context.Environment(name) is { Length: > 0 } value ? value.Trim()
+            : throw new CommandFailure($"{name} is not set; 'mainstay api --help' says what it is");
+        var fingerprints = (context.Environment("MAINSTAY_FINGERPRINT") ?? "")
+            .Split([',', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
+        using var http = ApiClient.Connect(Needed("MAINSTAY_API"), fingerprints);
+        return request(new ApiClient(http, Needed("MAINSTAY_TOKEN"))).GetAwaiter().GetResult();
+    }
+
+    private static int? Administer(ToolContext context, string[] words)
+    {
+        var paths = HostPaths.Of(context.Environment);
+        var credentials = new Credentials(paths, context.Clock);
+        if (paths.AreUsual && !Environment.IsPrivilegedProcess) throw new CommandFailure("tokens and roles are root's business: use sudo");
+        switch (words)
+        {
+            case ["token", "list"]:
+                return Print(context,
+                    credentials.Tokens.Select(token => $"{token.Name}: {token.Role} ({string.Join(", ", token.Scopes)}) as {token.User}"
+                    + (token.Expires is { } end ? $" until {LocalTime.Text(end / 1000)}" : "")));
+            case ["role", "list"]: return Print(context, credentials.Roles.Select(role => $"{role.Holder}: {role.Role}"));
+            case ["token", "create", var name, var role, .. var settings]:
+                Print(context, [Create(credentials, name, role, PcsArguments.Pairs(settings)).Secret!]);
+                break;
+            case ["token", "delete", var name]: credentials.RemoveToken(name); break;
+            case ["role", "set", var holder, var role]: credentials.SetRole(holder, role); break;
+            case ["role", "delete", var holder]: credentials.SetRole(holder, role: null); break;
+            default: return null;
+        }
+
+        ReportText.Print(context, credentials.Book.Share());
+        new AuditLog(paths, context.Clock)
+            .Add(Environment.UserName, "local", "mainstay api " + string.Join(' ', words), TaskStates.Succeeded);
+        return 0;
+    }
+
+    private static TokenView Create(Credentials credentials, string name, string role, IReadOnlyDictionary<string, string> settings)
+    {
+        if (settings.Keys.FirstOrDefault(key => key is not ("scopes" or "days" or "user")) is { } other)
+        {
+            throw new CommandFailure($"a token has no setting '{other}': it has scopes, days and user");
+        }
+
+        int? days = settings.GetValueOrDefault("days") is not { } text ? null : int.TryParse(text, out var number) ? number : 0;
+        var request = new TokenRequest(name, role, settings.GetValueOrDefault("scopes")?.Split(','), days);
+        return credentials.AddToken(request, settings.GetValueOrDefault("user", HostPermissions.Superuser), ApiScopes.All);
+    }
+}

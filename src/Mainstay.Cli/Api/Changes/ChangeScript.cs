@@ -1,0 +1,108 @@
+using System.Text;
+using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Cluster.Editing;
+
+namespace Mainstay.Cli.Api.Changes;
+
+/// <summary>The steps and the text of a change, and what they have said so far. Previews and tasks run them by the same code.</summary>
+internal sealed class ChangeScript
+{
+    private const int StepsMax = 1000;
+    private readonly ApiSession _session;
+    private readonly ChangeRequest _request;
+    private readonly StringBuilder _output = new();
+
+    /// <summary>Checks the commands and options of a request.</summary>
+    public ChangeScript(ApiSession session, ChangeRequest request)
+    {
+        (_session, _request) = (session, request);
+        if (request.Steps?.Count > StepsMax || request.Steps?.Any(step => step is null) == true)
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, $"a change has up to {StepsMax} steps, each an object; more go into its text");
+        }
+
+        Steps = [.. (request.Steps ?? []).Select(CommandCatalog.Resolve)
+            .Select(step => request.Force ? step.With("force", isGiven: true) : step)];
+        Text = string.IsNullOrWhiteSpace(request.Text) ? null : request.Text.TrimStart('\uFEFF');
+    }
+
+    /// <summary>The steps.</summary>
+    public IReadOnlyList<CheckedStep> Steps { get; }
+
+    /// <summary>The definitions.</summary>
+    public string? Text { get; }
+
+    /// <summary>The reports until now.</summary>
+    public List<ApiReport> Reports { get; } = [];
+
+    /// <summary>What was printed until now.</summary>
+    public string Output => _output.ToString();
+
+    /// <summary>Whether all of it is one write of the configuration.</summary>
+    public bool IsOneEdit => Steps.All(step => step.IsDraftable) && (Steps.Count > 0 || Text is not null);
+
+    /// <summary>Refuses a step that the caller may not have run.</summary>
+    public void Authorize(CheckedStep step)
+    {
+        ApiScopes.Demand(_session.Scopes, step.Command.Scope, $"'{step.Name}'");
+        if (step.Command.Scope == ApiScopes.Hosts || step.Name == "stonith test") _session.DemandNoAcls($"'{step.Name}'");
+    }
+
+    /// <summary>Refuses a configuration that is not the one which the change was made on.</summary>
+    public void CheckVersion(XDocument cib)
+    {
+        var present = ApiSession.VersionOf(cib.Root!);
+        if (_request.Version is null or "*" || _request.Version == present) return;
+        throw new ApiException(
+            ApiCodes.VersionConflict,
+            $"the change was made on version {_request.Version} of the configuration, which is {present} now: look at it again",
+            ("version", _request.Version), ("present", present));
+    }
+
+    /// <summary>Runs a step on a draft, or on the cluster.</summary>
+    /// <param name="step">The step.</param>
+    /// <param name="draft">The draft, if any.</param>
+    /// <param name="instead">What is run in its place.</param>
+    /// <exception cref="ApiException">It has failed.</exception>
+    public void Run(CheckedStep step, DraftCib? draft, CheckedStep? instead = null)
+    {
+        var run = instead ?? step;
+        var (code, output, error) = _session.Call((draft is null ? run : run.With("wait", isGiven: false)).Line, draft);
+        _output.Append(output);
+        Take(ToolReports.Read(error, code), code, ("step", $"{Steps.Index().First(one => ReferenceEquals(one.Item, step)).Index}"),
+            ("command", step.Name));
+    }
+
+    /// <summary>Puts the definitions into a draft: what they name is made or replaced, the rest stays.</summary>
+    public void Load(DraftCib draft)
+    {
+        if (Text is null) return;
+        ApiScopes.Demand(_session.Scopes, ApiScopes.Configure, "a change by text");
+        var before = draft.Cib;
+        string[] force = _request.Force ? ["--force"] : [], format = Text.TrimStart().StartsWith('<') ? ["xml"] : [];
+        var (code, output, error) = _session.Call(["crm", .. force, "configure", "load", .. format, "update", "-"], draft, Text);
+        var told = (output + error).Replace("standard input, ", "", StringComparison.Ordinal)
+            .Replace("standard input:", "line ", StringComparison.Ordinal);
+        Take(ToolReports.Read(told, code), code);
+
+        // The text that somebody has edited was shown without secrets.
+        foreach (var pair in CibTree.Configuration(draft.Cib).Descendants("nvpair").Where(pair => pair.Text("value") == SecretMask.Mask))
+        {
+            pair.SetAttributeValue("value", CibTree.FindById(before, pair.Id())?.Text("value") ?? throw new ApiException(
+                "value-invalid", $"'{pair.Text("name")}' is {SecretMask.Mask}, and there is no value to keep: write it out",
+                ("option", pair.Text("name") ?? "")));
+        }
+    }
+
+    private void Take(List<ApiReport> reports, int code, params (string Name, string Value)[] place)
+    {
+        Reports.AddRange(reports.Select(report => report with
+        {
+            Parameters = report.Parameters.Concat(place.Select(one => KeyValuePair.Create(one.Name, one.Value)))
+                .ToDictionary(StringComparer.Ordinal),
+        }));
+        if (code != 0) throw new ApiException([.. Reports]);
+    }
+}

@@ -1,0 +1,124 @@
+using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Cib;
+using Mainstay.Cli.Api.Views;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Cli.Api.Changes;
+
+/// <summary>An edit that is taken back unless somebody keeps it: for changes that may cut off who makes them.</summary>
+internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocument after)
+{
+    private const int PollMs = 500;
+    private const int TriesMax = 5;
+    private static readonly TimeSpan s_stopLimit = TimeSpan.FromMinutes(30);
+    private readonly long _begun = session.Now;
+
+    /// <summary>Why the edit has to go; null where it is kept.</summary>
+    public ApiReport? AwaitVerdict(TextReader input, long deadline, CancellationToken signal)
+    {
+        var line = Task.Factory.StartNew(input.ReadLine, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        var known = Failures(CibDocument.FromRoot(new XElement(before.Root!))).Select(Key).ToHashSet();
+        for (var seen = ""; !line.Wait(PollMs, CancellationToken.None) && !signal.IsCancellationRequested;)
+        {
+            if (session.Now >= deadline) return ApiReport.Warning("not-kept", "nobody has kept the change in time");
+            try
+            {
+                if (session.Source.IsLive && Harm(known, ref seen) is { } harm) return harm;
+            }
+            catch (CommandFailure)
+            {
+                // A manager that restarts is back before the deadline.
+            }
+        }
+
+        return line.IsCompletedSuccessfully && line.Result == WorkOrder.Keep
+            ? null
+            : ApiReport.Warning("not-kept", "the change was not kept");
+    }
+
+    /// <summary>Undoes the edit, and leaves what others have changed since.</summary>
+    /// <exception cref="ApiException">Somebody has changed the same objects.</exception>
+    public void TakeBack()
+    {
+        var made = new ObjectChanges(before, after).Added.Where(one => one.Name == "primitive").Select(CibTree.Id).ToList();
+        var applied = after;
+        if (made.Count > 0 && session.Source.IsLive)
+        {
+            // Once its definition is gone, nobody would know the parameters to stop a resource with.
+            _ = Undone(applied, session.Source.Read());
+            Write(present => Stopped(present, made));
+            applied = Stopped(after, made);
+            if (!LocalManager.Ask(session.Context, (client, token) => client.WaitIdleAsync(s_stopLimit, token)).Idle)
+            {
+                throw new ApiException("take-back-failed", $"{string.Join(", ", made)} did not stop: the change is still there");
+            }
+        }
+
+        Write(present => Undone(applied, present));
+    }
+
+    private static (string, string, int) Key(FailedOperation failure) => (failure.Key, failure.Node.Name, failure.CallId);
+
+    private static XDocument Stopped(XDocument cib, List<string> ids)
+    {
+        var copy = new XDocument(cib);
+        var pool = new IdPool(copy);
+        foreach (var resource in ids.Select(id => CibTree.FindResource(copy, id)).OfType<XElement>())
+        {
+            NvSetEditor.Set(resource, "meta_attributes", [new("target-role", "Stopped")], pool);
+        }
+
+        return copy;
+    }
+
+    // A node that is fenced for a failed stop takes the record of that failure with it.
+    private ApiReport? Harm(HashSet<(string, string, int)> known, ref string seen)
+    {
+        var (version, fencing) = LocalManager.Ask(session.Context, async (client, token) =>
+            ((await client.GetStatusAsync(token)).CibVersion, await client.GetFencingHistoryAsync(token)));
+        if (fencing.FirstOrDefault(one => one.Action != "on" && one.Requested >= _begun / 1000) is { } fenced)
+        {
+            return ApiReport.Warning("node-fenced", $"{fenced.Target} had to be fenced", ("node", fenced.Target));
+        }
+
+        var failure = version == seen ? null : Failures(session.Source.ReadForPlanning()).FirstOrDefault(one => !known.Contains(Key(one)));
+        seen = version;
+        return failure is null ? null : ClusterProblems.Of(failure);
+    }
+
+    private IEnumerable<FailedOperation> Failures(CibDocument cib)
+    {
+        var moment = new CibMoment(cib, session.Now, []);
+        return Planner.ReadState(moment.Upgraded, moment.Planning).FailedOperations.Where(failure => !failure.IsMaskableProbe);
+    }
+
+    private XDocument Undone(XDocument applied, XDocument present)
+    {
+        var (next, merge) = (new XDocument(present), new CibMerge());
+        CibTree.Configuration(next).ReplaceWith(
+            merge.Join(CibTree.Configuration(applied), CibTree.Configuration(before), CibTree.Configuration(present)));
+        return merge.Conflicts.Count == 0 ? next : throw new ApiException(
+            "take-back-failed", $"the change is still there, because {string.Join(", ", merge.Conflicts)} was changed again meanwhile");
+    }
+
+    private void Write(Func<XDocument, XDocument> change)
+    {
+        for (var tries = 1; ; tries++)
+        {
+            try
+            {
+                var present = session.Source.Read();
+                session.Source.Write(present, change(present));
+                return;
+            }
+            catch (CommandFailure failure)
+            {
+                if (failure.ExitCode == 103 && tries < TriesMax) continue;
+                throw new ApiException("take-back-failed", $"the change is still there: {failure.Message}");
+            }
+        }
+    }
+}

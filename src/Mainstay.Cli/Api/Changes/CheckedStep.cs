@@ -1,0 +1,63 @@
+using Mainstay.Api;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Cli.Text;
+
+namespace Mainstay.Cli.Api.Changes;
+
+/// <summary>A step whose command and options are known.</summary>
+internal sealed record CheckedStep(CommandView Command, IReadOnlyList<string> Arguments, IReadOnlyDictionary<string, string> Options)
+{
+    /// <summary>The command's words.</summary>
+    public string Name => Command.Command;
+
+    /// <summary>Whether it removes resources. Only on the running cluster are they stopped first.</summary>
+    public bool IsDeletion => Name is "resource delete" or "stonith delete";
+
+    /// <summary>Whether it can be done on a draft and written with others.</summary>
+    public bool IsDraftable => Command.IsEdit && !IsDeletion;
+
+    /// <summary>Whether it changes the configuration, if only for a while.</summary>
+    public bool NeedsVersion => Command.IsEdit || Name is "resource move" or "resource relocate run" or "resource relocate clear";
+
+    /// <summary>The line to be run. Whatever the operands are, they stay operands.</summary>
+    public IReadOnlyList<string> Line => CommandCatalog.IsNative(Name) ? [Name, .. Arguments]
+        : [.. Flags(masks: false), "--", .. Name.Split(' '), .. Arguments];
+
+    /// <summary>The same with another command, and without options that it has not.</summary>
+    public CheckedStep As(string command, params IEnumerable<string> arguments)
+    {
+        var other = CommandCatalog.Resolve(ChangeStep.Of(command, arguments));
+        return other with { Options = Options.Where(one => other.Command.Options.Contains(one.Key, StringComparer.Ordinal))
+            .ToDictionary(StringComparer.Ordinal) };
+    }
+
+    /// <summary>The same with or without an option.</summary>
+    public CheckedStep With(string option, bool isGiven) => this with
+    {
+        Options = Options.Where(one => one.Key != option).Concat(isGiven ? [new(option, "")] : []).ToDictionary(StringComparer.Ordinal),
+    };
+
+    /// <summary>The line to be typed, or for a log without secrets.</summary>
+    public string Text(string program, bool masks)
+    {
+        // What the arguments of other tools mean is not known, and 'cluster run' takes a whole shell command.
+        if (masks && (CommandCatalog.IsNative(Name) || Name == "cluster run")) return $"{Name} ...";
+        var operands = Arguments.Select(word => masks ? Masked(word) : word);
+        IEnumerable<string> words = CommandCatalog.IsNative(Name) ? [Name, .. operands]
+            : Arguments.Any(word => word is ['-', ..]) ? [program, .. Flags(masks), "--", .. Name.Split(' '), .. operands]
+            : [program, .. Name.Split(' '), .. operands, .. Flags(masks)];
+        return string.Join(' ', words.Select(ShellScript.Quote));
+    }
+
+    private static string Masked(string word) => word.Split('=', 2) is [var name, var value]
+        && (SecretMask.IsSecret(name, value) || name == "invitation") ? $"{name}={SecretMask.Mask}" : new SecretMask().Apply(word);
+
+    private IEnumerable<string> Flags(bool masks) => Options.SelectMany(IEnumerable<string> (one) => one switch
+    {
+        ("p", _) when masks => ["-p", SecretMask.Mask],
+        ([_], var value) => [PcsOptions.Dashed(one.Key), value],
+        (_, "") => ["--" + one.Key],
+        _ => [$"--{one.Key}={one.Value}"],
+    });
+}

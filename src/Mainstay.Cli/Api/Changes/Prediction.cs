@@ -1,0 +1,103 @@
+using System.Text;
+using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Cli.Api.Views;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Cluster.Editing;
+
+namespace Mainstay.Cli.Api.Changes;
+
+/// <summary>A preview: the change is made on a draft, the draft is planned, and the change is put into other words.</summary>
+internal sealed class Prediction(ApiSession session, ChangeRequest request)
+{
+    private readonly ChangeScript _script = new(session, request);
+    private readonly StringBuilder _crm = new();
+    private readonly List<CheckedStep> _passing = [];
+    private bool _isPredicted = true;
+
+    /// <summary>Makes it. Nothing is changed; of all steps only a test of a fence device is really run.</summary>
+    public ChangePreview Make()
+    {
+        // Anybody may ask what an operator's action would do. Trying definitions runs agents, and shows secrets.
+        foreach (var step in _script.Steps.Where(step => step.Command.Scope == ApiScopes.Configure || step.Name == "stonith test"))
+        {
+            _script.Authorize(step);
+        }
+
+        var pcs = string.Concat(_script.Steps.Select(step => step.Text("pcs", masks: false) + "\n"));
+        if (Present() is not { } before)
+        {
+            var crm = string.Concat(_script.Steps.Select(step => ChangeWords.Crm(step) ?? step.Text("mainstay", masks: false) + "\n"));
+            return new ChangePreview(null, IsPredicted: false, CanTakeBack: false, [], [], "", "", pcs, crm, SetupLine.Of(_script.Steps));
+        }
+
+        _script.CheckVersion(before);
+        var (draft, future) = (new DraftCib(before), new PlannedFuture(session, _script.Reports));
+        var (start, told) = (Shown(before), Shown(before));
+        foreach (var step in _script.Steps)
+        {
+            var words = ChangeWords.Crm(step) ?? (step.Command.IsEdit ? null : step.Text("mainstay", masks: false) + "\n");
+            if (words is not null) _crm.Append(ChangeWords.Crm(told, Shown(draft.Cib))).Append(words);
+            Model(step, draft, future);
+            if (words is not null) told = Shown(draft.Cib);
+        }
+
+        var edited = Shown(draft.Cib);
+        _script.Load(draft);
+        var after = Shown(draft.Cib);
+        if (_script.Text is not null) pcs += ChangeWords.Pcs(session, edited, after);
+        _crm.Append(ChangeWords.Crm(told, after));
+        if (session.Source is CibLiveSource live) live.Try(before, draft.Cib);
+        var moves = future.Plan(draft.Cib, request.Assumptions ?? [], _passing);
+        return new ChangePreview(
+            ApiSession.VersionOf(before.Root!), _isPredicted, _script.IsOneEdit, moves, _script.Reports, _script.Output,
+            _passing.Count > 0 ? "" : DifferenceViews.Lines(start, after), pcs, _crm.ToString(),
+            _script.IsOneEdit ? ChangeWords.File(start, after) : null);
+    }
+
+    private XDocument? Present()
+    {
+        try
+        {
+            return session.Source.Read();
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == NativeExit.Disconnected && _script.Text is null
+            && _script.Steps is [_, ..] && !_script.Steps.Any(step => step.NeedsVersion))
+        {
+            return null;
+        }
+    }
+
+    private XDocument Shown(XDocument cib) => session.Scopes.Contains(ApiScopes.Configure, StringComparer.Ordinal)
+        ? ConfigurationViews.WithoutStatus(cib.Root!)
+        : ConfigurationViews.Masked(cib.Root!);
+
+    private void Model(CheckedStep step, DraftCib draft, PlannedFuture future)
+    {
+        IEnumerable<string> Nodes() => step.Options.ContainsKey("all") ? CibTree.Nodes(draft.Cib).Select(node => node.Text("uname")!)
+            : step.Arguments.DefaultIfEmpty(session.Paths.Name);
+        switch (step.Name)
+        {
+            case var name when step.Command.IsEdit || name == "stonith test":
+                _script.Run(step, draft);
+                break;
+            case "resource move" or "resource restart":
+                var isMove = step.Name == "resource move";
+                _script.Run(step, draft,
+                    step.As(isMove ? "resource move-with-constraint" : "resource disable", step.Arguments.Take(isMove ? int.MaxValue : 1)));
+                _script.Reports.RemoveAll(report => report.Message.Contains("cli-ban", StringComparison.Ordinal));
+                _passing.Add(step);
+                break;
+            case "resource cleanup" or "resource refresh" or "stonith cleanup" or "stonith refresh":
+                future.CleanUp(draft.Cib, step.Arguments);
+                break;
+            case "stonith fence" or "stonith confirm" or "cluster stop" or "cluster start":
+                var kind = step.Name == "cluster start" ? "node-starts" : step.Name == "cluster stop" ? "node-stops" : "node-fails";
+                future.Assumed.AddRange(Nodes().Select(node => new Assumption(kind, node)));
+                break;
+            default:
+                _isPredicted &= step.Command.Scope != ApiScopes.Hosts && step.Command.Scope != ApiScopes.Operate;
+                break;
+        }
+    }
+}

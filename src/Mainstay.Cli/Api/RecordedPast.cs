@@ -1,0 +1,101 @@
+using System.Globalization;
+using Mainstay.Api;
+using Mainstay.Cli.Commands.Explain.Replay;
+using Mainstay.Manager.Core;
+
+namespace Mainstay.Cli.Api;
+
+/// <summary>Any past moment, from the flight recorder: the manager's core is played up to it. Nothing else has to be stored.</summary>
+internal sealed class RecordedPast(ApiSession session)
+{
+    private const int EventsMax = 2000;
+    private const string BeforeFencing = "fencing:";
+
+    private NodeRecording? Recording => field ??= Find();
+
+    /// <summary>An entry of the fencing history; its times are in seconds.</summary>
+    public static FencingView Fencing(Client.FencingEvent entry) => new(
+        BeforeFencing + entry.Id, entry.Target, entry.Action, entry.State, entry.Client, entry.Delegate, entry.Device, entry.ExitReason,
+        entry.Requested * 1000, entry.Completed * 1000);
+
+    /// <summary>The state at a moment.</summary>
+    public CibMoment At(string moment)
+    {
+        session.DemandNoAcls("the past");
+        var fencing = moment.StartsWith(BeforeFencing, StringComparison.Ordinal) ? moment[BeforeFencing.Length..] : null;
+        var found = fencing is null ? Until(TimeOf(moment)) : Before(fencing);
+        return found ?? throw new ApiException(
+            ApiCodes.NotFound, $"{session.Paths.Name} has no recording of that moment: ask a node that ran then", ("id", moment));
+    }
+
+    /// <summary>What the manager knew last; null without a recording.</summary>
+    public CibMoment? Last() => Until(long.MaxValue);
+
+    /// <summary>What has happened between two moments.</summary>
+    public HistoryView Events(string? from, string? to)
+    {
+        session.DemandNoAcls("the past");
+        var end = to is null ? long.MaxValue : TimeOf(to);
+        var begin = from is null ? Math.Min(end, session.Now) - (long)TimeSpan.FromDays(1).TotalMilliseconds : TimeOf(from);
+        var (events, isCut) = (new Queue<EventView>(), false);
+        foreach (var (_, step) in (Recording?.Since(begin) ?? []).SelectMany(segment => Play(segment, end)))
+        {
+            foreach (var trace in step.Outputs.OfType<Trace>().Where(_ => step.Step.Now.WallMs >= begin))
+            {
+                var severity = trace.Level == TraceLevel.Information ? "info" : Word(trace.Level);
+                events.Enqueue(new(step.Step.Now.WallMs, Word(trace.Kind), severity, trace.Text, trace.Node, trace.Subject));
+                isCut |= events.Count > EventsMax && events.TryDequeue(out _);
+            }
+        }
+
+        return new HistoryView(Recording?.Segments[0].Start.WallMs ?? session.Now, isCut, [.. events]);
+
+        static string Word(Enum value) => value.ToString().ToLowerInvariant();
+    }
+
+    private static long TimeOf(string moment) => long.TryParse(moment, NumberStyles.None, CultureInfo.InvariantCulture, out var time) ? time
+        : DateTimeOffset.TryParse(moment, CultureInfo.InvariantCulture, out var date) ? date.ToUnixTimeMilliseconds()
+        : throw new ApiException(ApiCodes.InvalidRequest, $"'{moment}' is no moment: give milliseconds since 1970 or an ISO 8601 time");
+
+    private static IEnumerable<(IManagerViews Views, ReplayedStep Step)> Play(Segment segment, long end)
+    {
+        using var stream = File.OpenRead(segment.Path);
+        if (FlightReader.TryOpen(stream, out _) is not { } reader) yield break;
+        var replay = new FlightReplay(reader.Start, new DirectPlanner());
+        foreach (var step in reader.ReadSteps().TakeWhile(step => step.Now.WallMs <= end))
+        {
+            var replayed = replay.Replay(step);
+            yield return (replay.Views, replayed);
+        }
+    }
+
+    private static CibMoment? Moment((IManagerViews? Views, ReplayedStep? Step) last) => last is ({ } views, { } step)
+        ? new CibMoment(views.GetCib().Clone(), step.Step.Now.WallMs, [.. views.GetFencingHistory().Select(Fencing)])
+        : null;
+
+    private static FencingView Fencing(FencingEntry entry) => new(
+        BeforeFencing + entry.Id, entry.Target, entry.Action, entry.State, entry.Client, entry.Delegate, entry.Device, entry.Reason,
+        entry.Requested * 1000, entry.Completed * 1000);
+
+    private CibMoment? Until(long time) => (Recording?.Segments ?? []).Where(segment => segment.Start.WallMs <= time).Reverse()
+        .Select(segment => Moment(Play(segment, time).LastOrDefault())).FirstOrDefault(moment => moment is not null);
+
+    // The step that makes the entry has not changed the status yet. A node that was away has only heard of the result.
+    private CibMoment? Before(string id) => (Recording?.Segments ?? []).Reverse()
+        .Select(segment => Moment(Play(segment, long.MaxValue).FirstOrDefault(one =>
+            one.Step.Outputs.Any(output => output is Trace { Kind: TraceTopic.Fencing })
+            && one.Views.GetFencingHistory().Any(entry => entry.Id == id && entry.Completed == 0))))
+        .FirstOrDefault(moment => moment is not null);
+
+    private NodeRecording? Find()
+    {
+        try
+        {
+            return RecordingFolder.Find(Path.Combine(session.Paths.StateDir, "flight"), [], []).MaxBy(one => one.Segments[^1].Start.WallMs);
+        }
+        catch (CommandFailure)
+        {
+            return null;
+        }
+    }
+}

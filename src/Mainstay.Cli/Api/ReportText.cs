@@ -1,0 +1,46 @@
+using Mainstay.Api;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Api;
+
+/// <summary>Answers of the API for a terminal.</summary>
+internal static class ReportText
+{
+    /// <summary>Runs a command, and prints its failure.</summary>
+    public static int Guard(ToolContext context, Func<int> command)
+    {
+        try
+        {
+            return command();
+        }
+        catch (Exception error) when (error is ApiException or CommandFailure or HostException)
+        {
+            Print(context, ToolReports.Of(error).Problem.Reports);
+            return 1;
+        }
+    }
+
+    /// <summary>Prints reports to standard error.</summary>
+    public static void Print(ToolContext context, IEnumerable<ApiReport> reports)
+    {
+        foreach (var report in reports)
+        {
+            context.Error.WriteLine(report.Severity switch { "error" => "Error: ", "warning" => "Warning: ", _ => "" } + report.Message);
+        }
+    }
+
+    /// <summary>Prints the end of a task.</summary>
+    /// <returns>The exit code.</returns>
+    public static int Print(ToolContext context, TaskView task)
+    {
+        context.Out.Write(task.Output);
+        Print(context, task.Reports);
+        if (task.State == TaskStates.TakenBack) context.Error.WriteLine("The change is taken back.");
+        return task.State == TaskStates.Succeeded ? 0 : 1;
+    }
+
+    /// <summary>The difference and the actions of a preview.</summary>
+    public static string Of(ChangePreview preview) => preview.Difference + string.Concat(preview.Moves.Select(move =>
+        $"{move.Action,-8} {move.Subject} {string.Join(" -> ", move.Places())}".TrimEnd() + (move.IsBlocked ? " (blocked)\n" : "\n")
+        + string.Concat(move.Why.Select(why => $"           {why}\n"))));
+}

@@ -1,0 +1,80 @@
+using System.Threading.Channels;
+using Mainstay.Api;
+using Mainstay.Cli.Api.Views;
+using Mainstay.Cli.Cluster;
+using Mainstay.Client;
+
+namespace Mainstay.Cli.Api;
+
+/// <summary>Tells the manager's events and, after them, the state, until the input ends.</summary>
+internal sealed class StateWatch(ApiSession session, ToolContext process)
+{
+    private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_pauseMin = TimeSpan.FromMilliseconds(50);
+
+    // Rules and expiring failures change the state without an event.
+    private static readonly TimeSpan s_refresh = TimeSpan.FromSeconds(15);
+    private readonly Channel<bool> _stale = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Lock _gate = new();
+
+    /// <summary>Runs.</summary>
+    public Task RunAsync()
+    {
+        _ = Task.Run(ListenAsync);
+        var end = Task.Factory.StartNew(
+            process.In.ReadToEnd, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+        // On this thread, which has the stack that the scheduler needs.
+        for (var told = ""; !end.IsCompleted;)
+        {
+            var begun = session.Context.Clock.GetTimestamp();
+            _stale.Reader.TryRead(out _);
+            var view = ClusterViews.At(session, moment: null);
+            if (ContractJson.Write(view with { Time = 0 }) is var text && text != told) Tell("state", view);
+            told = text;
+
+            // In a storm the manager's time belongs to the recovery: at most half of it is spent on telling.
+            var spent = session.Context.Clock.GetElapsedTime(begun);
+            using var idle = new CancellationTokenSource(s_refresh);
+            Task.WaitAny(
+                Task.WhenAll(Task.Delay(spent > s_pauseMin ? spent : s_pauseMin), _stale.Reader.WaitToReadAsync(idle.Token).AsTask()), end);
+        }
+
+        return end;
+    }
+
+    private async Task ListenAsync()
+    {
+        var client = new ManagerClient(LocalManager.SocketPath(session.Context), session.Context.Environment("CIB_user"));
+        for (var was = ""; ; await Task.Delay(s_retry))
+        {
+            try
+            {
+                await client.GetStatusAsync();
+                was = "";
+
+                // The subscription has no answer until the first event: what comes between this and it is seen by the second look.
+                _stale.Writer.TryWrite(item: true);
+                _ = Task.Delay(s_retry).ContinueWith(_ => _stale.Writer.TryWrite(item: true), TaskScheduler.Default);
+                await foreach (var one in client.EventsAsync())
+                {
+                    Tell("event", new EventView(one.Time, one.Kind, "info", one.Text, one.Node, one.Subject));
+                    _stale.Writer.TryWrite(item: true);
+                }
+            }
+            catch (Exception error) when (error is ManagerException or IOException)
+            {
+                // The last known state is a replay: it is made again only when what is wrong has changed.
+                var now = $"{File.Exists(session.Paths.CorosyncConf)} {File.Exists(LocalRing.SocketPath(session.Context, option: null))}";
+                if (now != was) _stale.Writer.TryWrite(item: true);
+                was = now;
+            }
+        }
+    }
+
+    private void Tell<T>(string word, T value)
+    {
+        lock (_gate) ApiWorker.Tell(process, word, value);
+    }
+}

@@ -1,0 +1,62 @@
+using System.Text;
+using Mainstay.Api;
+
+namespace Mainstay.Hosts.Trust;
+
+/// <summary>Who has asked this host's API for which change, and how it ended: a line of JSON each.</summary>
+public sealed class AuditLog(HostPaths paths, TimeProvider clock)
+{
+    /// <summary>The call by which a member reads another's entries.</summary>
+    public const string Call = "mainstay_get_audit";
+
+    private const int SizeMax = 8 << 20;
+    private const int ShownMax = 1000;
+    private const int TextLengthMax = 4000;
+    private readonly string _file = paths.OfAgent("audit.log");
+
+    /// <summary>Adds an entry. A full log takes the place of the one before it.</summary>
+    /// <exception cref="HostException">It cannot be written.</exception>
+    public void Add(string caller, string source, string action, string outcome)
+    {
+        var entry = new AuditEntry(clock.GetUtcNow().ToUnixTimeMilliseconds(), paths.Name, Cut(caller), source, Cut(action), outcome);
+        try
+        {
+            using var held = HostFile.Lock(_file);
+            if (new FileInfo(_file) is { Exists: true, Length: > SizeMax }) File.Move(_file, _file + ".1", overwrite: true);
+            if (!File.Exists(_file)) HostFile.Write(_file, "");
+            File.AppendAllText(_file, ContractJson.Write(entry) + "\n", new UTF8Encoding(encoderShouldEmitUTF8Identifier: false));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw new HostException($"the audit log cannot be written: {error.Message}");
+        }
+
+        static string Cut(string text) => text.Length > TextLengthMax ? text[..TextLengthMax] : text;
+    }
+
+    /// <summary>The newest entries of this host.</summary>
+    public IReadOnlyList<AuditEntry> Own() =>
+        [.. new[] { _file + ".1", _file }.Where(File.Exists).SelectMany(File.ReadLines).TakeLast(ShownMax).SelectMany(Read)];
+
+    /// <summary>The newest entries of all members, newest first. One that does not answer is an entry that says so.</summary>
+    public IReadOnlyList<AuditEntry> OfCluster()
+    {
+        var others = MemberCalls.Ask(paths, () => HostCall.Of(Call)).SelectMany(one => one.Failure is null
+            ? ContractJson.Read<IReadOnlyList<AuditEntry>>(one.Answer?.ToJsonString() ?? "[]")
+            : [new AuditEntry(clock.GetUtcNow().ToUnixTimeMilliseconds(), one.Node, "", "", one.Failure, ApiCodes.Unreachable)]);
+        return [.. others.Concat(Own()).Reverse().OrderByDescending(entry => entry.Time).Take(ShownMax)];
+    }
+
+    // A power cut may have left half a line.
+    private static AuditEntry[] Read(string line)
+    {
+        try
+        {
+            return [ContractJson.Read<AuditEntry>(line)];
+        }
+        catch (ApiException)
+        {
+            return [];
+        }
+    }
+}

@@ -1,0 +1,144 @@
+using System.Text.Json.Nodes;
+using Mainstay.Api;
+
+namespace Mainstay.Hosts.Trust;
+
+/// <summary>A session or token. A session that was begun with a token has that token's digest, and ends with it.</summary>
+public sealed record Credential(string Digest, TokenView Grant, bool IsSession, string? TokenDigest, string? Source);
+
+/// <summary>The sessions, tokens and roles in the <see cref="AccessBook"/>. Of secrets only digests are stored.</summary>
+public sealed class Credentials(HostPaths paths, TimeProvider clock)
+{
+    private const string Secrets = "secret/";
+    private const string Given = "role/";
+    private const int NameLengthMax = 64;
+    private const int LifetimeDaysMax = 36_500;
+
+    /// <summary>Where they are kept.</summary>
+    public AccessBook Book { get; } = new(paths, clock);
+
+    /// <summary>The tokens, by name.</summary>
+    public IReadOnlyList<TokenView> Tokens =>
+        [.. All().Where(one => !one.IsSession).Select(one => one.Grant).OrderBy(token => token.Name, StringComparer.Ordinal)];
+
+    /// <summary>The roles that were given.</summary>
+    public IReadOnlyList<RoleView> Roles =>
+        [.. Book.All(Given).Select(one => new RoleView(one.Name, one.Value.TextAt()!)).OrderBy(one => one.Holder, StringComparer.Ordinal)];
+
+    /// <summary>Refuses a name that could not stand in an address or a log.</summary>
+    public static void CheckName(string name)
+    {
+        if (name is [not ('.' or '-'), ..] && name.Length <= NameLengthMax
+            && name.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.' or '@'))
+        {
+            return;
+        }
+
+        throw new ApiException(ApiCodes.InvalidRequest, $"'{name}' is no name: use up to {NameLengthMax} letters, digits and - _ . @");
+    }
+
+    /// <summary>What a secret stands for; null for one that is unknown or has ended.</summary>
+    public Credential? Find(string secret)
+    {
+        var (entries, digest) = (Book.All(Secrets).ToList(), IssuedTokens.Digest(secret));
+        var found = entries.Where(entry => entry.Name == digest).Select(Read).FirstOrDefault();
+        return found?.TokenDigest is not { } token || entries.Exists(entry => entry.Name == token) ? found : null;
+    }
+
+    /// <summary>Makes a token that acts as a user, and has no more than the scopes held.</summary>
+    public TokenView AddToken(TokenRequest request, string user, IReadOnlyList<string> held)
+    {
+        CheckName(request.Name);
+        var allowed = ApiScopes.Of(request.Role);
+        List<string> scopes = [.. (request.Scopes ?? allowed).Prepend(ApiScopes.Read).Distinct(StringComparer.Ordinal)];
+        if (scopes.Except(allowed, StringComparer.Ordinal).ToList() is [var other, ..])
+        {
+            throw new ApiException(
+                ApiCodes.InvalidRequest, $"'{other}' is no scope of the role {request.Role}: it has {string.Join(", ", allowed)}");
+        }
+
+        scopes.ForEach(scope => ApiScopes.Demand(held, scope, "a token with that scope"));
+        if (request.LifetimeDays is < 1 or > LifetimeDaysMax)
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, $"a token lives for 1 to {LifetimeDaysMax} days, or without a limit");
+        }
+
+        if (Tokens.Any(token => token.Name == request.Name))
+        {
+            throw new ApiException(ApiCodes.AlreadyExists, $"there is a token '{request.Name}': delete it first", ("id", request.Name));
+        }
+
+        long? end = request.LifetimeDays is { } days ? clock.GetUtcNow().AddDays(days).ToUnixTimeMilliseconds() : null;
+        return Add(new TokenView(request.Name, user, request.Role, scopes, end), isSession: false, token: null, source: null);
+    }
+
+    /// <summary>Begins a session.</summary>
+    public TokenView AddSession(TokenView grant, Credential? token, string source) => Add(grant, isSession: true, token?.Digest, source);
+
+    /// <summary>Ends a session or token.</summary>
+    public void Remove(Credential credential) => Book.Set(Secrets + credential.Digest, value: null, credential.Grant.Expires);
+
+    /// <summary>Withdraws the token of a name; two nodes may each have made one.</summary>
+    public void RemoveToken(string name)
+    {
+        var named = All().Where(one => !one.IsSession && one.Grant.Name == name).ToList();
+        if (named.Count == 0) throw new ApiException(ApiCodes.NotFound, $"there is no token '{name}'", ("id", name));
+        named.ForEach(Remove);
+    }
+
+    /// <summary>Gives a role; null takes it away.</summary>
+    public void SetRole(string holder, string? role)
+    {
+        if (holder.Split(':', 2) is not ["user" or "group", not ""] || holder.Any(char.IsControl))
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, $"'{holder}' is not user:NAME or group:NAME");
+        }
+
+        if (holder == "user:" + HostPermissions.Superuser)
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, $"{HostPermissions.Superuser} is always an admin");
+        }
+
+        if (role is not null) _ = ApiScopes.Of(role);
+        else if (Roles.All(one => one.Holder != holder)) throw new ApiException(ApiCodes.NotFound, $"'{holder}' has no role");
+        Book.Set(Given + holder, role);
+    }
+
+    /// <summary>
+    /// The role and scopes of a user now: the role given to the user, else the highest of the groups, else what pcsd's permissions say.
+    /// </summary>
+    public (string Role, IReadOnlyList<string> Scopes)? RightsOf(string user, IReadOnlyCollection<string> groups)
+    {
+        if (user == HostPermissions.Superuser) return ("admin", ApiScopes.All);
+        if (!groups.Contains(HostPermissions.Group, StringComparer.Ordinal)) return null;
+        var roles = Roles.ToDictionary(one => one.Holder, one => one.Role, StringComparer.Ordinal);
+        var given = roles.GetValueOrDefault("user:" + user)
+            ?? ApiScopes.Roles.LastOrDefault(role => groups.Any(group => roles.GetValueOrDefault("group:" + group) == role));
+        if (given is not null) return (given, ApiScopes.Of(given));
+        var rights = HostPermissions.Of(paths, user, groups);
+        return rights == HostRights.Full ? ("admin", ApiScopes.All)
+            : rights.HasFlag(HostRights.Write) ? ("admin", [ApiScopes.Read, ApiScopes.Operate, ApiScopes.Configure, ApiScopes.Fence])
+            : rights.HasFlag(HostRights.Read) ? ("viewer", [ApiScopes.Read])
+            : null;
+    }
+
+    private static Credential Read((string Name, JsonNode Value) entry) => new(
+        entry.Name, ContractJson.Read<TokenView>(entry.Value.At("grant")!.ToJsonString()), entry.Value.IsTrueAt("session"),
+        entry.Value.TextAt("token"), entry.Value.TextAt("source"));
+
+    private IEnumerable<Credential> All() => Book.All(Secrets).Select(Read);
+
+    private TokenView Add(TokenView grant, bool isSession, string? token, string? source)
+    {
+        var secret = IssuedTokens.NewSecret();
+        var value = new JsonObject
+        {
+            ["grant"] = JsonNode.Parse(ContractJson.Write(grant)),
+            ["session"] = isSession,
+            ["token"] = token,
+            ["source"] = source,
+        };
+        Book.Set(Secrets + IssuedTokens.Digest(secret), value, grant.Expires);
+        return grant with { Secret = secret };
+    }
+}

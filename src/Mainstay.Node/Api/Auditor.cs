@@ -1,0 +1,31 @@
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Node.Api;
+
+/// <summary>Writes to the audit log and to the agent's own. A full disk must not keep anybody from mending the cluster.</summary>
+internal sealed class Auditor(HostPaths paths, TimeProvider clock, TextWriter log)
+{
+    private readonly AuditLog _file = new(paths, clock);
+
+    /// <summary>Notes what a caller has asked for.</summary>
+    public void Add(Caller caller, string action, string outcome) => Add(caller.View.Name, caller.Source, action, outcome);
+
+    /// <inheritdoc cref="Add(Caller, string, string)"/>
+    public void Add(string caller, string source, string action, string outcome)
+    {
+        Log($"{source}: {caller}: {action}: {outcome}");
+        try
+        {
+            _file.Add(caller, source, action, outcome);
+        }
+        catch (HostException error)
+        {
+            Log(error.Message);
+        }
+    }
+
+    /// <summary>A line of the agent's log. What a caller has written must not begin a line of its own.</summary>
+    public void Log(string message) =>
+        log.WriteLine($"{clock.GetUtcNow():s}Z {string.Concat(message.Take(4000).Select(c => char.IsControl(c) ? ' ' : c))}");
+}

@@ -1,0 +1,121 @@
+using Mainstay.Api;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+using Microsoft.AspNetCore.Http;
+
+namespace Mainstay.Node.Api;
+
+/// <summary>Who has made a request, with the rights of this moment, and from which address.</summary>
+internal sealed record Caller(Credential Credential, SessionView View, string Source);
+
+/// <summary>Signing in, and knowing a caller again.</summary>
+internal sealed class Callers(
+    HostPaths paths, AgentSettings settings, IAccounts accounts, LoginThrottle throttle, Auditor auditor, TimeProvider clock)
+{
+    private const int UsualSessionSeconds = 12 * 3600;
+    private readonly Credentials _credentials = new(paths, clock);
+
+    /// <summary>
+    /// The first exchange with the other members. Until its end a token might count that was withdrawn while this node was off.
+    /// </summary>
+    public Task CaughtUp { get; init; } = Task.CompletedTask;
+
+    /// <summary>
+    /// Refuses what a page of another origin sends. A browser names the origin of every request that could change something, and
+    /// a cookie counts only with it.
+    /// </summary>
+    public static void RefuseOtherSites(HttpContext context)
+    {
+        var (origin, request) = (context.Request.Headers.Origin.ToString(), context.Request);
+        if (origin.Length > 0 ? origin.Equals($"https://{request.Host}", StringComparison.OrdinalIgnoreCase)
+            : Bearer(context) is not null || !request.Cookies.ContainsKey(ApiOperation.Cookie))
+        {
+            return;
+        }
+
+        throw new ApiException(
+            ApiCodes.CrossSite,
+                $"the request comes from '{origin}', not from https://{request.Host}; a proxy has to pass on the header Host");
+    }
+
+    /// <summary>The caller of a request; null where there is none.</summary>
+    public Caller? Find(HttpContext context)
+    {
+        if ((Bearer(context) ?? context.Request.Cookies[ApiOperation.Cookie]) is not { } secret) return null;
+        return _credentials.Find(secret) is { } credential && Present(credential.Grant) is { } view
+            ? new Caller(credential, view, NodeRoutes.Source(context)?.ToString() ?? credential.Source ?? "local")
+            : null;
+    }
+
+    /// <summary>The caller of a request.</summary>
+    public async Task<Caller> RequireAsync(HttpContext context)
+    {
+        await CaughtUp;
+        return Find(context) ?? throw new ApiException(
+            ApiCodes.NotSignedIn, "sign in, or send 'Authorization: Bearer TOKEN'; 'mainstay api token create' on a node makes one");
+    }
+
+    /// <summary>Begins a session. Another way to prove who one is, such as OpenID Connect, is another method here.</summary>
+    public async Task<SessionView> SignInAsync(HttpContext context, SignInRequest request)
+    {
+        var source = NodeRoutes.Source(context) ?? throw new ApiException(ApiCodes.InvalidRequest, "sign in over TLS");
+        var wait = throttle.Admit(source)
+            ?? throw new ApiException(ApiCodes.TooMany, "too many failures from this address: try again in a minute");
+        await Task.WhenAll(CaughtUp, Task.Delay(wait, clock, context.RequestAborted));
+        var (user, token) = (request.User ?? "", request.Method == "token" ? _credentials.Find(request.Token?.Trim() ?? "") : null);
+        var grant = request.Method switch
+        {
+            "password" => await Background.RunAsync(() => accounts.MayLogIn(user, request.Password ?? ""))
+                ? new TokenView(user, user, ApiScopes.Roles[^1], ApiScopes.All, Expires: null)
+                : null,
+            "token" => token is { IsSession: false } ? token.Grant : null,
+            _ => throw new ApiException(ApiCodes.InvalidRequest, $"'{request.Method}' is no method: use password or token"),
+        };
+        if (grant is null || Present(grant) is not { } view)
+        {
+            // A password that was typed into the wrong field does not belong into a log.
+            var isUser = !user.Contains('\0', StringComparison.Ordinal) && accounts.GroupsOf(user).Count > 0;
+            auditor.Add(isUser ? user : "", $"{source}", $"sign in by {request.Method}", ApiCodes.NotSignedIn);
+            throw new ApiException(
+                ApiCodes.NotSignedIn, $"wrong token or password, or the user is not in the group {HostPermissions.Group}");
+        }
+
+        throttle.Succeeded(source);
+        var seconds = int.TryParse(settings["PCSD_SESSION_LIFETIME"], out var set) && set > 0 ? set : UsualSessionSeconds;
+        var end = Math.Min(grant.Expires ?? long.MaxValue, clock.GetUtcNow().AddSeconds(seconds).ToUnixTimeMilliseconds());
+        var session = _credentials.AddSession(grant with { Expires = end }, token, $"{source}");
+        auditor.Add(view.Name, $"{source}", $"sign in by {request.Method}", TaskStates.Succeeded);
+        await Background.RunAsync(_credentials.Book.Share);
+        return view with { Expires = end, Secret = session.Secret };
+    }
+
+    /// <summary>The same for the page's form, so that a password never reaches the process of the interface.</summary>
+    public async Task SignInByFormAsync(HttpContext context)
+    {
+        var form = await context.Request.ReadFormAsync(context.RequestAborted);
+        context.Response.StatusCode = StatusCodes.Status303SeeOther;
+        try
+        {
+            var session = await SignInAsync(
+                context, new SignInRequest(form["method"].ToString(), form["user"], form["password"], form["token"]));
+            context.Response.Cookies.Append(
+                ApiOperation.Cookie, session.Secret!, new CookieOptions { HttpOnly = true, Secure = true, SameSite = SameSiteMode.Lax });
+            context.Response.Headers.Location = WebDoor.Root;
+        }
+        catch (ApiException refusal)
+        {
+            context.Response.Headers.Location = $"{WebDoor.SignIn}?failed={refusal.Problem.Code}";
+        }
+    }
+
+    private static string? Bearer(HttpContext context) => context.Request.Headers.Authorization.ToString()
+        .Split(' ', 2) is [var scheme, var token]
+        && scheme.Equals("Bearer", StringComparison.OrdinalIgnoreCase) ? token.Trim() : null;
+
+    /// <summary>Neither session nor token has more than its user has now.</summary>
+    private SessionView? Present(TokenView grant) => _credentials.RightsOf(grant.User, accounts.GroupsOf(grant.User)) is var (role, scopes)
+        ? new SessionView(
+            grant.Name, grant.User, ApiScopes.Roles.First(one => one == role || one == grant.Role),
+            [.. grant.Scopes.Intersect(scopes, StringComparer.Ordinal)], grant.Expires)
+        : null;
+}

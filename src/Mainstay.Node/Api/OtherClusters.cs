@@ -1,0 +1,88 @@
+using System.Text.Json.Nodes;
+using Mainstay.Api;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Node.Api;
+
+/// <summary>Several clusters on one page. The node asks them, so that a browser need not trust all their certificates.</summary>
+internal sealed class OtherClusters(HostPaths paths, TimeProvider clock)
+{
+    private const string Prefix = "cluster/";
+    private const int AddressesMax = 8;
+    private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(8);
+    private readonly AccessBook _book = new(paths, clock);
+
+    /// <summary>This cluster, and then the others by name.</summary>
+    public async Task<IReadOnlyList<ClusterSummary>> SummariseAsync(WorkOrder state, CancellationToken cancellation)
+    {
+        var others = Task.WhenAll(_book.All(Prefix).OrderBy(one => one.Name, StringComparer.Ordinal)
+            .Select(one => AskAsync(ContractJson.Read<ClusterLink>(one.Value.ToJsonString()), cancellation)));
+        var own = ContractJson.Read<ClusterView>(await Worker.AskAsync(paths, state, cancellation));
+        return [Summary(own.Name, address: null, own), .. await others];
+    }
+
+    /// <summary>Adds one whose first address answers. Every node will have the token, so it may do nothing but read.</summary>
+    public async Task AddAsync(ClusterLink link, CancellationToken cancellation)
+    {
+        Credentials.CheckName(link.Name);
+        if (link.Addresses.Count is 0 or > AddressesMax)
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, $"name 1 to {AddressesMax} of its nodes");
+        }
+
+        foreach (var address in link.Addresses) ApiClient.Connect(address, link.Fingerprints).Dispose();
+        using var http = ApiClient.Connect(link.Addresses[0], link.Fingerprints);
+        try
+        {
+            if ((await new ApiClient(http, link.Token).GetAsync<SessionView>("/session", cancellation)).Scopes is not [ApiScopes.Read])
+            {
+                throw new ApiException(ApiCodes.InvalidRequest, "the token may do more than read: make one with the role viewer");
+            }
+        }
+        catch (ApiException refusal) when (refusal.Problem.Code == ApiCodes.NotSignedIn)
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, $"{link.Addresses[0]} does not know the token");
+        }
+
+        _book.Set(Prefix + link.Name, JsonNode.Parse(ContractJson.Write(link)));
+    }
+
+    /// <summary>Forgets one.</summary>
+    public void Remove(string name)
+    {
+        if (_book.All(Prefix).All(one => one.Name != name))
+        {
+            throw new ApiException(ApiCodes.NotFound, $"there is no cluster '{name}'", ("id", name));
+        }
+
+        _book.Set(Prefix + name, value: null);
+    }
+
+    private static ClusterSummary Summary(string name, string? address, ClusterView view) => new(
+        name, address, view.Condition, view.Nodes.Count, view.Nodes.Count(node => node.State == "online"),
+        view.Resources.Count(one => one.Agent is not null), view.Resources.Count(one => one is { Agent: not null, State: "started" }),
+            view.Problems);
+
+    // A node whose cluster is down is not the last word while another may run.
+    private static async Task<ClusterSummary> AskAsync(ClusterLink link, CancellationToken cancellation)
+    {
+        ClusterSummary? best = null;
+        foreach (var address in link.Addresses)
+        {
+            try
+            {
+                using var http = ApiClient.Connect(address, link.Fingerprints);
+                http.Timeout = s_limit;
+                best = Summary(link.Name, address, await new ApiClient(http, link.Token).GetAsync<ClusterView>("/state", cancellation));
+                if (best.Condition == "running") break;
+            }
+            catch (ApiException failure)
+            {
+                best ??= new ClusterSummary(link.Name, address, ApiCodes.Unreachable, 0, 0, 0, 0, failure.Problem.Reports);
+            }
+        }
+
+        return best!;
+    }
+}

@@ -1,0 +1,136 @@
+using Mainstay.Api;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Node.Api;
+
+/// <summary>The tasks of this agent. They go on when their caller's connection ends; the last ones are remembered.</summary>
+internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider clock)
+{
+    private const int OpenMax = 32;
+    private const int KeptMax = 200;
+    private readonly List<Entry> _entries = [];
+    private readonly Lock _gate = new();
+    private int _open;
+
+    /// <summary>Begins a task, or throws its refusal.</summary>
+    /// <returns>Its id.</returns>
+    public Task<string> StartAsync(Caller caller, WorkOrder order)
+    {
+        var accepted = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _ = FollowAsync(caller, order, accepted);
+        return accepted.Task;
+    }
+
+    /// <summary>The tasks of a caller, newest first.</summary>
+    public IReadOnlyList<TaskView> Of(Caller caller)
+    {
+        lock (_gate) return [.. _entries.Where(entry => entry.IsOf(caller)).Select(entry => entry.View).Reverse()];
+    }
+
+    /// <summary>A task, once it does not run any more or the patience is over.</summary>
+    public Task<TaskView> WaitAsync(Caller caller, string id, TimeSpan patience, CancellationToken cancellation) =>
+        WaitAsync(Find(caller, id), TaskStates.Running, patience, cancellation);
+
+    /// <summary>Ends a trial.</summary>
+    public async Task<TaskView> DecideAsync(Caller caller, string id, bool keeps, CancellationToken cancellation)
+    {
+        var entry = Find(caller, id);
+        lock (_gate)
+        {
+            if (entry.View.State == TaskStates.OnTrial) entry.Worker.Send(keeps ? WorkOrder.Keep : "");
+            else throw NotOnTrial(entry.View);
+        }
+
+        // The deadline may have been the quicker.
+        var view = await WaitAsync(entry, TaskStates.OnTrial, TimeSpan.FromMinutes(1), cancellation);
+        return !keeps || view.State == TaskStates.Succeeded ? view : throw NotOnTrial(view);
+    }
+
+    private static ApiException NotOnTrial(TaskView view) =>
+        new("not-on-trial", $"the task is not on trial: it is {view.State}", ("state", view.State));
+
+    private async Task<TaskView> WaitAsync(Entry entry, string state, TimeSpan patience, CancellationToken cancellation)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var over = Task.Delay(patience, clock, end.Token);
+        for (var changed = entry.Changed.Task; entry.View.State == state && !over.IsCompleted; changed = entry.Changed.Task)
+        {
+            await Task.WhenAny(changed, over);
+        }
+
+        await end.CancelAsync();
+        return entry.View;
+    }
+
+    private Entry Find(Caller caller, string id)
+    {
+        lock (_gate)
+        {
+            return _entries.Find(entry => entry.View.Id == id && entry.IsOf(caller)) ?? throw new ApiException(
+                ApiCodes.NotFound, $"{paths.Name} knows no task '{id}' of yours: ask the node that has begun it", ("id", id));
+        }
+    }
+
+    private async Task FollowAsync(Caller caller, WorkOrder order, TaskCompletionSource<string> accepted)
+    {
+        var (id, started, entry) = (IssuedTokens.NewSecret()[..12], clock.GetUtcNow().ToUnixTimeMilliseconds(), default(Entry));
+        try
+        {
+            if (Interlocked.Increment(ref _open) > OpenMax)
+            {
+                throw new ApiException(ApiCodes.TooMany, $"{OpenMax} tasks are under way: wait for one");
+            }
+
+            using var worker = new Worker(paths, order);
+            while (entry?.View.State is null or TaskStates.Running or TaskStates.OnTrial)
+            {
+                var view = ContractJson.Read<TaskView>((await worker.ReadAsync(CancellationToken.None) ?? throw Worker.Ended()).Json);
+                Note(entry ??= new Entry(caller, worker), view with { Id = id, Caller = caller.View.Name, Started = started });
+                accepted.TrySetResult(id);
+            }
+        }
+        catch (Exception error)
+        {
+            var reports = ((error as ApiException) ?? Worker.Ended()).Problem.Reports;
+            if (entry is null) accepted.SetException(error);
+            else Note(entry, entry.View with { State = TaskStates.Failed, Reports = [.. entry.View.Reports, .. reports] });
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _open);
+        }
+    }
+
+    private void Note(Entry entry, TaskView view)
+    {
+        auditor.Add(entry.Caller, view.Summary, view.State);
+        lock (_gate)
+        {
+            if (entry.View.Id.Length == 0) _entries.Add(entry);
+            if (_entries.Count > KeptMax)
+            {
+                _entries.Remove(_entries.First(one => one.View.State is not (TaskStates.Running or TaskStates.OnTrial)));
+            }
+
+            var changed = entry.Changed;
+            (entry.View, entry.Changed) = (view, new(TaskCreationOptions.RunContinuationsAsynchronously));
+            changed.SetResult();
+        }
+    }
+
+    private sealed class Entry(Caller caller, Worker worker)
+    {
+        public Caller Caller => caller;
+
+        public Worker Worker => worker;
+
+        public TaskView View { get; set; } = new();
+
+        public TaskCompletionSource Changed { get; set; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        // Its output is for who could have made it: a token of the same name may have fewer scopes than the user.
+        public bool IsOf(Caller other) => other.View.Name == caller.View.Name && other.View.User == caller.View.User
+            && !caller.View.Scopes.Except(other.View.Scopes, StringComparer.Ordinal).Any();
+    }
+}

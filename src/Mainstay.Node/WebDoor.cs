@@ -1,0 +1,68 @@
+using Mainstay.Api;
+using Mainstay.Hosts;
+using Mainstay.Node.Api;
+using Microsoft.AspNetCore.Http;
+using Yarp.ReverseProxy.Forwarder;
+
+namespace Mainstay.Node;
+
+/// <summary><c>/ui/</c>: lets who is signed in through to the process of the interface (docs/adr/0007-web-interface.md).</summary>
+internal sealed class WebDoor(WebProcess process, Callers callers, IHttpForwarder forwarder, AgentSettings settings)
+{
+    /// <summary>Where the interface begins, as with pcsd.</summary>
+    public const string Root = "/ui/";
+
+    /// <summary>The one page that needs no session.</summary>
+    public const string SignIn = Root + "sign-in";
+
+    // Only scripts of the node itself run, whatever a page should come to contain. The components set styles in attributes.
+    private const string Policy = "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; object-src 'none'; "
+        + "base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
+
+    private static readonly string[] s_open = [Root + "assets/", Root + "_content/"];
+
+    /// <summary>Whether a path is the interface's.</summary>
+    public static bool Owns(string path) => path is "/" or "/ui" || path.StartsWith(Root, StringComparison.Ordinal);
+
+    /// <summary>Answers one request.</summary>
+    public async Task HandleAsync(HttpContext context, CancellationToken stopping)
+    {
+        var (path, headers) = (context.Request.Path.Value!, context.Response.Headers);
+        (headers.ContentSecurityPolicy, headers.XContentTypeOptions, headers["Referrer-Policy"]) = (Policy, "nosniff", "same-origin");
+        try
+        {
+            if (string.Equals(settings["PCSD_DISABLE_GUI"], "true", StringComparison.OrdinalIgnoreCase))
+            {
+                throw new ApiException(ApiCodes.NotFound, "the web interface is switched off by PCSD_DISABLE_GUI");
+            }
+
+            if (context.Request.Method != "GET" || context.Request.Headers.Upgrade.Count > 0) Callers.RefuseOtherSites(context);
+            var isOpen = context.Request.Method == "GET" && !path.Contains('%', StringComparison.Ordinal)
+                && (path == SignIn || Array.Exists(s_open, folder => path.StartsWith(folder, StringComparison.Ordinal)));
+            if (!isOpen) await callers.CaughtUp;
+            if (!isOpen && callers.Find(context) is null) context.Response.Redirect(SignIn);
+            else if (path.Length < Root.Length) context.Response.Redirect(Root);
+            else await ForwardAsync(context, stopping);
+        }
+        catch (Exception error) when (error is ApiException or HostException)
+        {
+            context.Response.StatusCode = error is ApiException refusal ? ApiCodes.StatusOf(refusal.Problem.Code) : 503;
+            context.Response.ContentType = "text/plain; charset=utf-8";
+            await context.Response.WriteAsync(error.Message + "\n", context.RequestAborted);
+        }
+    }
+
+    private async Task ForwardAsync(HttpContext context, CancellationToken stopping)
+    {
+        var connection = await process.EnterAsync();
+        try
+        {
+            await forwarder.SendAsync(
+                context, "http://localhost", connection, ForwarderRequestConfig.Empty, HttpTransformer.Default, stopping);
+        }
+        finally
+        {
+            process.Leave();
+        }
+    }
+}

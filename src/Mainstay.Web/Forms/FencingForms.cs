@@ -1,0 +1,69 @@
+namespace Mainstay.Web.Forms;
+
+/// <summary>Fence devices by their kind, and levels.</summary>
+public sealed class FencingForms(Words words, ClusterView state) : FormKit(words, state)
+{
+    private const string Other = "other";
+
+    private (string Agent, string Label, string[] Parameters)[] Kinds =>
+    [
+        ("fence_ipmilan", T("Management board (IPMI)"), ["ip", "username", "password", "lanplus"]),
+        ("fence_redfish", T("Management board (Redfish)"), ["ip", "username", "password", "ssl_insecure"]),
+        ("fence_apc_snmp", T("Power switch (APC)"), ["ip", "community"]),
+        ("fence_virsh", T("Virtual machines of libvirt"), ["ip", "username", "identity_file"]),
+        ("fence_vmware_rest", T("Virtual machines of VMware"), ["ip", "username", "password", "ssl_insecure"]),
+        ("fence_aws", T("Instances at AWS"), ["region", "access_key", "secret_key"]),
+        ("fence_sbd", T("Shared disk (sbd)"), ["devices"]),
+        (Other, T("Another agent"), []),
+    ];
+
+    public ChangeForm Device()
+    {
+        string Agent(FormValues values) => values["kind"] == Other ? values.Word("device") : "stonith:" + values["kind"];
+        return new ChangeForm(
+            T("Fence device"),
+            values =>
+            [
+                Name(),
+                new("kind", T("Kind")) { Choices = Kinds.Select(kind => kind.Agent), Named = agent =>
+                    Kinds.First(kind => kind.Agent == agent).Label },
+                .. values["kind"] == Other ? [new("device", T("Agent"), IsRequired: true, Kind: FieldKind.Agent)]
+                    : Array.Empty<FormField>(),
+                new("targets", T("Nodes that it fences"), true,
+                    T("node1 node2, or with their plugs or names at the device: node1:3 node2:4")),
+                .. Kinds.First(kind => kind.Agent == values["kind"]).Parameters.Select(name =>
+                    new FormField(FormValues.Parameter + name, name, Kind: name is "password" or "secret_key" or "community"
+                        ? FieldKind.Secret
+                        : FieldKind.Text)),
+            ],
+            values => ChangeForm.Steps(
+                ChangeStep.Of("stonith create",
+                    [values.Word("id"), Agent(values).Split(':')[^1], Targets(values.Words("targets")), .. values.GivenParameters]),
+                ChangeStep.Of("property set", "stonith-enabled=true")))
+        {
+            Introduction = T("The preview logs in to the device and asks for the power of each node. It switches nothing."),
+            Agent = Agent,
+            Test = values =>
+                ChangeStep.Of("stonith test", [values.Word("id"), .. values.Words("targets").Select(target => target.Split(':')[0])]),
+            FileName = "fencing.crm",
+        }.With(("kind", Kinds[0].Agent), ("targets", string.Join(' ', NodeNames)));
+    }
+
+    public ChangeForm Level() => new ChangeForm(
+        T("Add a level"),
+        _ =>
+        [
+            Node(), new("level", T("Level"), true, T("1 is tried first.")),
+            new("devices", T("Devices"), true, T("All of them have to succeed."))
+            {
+                Suggestions = State.Resources.Where(one => one.Kind == "fence-device").Select(one => one.Id),
+            },
+        ],
+        values => ChangeForm.Step("stonith level add", [values.Word("level"), values["node"], .. values.Words("devices")]))
+            .With(("level", "1"));
+
+    private static string Targets(string[] targets) => Array.Exists(targets, target => target.Contains(':', StringComparison.Ordinal))
+        ? "pcmk_host_map=" + string.Join(
+            ';', targets.Select(target => target.Contains(':', StringComparison.Ordinal) ? target : $"{target}:{target}"))
+        : "pcmk_host_list=" + string.Join(' ', targets);
+}

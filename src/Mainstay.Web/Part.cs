@@ -1,0 +1,51 @@
+using Mainstay.Web.Forms;
+using Microsoft.AspNetCore.Components;
+
+namespace Mainstay.Web;
+
+/// <summary>What every component has: words, state, rights, and requests whose refusal is shown.</summary>
+public abstract class Part : ComponentBase
+{
+    [Inject]
+    public required Visitor Visitor { get; set; }
+
+    protected Words Words => Visitor.Words;
+
+    protected ClusterView State => Visitor.Feed.State;
+
+    protected ApiClient Api => Visitor.Feed.Api;
+
+    /// <summary>Why the last request failed.</summary>
+    protected ApiProblem? Problem { get; set; }
+
+    protected static string ResourceLink(string id) => "resource?id=" + ApiClient.Escape(id);
+
+    protected static string NodeLink(string name) => "node?name=" + ApiClient.Escape(name);
+
+    protected static string Pairs(IEnumerable<KeyValuePair<string, string>> pairs) =>
+        string.Join(' ', pairs.Where(pair => pair.Key != "id").Select(pair => $"{pair.Key}={pair.Value}"));
+
+    protected string T(string text, params object?[] values) => Words.T(text, values);
+
+    protected string Time(long time) => time <= 0 ? "" : $"{Visitor.Local(time):yyyy-MM-dd HH:mm:ss}";
+
+    /// <summary>Only to leave out what would be refused: the API decides.</summary>
+    protected bool May(string scope) => Visitor.Feed.Session.Scopes.Contains(scope, StringComparer.Ordinal);
+
+    protected Task OfferAsync(string title, params ChangeStep[] steps) => Visitor.OfferAsync(ChangeForm.Of(title, steps));
+
+    protected async Task<bool> TryAsync(Func<Task> request)
+    {
+        try
+        {
+            await request();
+            Problem = null;
+        }
+        catch (ApiException refusal)
+        {
+            Problem = refusal.Problem;
+        }
+
+        return Problem is null;
+    }
+}

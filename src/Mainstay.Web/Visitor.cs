@@ -1,0 +1,49 @@
+using Mainstay.Web.Forms;
+using Mainstay.Web.Parts;
+using Radzen;
+
+namespace Mainstay.Web;
+
+/// <summary>Who looks at a page: session, language and time zone. The interface has no rights of its own, only this session's.</summary>
+public sealed class Visitor(LiveFeeds feeds, DialogService dialogs) : IDisposable
+{
+    private string? _secret;
+
+    /// <summary>After a dialog, which may have left a task behind.</summary>
+    public event EventHandler? Acted;
+
+    public Words Words { get; set; } = new("en");
+
+    /// <summary>How far the browser's clock is from UTC.</summary>
+    public TimeSpan Offset { get; set; }
+
+    public LiveFeed Feed { get; private set; } = null!;
+
+    public Task BeginAsync(string secret)
+    {
+        (_secret, Feed) = (secret, feeds.Take(secret));
+        return Feed.Ready;
+    }
+
+    public DateTimeOffset Local(long time) => DateTimeOffset.FromUnixTimeMilliseconds(time).ToOffset(Offset);
+
+    /// <summary>Opens a form, or the preview of a change that needs none.</summary>
+    /// <param name="form">The form.</param>
+    /// <param name="version">The version of what the visitor has seen; by default that of the state.</param>
+    public async Task OfferAsync(ChangeForm form, string? version = null)
+    {
+        await OpenAsync<ChangeDialog>(
+            form.Title, (nameof(ChangeDialog.Form), form), (nameof(ChangeDialog.Version), version ?? Feed.State.Version));
+        Acted?.Invoke(this, EventArgs.Empty);
+    }
+
+    public Task OpenAsync<T>(string title, params (string Name, object? Value)[] parameters)
+        where T : Microsoft.AspNetCore.Components.ComponentBase => dialogs.OpenAsync<T>(
+            title, parameters.ToDictionary(one => one.Name, one => one.Value, StringComparer.Ordinal),
+            new DialogOptions { Width = "min(56rem, 100vw)", CloseAriaLabel = Words.T("Close") });
+
+    public void Dispose()
+    {
+        if (_secret is not null) _ = feeds.ReturnAsync(_secret);
+    }
+}

@@ -1,0 +1,174 @@
+using System.Text.RegularExpressions;
+
+namespace Mainstay.Browser.Tests;
+
+/// <summary>Changes of the configuration.</summary>
+[Collection("demo")]
+public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
+{
+    private const string Home = "location-web-node1-10";
+
+    public async ValueTask InitializeAsync() => await demo.ResetAsync();
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+    [Fact]
+    public async Task A_constraint_with_an_error_is_refused_with_the_form_kept_and_then_mended()
+    {
+        await demo.RunAsync("constraint location", "web", "rule", "constraint-id=r", "score=5", "#uname eq node2");
+        var (page, version) = (await demo.SignInAsync(), (await demo.Api().GetAsync<ClusterView>("/state")).Version);
+        await page.VisitAsync("constraints");
+        await page.PressAsync("Edit: r");
+        await Expect(page.Locator("[data-rule]")).ToContainTextAsync("holds now for: node2");
+        await page.Field("Rule *").FillAsync("#uname eqq node3");
+        await Expect(page.Locator("[data-rule] [data-code=rule-invalid]")).ToContainTextAsync("eqq");
+        await page.Field("Rule *").FillAsync("#uname eq node3");
+        await Expect(page.Locator("[data-rule]")).ToContainTextAsync("holds now for: node3");
+        await page.Field("Score *").FillAsync("much");
+        await page.PressAsync("Preview");
+        await Expect(page.Modal().GetByRole(AriaRole.Alert)).ToContainTextAsync("much");
+        await page.CheckAsync();
+        Assert.Equal(version, (await demo.Api().GetAsync<ClusterView>("/state")).Version);
+
+        await page.Field("Score *").FillAsync("500");
+        await page.PressAsync("Preview");
+        await Expect(page.Modal()).ToContainTextAsync(new Regex(@"node1 → node3.*\+500 on node3", RegexOptions.Singleline));
+        await page.ApplyAsync();
+        await Expect(page.GetByRole(AriaRole.Table)).ToContainTextAsync("500: #uname eq node3");
+        await demo.UntilAsync(state => Demo.Place(state) == "node3");
+    }
+
+    [Fact]
+    public async Task Of_two_administrators_the_second_sees_the_first_ones_change_before_anything_is_overwritten()
+    {
+        var (ann, bob) = (await demo.SignInAsync("node2"), await demo.SignInAsync("node3"));
+        foreach (var (page, score) in new[] { (ann, "20"), (bob, "30") })
+        {
+            await page.VisitAsync("constraints");
+            await page.PressAsync("Edit: " + Home);
+            await page.Field("Score *").FillAsync(score);
+            await page.PressAsync("Preview");
+            await Expect(page.Button("Apply")).ToBeVisibleAsync();
+        }
+
+        await ann.ApplyAsync();
+        await bob.PressAsync("Apply");
+        await Expect(bob.Modal()).ToContainTextAsync("Somebody else has changed the configuration");
+        await Expect(bob.Modal().Locator(".difference")).ToContainTextAsync($"+location {Home} web 20: node1");
+        await Expect(ann.GetByRole(AriaRole.Table)).ToContainTextAsync("web 20: node1");
+
+        await bob.PressAsync("Preview on the new version");
+        await Expect(bob.Modal().Locator(".difference")).ToContainTextAsync($"-location {Home} web 20: node1");
+        await bob.ApplyAsync();
+        await Expect(ann.GetByRole(AriaRole.Table)).ToContainTextAsync("web 30: node1");
+    }
+
+    [Fact]
+    public async Task A_change_on_trial_outlives_its_page_and_is_taken_back()
+    {
+        var page = await demo.SignInAsync();
+        await page.PressAsync("Standby: node1");
+        await page.GetByLabel("Take it back").CheckAsync();
+        await page.PressAsync("Apply");
+        await Expect(page.Locator("[data-task=on-trial]")).ToBeVisibleAsync();
+        await page.ReloadAsync();
+        await Expect(page.Locator("[data-node=node1]")).ToContainTextAsync("standby");
+        await page.PressAsync("Take back");
+        await Expect(page.Locator("[data-task=taken-back]")).ToBeVisibleAsync();
+        await Expect(page.Locator("[data-node=node1]")).Not.ToContainTextAsync("standby");
+    }
+
+    [Fact]
+    public async Task The_fencing_wizard_tests_the_device_before_it_is_made()
+    {
+        var folder = (await demo.Api().GetAsync<ConfigurationView>("/configuration")).Objects.First(one => one.Id == "fence").Parameters["directory"];
+        var page = await demo.SignInAsync();
+        await page.VisitAsync("wizards");
+        await page.PressAsync("Begin: Fence device");
+        await page.Field("Name *").FillAsync("second");
+        await page.Field("Kind").SelectOptionAsync("other");
+        await page.Field("Agent *").FillAsync("stonith:fence_mainstay_process");
+        await page.Field("directory *").FillAsync(folder + "/nowhere");
+        await page.PressAsync("Preview");
+        await Expect(page.Modal().GetByRole(AriaRole.Alert).First).ToContainTextAsync("device 'second' says that node1 is off, but it runs");
+        await page.Field("directory *").FillAsync(folder);
+        await page.PressAsync("Preview");
+        await Expect(page.Locator("[data-output]")).ToContainTextAsync("node2: power is on");
+        var download = await page.RunAndWaitForDownloadAsync(() => page.GetByRole(AriaRole.Link, new() { Name = "Download" }).ClickAsync());
+        Assert.StartsWith("primitive second stonith:fence_mainstay_process", await File.ReadAllTextAsync((await download.PathAsync())!));
+        await page.ApplyAsync();
+        await page.VisitAsync("fencing");
+        await page.PressAsync("Test: second");
+        await Expect(page.Locator("[data-task=succeeded]")).ToContainTextAsync("node3: power is on");
+    }
+
+    [Fact]
+    public async Task A_token_is_made_and_shows_a_cluster_beside_this_one()
+    {
+        var page = await demo.SignInAsync();
+        await page.VisitAsync("access");
+        await page.Field("Name of the token *").FillAsync("fleet");
+        await page.PressAsync("Make a token");
+        var token = await page.Locator(".script pre").InnerTextAsync();
+        await Expect(page.GetByRole(AriaRole.Table, new() { Name = "Audit log" })).ToContainTextAsync("POST /api/v1/tokens fleet: read");
+
+        await page.VisitAsync("clusters");
+        await page.Field("Name *").FillAsync("twin");
+        await page.Field("Addresses of its nodes *").FillAsync(demo.AddressOf("node2").GetLeftPart(UriPartial.Authority));
+        await page.Field("Their fingerprints").FillAsync(await demo.FingerprintAsync("node2"));
+        await page.Field("Token *").FillAsync(token);
+        await page.PressAsync("Add");
+        await Expect(page.Locator("[data-cluster=twin]")).ToContainTextAsync("3 / 3 nodes online");
+        await demo.Api().SendAsync(HttpMethod.Delete, "/tokens/fleet");
+        await Expect(page.Locator("[data-cluster=twin]")).ToContainTextAsync("unreachable");
+        await page.PressAsync("Delete: twin");
+        await Expect(page.Locator("[data-cluster=twin]")).ToHaveCountAsync(0);
+    }
+
+    [Theory]
+    [InlineData("en-US", ColorScheme.Light, 1200, "Overview")]
+    [InlineData("zh-CN", ColorScheme.Dark, 360, "概览")]
+    public async Task Every_page_is_accessible_fits_its_window_and_needs_only_its_node(string locale, ColorScheme scheme, int width, string overview)
+    {
+        await demo.RunAsync("node attribute", "node1", "rack=<img src=x onerror=alert(1)>");
+        var page = await demo.OpenAsync(options: new() { Locale = locale, ColorScheme = scheme, ViewportSize = new() { Width = width, Height = 760 } });
+        var faults = new List<string>();
+        page.Console += (_, message) => faults.AddRange(message.Type == "error" ? [message.Text] : []);
+        page.Request += (_, request) => faults.AddRange(new Uri(request.Url).Authority == demo.AddressOf("node3").Authority ? [] : [request.Url]);
+        await page.SignInAsync();
+        await Expect(page.Locator("h1")).ToHaveTextAsync(overview);
+        (string Path, string Loaded)[] pages =
+        [
+            ("", ".chip"), ("nodes", "tbody"), ("resources", "tbody"), ("constraints", "tbody"), ("fencing", "tbody"), ("network", "tbody"),
+            ("properties", "tbody"), ("access", "td code"), ("alerts", "h1"), ("history", ".timeline"), ("simulator", "select"), ("wizards", ".panel"),
+            ("clusters", "[data-cluster]"),
+        ];
+        Assert.Equal(pages.Length, await page.Locator("nav a").CountAsync());
+        foreach (var (path, loaded) in pages)
+        {
+            await page.VisitAsync(path);
+            await Expect(page.Locator(loaded).First).ToBeVisibleAsync();
+            await page.CheckAsync();
+        }
+
+        await page.VisitAsync("resources");
+        await page.Locator("select").SelectOptionAsync("graph");
+        await Expect(page.Locator(".graph .order")).ToHaveCountAsync(1);
+        await page.CheckAsync();
+        await page.Locator(".graph a[href$=address]").ClickAsync();
+        await Expect(page.Locator(".why")).ToContainTextAsync("runs on node1");
+        await page.CheckAsync();
+        await page.ShootAsync("why-" + locale);
+        await page.VisitAsync("nodes");
+        await page.GetByRole(AriaRole.Link, new() { Name = "node1" }).ClickAsync();
+        await Expect(page.Locator("main")).ToContainTextAsync("<img src=x");
+        await page.CheckAsync();
+        Assert.Empty(faults);
+
+        await page.Locator("[data-switch-theme]").ClickAsync();
+        await Expect(page.Locator("html")).ToHaveAttributeAsync("data-theme", scheme == ColorScheme.Dark ? "light" : "dark");
+        await page.UntilLiveAsync();
+        await page.Locator("[data-language]").ClickAsync();
+        await Expect(page.Locator("html")).ToHaveAttributeAsync("lang", locale == "en-US" ? "zh" : "en");
+    }
+}

@@ -1,0 +1,62 @@
+using Deque.AxeCore.Commons;
+using Deque.AxeCore.Playwright;
+
+namespace Mainstay.Browser.Tests;
+
+/// <summary>What a person does, by the names that a screen reader would say.</summary>
+internal static class PageSteps
+{
+    public static async Task<IPage> SignInAsync(this IPage page)
+    {
+        await page.Locator("#token").PressAsync("Enter");
+        await page.UntilLiveAsync();
+        return page;
+    }
+
+    public static Task UntilLiveAsync(this IPage page) => Expect(page.Locator("[data-live]")).ToBeVisibleAsync();
+
+    public static async Task VisitAsync(this IPage page, string path)
+    {
+        await page.Locator($"nav a[href='{path}']").ClickAsync();
+        await Expect(page.Locator($"nav a[href='{path}']")).ToHaveAttributeAsync("aria-current", "page");
+    }
+
+    public static ILocator Button(this IPage page, string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
+
+    public static Task PressAsync(this IPage page, string button) => page.Button(button).Last.ClickAsync();
+
+    public static ILocator Modal(this IPage page) => page.GetByRole(AriaRole.Dialog);
+
+    public static ILocator Field(this IPage page, string label) => page.GetByLabel(label, new() { Exact = true }).Last;
+
+    /// <summary>Applies what is previewed, and closes the dialog.</summary>
+    public static async Task ApplyAsync(this IPage page)
+    {
+        await page.PressAsync("Apply");
+        await Expect(page.Modal().Locator("[data-task=succeeded]")).ToBeVisibleAsync();
+        await page.CloseDialogAsync();
+    }
+
+    public static async Task CloseDialogAsync(this IPage page)
+    {
+        await page.PressAsync("Close");
+        await Expect(page.Modal()).ToHaveCountAsync(0);
+    }
+
+    /// <summary>WCAG 2.2 AA as far as axe can tell, and nothing wider than the window.</summary>
+    public static async Task CheckAsync(this IPage page)
+    {
+        await page.EvaluateAsync("Promise.allSettled(document.getAnimations().map(one => one.finished))");
+        var result = await page.RunAxe(new AxeRunOptions { RunOnly = new() { Type = "tag", Values = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"] } });
+        Assert.True(result.Violations.Length == 0, string.Join('\n', result.Violations.Select(one => $"{page.Url}: {one.Help}: {one.Nodes[0].Html}")));
+        Assert.NotEmpty(result.Passes);
+        Assert.True(await page.EvaluateAsync<bool>("document.documentElement.scrollWidth <= innerWidth"), $"{page.Url} is wider than the window");
+    }
+
+    /// <summary>The pictures of the README, where MAINSTAY_SCREENSHOTS names a folder.</summary>
+    public static async Task ShootAsync(this IPage page, string name)
+    {
+        if (Environment.GetEnvironmentVariable("MAINSTAY_SCREENSHOTS") is not { } folder) return;
+        await page.ScreenshotAsync(new() { Path = Path.Combine(folder, name + ".png"), Animations = ScreenshotAnimations.Disabled });
+    }
+}

@@ -1,0 +1,119 @@
+using Mainstay.Web.Forms;
+
+namespace Mainstay.Web.Tests;
+
+/// <summary>What the forms ask for is given to the real commands.</summary>
+public sealed class FormTests : IDisposable
+{
+    private const string Disk = "device=/dev/sdx|directory=/srv/my data";
+    private static readonly Words s_words = new("en");
+    private readonly FileCluster _cluster = new();
+
+    public void Dispose() => _cluster.Dispose();
+
+    [Theory]
+    [InlineData("web", "address=192.0.2.10/24|server=nginx", "www-address www-server")]
+    [InlineData("web", "address=192.0.2.10|configfile=/etc/x.conf", "www-address www-server")]
+    [InlineData("filesystem", Disk, "data")]
+    [InlineData("nfs", Disk + "|address=192.0.2.10/24|clientspec=192.0.2.0/24", "nfs-disk nfs-server nfs-export nfs-address")]
+    [InlineData("database", "address=192.0.2.10/24", "db-server")]
+    [InlineData("fencing", "id=bmc|targets=n1|parameter:ip=192.0.2.1|parameter:password=a b", "bmc")]
+    [InlineData("fencing", "id=pdu|kind=fence_apc_snmp|targets=n1:3 n2|parameter:ip=192.0.2.1", "pdu")]
+    public async Task A_wizard_and_its_file_make_the_same(string wizard, string answers, string started)
+    {
+        SkipWithoutAgents();
+        var state = await _cluster.Client.GetAsync<ClusterView>("/state");
+        var services = new ServiceForms(s_words, state);
+        ChangeForm[] forms = [services.WebServer(), services.FileSystem(), services.Nfs(), services.Database(), new FencingForms(s_words, state).Device()];
+        var preview = await ApplyAsync(forms.First(form => form.FileName == wizard + ".crm"), answers);
+        Assert.Equal(started.Split(' '), preview.Moves.Where(move => move.Action == "start").Select(move => move.Subject).Distinct());
+
+        using var other = new FileCluster();
+        other.Apply(preview.File!);
+        Assert.Equal(_cluster.Text, other.Text);
+        Assert.Equal("No change\n", other.Apply(preview.File!));
+    }
+
+    [Fact]
+    public async Task The_parameters_that_a_kind_of_device_asks_for_are_its_agents()
+    {
+        SkipWithoutAgents();
+        var form = new FencingForms(s_words, new ClusterView()).Device();
+        foreach (var kind in form.Fields(new FormValues(form.Initial)).First(field => field.Name == "kind").Choices!.SkipLast(1))
+        {
+            var values = new FormValues(form.Initial) { ["kind"] = kind };
+            var known = (await _cluster.Client.GetAsync<AgentView>("/agents/" + form.Agent!(values))).Parameters.Select(one => FormValues.Parameter + one.Name);
+            Assert.Empty(form.Fields(values).Select(field => field.Name).Except(["id", "kind", "targets", .. known]));
+        }
+    }
+
+    [Theory]
+    [InlineData("type=location|rsc=g|node=n1|score=-5", "score=7", "location c g 7: n1")]
+    [InlineData("type=rule|rsc=g|expression=#uname eq n1 or x gt integer 1", "score=7", "rule 7: #uname eq n1 or")]
+    [InlineData("type=rule|rsc=g|expression=date gt 2030-01-01", "expression=rack eq \"a b\"", "rule rack eq \"a b\"")]
+    [InlineData("type=colocation|rsc=g|with-rsc=power", "score=-INFINITY", "colocation c -inf: g power")]
+    [InlineData("type=order|first=power|then=g|kind=Optional", "then-action=stop|symmetrical=false", "order c Optional: power:start g:stop symmetrical=false")]
+    [InlineData("type=rsc_ticket|rsc=g|ticket=site", "loss-policy=fence", "rsc_ticket c site: g loss-policy=fence")]
+    public async Task A_constraint_is_made_opened_without_a_change_and_edited(string made, string edited, string expected)
+    {
+        var forms = new ConstraintForms(s_words, await _cluster.Client.GetAsync<ClusterView>("/state"));
+        await ApplyAsync(forms.Create(), "id=c|" + made);
+        var form = forms.Edit((await _cluster.Client.GetAsync<ConfigurationView>("/configuration")).Objects.First(one => one.Id == "c"));
+        Assert.Equal("", (await ApplyAsync(form, "")).Difference);
+        await ApplyAsync(form, edited);
+        Assert.Contains(expected, _cluster.Text);
+    }
+
+    [Theory]
+    [InlineData("location c g resource-discovery=never 5: n1")]
+    [InlineData("location c /^a/ 5: n1")]
+    [InlineData("location c g rule 5: rack eq r{other}")]
+    [InlineData("order c Mandatory: power a b")]
+    [InlineData("colocation c inf: g power node-attribute=rack")]
+    public async Task A_constraint_with_more_than_the_fields_is_edited_as_text(string definition)
+    {
+        _cluster.Apply(definition);
+        var constraint = (await _cluster.Client.GetAsync<ConfigurationView>("/configuration")).Objects.First(one => one.Id == "c");
+        var form = new ConstraintForms(s_words, new ClusterView()).Edit(constraint);
+        Assert.Equal("", (await ApplyAsync(form, "")).Difference);
+    }
+
+    [Fact]
+    public async Task The_other_forms_make_what_they_say()
+    {
+        var state = await _cluster.Client.GetAsync<ClusterView>("/state");
+        var (settings, resources) = (new SettingForms(s_words, state), new ResourceForms(s_words, state));
+        var option = (await _cluster.Client.GetAsync<OptionsView>("/options")).OperationDefaults.First(one => one.Name == "timeout");
+        (ChangeForm Form, string Answers, string Expected)[] cases =
+        [
+            (settings.Option("resource op defaults update", option), "value=45s", "timeout=45s"),
+            (settings.Alert(), "id=snmp|path=/bin/true|value=host|options=a=1\nb=2 3", "b=\"2 3\""),
+            (settings.Recipient("snmp"), "value=other", "other"),
+            (settings.Permission(["r"]), "role=new|what=/cib/status", "role new"),
+            (settings.Permission(["new"]), "role=new|right=write|what=g", "write ref:g"),
+            (settings.Holder(["r"], []), "kind=group|id=ops|role=r", "acl_group ops"),
+            (new FencingForms(s_words, state).Level(), "node=n1|devices=power", "n1: power"),
+            (new HostForms(s_words, state).Attributes(state.Nodes[1]), "capacity=cpu=4", "cpu=4"),
+            (resources.Create(), "id=c|agent=ocf:mainstay:Dummy|group=g", "group g a b c"),
+            (resources.Create(), "id=d|agent=ocf:mainstay:Dummy|kind=clone|parameter:fake=x", "clone d-clone d"),
+            (resources.Ban(state.Resources[1]), "lifetime=PT30M", "cli-ban-g-on-n2"),
+        ];
+        foreach (var (form, answers, expected) in cases)
+        {
+            await ApplyAsync(form, answers);
+            Assert.Contains(expected, _cluster.Text);
+        }
+    }
+
+    private static void SkipWithoutAgents() => Assert.SkipUnless(
+        File.Exists("/usr/lib/ocf/resource.d/heartbeat/pgsql") && File.Exists("/usr/sbin/fence_ipmilan"), "install resource-agents and fence-agents");
+
+    private async Task<ChangePreview> ApplyAsync(ChangeForm form, string answers)
+    {
+        var values = new FormValues(form.Initial);
+        foreach (var pair in answers.Split('|', StringSplitOptions.RemoveEmptyEntries).Select(answer => answer.Split('=', 2))) values[pair[0]] = pair[1];
+        var preview = await _cluster.Client.PreviewAsync(form.Change(values));
+        Assert.Equal(TaskStates.Succeeded, (await _cluster.Client.RunAsync(form.Change(values) with { Version = preview.Version })).State);
+        return preview;
+    }
+}
