@@ -35,7 +35,7 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
         -p:PublishReadyToRun=true -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false \
         -p:RestoreLockedMode=false
     (cd "$tree/out/web" && rm -f createdump libclrgc*.so libcoreclrtraceptprovider.so libmscord*.so Microsoft.VisualBasic*.dll \
-        Microsoft.AspNetCore.{Identity,Server.IIS,Server.HttpSys,Mvc}*.dll Microsoft.Extensions.Identity.*.dll Microsoft.CSharp.dll \
+        Microsoft.AspNetCore.{Identity,Server.IIS,Server.HttpSys,Mvc}*.dll Microsoft.Extensions.Identity.*.dll \
         System.{Data,Transactions,Net.Mail,Net.HttpListener,Private.DataContract,Threading.Tasks.Dataflow}*.dll)
     mv "$tree/begun" "$tree/built"
 fi

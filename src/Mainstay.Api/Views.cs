@@ -28,7 +28,7 @@ public sealed record ClusterView
     public IReadOnlyList<ApiReport> Problems { get; set; } = [];
 
     /// <summary>The nodes.</summary>
-    public IReadOnlyList<NodeView> Nodes { get; set; } = [];
+    public IReadOnlyList<MemberView> Nodes { get; set; } = [];
 
     /// <summary>The resources, each container before its members. The instances of a clone are one entry.</summary>
     public IReadOnlyList<ResourceView> Resources { get; set; } = [];
@@ -38,7 +38,7 @@ public sealed record ClusterView
 }
 
 /// <summary>A node; its state is <c>online</c>, <c>pending</c>, <c>offline</c>, <c>unclean</c> or <c>unknown</c>.</summary>
-public sealed record NodeView(
+public sealed record MemberView(
     string Name, string State, bool IsStandby, bool IsInMaintenance, bool IsCoordinator, int Resources,
     IReadOnlyDictionary<string, string> Attributes);
 

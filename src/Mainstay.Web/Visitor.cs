@@ -40,7 +40,7 @@ public sealed class Visitor(LiveFeeds feeds, DialogService dialogs) : IDisposabl
     public Task OpenAsync<T>(string title, params (string Name, object? Value)[] parameters)
         where T : Microsoft.AspNetCore.Components.ComponentBase => dialogs.OpenAsync<T>(
             title, parameters.ToDictionary(one => one.Name, one => one.Value, StringComparer.Ordinal),
-            new DialogOptions { Width = "min(56rem, 100vw)", CloseAriaLabel = Words.T("Close") });
+            new DialogOptions { Width = "min(56rem, 100vw)", AutoFocusFirstElement = false, CloseAriaLabel = Words.T("Close") });
 
     public void Dispose()
     {

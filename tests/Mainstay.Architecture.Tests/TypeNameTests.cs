@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -27,6 +28,7 @@ public sealed class TypeNameTests
             from name in tree.GetRoot().DescendantNodes().OfType<SimpleNameSyntax>()
             where name.Ancestors().OfType<BaseTypeDeclarationSyntax>().LastOrDefault()?.Identifier.Text != name.Identifier.Text
             select name.Identifier.Text).ToHashSet();
+        mentioned.UnionWith(SourceTree.Components.SelectMany(SourceTree.Lines).SelectMany(line => Regex.Split(line, @"\W+")));
 
         ProductCode.AssertNone(
             from type in Types

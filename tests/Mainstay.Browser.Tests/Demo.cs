@@ -10,7 +10,7 @@ public sealed class DemoCollection : ICollectionFixture<Demo>;
 /// <summary><c>./mainstay demo --interactive</c> and a Chromium, for all tests in turn. Each begins with <see cref="ResetAsync"/>.</summary>
 public sealed class Demo : IAsyncLifetime
 {
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
     private static readonly string s_program =
         Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") is { } folder ? Path.Combine(folder, "mainstay") : Path.Combine(Repository.Root, "mainstay");
 
@@ -31,7 +31,7 @@ public sealed class Demo : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _demo = Process.Start(new ProcessStartInfo(s_program, ["demo", "--interactive", "--directory", _folder.FullName]) { RedirectStandardInput = true, RedirectStandardOutput = true })!;
+        _demo = Process.Start(new ProcessStartInfo(s_program, ["demo", "--interactive", "--directory", _folder.FullName]) { UseShellExecute = false, RedirectStandardInput = true, RedirectStandardOutput = true })!;
         for (var told = ""; !told.Contains("Your turn");)
         {
             var line = await _demo.StandardOutput.ReadLineAsync() ?? throw new InvalidOperationException("the demo has ended:\n" + told);
@@ -104,7 +104,7 @@ public sealed class Demo : IAsyncLifetime
 
     public static async Task<(int Code, string Output)> ToolAsync(string[] words, params (string Name, string Value)[] variables)
     {
-        var start = new ProcessStartInfo(s_program, words) { RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(s_program, words) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var (name, value) in variables) start.Environment[name] = value;
         using var tool = Process.Start(start)!;
         var output = string.Concat(await Task.WhenAll(tool.StandardOutput.ReadToEndAsync(), tool.StandardError.ReadToEndAsync()));

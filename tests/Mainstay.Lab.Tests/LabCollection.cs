@@ -1,5 +1,5 @@
 namespace Mainstay.Lab.Tests;
 
-/// <summary>Labs run one after another: they measure real timers, and two cores are few.</summary>
+/// <summary>Labs that run alone: they are busy and measure real timers, and two cores are few.</summary>
 [CollectionDefinition("lab", DisableParallelization = true)]
 public sealed class LabCollection;

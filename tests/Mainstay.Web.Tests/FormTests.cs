@@ -91,7 +91,7 @@ public sealed class FormTests : IDisposable
             (settings.Recipient("snmp"), "value=other", "other"),
             (settings.Permission(["r"]), "role=new|what=/cib/status", "role new"),
             (settings.Permission(["new"]), "role=new|right=write|what=g", "write ref:g"),
-            (settings.Holder(["r"], []), "kind=group|id=ops|role=r", "acl_group ops"),
+            (settings.Holder(["r"], []), "kind=group|id=ops|role=r", "<acl_group id=\"ops\""),
             (new FencingForms(s_words, state).Level(), "node=n1|devices=power", "n1: power"),
             (new HostForms(s_words, state).Attributes(state.Nodes[1]), "capacity=cpu=4", "cpu=4"),
             (resources.Create(), "id=c|agent=ocf:mainstay:Dummy|group=g", "group g a b c"),

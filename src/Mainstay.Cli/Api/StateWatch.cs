@@ -16,6 +16,7 @@ internal sealed class StateWatch(ApiSession session, ToolContext process)
     private static readonly TimeSpan s_refresh = TimeSpan.FromSeconds(15);
     private readonly Channel<bool> _stale = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly ManagerClient _client = new(LocalManager.SocketPath(session.Context), session.Context.Environment("CIB_user"));
     private readonly Lock _gate = new();
 
     /// <summary>Runs.</summary>
@@ -36,9 +37,13 @@ internal sealed class StateWatch(ApiSession session, ToolContext process)
 
             // In a storm the manager's time belongs to the recovery: at most half of it is spent on telling.
             var spent = session.Context.Clock.GetElapsedTime(begun);
-            using var idle = new CancellationTokenSource(s_refresh);
-            Task.WaitAny(
-                Task.WhenAll(Task.Delay(spent > s_pauseMin ? spent : s_pauseMin), _stale.Reader.WaitToReadAsync(idle.Token).AsTask()), end);
+            using var limit = new CancellationTokenSource(s_refresh);
+            var change = _stale.Reader.WaitToReadAsync(limit.Token).AsTask();
+
+            // That the cluster has come to rest is no event.
+            Task next = view.IsBusy ? Task.WhenAny(change, _client.WaitIdleAsync(s_refresh, limit.Token)) : change;
+            Task.WaitAny(Task.WhenAll(Task.Delay(spent > s_pauseMin ? spent : s_pauseMin), next), end);
+            limit.Cancel();
         }
 
         return end;
@@ -46,18 +51,17 @@ internal sealed class StateWatch(ApiSession session, ToolContext process)
 
     private async Task ListenAsync()
     {
-        var client = new ManagerClient(LocalManager.SocketPath(session.Context), session.Context.Environment("CIB_user"));
         for (var was = ""; ; await Task.Delay(s_retry))
         {
             try
             {
-                await client.GetStatusAsync();
+                await _client.GetStatusAsync();
                 was = "";
 
                 // The subscription has no answer until the first event: what comes between this and it is seen by the second look.
                 _stale.Writer.TryWrite(item: true);
                 _ = Task.Delay(s_retry).ContinueWith(_ => _stale.Writer.TryWrite(item: true), TaskScheduler.Default);
-                await foreach (var one in client.EventsAsync())
+                await foreach (var one in _client.EventsAsync())
                 {
                     Tell("event", new EventView(one.Time, one.Kind, "info", one.Text, one.Node, one.Subject));
                     _stale.Writer.TryWrite(item: true);

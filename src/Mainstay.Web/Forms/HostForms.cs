@@ -47,7 +47,7 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
             ]))
         .With(("algorithm", "ffsplit"));
 
-    public ChangeForm Attributes(NodeView node) => new(
+    public ChangeForm Attributes(MemberView node) => new(
         $"{T("Attributes")}: {node.Name}",
         _ => [PairLines("attributes", T("Attributes")), PairLines("capacity", T("Capacity"))],
         values => ChangeForm.Steps(new[]
@@ -58,9 +58,9 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
 
     public ChangeForm Confirm(string node) =>
         ChangeForm.Of($"{T("Confirm that it is off")}: {node}", ChangeStep.Of("stonith confirm", node).With("yes")) with
-    {
-        Warning = T("If the node still runs, its resources will run twice, and data can be corrupted."),
-    };
+        {
+            Warning = T("If the node still runs, its resources will run twice, and data can be corrupted."),
+        };
 
     private static IEnumerable<string> Addressed(string[] node) => node.Skip(1).Select(address => "addr=" + address).Prepend(node[0]);
 

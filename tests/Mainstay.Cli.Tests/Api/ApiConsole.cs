@@ -92,7 +92,7 @@ internal sealed class ApiConsole : IDisposable
     public void Play(string script)
     {
         const string Recorder = "for n in pcs crm cibadmin; do eval \"$n() { printf '%s\\\\1' $n \\\"\\$@\\\"; cat; printf '\\\\2'; }\"; done\n";
-        using var shell = Process.Start(new ProcessStartInfo("sh", ["-ec", Recorder + script]) { RedirectStandardInput = true, RedirectStandardOutput = true })!;
+        using var shell = Process.Start(new ProcessStartInfo("sh", ["-ec", Recorder + script]) { UseShellExecute = false, RedirectStandardInput = true, RedirectStandardOutput = true })!;
         shell.StandardInput.Close();
         foreach (var parts in shell.StandardOutput.ReadToEnd().Split('\u0002', StringSplitOptions.RemoveEmptyEntries).Select(call => call.Split('\u0001')))
         {

@@ -21,7 +21,7 @@ public sealed class PreviewTests : IDisposable
     [InlineData("resource restart b", "restart b n2")]
     [InlineData("resource delete b", "stop b n2")]
     [InlineData("stonith fence n2", "fence n2, move a n2, move b n2")]
-    [InlineData("cluster stop n2", "shutdown n2, move a n2, move b n2")]
+    [InlineData("cluster stop n2", "move a n2, move b n2")]
     [InlineData("resource create c Dummy", "start c")]
     [InlineData("=location home g -inf: n2", "move a n2, move b n2")]
     [InlineData("property set batch-limit=3", "")]

@@ -4,7 +4,7 @@ using Mainstay.Testing;
 namespace Mainstay.Lab.Tests.Hosts;
 
 /// <summary>Clusters that are run from one place, on hosts that have the package.</summary>
-/// <remarks>They judge no timer, so they run beside another class.</remarks>
+[LabLoad(isBusy: true)]
 public sealed class HostScriptTests
 {
     [Theory(SkipTestWithoutData = true)]

@@ -4,7 +4,7 @@ namespace Mainstay.Lab.Tests.Ring;
 
 /// <summary>A mixed ring on knet with crypto whose nodes are ended by <c>corosync-cfgtool</c>, each kind asked by itself and by the
 /// other.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class ControlInteropTests
 {
     private const int TokenMs = 1000;

@@ -7,7 +7,7 @@ namespace Mainstay.Lab.Tests.Ring;
 /// One Mainstay node (n3) in a ring with two real Corosync nodes (n1, n2): what
 /// <see cref="Matrix.InteropMatrixTests"/> has not.
 /// </summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class CorosyncInteropTests
 {
     private const int TokenMs = 1000;

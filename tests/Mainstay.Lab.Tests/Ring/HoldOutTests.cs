@@ -4,7 +4,7 @@ using Mainstay.Lab.Tests.Harness;
 namespace Mainstay.Lab.Tests.Ring;
 
 /// <summary>A member that is neither alive nor dead, in a ring of Mainstay nodes.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class HoldOutTests
 {
     private const int TokenMs = 1000;

@@ -7,7 +7,7 @@ namespace Mainstay.Lab.Tests.Ring;
 /// Mainstay and real Corosync in one ring over knet: a change of keys or compression. The faults are in
 /// <see cref="Matrix.InteropMatrixTests"/>.
 /// </summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class KnetInteropTests
 {
     private const int TokenMs = 1000;

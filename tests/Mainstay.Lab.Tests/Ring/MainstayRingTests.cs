@@ -3,7 +3,7 @@ using Mainstay.Lab.Tests.Harness;
 namespace Mainstay.Lab.Tests.Ring;
 
 /// <summary>Three Mainstay nodes alone, on hosts of their own.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class MainstayRingTests
 {
     private const int TokenMs = 1000;

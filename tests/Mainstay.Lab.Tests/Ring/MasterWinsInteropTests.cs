@@ -7,7 +7,7 @@ namespace Mainstay.Lab.Tests.Ring;
 /// A quorum device whose vote alone is enough (<c>master_wins</c>, spec/quorum.md section 5), beside a Corosync node through the reference's
 /// library and beside a Mainstay node through ours: both kinds show it and decide alike.
 /// </summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class MasterWinsInteropTests
 {
     private const int TokenMs = 1000;

@@ -5,7 +5,7 @@ using Mainstay.Lab.Tests.Ring.Matrix;
 namespace Mainstay.Lab.Tests.Ring;
 
 /// <summary>Rings beside Corosync whose nodes do not fit together, and strangers on their network.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed partial class MismatchInteropTests
 {
     private const int TokenMs = 1000;

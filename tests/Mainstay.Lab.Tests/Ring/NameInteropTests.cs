@@ -4,7 +4,7 @@ namespace Mainstay.Lab.Tests.Ring;
 
 /// <summary>A mixed knet ring of two links whose nodes are named, not numbered, in <c>corosync.conf</c>, while a name gets another
 /// address.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed partial class NameInteropTests
 {
     private const int TokenMs = 1000;

@@ -8,7 +8,7 @@ namespace Mainstay.Lab.Tests.Ring;
 /// for the other one, and counts as a Corosync node in its place would. (The device's daemon talks to its own node through libraries of
 /// Corosync, so it cannot run on a Mainstay node.)
 /// </summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed partial class QuorumDeviceInteropTests
 {
     private const int TokenMs = 1000;

@@ -4,7 +4,7 @@ namespace Mainstay.Lab.Tests.Ring;
 
 /// <summary>Mixed knet rings whose configuration changes while they run: nodes and links come and go, and what makes no sense is
 /// refused.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed partial class ReloadInteropTests
 {
     private const int TokenMs = 1000;

@@ -84,11 +84,11 @@ internal static class ClusterViews
             Problems = problems,
             Nodes = view.Nodes.Count > 0 ? view.Nodes
                 : [.. (conf?.NodeNames ?? []).Select(node =>
-                    new NodeView(node, "unknown", false, false, false, 0, new Dictionary<string, string>(StringComparer.Ordinal)))],
+                    new MemberView(node, "unknown", false, false, false, 0, new Dictionary<string, string>(StringComparer.Ordinal)))],
         };
     }
 
-    private static NodeView Node(ClusterNode node) => new(
+    private static MemberView Node(ClusterNode node) => new(
         node.Name,
         node switch { { Unclean: true } => "unclean", { Pending: true } => "pending", { Online: true } => "online", _ => "offline" },
         node.Standby,

@@ -34,6 +34,15 @@ document.addEventListener('click', async event => {
     }
 });
 
+// The focus stays in an open dialog, also when its button goes. The components would set it half a second late, into somebody's typing.
+new MutationObserver(() => {
+    const dialog = document.querySelector('.rz-dialog');
+    if (!dialog || dialog.contains(document.activeElement)) return;
+    const controls = [...dialog.querySelectorAll('.rz-dialog-content :is(input, select, textarea, [tabindex])'), dialog.querySelector('button')];
+    const first = controls.find(control => control?.checkVisibility() && !control.matches(':disabled'));
+    if (first instanceof HTMLElement) first.focus();
+}).observe(document.body, { childList: true, subtree: true });
+
 /** @type {any} */
 const blazor = Reflect.get(window, 'Blazor');
 let isReconnecting = false;
