@@ -123,6 +123,20 @@ public sealed class ComponentTests : BunitContext
     }
 
     [Fact]
+    public async Task The_simulator_plans_a_failure_together_with_new_definitions()
+    {
+        await BeginAsync();
+        var (page, before) = (Render<SimulatorPage>(), _cluster.Text);
+        await Input(page, "What *").InputAsync("n2");
+        await page.Find("form").SubmitAsync();
+        Assert.Matches(@"move\s*a\s*n2 → n1", page.Find("tbody").TextContent);
+        await page.Find("textarea").ChangeAsync("location never g -inf: n1");
+        await Button(page, "Simulate").ClickAsync();
+        Assert.Contains("a would not run", page.Find("[data-code=would-not-run]").TextContent);
+        Assert.Equal(before, _cluster.Text);
+    }
+
+    [Fact]
     public async Task Problems_are_told_in_chinese_by_their_codes()
     {
         await BeginAsync(state => state with { Problems = [ApiReport.Warning("node-offline", "n2 is offline.", ("node", "n2")), ApiReport.Error("not-found", "as it is")] });

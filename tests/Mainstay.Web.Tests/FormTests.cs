@@ -105,13 +105,34 @@ public sealed class FormTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task The_forms_for_hosts_are_commands_that_the_api_takes()
+    {
+        var forms = new HostForms(s_words, new ClusterView());
+        (ChangeForm Form, string Answers, string Commands)[] cases =
+        [
+            (forms.Setup(), "id=c|nodes=n1 10.0.0.1 10.1.0.1\r\nn2|password=p w",
+                "pcs host auth n1 addr=10.0.0.1 n2 -u hacluster -p 'p w'\npcs cluster setup c n1 addr=10.0.0.1 addr=10.1.0.1 n2 --start --wait --enable\n"),
+            (forms.AddNode(), "id=n3|addresses=10.0.0.3", "pcs cluster node add n3 addr=10.0.0.3 --start --wait --enable\n"),
+            (forms.QuorumDevice(), "host=q", "pcs quorum device add model net host=q algorithm=ffsplit\n"),
+            (forms.Confirm("n1"), "", "pcs stonith confirm n1 --yes\n"),
+        ];
+        foreach (var (form, answers, commands) in cases) Assert.Equal(commands, (await _cluster.Client.PreviewAsync(form.Change(Filled(form, answers)))).Pcs);
+    }
+
+    private static FormValues Filled(ChangeForm form, string answers)
+    {
+        var values = new FormValues(form.Initial);
+        foreach (var pair in answers.Split('|', StringSplitOptions.RemoveEmptyEntries).Select(answer => answer.Split('=', 2))) values[pair[0]] = pair[1];
+        return values;
+    }
+
     private static void SkipWithoutAgents() => Assert.SkipUnless(
         File.Exists("/usr/lib/ocf/resource.d/heartbeat/pgsql") && File.Exists("/usr/sbin/fence_ipmilan"), "install resource-agents and fence-agents");
 
     private async Task<ChangePreview> ApplyAsync(ChangeForm form, string answers)
     {
-        var values = new FormValues(form.Initial);
-        foreach (var pair in answers.Split('|', StringSplitOptions.RemoveEmptyEntries).Select(answer => answer.Split('=', 2))) values[pair[0]] = pair[1];
+        var values = Filled(form, answers);
         var preview = await _cluster.Client.PreviewAsync(form.Change(values));
         Assert.Equal(TaskStates.Succeeded, (await _cluster.Client.RunAsync(form.Change(values) with { Version = preview.Version })).State);
         return preview;

@@ -64,6 +64,9 @@ internal sealed class ApiSession
     public bool IsUnderAcls => _user is not null
         && (Stored is { } stored ? CibAcl.IsActive(stored, new CibDateTime(Now / 1000, 0)) : new LocalHost(Paths).HasCib);
 
+    /// <summary>The same without the user's limits.</summary>
+    public ApiSession Unlimited => _user is null ? this : new(Context, _toolbox, HostPermissions.Superuser, Scopes);
+
     /// <summary>The part of a CIB's version that only changes of the configuration move.</summary>
     public static string VersionOf(XElement root) =>
         $"{root.Attribute("admin_epoch")?.Value ?? "0"}.{root.Attribute("epoch")?.Value ?? "0"}";

@@ -47,6 +47,7 @@ public sealed class PreviewTests : IDisposable
     [InlineData("=location home g 50: n3\nprimitive a Dummy params state=/run/y")]
     [InlineData("=primitive c Dummy op monitor interval=10s\ngroup g a b c")]
     [InlineData("=clone many g")]
+    [InlineData("=group g a")]
     public void The_commands_to_copy_make_the_same_configuration(string change)
     {
         var preview = _api.Preview(Change(change));

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Api.Changes;
@@ -33,6 +34,15 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request, Actio
         }
 
         Tell();
+    }
+
+    // Not read again: that could be the version of somebody else's change, which the caller's next one would then overwrite.
+    private static string VersionAfter(XDocument before, XDocument after)
+    {
+        var next = new XElement("cib", before.Root!.Attributes());
+        var isChanged = !XNode.DeepEquals(CibTree.Configuration(before), CibTree.Configuration(after));
+        if (isChanged) next.SetAttributeValue("epoch", ((long?)next.Attribute("epoch") ?? 0) + 1);
+        return ApiSession.VersionOf(next);
     }
 
     private void Check()
@@ -97,8 +107,8 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request, Actio
         // From the write on, a signal must not end the process before the change is taken back.
         var signal = request.TakeBackAfter is null ? CancellationToken.None : process.Cancellation;
         session.Source.Write(before, draft.Cib);
+        _task.Version = VersionAfter(before, draft.Cib);
         Tell();
-        _task.Version = ApiSession.VersionOf(session.Source.ReadForPlanning().PackedRoot);
         if (!_script.IsOneEdit) Done("the edit");
         if (request.TakeBackAfter is { } seconds) Try(before, draft.Cib, seconds, process.In, signal);
         else if (steps.Where(step => step.Options.ContainsKey("wait")).ToList() is [var waiting, ..])
@@ -111,13 +121,14 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request, Actio
     {
         (_task.State, _task.Deadline) = (TaskStates.OnTrial, session.Now + (seconds * 1000L));
         Tell();
-        var trial = new ChangeTrial(session, before, after);
-        if (trial.AwaitVerdict(input, _task.Deadline.Value, signal) is not { } cause) return;
+        if (new ChangeTrial(session, before, after).AwaitVerdict(input, _task.Deadline.Value, signal) is not { } cause) return;
         _script.Reports.Add(cause);
         _task.State = TaskStates.Running;
         Tell();
-        trial.TakeBack();
-        (_task.State, _task.Version) = (TaskStates.TakenBack, ApiSession.VersionOf(session.Source.ReadForPlanning().PackedRoot));
+
+        // The edit may have taken its maker's rights away.
+        new ChangeTrial(session.Unlimited, before, after).TakeBack();
+        (_task.State, _task.Version) = (TaskStates.TakenBack, null);
     }
 
     private void Done(string what) => _script.Reports.Add(ApiReport.Error("step-done", $"{what} is done") with { Severity = "info" });

@@ -51,9 +51,11 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
             _ = Undone(applied, session.Source.Read());
             Write(present => Stopped(present, made));
             applied = Stopped(after, made);
-            if (!LocalManager.Ask(session.Context, (client, token) => client.WaitIdleAsync(s_stopLimit, token)).Idle)
+            _ = LocalManager.Ask(session.Context, (client, token) => client.WaitIdleAsync(s_stopLimit, token));
+            var active = ClusterViews.At(session, moment: null).Resources.Where(one => one.Nodes.Count > 0);
+            if (active.FirstOrDefault(one => made.Contains(one.Id)) is { } left)
             {
-                throw new ApiException("take-back-failed", $"{string.Join(", ", made)} did not stop: the change is still there");
+                throw new ApiException("take-back-failed", $"{left.Id} did not stop: the change is still there, with it disabled");
             }
         }
 

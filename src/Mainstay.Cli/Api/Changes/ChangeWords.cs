@@ -64,12 +64,7 @@ internal static class ChangeWords
         var changes = new ObjectChanges(before, after);
         var altered = changes.Altered.Select(one => CibTree.IsResource(one) ? CibTree.Outermost(one) : one).Distinct().ToList();
         var added = changes.Added.Where(one => !one.AncestorsAndSelf().Any(altered.Contains)).ToList();
-        if (added.Descendants().Any(one => CibTree.IsResource(one) && changes.Old(one) is not null)
-            || altered.Descendants().Any(one => CibTree.IsResource(one) && changes.Old(one) is { } old
-            && CibTree.Outermost(old).Id() != CibTree.Outermost(one).Id())
-            || altered.Exists(one => changes.Old(one) is not { } old || CibTree.Parent(old) is not null
-                || old.Descendants().Where(CibTree.IsResource).Select(CibTree.Id)
-                .Except(one.Descendants().Select(CibTree.Id), StringComparer.Ordinal).Any()))
+        if (added.Where(one => CibTree.Parent(one) is null).Concat(altered).Any(one => IsRegrouped(changes, one)))
         {
             // Resources change their containers: only the whole can be replaced in one valid step.
             return $"cibadmin --replace --scope configuration --xml-text {Xml(CibTree.Configuration(after))}\n";
@@ -81,6 +76,13 @@ internal static class ChangeWords
         var made = added.Count == 0 ? [] : Statements(session, after).Except(Statements(session, rest), StringComparer.Ordinal);
         var replaced = altered.ToLookup(CibTree.IsResource, one => $"cibadmin --replace --xml-text {Xml(one)}");
         return string.Concat(replaced[true].Concat(made).Concat(replaced[false]).Select(line => line + "\n"));
+    }
+
+    private static bool IsRegrouped(ObjectChanges changes, XElement one)
+    {
+        var (old, resources) = (changes.Old(one), one.DescendantsAndSelf().Where(CibTree.IsResource).ToList());
+        return resources.Exists(resource => changes.Old(resource) is { } was && CibTree.Outermost(was) != old)
+            || (old?.Descendants() ?? []).Where(CibTree.IsResource).Any(was => !resources.Exists(resource => resource.Id() == was.Id()));
     }
 
     private static string[] Statements(ApiSession session, XDocument cib) =>
@@ -108,5 +110,5 @@ internal static class ChangeWords
 
     private static IEnumerable<XElement> Unset(ObjectChanges changes) => changes.Altered.Where(IsAdditive)
         .SelectMany(one => changes.Old(one)!.Descendants("nvpair")
-        .ExceptBy(one.Descendants("nvpair").Select(CibTree.Id), CibTree.Id, StringComparer.Ordinal));
+            .ExceptBy(one.Descendants("nvpair").Select(CibTree.Id), CibTree.Id, StringComparer.Ordinal));
 }

@@ -28,11 +28,8 @@ internal sealed record CheckedStep(CommandView Command, IReadOnlyList<string> Ar
     public CheckedStep As(string command, params IEnumerable<string> arguments)
     {
         var other = CommandCatalog.Resolve(ChangeStep.Of(command, arguments));
-        return other with
-        {
-            Options = Options.Where(one => other.Command.Options.Contains(one.Key, StringComparer.Ordinal))
-            .ToDictionary(StringComparer.Ordinal)
-        };
+        var known = Options.Where(one => other.Command.Options.Contains(one.Key, StringComparer.Ordinal));
+        return other with { Options = known.ToDictionary(StringComparer.Ordinal) };
     }
 
     /// <summary>The same with or without an option.</summary>
