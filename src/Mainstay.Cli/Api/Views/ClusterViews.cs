@@ -49,7 +49,7 @@ internal static class ClusterViews
             HasQuorum = state.HasQuorum,
             IsBusy = status?.Transition.IsRunning ?? false,
             Problems = [.. ClusterProblems.Of(state, status, resources, cib.Upgraded.Section("constraints"))],
-            Nodes = [.. state.Nodes.Where(node => !node.IsBundleNode).DistinctBy(node => node.Name, StringComparer.Ordinal).Select(Node)],
+            Nodes = [.. state.Nodes.Where(node => !node.IsBundleNode).Select(Node)],
             Resources = resources,
             Fencing = cib.Fencing,
         };
@@ -111,7 +111,7 @@ internal static class ClusterViews
         views.Add(new ResourceView(
             id, kind, parent, first.Variant == ResourceVariant.Primitive ? ResourceStatus.Agent(first) : null, State(primitives),
             primitives.TrueForAll(one => one.IsManaged), Nodes(primitives),
-            Nodes(primitives.Where(one => one.CurrentRole == Role.Promoted))));
+                Nodes(primitives.Where(one => one.CurrentRole == Role.Promoted))));
         foreach (var members in instances.SelectMany(one => one.Children)
             .GroupBy(one => ResourceStatus.BaseId(one.Id), StringComparer.Ordinal))
         {
