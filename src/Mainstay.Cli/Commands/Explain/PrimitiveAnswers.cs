@@ -115,7 +115,9 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
     {
         var others = found.Where(r => r.Kind is ReasonKind.Colocation or ReasonKind.Group or ReasonKind.Container or ReasonKind.OrderBlocks
             or ReasonKind.ColocationBlocks).Select(r => r.Resource).OfType<ClusterResource>().Distinct().Take(2);
-        foreach (var other in others)
+
+        // The reasons that were found may be the list that grows here.
+        foreach (var other in others.ToList())
         {
             if (ResourceStatus.Primitives(other).FirstOrDefault(p => Plan.WillRunOn(p) is null) is not { } primitive) continue;
             var deeper = cluster.Explanation.NotRunning(primitive);

@@ -72,6 +72,7 @@ internal sealed partial class ReasonText(bool showsLines)
         ReasonKind.Container => $"together with {reason.Resource}{At(reason)}",
         ReasonKind.Bundle => "inside a bundle: only in its own container",
         ReasonKind.NotOnRemoteNodes => "connections and fence devices do not run on remote nodes",
+        ReasonKind.InstanceLimit when (reason.Limit ?? reason.Value) is null => $"the instance is one too many ({reason.Attribute})",
         ReasonKind.InstanceLimit => $"no more than {reason.Limit ?? reason.Value} instances ({reason.Attribute}){In(reason.Place)}",
         ReasonKind.InstanceLimitOnNode => $"no more than {reason.Limit} per node ({reason.Attribute}){In(reason.Place)}",
         ReasonKind.CollectiveBanned => $"{reason.Resource} may not run there",
