@@ -48,6 +48,13 @@ public sealed class ManagerClient
     public Task<string> GetCibAsync(string? scope = null, CancellationToken cancellationToken = default) =>
         _http.GetTextAsync(scope is null ? "/v1/cib" : "/v1/cib?scope=" + Uri.EscapeDataString(scope), cancellationToken);
 
+    /// <summary>
+    /// The CIB without the probes that have found nothing, which are most of a large cluster's status. It tells what runs where; a plan
+    /// made from it would probe again.
+    /// </summary>
+    public Task<string> GetBriefCibAsync(CancellationToken cancellationToken = default) =>
+        _http.GetTextAsync("/v1/cib?brief", cancellationToken);
+
     /// <summary>Changes the CIB. Returns when members with a quorum of votes have the change on disk.</summary>
     public Task<CibOperationResult> ApplyAsync(CibOperationRequest request, CancellationToken cancellationToken = default) =>
         PostAsync(

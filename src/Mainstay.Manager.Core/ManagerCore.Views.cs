@@ -83,6 +83,10 @@ public sealed partial class ManagerCore
             : CibDocument.Parse(_stored.Xml).Document ?? CibDocument.CreateEmpty();
 
     /// <inheritdoc/>
+    public CibDocument GetBriefCib() =>
+        _state is { } state ? StatusView.Compose(state.Configuration, state.Version, state, forScheduler: false, isBrief: true) : GetCib();
+
+    /// <inheritdoc/>
     public CibDocument? GetConfiguration() => _state?.Configuration;
 
     /// <inheritdoc/>

@@ -24,6 +24,9 @@ if (arguments.ShowsHelp || arguments.ShowsVersion)
 
 if (arguments.HandsOver) return await HandOver.PrepareAsync(arguments);
 
+// From an administrator's shell it would turn the tools that agents call to another cluster.
+Environment.SetEnvironmentVariable("MAINSTAY_API", null);
+
 using var factory = LoggerFactory.Create(ConsoleLog.Configure);
 var logger = factory.CreateLogger("mainstay-manager");
 

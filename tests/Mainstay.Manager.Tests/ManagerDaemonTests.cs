@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Client;
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Storage;
@@ -193,6 +194,26 @@ public sealed class ManagerDaemonTests
         Assert.True(await next);
         Assert.True((await host.Client.WaitIdleAsync(Limit)).Idle);
         Assert.Contains("dummy_monitor_10000", await host.Client.GetCibAsync("status"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_brief_cib_lacks_only_the_probes_that_have_found_nothing()
+    {
+        using var folder = new TemporaryFolder();
+        await using var host = new Host(folder);
+        await host.ConfigureAsync();
+        await host.Client.ApplyAsync(new CibOperationRequest
+        {
+            Operation = CibOperation.Create,
+            Scope = "resources",
+            Xml = "<primitive id='idle' class='ocf' provider='mainstay' type='Dummy'><meta_attributes id='m'>"
+                + "<nvpair id='r' name='target-role' value='Stopped'/></meta_attributes></primitive>",
+        });
+        Assert.True((await host.Client.WaitIdleAsync(Limit)).Idle);
+        var whole = XDocument.Parse(await host.Client.GetCibAsync());
+        Assert.Equal(["dummy", "idle"], whole.Descendants("lrm_resource").Select(history => (string?)history.Attribute("id")));
+        whole.Descendants("lrm_resource").Last().Remove();
+        Assert.Equal(whole.ToString(), XDocument.Parse(await host.Client.GetBriefCibAsync()).ToString());
     }
 
     [Fact]

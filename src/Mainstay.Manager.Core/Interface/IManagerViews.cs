@@ -14,11 +14,17 @@ public interface IManagerViews
     /// <summary>The CIB with its status; before the first join the configuration found on disk.</summary>
     CibDocument GetCib();
 
+    /// <summary>
+    /// The same without the probes that have found nothing, which are most of a large cluster's status. It tells what runs where; a plan
+    /// made from it would probe again.
+    /// </summary>
+    CibDocument GetBriefCib();
+
     /// <summary>The configuration in force, without status; null before the first. No copy: it must not be changed.</summary>
     CibDocument? GetConfiguration();
 
     /// <summary>
-    /// The same with the private attributes, to judge who may see them: whoever may read a transient attribute of that name and node.
+    /// The CIB with the private attributes, to judge who may see them: whoever may read a transient attribute of that name and node.
     /// </summary>
     CibDocument GetCibWithPrivateAttributes();
 

@@ -19,8 +19,10 @@ internal static class StatusView
     /// start.
     /// </param>
     /// <param name="showsPrivate">Private attributes among the others, to judge who may see and change them.</param>
+    /// <param name="isBrief">Without the histories that only say that a probe has found nothing.</param>
     public static CibDocument Compose(
-        CibDocument configuration, CibVersion version, ReplicatedState state, bool forScheduler, bool showsPrivate = false)
+        CibDocument configuration, CibVersion version, ReplicatedState state, bool forScheduler, bool showsPrivate = false,
+        bool isBrief = false)
     {
         var document = configuration.Clone();
         var root = document.Root;
@@ -29,7 +31,7 @@ internal static class StatusView
         if (state.Data.Quorum.WasQuorate) root.SetAttributeValue("no-quorum-panic", "1");
         if (state.Coordinator != 0) root.SetAttributeValue("dc-uuid", Text(state.Coordinator));
         root.Element("status")?.Remove();
-        root.Add(Status(state, forScheduler, showsPrivate));
+        root.Add(Status(state, forScheduler, showsPrivate, isBrief));
         return document;
     }
 
@@ -46,10 +48,11 @@ internal static class StatusView
         new XAttribute("id", node),
         new XElement("instance_attributes", new XAttribute("id", "status-" + node), pairs));
 
-    private static XElement Status(ReplicatedState state, bool forScheduler, bool showsPrivate)
+    private static XElement Status(ReplicatedState state, bool forScheduler, bool showsPrivate, bool isBrief)
     {
         var status = new XElement("status");
-        foreach (var node in state.Data.Nodes.Values) status.Add(Node(node, state, forScheduler, showsPrivate));
+        var migrated = isBrief ? Migrated(state) : null;
+        foreach (var node in state.Data.Nodes.Values) status.Add(Node(node, state, forScheduler, showsPrivate, migrated));
         if (state.Data.Tickets.Count > 0)
         {
             var tickets = new XElement("tickets");
@@ -64,7 +67,7 @@ internal static class StatusView
         return status;
     }
 
-    private static XElement Node(NodeRecord node, ReplicatedState state, bool forScheduler, bool showsPrivate)
+    private static XElement Node(NodeRecord node, ReplicatedState state, bool forScheduler, bool showsPrivate, HashSet<string>? migrated)
     {
         var id = Text(node.Id);
         var element = new XElement(
@@ -88,16 +91,26 @@ internal static class StatusView
         if (attributes.HasElements) transient.Add(attributes);
         if (capacities.HasElements) transient.Add(capacities);
         if (transient.HasElements) element.Add(transient);
-        var resources = Resources(node, state, forScheduler);
+        var resources = Resources(node, state, forScheduler, migrated);
         if (node.IsMember || resources.HasElements) element.Add(new XElement("lrm", new XAttribute("id", id), resources));
         return element;
     }
 
-    private static XElement Resources(NodeRecord node, ReplicatedState state, bool forScheduler)
+    // How a migration has ended is judged by what is known of its other node: those resources keep all their probes.
+    private static HashSet<string> Migrated(ReplicatedState state) => state.Data.Nodes.Values.SelectMany(node => node.History)
+        .Where(one => one.Value.Entries.Values.Any(record => record.Operation is "migrate_to" or "migrate_from")).Select(one => one.Key)
+        .Concat(state.Data.InFlight.Values.Where(action => action.Task is "migrate_to" or "migrate_from").Select(one => one.ResourceId))
+        .ToHashSet(StringComparer.Ordinal);
+
+    private static bool IsNeverSeen(ResourceHistory history) => history.ShutdownLock is null && history.Entries.Values.All(record =>
+        record is { Operation: "monitor", IntervalMs: 0, ExitCode: 7 } && !ReplicatedState.IsFailed(record));
+
+    private static XElement Resources(NodeRecord node, ReplicatedState state, bool forScheduler, HashSet<string>? migrated)
     {
         var byId = new SortedDictionary<string, XElement>(StringComparer.Ordinal);
         foreach (var (id, history) in node.History)
         {
+            if (migrated?.Contains(id) == false && IsNeverSeen(history)) continue;
             var element = Resource(id, history.Class, history.Provider, history.Type);
             if (history.Container is { } container) element.SetAttributeValue("container", container);
             if (history.ShutdownLock is { } since) element.SetAttributeValue("shutdown-lock", Text(since));

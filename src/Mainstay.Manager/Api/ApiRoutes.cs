@@ -99,7 +99,8 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
 
     private async Task GetCibAsync(HttpContext context)
     {
-        var document = Readable((await ViewAsync(context).ConfigureAwait(false)).Cib, context);
+        var view = await ViewAsync(context, isBrief: context.Request.Query.ContainsKey("brief")).ConfigureAwait(false);
+        var document = Readable(view.Cib, context);
         var scope = context.Request.Query["scope"].ToString();
         if (scope.Length == 0)
         {
@@ -321,8 +322,8 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
         }
     }
 
-    private Task<CallerView> ViewAsync(HttpContext context, bool withPrivate = false) =>
-        CallerView.OfAsync(daemon.Loop, Caller(context), withPrivate);
+    private Task<CallerView> ViewAsync(HttpContext context, bool withPrivate = false, bool isBrief = true) =>
+        CallerView.OfAsync(daemon.Loop, Caller(context), withPrivate, isBrief);
 
     private static CibDocument Readable(CibDocument? document, HttpContext context) => document ?? throw Denied(context);
 

@@ -34,8 +34,15 @@ internal sealed class CallerView
     /// <param name="loop">The core's owner.</param>
     /// <param name="caller">The caller.</param>
     /// <param name="withPrivate">Judge private attributes, too: they are in <see cref="Cib"/> then.</param>
-    public static async Task<CallerView> OfAsync(ManagerLoop loop, ApiCaller caller, bool withPrivate = false) => new(
-        await loop.QueryAsync(core => withPrivate ? core.GetCibWithPrivateAttributes() : core.GetCib()).ConfigureAwait(false), caller);
+    /// <param name="isBrief">The brief CIB will do. Permissions are always judged on the whole one.</param>
+    public static async Task<CallerView> OfAsync(ManagerLoop loop, ApiCaller caller, bool withPrivate = false, bool isBrief = false)
+    {
+        bool Limits(CibDocument? configuration) =>
+            caller.User is not null && (configuration is null || CibAcl.IsActive(configuration, Now()));
+        var cib = await loop.QueryAsync(core => withPrivate ? core.GetCibWithPrivateAttributes()
+            : isBrief && !Limits(core.GetConfiguration()) ? core.GetBriefCib() : core.GetCib()).ConfigureAwait(false);
+        return new CallerView(cib, caller);
+    }
 
     /// <summary>A stored revision: what the caller may read now and, if access control was on then, might have read then.</summary>
     public CibDocument? Read(CibDocument revision)
