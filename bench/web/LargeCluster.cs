@@ -1,4 +1,6 @@
+using System.Text;
 using System.Threading.Channels;
+using System.Xml.Linq;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -7,7 +9,7 @@ namespace Mainstay.Web.Bench;
 
 /// <summary>
 /// Stands in for the manager of a cluster that two processors cannot run. Its two states are the simulator's, with every resource
-/// probed on every node: all is started, or the first node is in standby.
+/// probed on every node: all is started, or the first node is in standby. It serves them in the manager's brief form.
 /// </summary>
 internal sealed class LargeCluster(byte[][] states) : IAsyncDisposable
 {
@@ -26,7 +28,10 @@ internal sealed class LargeCluster(byte[][] states) : IAsyncDisposable
         {
             if (index > 0) tool(["-f", file, "node", "standby", "node1"]);
             tool(["crm_simulate", "-Q", "-x", file, "-S", "-O", file]);
-            states[index] = await File.ReadAllBytesAsync(file);
+            var cib = XDocument.Load(file);
+            cib.Descendants("lrm_resource").Where(history => history.Elements().All(one => (int)one.Attribute("rc-code")! == 7
+                && (string?)one.Attribute("operation") == "monitor")).Remove();
+            states[index] = Encoding.UTF8.GetBytes(cib.ToString());
         }
 
         var cluster = new LargeCluster(states);
@@ -35,7 +40,7 @@ internal sealed class LargeCluster(byte[][] states) : IAsyncDisposable
         cluster._application = builder.Build();
         cluster._application.Run(cluster.AnswerAsync);
         await cluster._application.StartAsync();
-        Console.WriteLine($"{Groups * 4} resources on {Nodes} nodes: a CIB of {states[0].Length / 1e6:0.0} MB");
+        Console.WriteLine($"{Groups * 4} resources on {Nodes} nodes: a brief CIB of {states[0].Length / 1e6:0.0} MB");
         return cluster;
     }
 

@@ -9,7 +9,7 @@ internal static class Probe
             .observe(document, { subtree: true, childList: true, attributes: true, characterData: true }));
         let arrived;
         window.WebSocket = class extends WebSocket {
-            constructor(...given) { super(...given); this.addEventListener('message', one => { if (one.data.byteLength > 100) arrived ??= one.timeStamp; }); }
+            constructor(...given) { super(...given); this.addEventListener('message', one => { if (one.data.byteLength > 100) arrived = one.timeStamp; }); }
         };
         const content = () => document.querySelector('main').textContent;
         window.probe = {
@@ -20,8 +20,8 @@ internal static class Probe
             live: until(() => document.querySelector('[data-live]')).then(paint),
             arm() {
                 const before = content();
-                arrived = undefined;
-                this.updated = until(() => content() !== before).then(paint).then(time => [time - arrived, performance.timeOrigin + time]);
+                this.updated = until(() => content() !== before).then(() => Promise.all([arrived, paint()]))
+                    .then(([message, time]) => [time - message, performance.timeOrigin + time]);
             },
         };
         """;

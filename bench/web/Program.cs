@@ -35,6 +35,18 @@ try
         await page.GotoAsync(address + "resources");
         await ViewAsync("resources, loaded anew");
         await UpdateAsync("resources");
+        if (round % 2 == 1)
+        {
+            // Who comes back after a while finds the interface ended, and the session alive.
+            await page.GotoAsync("about:blank");
+            var children = Directory.GetDirectories($"/proc/{agent.Id}/task").SelectMany(task => File.ReadAllText(task + "/children").Split(' '));
+            using var web = Process.GetProcessById(int.Parse(children.First(id => id != "" && File.ReadAllText($"/proc/{id}/comm") == "mainstay-web\n")));
+            web.Kill();
+            await manager.UntilUnwatchedAsync();
+            await page.GotoAsync(address);
+            await ViewAsync("overview, with the start of the interface's process");
+        }
+
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign out" }).ClickAsync();
         await page.WaitForURLAsync("**/sign-in");
         await manager.UntilUnwatchedAsync();

@@ -10,6 +10,9 @@ namespace Mainstay.Api;
 /// <summary>A client of the API, for one session or token. Every failure is an <see cref="ApiException"/>.</summary>
 public sealed class ApiClient(HttpClient http, string secret)
 {
+    /// <summary>The environment variable that sends the tools to a node's API.</summary>
+    public const string AddressVariable = "MAINSTAY_API";
+
     private const int AnswerSizeMax = 64 << 20;
 
     /// <summary>A connection over TLS to a node whose certificate has one of the fingerprints; without any, an authority's.</summary>

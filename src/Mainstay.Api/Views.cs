@@ -40,7 +40,7 @@ public sealed record ClusterView
 /// <summary>A node; its state is <c>online</c>, <c>pending</c>, <c>offline</c>, <c>unclean</c> or <c>unknown</c>.</summary>
 public sealed record MemberView(
     string Name, string State, bool IsStandby, bool IsInMaintenance, bool IsCoordinator, int Resources,
-    IReadOnlyDictionary<string, string> Attributes);
+    IReadOnlyDictionary<string, string> Attributes, bool IsRemote = false);
 
 /// <summary>
 /// A resource. Kinds: <c>primitive</c>, <c>fence-device</c>, <c>group</c>, <c>clone</c>, <c>promotable</c>, <c>bundle</c>. States:

@@ -1,4 +1,6 @@
+using Mainstay.Api;
 using Mainstay.Cli;
+using Mainstay.Cli.Api;
 
 // The scheduler follows colocations from resource to resource: a chain of thousands needs more than the usual stack. The pages are taken
 // only where they are used.
@@ -13,13 +15,24 @@ static int Run(string[] args)
 {
     try
     {
-        return ToolRegistry.Run(ToolContext.OfProcess(InvokedName()), args);
+        var context = ToolContext.OfProcess(InvokedName());
+        return context.Environment(ApiClient.AddressVariable) is { Length: > 0 } address
+            ? RunRemotely(context, address, args)
+            : ToolRegistry.Run(context, args);
     }
     catch (IOException)
     {
         // The reader of a pipe went away (`mainstay status | head -1`): nobody is left to tell.
         return 141;
     }
+}
+
+// What the command starts, such as the nodes of the demo or an agent, is about this host.
+static int RunRemotely(ToolContext context, string address, string[] args)
+{
+    Environment.SetEnvironmentVariable(ApiClient.AddressVariable, null);
+    context = context.With(name => name == ApiClient.AddressVariable ? address : Environment.GetEnvironmentVariable(name));
+    return RemoteTools.Run(context, args, ToolRegistry.Toolbox, name => ToolRegistry.FindNative(name) is not null);
 }
 
 // The host executable puts its own path into Environment.GetCommandLineArgs; only the kernel still knows argv[0].

@@ -24,7 +24,7 @@ public sealed record HostProgram(int Code, string Output, string Error)
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        foreach (var variable in new[] { "CIB_file", "CIB_shadow", "NOTIFY_SOCKET" }) start.Environment.Remove(variable);
+        foreach (var variable in new[] { "CIB_file", "CIB_shadow", "MAINSTAY_API", "NOTIFY_SOCKET" }) start.Environment.Remove(variable);
         foreach (var (variable, value) in paths?.Variables ?? []) start.Environment[variable] = value;
         return start;
     }

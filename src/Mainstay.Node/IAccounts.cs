@@ -11,7 +11,13 @@ internal interface IAccounts
     /// <summary>The names of a user's groups; none for an unknown user.</summary>
     IReadOnlyCollection<string> GroupsOf(string user);
 
-    /// <summary>Whether a user with this password is let in. The C library would read a name only up to a NUL.</summary>
-    bool MayLogIn(string user, string password) => !(user + password).Contains('\0', StringComparison.Ordinal)
-        && IsPassword(user, password) && GroupsOf(user).Contains(HostPermissions.Group, StringComparer.Ordinal);
+    /// <summary>A user's name as the host spells it; null for an unknown user.</summary>
+    string? NameOf(string user);
+
+    /// <summary>
+    /// The user who is let in with a name and a password; null if nobody is. A directory may take several spellings of a name, and rights
+    /// hang on the host's. The C library would read a name only up to a NUL.
+    /// </summary>
+    string? LogIn(string user, string password) => !(user + password).Contains('\0', StringComparison.Ordinal)
+        && IsPassword(user, password) && GroupsOf(user).Contains(HostPermissions.Group, StringComparer.Ordinal) ? NameOf(user) : null;
 }

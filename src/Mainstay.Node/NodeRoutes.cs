@@ -138,7 +138,7 @@ internal sealed class NodeRoutes(
     }
 
     private string? Authenticate(HostCall call) =>
-        accounts.MayLogIn(call.Required("username"), call["password"] ?? "") ? _tokens.Issue(call.Required("username")) : null;
+        accounts.LogIn(call.Required("username"), call["password"] ?? "") is { } user ? _tokens.Issue(user) : null;
 
     private string? Join(HostCall call, IPAddress source)
     {

@@ -83,8 +83,9 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         {
             CaughtUp = Background.RunAsync(() => NodeUpkeep.Try(() => new AccessBook(host.Paths, clock).Share(), log)),
         };
-        var api = new ApiDoor(host.Paths, callers, auditor, clock, stopping);
-        var web = new WebDoor(_web, callers, application.Services.GetRequiredService<IHttpForwarder>(), settings);
+        var feeds = new EventFeeds(host.Paths, clock);
+        var api = new ApiDoor(host.Paths, callers, feeds, auditor, clock, stopping);
+        var web = new WebDoor(_web, callers, feeds, application.Services.GetRequiredService<IHttpForwarder>(), settings);
         var pcsd = new NodeRoutes(host, new CallTable(host, settings, clock), accounts, throttle, auditor, clock);
         return context => (context.Request.Path.Value ?? "") switch
         {

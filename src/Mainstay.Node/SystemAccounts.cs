@@ -20,6 +20,9 @@ internal sealed unsafe partial class SystemAccounts : IAccounts
         _directory.FindUser(user) is { } found ? [.. _directory.GroupsOf(found).Select(_directory.FindGroupName).OfType<string>()] : [];
 
     /// <inheritdoc/>
+    public string? NameOf(string user) => _directory.FindUser(user)?.Name;
+
+    /// <inheritdoc/>
     public bool IsPassword(string user, string password)
     {
         var conversation = new Conversation { Answer = &Answer, Password = Marshal.StringToCoTaskMemUTF8(password) };

@@ -7,7 +7,7 @@ using Yarp.ReverseProxy.Forwarder;
 namespace Mainstay.Node;
 
 /// <summary><c>/ui/</c>: lets who is signed in through to the process of the interface (docs/adr/0007-web-interface.md).</summary>
-internal sealed class WebDoor(WebProcess process, Callers callers, IHttpForwarder forwarder, AgentSettings settings)
+internal sealed class WebDoor(WebProcess process, Callers callers, EventFeeds feeds, IHttpForwarder forwarder, AgentSettings settings)
 {
     /// <summary>Where the interface begins, as with pcsd.</summary>
     public const string Root = "/ui/";
@@ -40,7 +40,11 @@ internal sealed class WebDoor(WebProcess process, Callers callers, IHttpForwarde
             var isOpen = context.Request.Method == "GET" && !path.Contains('%', StringComparison.Ordinal)
                 && (path == SignIn || Array.Exists(s_open, folder => path.StartsWith(folder, StringComparison.Ordinal)));
             if (!isOpen) await callers.CaughtUp;
-            if (!isOpen && callers.Find(context) is null) context.Response.Redirect(SignIn);
+            var caller = isOpen ? null : callers.Find(context);
+
+            // The state is read while the process starts and the page is put together.
+            if (caller is not null && context.Request.Headers["Sec-Fetch-Dest"] == "document") _ = feeds.PrepareAsync(caller.View);
+            if (!isOpen && caller is null) context.Response.Redirect(SignIn);
             else if (path.Length < Root.Length) context.Response.Redirect(Root);
             else await ForwardAsync(context, stopping);
         }

@@ -26,6 +26,47 @@ public sealed class AutomationTests(Demo demo) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_tools_go_where_the_environment_says_or_nowhere()
+    {
+        var made = await demo.Api().PostAsync<TokenRequest, SharedChange>("/tokens", new TokenRequest("desk", "admin"));
+        (string, string)[] there =
+            [("MAINSTAY_API", demo.AddressOf("node2").AbsoluteUri), ("MAINSTAY_TOKEN", made.Token!.Secret!), ("MAINSTAY_FINGERPRINT", await demo.FingerprintAsync("node2"))];
+        Task<(int Code, string Output)> TypeAsync(string line) => Demo.ToolAsync(line.Split(' '), there);
+        Assert.Contains("Started node1", (await TypeAsync("pcs status")).Output);
+        Assert.StartsWith("server runs on node1 and stays there.", (await TypeAsync("explain server")).Output);
+        Assert.Equal((105, "Error: there is no resource 'nothing'\n"), await TypeAsync("explain nothing"));
+        Assert.Equal((0, ""), await TypeAsync("pcs property set batch-limit=7"));
+        Assert.Equal((0, "7\n"), await TypeAsync("api run crm_attribute --quiet --name batch-limit"));
+
+        var file = Path.Combine(demo.Folder, "more.crm");
+        await File.WriteAllTextAsync(file, "primitive more ocf:mainstay:Dummy\n");
+        Assert.Equal(2, (await TypeAsync($"apply {file} --dry-run")).Code);
+        Assert.Contains("The change is taken back.", (await TypeAsync($"apply {file} --take-back-after 3600")).Output);
+        Assert.Equal(0, (await Demo.ToolAsync(["apply", file, "--take-back-after", "3600"], "keep\n", there)).Code);
+        Assert.Equal((0, "No change\n"), await TypeAsync($"apply {file}"));
+        await TypeAsync("resource delete more");
+
+        foreach (var line in new[] { "cibadmin --erase", "crm status", $"cluster cib-push {file}", $"cluster cib {file}", "api token list" })
+        {
+            Assert.StartsWith("Error: MAINSTAY_API is set, and '", (await TypeAsync(line)).Output);
+        }
+
+        Assert.Contains("has no option 'f'", (await TypeAsync($"-f {file} cluster stop")).Output);
+        Assert.Contains("takes no file", (await TypeAsync($"api run explain server -f {file}")).Output);
+        await File.WriteAllTextAsync(file, (await TypeAsync("cluster cib")).Output);
+        Assert.Equal(0, (await TypeAsync($"-f {file} property set batch-limit=8")).Code);
+        Assert.Contains("batch-limit=7", (await TypeAsync("property config")).Output);
+
+        // What only reads is not in the log; what is written past the API is.
+        Assert.Equal(0, (await Demo.ToolAsync(["crm_attribute", "--name", "batch-limit", "--update", "9"], demo.VariablesOf("node1"))).Code);
+        var version = (await demo.Api("node1").GetAsync<ClusterView>("/state")).Version;
+        var entries = await demo.Api("node1").GetAsync<IReadOnlyList<AuditEntry>>("/audit");
+        Assert.Contains(entries, entry => entry is { Caller: "desk", Action: "mainstay property set batch-limit=7" });
+        Assert.DoesNotContain(entries, entry => entry is { Caller: "desk", Action: "mainstay status" });
+        Assert.Contains(entries, entry => entry is { Node: "node1", Outcome: "written" } && entry.Action.EndsWith($": {version}.0", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task A_change_whose_resource_fails_is_taken_back_by_itself()
     {
         var before = await demo.Api().GetAsync<ConfigurationView>("/configuration");

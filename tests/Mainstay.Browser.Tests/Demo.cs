@@ -22,6 +22,8 @@ public sealed class Demo : IAsyncLifetime
     private IBrowser? _browser;
     private string _configuration = "";
 
+    public string Folder => _folder.FullName;
+
     public string Token => _addresses["node1"].Fragment["#token=".Length..];
 
     /// <summary>What the demo has printed for a node.</summary>
@@ -102,11 +104,18 @@ public sealed class Demo : IAsyncLifetime
     public async Task<string> FingerprintAsync(string node) =>
         (await ToolAsync(["host", "fingerprint"], ("MAINSTAY_STATE_DIR", Path.Combine(_folder.FullName, node, "state")))).Output.Trim();
 
-    public static async Task<(int Code, string Output)> ToolAsync(string[] words, params (string Name, string Value)[] variables)
+    /// <summary>What makes a tool one that is typed on a node.</summary>
+    public (string Name, string Value)[] VariablesOf(string node) =>
+        [("MAINSTAY_MANAGER_SOCKET", Directory.GetFiles(Path.Combine(Folder, node), "manager.sock", SearchOption.AllDirectories)[0])];
+
+    public static Task<(int Code, string Output)> ToolAsync(string[] words, params (string Name, string Value)[] variables) => ToolAsync(words, "", variables);
+
+    public static async Task<(int Code, string Output)> ToolAsync(string[] words, string input, (string Name, string Value)[] variables)
     {
-        var start = new ProcessStartInfo(s_program, words) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(s_program, words) { UseShellExecute = false, RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var (name, value) in variables) start.Environment[name] = value;
         using var tool = Process.Start(start)!;
+        await using (tool.StandardInput) await tool.StandardInput.WriteAsync(input);
         var output = string.Concat(await Task.WhenAll(tool.StandardOutput.ReadToEndAsync(), tool.StandardError.ReadToEndAsync()));
         await tool.WaitForExitAsync();
         return (tool.ExitCode, output);

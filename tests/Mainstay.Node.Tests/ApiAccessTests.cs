@@ -35,7 +35,9 @@ public sealed class ApiAccessTests : IAsyncLifetime, IAccounts
 
     bool IAccounts.IsPassword(string user, string password) => password == "right";
 
-    IReadOnlyCollection<string> IAccounts.GroupsOf(string user) => _groups.GetValueOrDefault(user, []);
+    IReadOnlyCollection<string> IAccounts.GroupsOf(string user) => _groups.GetValueOrDefault(user.ToLowerInvariant(), []);
+
+    string? IAccounts.NameOf(string user) => user.ToLowerInvariant();
 
     [Fact]
     public async Task Every_operation_but_two_needs_a_caller_and_is_in_the_document()
@@ -101,6 +103,23 @@ public sealed class ApiAccessTests : IAsyncLifetime, IAccounts
         await _a.AskAsync<SharedChange>(root, "POST", "/roles", """{"holder":"user:ann","role":"viewer"}""");
         Assert.Equal(["read"], await ScopesAsync(ann));
         Assert.Equal(["read"], await ScopesAsync(token));
+    }
+
+    [Fact]
+    public async Task A_role_holds_however_the_name_is_spelt_and_only_a_whole_admin_deletes_it()
+    {
+        var root = await SignInAsync("hacluster");
+        await _a.AskAsync<SharedChange>(root, "POST", "/roles", """{"holder":"user:ann","role":"viewer"}""");
+        Assert.Equal(["read"], await ScopesAsync(await SignInAsync("ANN")));
+
+        // The one other spelling that every host takes is the number.
+        await _a.AskAsync<SharedChange>(root, "POST", "/roles", """{"holder":"group:0","role":"viewer"}""");
+        Assert.Equal(["group:root", "user:ann"], (await _a.AskAsync<IReadOnlyList<RoleView>>(root, "GET", "/roles")).Select(role => role.Holder));
+
+        var clerk = await TokenAsync(_a, root, """{"name":"clerk","role":"admin","scopes":["access"]}""");
+        Assert.Equal(ApiCodes.ScopeMissing, await RefusalAsync(_a, clerk, "DELETE", "/roles/user:ann"));
+        await _a.AskAsync<SharedChange>(root, "DELETE", "/roles/user:ann");
+        Assert.Contains("configure", await ScopesAsync(await SignInAsync("Ann")));
     }
 
     [Fact]

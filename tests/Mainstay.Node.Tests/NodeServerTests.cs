@@ -36,12 +36,15 @@ public sealed class NodeServerTests : IAsyncLifetime, IAccounts
 
     bool IAccounts.IsPassword(string user, string password) => password == "a b&c=ü";
 
-    IReadOnlyCollection<string> IAccounts.GroupsOf(string user) => _members.Contains(user) ? ["haclient"] : ["users"];
+    IReadOnlyCollection<string> IAccounts.GroupsOf(string user) => _members.Contains(user.ToLowerInvariant()) ? ["haclient"] : ["users"];
+
+    string? IAccounts.NameOf(string user) => user.ToLowerInvariant();
 
     [Fact]
     public void A_login_takes_the_password_and_the_group_and_ends_with_the_membership()
     {
-        var token = LogIn("joe");
+        var token = LogIn("JOE");
+        Assert.Equal("joe", new IssuedTokens(_paths, _clock).UserOf(token));
         Assert.Equal("", LogIn("stranger\nlogin of root"));
         Assert.Equal("", Call(null, HostCall.Of("auth", ("username", "joe"), ("password", "wrong"))));
         Assert.Contains("failed login of user 'stranger login of root'", _log.ToString());

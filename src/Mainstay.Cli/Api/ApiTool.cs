@@ -14,13 +14,14 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
                mainstay api token list | delete NAME
                mainstay api role set user:NAME|group:NAME viewer|operator|admin
                mainstay api role list | delete user:NAME|group:NAME
-               mainstay api run COMMAND...       any command of 'mainstay', as a task on another host
+               mainstay api run COMMAND...       any command, also of crm or cibadmin, as a task there; files are that node's
                mainstay api preview COMMAND...   what it would do
                mainstay api get PATH             a resource as JSON: /state, /nodes/node1/what-if ...
                mainstay api openapi              the description of the API
 
         Tokens and roles are changed as root on a node, and hold on all. 'run', 'preview' and 'get' take the node from MAINSTAY_API
         (https://node1:2224), the token from MAINSTAY_TOKEN, and the certificate from MAINSTAY_FINGERPRINT ('mainstay host fingerprint').
+        While MAINSTAY_API is set, the commands of 'mainstay' and 'pcs' go there without 'api run' too.
 
         """;
 
@@ -34,10 +35,11 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
             ["token" or "role", ..] and var words => Administer(context, words) ?? Explain(context, isAsked: false),
             ["get", ['/', ..] path] =>
                 Ask(context, async api => Print(context, [Json.Print(JsonNode.Parse(await api.SendAsync(HttpMethod.Get, path))!)])),
-            ["run", _, ..] and var words => Ask(context, async api => ReportText.Print(context, await api.RunAsync(Change(words[1..])))),
+            ["run", _, ..] and var words =>
+                Ask(context, async api => ReportText.Print(context, await api.RunAsync(RemoteTools.Change(words[1..])))),
             ["preview", _, ..] and var words => Ask(context, async api =>
             {
-                var preview = await api.PreviewAsync(Change(words[1..]));
+                var preview = await api.PreviewAsync(RemoteTools.Change(words[1..]));
                 ReportText.Print(context, preview.Reports);
                 context.Out.Write(preview.IsPredicted ? ReportText.Of(preview) : "What this does cannot be planned.\n");
                 return 0;
@@ -58,37 +60,23 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
         return 0;
     }
 
-    // As on a node, the command is made on the configuration that it finds.
-    private static ChangeRequest Change(string[] words)
-    {
-        if (Changes.CommandCatalog.IsNative(words[0])) return new() { Version = "*", Steps = [ChangeStep.Of(words[0], words[1..])] };
-        var options = PcsOptions.Parse(words);
-        if (options.Words is not [var group, .. var rest]) throw new CommandFailure("name a command");
-        var given = options.Typed.Select(option => option.TrimStart('-').Split('=', 2))
-            .ToDictionary(pair => pair[0], pair => pair.ElementAtOrDefault(1) ?? "", StringComparer.Ordinal);
-        return new() { Version = "*", Steps = [new ChangeStep(group, rest, given)] };
-    }
-
     private static int Ask(ToolContext context, Func<ApiClient, Task<int>> request)
     {
-        string Needed(string name) => context.Environment(name) is { Length: > 0 } value ? value.Trim()
-            : throw new CommandFailure($"{name} is not set; 'mainstay api --help' says what it is");
-        var fingerprints = (context.Environment("MAINSTAY_FINGERPRINT") ?? "")
-            .Split([',', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
-        using var http = ApiClient.Connect(Needed("MAINSTAY_API"), fingerprints);
-        return request(new ApiClient(http, Needed("MAINSTAY_TOKEN"))).GetAwaiter().GetResult();
+        using var remote = new RemoteCluster(context);
+        return request(remote.Api).GetAwaiter().GetResult();
     }
 
     private static int? Administer(ToolContext context, string[] words)
     {
+        if (RemoteCluster.IsChosen(context)) throw RemoteTools.NotRemote("api " + words[0]);
         var paths = HostPaths.Of(context.Environment);
         var credentials = new Credentials(paths, context.Clock);
         if (paths.AreUsual && !Environment.IsPrivilegedProcess) throw new CommandFailure("tokens and roles are root's business: use sudo");
         switch (words)
         {
             case ["token", "list"]:
-                return Print(context,
-                    credentials.Tokens.Select(token => $"{token.Name}: {token.Role} ({string.Join(", ", token.Scopes)}) as {token.User}"
+                return Print(context, credentials.Tokens.Select(token =>
+                    $"{token.Name}: {token.Role} ({string.Join(", ", token.Scopes)}) as {token.User}"
                     + (token.Expires is { } end ? $" until {LocalTime.Text(end / 1000)}" : "")));
             case ["role", "list"]: return Print(context, credentials.Roles.Select(role => $"{role.Holder}: {role.Role}"));
             case ["token", "create", var name, var role, .. var settings]:
@@ -115,6 +103,7 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
 
         int? days = settings.GetValueOrDefault("days") is not { } text ? null : int.TryParse(text, out var number) ? number : 0;
         var request = new TokenRequest(name, role, settings.GetValueOrDefault("scopes")?.Split(','), days);
-        return credentials.AddToken(request, settings.GetValueOrDefault("user", HostPermissions.Superuser), ApiScopes.All);
+        var user = settings.TryGetValue("user", out var typed) ? Credentials.Spelling("user", typed) : HostPermissions.Superuser;
+        return credentials.AddToken(request, user, ApiScopes.All);
     }
 }

@@ -57,9 +57,15 @@ internal static class ApiWorker
             case "commands": Answer(CommandCatalog.All); break;
             case "whatIf": Answer(new Prediction(session, new() { Assumptions = [new("node-fails", name)] }).Make()); break;
             case "preview": Answer(new Prediction(session, order.Change!).Make()); break;
-            case "start": new ChangeRun(session, order.Change!, task => Tell(process, "task", task)).Run(process); break;
+            case "start": Start(session, order.Change!, process); break;
             default: throw Missing("operation", order.Operation);
         }
+    }
+
+    private static void Start(ApiSession session, ChangeRequest change, ToolContext process)
+    {
+        var run = new ChangeRun(session, change);
+        run.Run(process, task => Tell(process, run.OnlyReads ? WorkOrder.Reading : "task", task));
     }
 
     private static ApiException Missing(string kind, string name) => new(ApiCodes.NotFound, $"there is no {kind} '{name}'", ("id", name));

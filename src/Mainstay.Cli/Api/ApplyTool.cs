@@ -45,25 +45,26 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
 
         return ReportText.Guard(context, () =>
         {
-            var (session, file) = (new ApiSession(context, toolbox, user: null, ApiScopes.All), given.Rest[0]);
+            var file = given.Rest[0];
             var (setup, text) = Split(Read(context, file));
             if (setup is null && text is null) throw new CommandFailure($"{InputFile.Title(file)} has no definitions");
-            if (setup is not null && NeedsSetup(session, setup))
+            using IApplyTarget cluster = RemoteCluster.IsChosen(context) ? new RemoteCluster(context) : new OwnCluster(context, toolbox);
+            if (setup is not null && NeedsSetup(cluster, setup))
             {
                 context.Out.WriteLine($"setup    cluster {string.Join(' ', setup)}");
                 if (given.Has("dry-run")) return WouldChange;
                 var step = ChangeStep.Of("cluster setup", setup).With("start").With("wait").With("enable");
-                if (Carry(context, session, new ChangeRequest { Steps = [step], Force = given.Has("force") }) != 0) return 1;
+                if (Carry(context, cluster, new ChangeRequest { Steps = [step], Force = given.Has("force") }) != 0) return 1;
                 if (text is null) return 0;
             }
 
             var change = new ChangeRequest { Text = text, Force = given.Has("force"), TakeBackAfter = seconds };
-            var preview = text is null ? null : new Prediction(session, change).Make();
+            var preview = text is null ? null : cluster.Preview(change);
             context.Out.Write(preview?.Difference is { Length: > 0 } ? ReportText.Of(preview) : "No change\n");
             if (preview is not { Difference.Length: > 0 }) return 0;
-            ReportText.Print(context,
-                preview.Reports.Where(report => given.Has("dry-run") || report.Code.StartsWith("would-", StringComparison.Ordinal)));
-            return given.Has("dry-run") ? WouldChange : Carry(context, session, change with { Version = preview.Version });
+            var told = preview.Reports.Where(report => given.Has("dry-run") || report.Code.StartsWith("would-", StringComparison.Ordinal));
+            ReportText.Print(context, told);
+            return given.Has("dry-run") ? WouldChange : Carry(context, cluster, change with { Version = preview.Version });
         });
     }
 
@@ -98,28 +99,19 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         return (ScriptText.Words(setup.Text)[1..], statements.Count > 1 ? rest.ToString() : null);
     }
 
-    private static bool NeedsSetup(ApiSession session, List<string> setup)
+    private static bool NeedsSetup(IApplyTarget cluster, List<string> setup)
     {
-        if (session.Paths.ReadConf() is not { } conf) return true;
+        if (cluster.Members() is not var (name, members)) return true;
         var nodes = setup.Skip(1).TakeWhile(word => word is not ("transport" or "link" or "compression" or "crypto" or "totem" or "quorum"))
             .Where(word => !word.Contains('=', StringComparison.Ordinal)).ToHashSet(StringComparer.Ordinal);
-        return conf.ClusterName == setup.FirstOrDefault() && nodes.SetEquals(conf.NodeNames) ? false : throw new HostException(
-            $"this host is in the cluster '{conf.ClusterName}' of {string.Join(", ", conf.NodeNames)}, not in the file's: nothing was "
+        return name == setup.FirstOrDefault() && nodes.SetEquals(members) ? false : throw new HostException(
+            $"this host is in the cluster '{name}' of {string.Join(", ", members)}, not in the file's: nothing was "
             + "changed; 'cluster node add' and 'cluster node delete' change members");
     }
 
-    private static int Carry(ToolContext context, ApiSession session, ChangeRequest change)
+    private static int Carry(ToolContext context, IApplyTarget cluster, ChangeRequest change)
     {
-        var last = new TaskView();
-        new ChangeRun(session, change, task =>
-        {
-            last = task;
-            if (task.State == TaskStates.OnTrial)
-            {
-                context.Error.WriteLine($"Type '{WorkOrder.Keep}' within {change.TakeBackAfter} s to keep it.");
-            }
-
-        }).Run(context);
-        return ReportText.Print(context, last);
+        var prompt = $"Type '{WorkOrder.Keep}' within {change.TakeBackAfter} s to keep it.";
+        return ReportText.Print(context, cluster.Run(change, () => context.Error.WriteLine(prompt)));
     }
 }

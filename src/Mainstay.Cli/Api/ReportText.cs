@@ -15,8 +15,7 @@ internal static class ReportText
         }
         catch (Exception error) when (error is ApiException or CommandFailure or HostException)
         {
-            Print(context, ToolReports.Of(error).Problem.Reports);
-            return 1;
+            return Fail(context, ToolReports.Of(error).Problem.Reports);
         }
     }
 
@@ -34,13 +33,22 @@ internal static class ReportText
     public static int Print(ToolContext context, TaskView task)
     {
         context.Out.Write(task.Output);
-        Print(context, task.Reports);
+        var code = Fail(context, task.Reports);
         if (task.State == TaskStates.TakenBack) context.Error.WriteLine("The change is taken back.");
-        return task.State == TaskStates.Succeeded ? 0 : 1;
+        return task.State == TaskStates.Succeeded ? 0 : code;
     }
 
     /// <summary>The difference and the actions of a preview.</summary>
     public static string Of(ChangePreview preview) => preview.Difference + string.Concat(preview.Moves.Select(move =>
         $"{move.Action,-8} {move.Subject} {string.Join(" -> ", move.Places())}".TrimEnd() + (move.IsBlocked ? " (blocked)\n" : "\n")
         + string.Concat(move.Why.Select(why => $"           {why}\n"))));
+
+    // A script is told what the command itself would have told it.
+    private static int Fail(ToolContext context, IReadOnlyList<ApiReport> reports)
+    {
+        var told = reports.LastOrDefault(report => report.Severity == "error")?.Parameters.GetValueOrDefault(ToolReports.ExitCode);
+        var code = int.TryParse(told, out var own) && own != 0 ? own : 1;
+        Print(context, reports.Where(report => report.Message != ToolReports.Silent(code)));
+        return code;
+    }
 }

@@ -6,6 +6,9 @@ namespace Mainstay.Cli.Api;
 /// <summary>The messages of the tools as reports with codes and parameters.</summary>
 internal static partial class ToolReports
 {
+    /// <summary>The parameter that has the exit code of a step's command.</summary>
+    public const string ExitCode = "exitCode";
+
     private static readonly (string Prefix, string Severity)[] s_severities =
     [
         ("Error: ", "error"), ("ERROR: ", "error"), ("Warning: ", "warning"), ("WARNING: ", "warning"),
@@ -53,11 +56,14 @@ internal static partial class ToolReports
             var told = reports.FindAll(report => report.Severity == "info");
             reports.RemoveAll(told.Contains);
             reports.Add(
-                Report("error", string.Join('\n', told.Select(one => one.Message).DefaultIfEmpty($"exit code {exitCode}")), exitCode));
+                Report("error", string.Join('\n', told.Select(one => one.Message).DefaultIfEmpty(Silent(exitCode))), exitCode));
         }
 
         return reports;
     }
+
+    /// <summary>The message for a command that has failed without one.</summary>
+    public static string Silent(int exitCode) => $"exit code {exitCode}";
 
     private static ApiReport Report(string severity, string message, int exitCode)
     {

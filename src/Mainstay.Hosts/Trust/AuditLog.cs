@@ -1,5 +1,6 @@
 using System.Text;
 using Mainstay.Api;
+using Mainstay.Client;
 
 namespace Mainstay.Hosts.Trust;
 
@@ -9,9 +10,11 @@ public sealed class AuditLog(HostPaths paths, TimeProvider clock)
     /// <summary>The call by which a member reads another's entries.</summary>
     public const string Call = "mainstay_get_audit";
 
+    private const string Written = "written";
     private const int SizeMax = 8 << 20;
     private const int ShownMax = 1000;
     private const int TextLengthMax = 4000;
+    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(5);
     private readonly string _file = paths.OfAgent("audit.log");
 
     /// <summary>Adds an entry. A full log takes the place of the one before it.</summary>
@@ -38,13 +41,30 @@ public sealed class AuditLog(HostPaths paths, TimeProvider clock)
     public IReadOnlyList<AuditEntry> Own() =>
         [.. new[] { _file + ".1", _file }.Where(File.Exists).SelectMany(File.ReadLines).TakeLast(ShownMax).SelectMany(Read)];
 
-    /// <summary>The newest entries of all members, newest first. One that does not answer is an entry that says so.</summary>
+    /// <summary>
+    /// The newest entries of all members, newest first, with the writes of the configuration that the manager knows of, by whatever tool.
+    /// A member that does not answer is an entry that says so.
+    /// </summary>
     public IReadOnlyList<AuditEntry> OfCluster()
     {
         var others = MemberCalls.Ask(paths, () => HostCall.Of(Call)).SelectMany(one => one.Failure is null
             ? ContractJson.Read<IReadOnlyList<AuditEntry>>(one.Answer?.ToJsonString() ?? "[]")
             : [new AuditEntry(clock.GetUtcNow().ToUnixTimeMilliseconds(), one.Node, "", "", one.Failure, ApiCodes.Unreachable)]);
-        return [.. others.Concat(Own()).Reverse().OrderByDescending(entry => entry.Time).Take(ShownMax)];
+        return [.. Writes().Concat(others).Concat(Own()).Reverse().OrderByDescending(entry => entry.Time).Take(ShownMax)];
+    }
+
+    private IEnumerable<AuditEntry> Writes()
+    {
+        try
+        {
+            return new ManagerClient(paths.ManagerSocket).GetHistoryAsync().WaitAsync(s_patience).GetAwaiter().GetResult()
+                .Where(one => one.User.Length > 0).Reverse()
+                .Select(one => new AuditEntry(one.Written * 1000, one.Origin, one.User, "local", $"{one.Client}: {one.Version}", Written));
+        }
+        catch (Exception error) when (error is ManagerException or TimeoutException)
+        {
+            return [];
+        }
     }
 
     // A power cut may have left half a line.

@@ -37,6 +37,15 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
         throw new ApiException(ApiCodes.InvalidRequest, $"'{name}' is no name: use up to {NameLengthMax} letters, digits and - _ . @");
     }
 
+    /// <summary>
+    /// The name of a <c>user</c> or <c>group</c> as the host spells it, which is what rights are looked up by. One that the host does not
+    /// know yet stays as it is.
+    /// </summary>
+    public static string Spelling(string kind, string name) =>
+        HostProgram.Run("getent", ["--", kind == "user" ? "passwd" : "group", name]) is { Code: 0 } found
+            ? found.Output.Split(':')[0]
+            : name;
+
     /// <summary>What a secret stands for; null for one that is unknown or has ended.</summary>
     public Credential? Find(string secret)
     {
@@ -89,11 +98,12 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
     /// <summary>Gives a role; null takes it away.</summary>
     public void SetRole(string holder, string? role)
     {
-        if (holder.Split(':', 2) is not ["user" or "group", not ""] || holder.Any(char.IsControl))
+        if (holder.Split(':', 2) is not [("user" or "group") and var kind, not "" and var name] || holder.Any(char.IsControl))
         {
             throw new ApiException(ApiCodes.InvalidRequest, $"'{holder}' is not user:NAME or group:NAME");
         }
 
+        if (role is not null || Roles.All(one => one.Holder != holder)) holder = $"{kind}:{Spelling(kind, name)}";
         if (holder == "user:" + HostPermissions.Superuser)
         {
             throw new ApiException(ApiCodes.InvalidRequest, $"{HostPermissions.Superuser} is always an admin");

@@ -10,14 +10,14 @@ namespace Mainstay.Node.Api;
 /// <summary>
 /// <c>/api/v1</c>: from a request to its operation, with the caller's scope checked and changes written to the audit log.
 /// </summary>
-internal sealed class ApiDoor(HostPaths paths, Callers callers, Auditor auditor, TimeProvider clock, CancellationToken stopping)
+internal sealed class ApiDoor(
+    HostPaths paths, Callers callers, EventFeeds feeds, Auditor auditor, TimeProvider clock, CancellationToken stopping)
 {
     private const int BodySizeMax = 16 << 20;
     private const int SignInSizeMax = 16 << 10;
     private const int WaitSecondsMax = 300;
     private readonly Credentials _credentials = new(paths, clock);
     private readonly TaskBoard _tasks = new(paths, auditor, clock);
-    private readonly EventFeeds _feeds = new(paths, clock);
     private readonly OtherClusters _clusters = new(paths, clock);
 
     /// <summary>Whether a path is the API's. pcsd's own calls below the same root end in their version.</summary>
@@ -116,7 +116,7 @@ internal sealed class ApiDoor(HostPaths paths, Callers callers, Auditor auditor,
         if (operation.Name == "events")
         {
             using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
-            await _feeds.StreamAsync(context.Response, order, () => callers.Find(context)?.View.Role == caller.View.Role, end.Token);
+            await feeds.StreamAsync(context.Response, order, () => callers.Find(context)?.View.Role == caller.View.Role, end.Token);
             return;
         }
 
@@ -179,6 +179,8 @@ internal sealed class ApiDoor(HostPaths paths, Callers callers, Auditor auditor,
                 _credentials.SetRole(holder, role);
                 return await SharedAsync($"{holder}: {role}");
             case "removeRole":
+                // Its holders fall back to the role of a group or to the permissions of pcsd, which may be the widest.
+                foreach (var scope in ApiScopes.All) ApiScopes.Demand(caller.View.Scopes, scope, "deleting a role");
                 _credentials.SetRole(name, role: null);
                 return await SharedAsync();
             case "audit": return Plain(await Background.RunAsync(new AuditLog(paths, clock).OfCluster));

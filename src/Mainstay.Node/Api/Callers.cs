@@ -35,7 +35,7 @@ internal sealed class Callers(
 
         throw new ApiException(
             ApiCodes.CrossSite,
-                $"the request comes from '{origin}', not from https://{request.Host}; a proxy has to pass on the header Host");
+            $"the request comes from '{origin}', not from https://{request.Host}; a proxy has to pass on the header Host");
     }
 
     /// <summary>The caller of a request; null where there is none.</summary>
@@ -65,8 +65,8 @@ internal sealed class Callers(
         var (user, token) = (request.User ?? "", request.Method == "token" ? _credentials.Find(request.Token?.Trim() ?? "") : null);
         var grant = request.Method switch
         {
-            "password" => await Background.RunAsync(() => accounts.MayLogIn(user, request.Password ?? ""))
-                ? new TokenView(user, user, ApiScopes.Roles[^1], ApiScopes.All, Expires: null)
+            "password" => await Background.RunAsync(() => accounts.LogIn(user, request.Password ?? "")) is { } known
+                ? new TokenView(known, known, ApiScopes.Roles[^1], ApiScopes.All, Expires: null)
                 : null,
             "token" => token is { IsSession: false } ? token.Grant : null,
             _ => throw new ApiException(ApiCodes.InvalidRequest, $"'{request.Method}' is no method: use password or token"),
@@ -108,8 +108,8 @@ internal sealed class Callers(
         }
     }
 
-    private static string? Bearer(HttpContext context) => context.Request.Headers.Authorization.ToString()
-        .Split(' ', 2) is [var scheme, var token]
+    private static string? Bearer(HttpContext context) =>
+        context.Request.Headers.Authorization.ToString().Split(' ', 2) is [var scheme, var token]
         && scheme.Equals("Bearer", StringComparison.OrdinalIgnoreCase) ? token.Trim() : null;
 
     /// <summary>Neither session nor token has more than its user has now.</summary>

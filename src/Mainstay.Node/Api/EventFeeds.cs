@@ -12,6 +12,8 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
     private const int ListenersMax = 200;
     private const int BacklogMax = 1000;
     private static readonly TimeSpan s_heartbeat = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_preparation = TimeSpan.FromSeconds(3);
+    private static readonly Dictionary<string, string> s_none = [];
     private readonly Dictionary<string, Feed> _feeds = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
 
@@ -48,11 +50,30 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
         }
         finally
         {
-            lock (_gate)
-            {
-                feed.Listeners.Remove(inbox.Writer);
-                if (feed.Listeners.Count == 0) Close(order.User, feed, cause: null);
-            }
+            Leave(order.User, feed, inbox.Writer);
+        }
+    }
+
+    /// <summary>Begins to read the state for a user who is about to listen, unless that is under way.</summary>
+    public async Task PrepareAsync(SessionView session)
+    {
+        var (nobody, order) = (Channel.CreateBounded<string>(1).Writer, new WorkOrder("events", s_none, session.User, session.Scopes));
+        lock (_gate)
+        {
+            if (_feeds.ContainsKey(order.User)) return;
+        }
+
+        var feed = Join(order, nobody);
+        await Task.Delay(s_preparation, clock);
+        Leave(order.User, feed, nobody);
+    }
+
+    private void Leave(string user, Feed feed, ChannelWriter<string> inbox)
+    {
+        lock (_gate)
+        {
+            feed.Listeners.Remove(inbox);
+            if (feed.Listeners.Count == 0) Close(user, feed, cause: null);
         }
     }
 

@@ -85,8 +85,9 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
             using var worker = new Worker(paths, order);
             while (entry?.View.State is null or TaskStates.Running or TaskStates.OnTrial)
             {
-                var view = ContractJson.Read<TaskView>((await worker.ReadAsync(CancellationToken.None) ?? throw Worker.Ended()).Json);
-                Note(entry ??= new Entry(caller, worker), view with { Id = id, Caller = caller.View.Name, Started = started });
+                var (word, json) = await worker.ReadAsync(CancellationToken.None) ?? throw Worker.Ended();
+                entry ??= new Entry(caller, worker) { OnlyReads = word == WorkOrder.Reading };
+                Note(entry, ContractJson.Read<TaskView>(json) with { Id = id, Caller = caller.View.Name, Started = started });
                 accepted.TrySetResult(id);
             }
         }
@@ -104,7 +105,7 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
 
     private void Note(Entry entry, TaskView view)
     {
-        auditor.Add(entry.Caller, view.Summary, view.State);
+        if (!entry.OnlyReads) auditor.Add(entry.Caller, view.Summary, view.State);
         lock (_gate)
         {
             if (entry.View.Id.Length == 0) _entries.Add(entry);
@@ -124,6 +125,8 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
         public Caller Caller => caller;
 
         public Worker Worker => worker;
+
+        public bool OnlyReads { get; init; }
 
         public TaskView View { get; set; } = new();
 

@@ -7,18 +7,24 @@ using Mainstay.Hosts;
 namespace Mainstay.Cli.Api.Changes;
 
 /// <summary>A task. Until it is told for the first time, a failure is a refusal and nothing has been changed.</summary>
-internal sealed class ChangeRun(ApiSession session, ChangeRequest request, Action<TaskView> tell)
+internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
 {
     private const int TrialSecondsMax = 3600;
     private readonly ChangeScript _script = new(session, request);
     private readonly TaskView _task = new();
+    private Action<TaskView> _tell = null!;
     private bool _isBegun;
+
+    /// <summary>Whether all that it does is what anybody may.</summary>
+    public bool OnlyReads => _script.Text is null && _script.Steps.All(step => step.Command.Scope == ApiScopes.Read);
 
     /// <summary>Carries the change out.</summary>
     /// <param name="process">Whose input and signals end a trial.</param>
+    /// <param name="tell">Is given each new state.</param>
     /// <exception cref="ApiException">It is refused.</exception>
-    public void Run(ToolContext process)
+    public void Run(ToolContext process, Action<TaskView> tell)
     {
+        _tell = tell;
         Check();
         _task.Summary = string.Join("; ", _script.Steps.Select(step => step.Text("mainstay", masks: true)));
         try
@@ -127,7 +133,7 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request, Actio
         Tell();
 
         // The edit may have taken its maker's rights away.
-        new ChangeTrial(session.Unlimited, before, after).TakeBack();
+        new ChangeTrial(session.Unlimited, before, after) { HidesObjects = session.IsUnderAcls }.TakeBack();
         (_task.State, _task.Version) = (TaskStates.TakenBack, null);
     }
 
@@ -138,7 +144,7 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request, Actio
         _isBegun = true;
         try
         {
-            tell(_task with { Reports = [.. _script.Reports], Output = _script.Output });
+            _tell(_task with { Reports = [.. _script.Reports], Output = _script.Output });
         }
         catch (IOException)
         {

@@ -72,7 +72,7 @@ internal sealed class ChangeScript
         var (code, output, error) = _session.Call((draft is null ? run : run.With("wait", isGiven: false)).Line, draft);
         _output.Append(output);
         Take(ToolReports.Read(error, code), code, ("step", $"{Steps.Index().First(one => ReferenceEquals(one.Item, step)).Index}"),
-            ("command", step.Name));
+            ("command", step.Name), (ToolReports.ExitCode, $"{code}"));
     }
 
     /// <summary>Puts the definitions into a draft: what they name is made or replaced, the rest stays.</summary>

@@ -16,6 +16,9 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
     private static readonly TimeSpan s_stopLimit = TimeSpan.FromMinutes(30);
     private readonly long _begun = session.Now;
 
+    /// <summary>Whether its messages are for somebody from whom access control lists may hide the objects.</summary>
+    public bool HidesObjects { get; init; }
+
     /// <summary>Why the edit has to go; null where it is kept.</summary>
     public ApiReport? AwaitVerdict(TextReader input, long deadline, CancellationToken signal)
     {
@@ -102,8 +105,9 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
         var (next, merge) = (new XDocument(present), new CibMerge());
         CibTree.Configuration(next).ReplaceWith(
             merge.Join(CibTree.Configuration(applied), CibTree.Configuration(before), CibTree.Configuration(present)));
-        return merge.Conflicts.Count == 0 ? next : throw new ApiException(
-            "take-back-failed", $"the change is still there, because {string.Join(", ", merge.Conflicts)} was changed again meanwhile");
+        if (merge.Conflicts.Count == 0) return next;
+        var changed = HidesObjects ? "a part of it" : string.Join(", ", merge.Conflicts);
+        throw new ApiException("take-back-failed", $"the change is still there, because {changed} was changed again meanwhile");
     }
 
     private void Write(Func<XDocument, XDocument> change)

@@ -44,7 +44,8 @@ internal sealed record CheckedStep(CommandView Command, IReadOnlyList<string> Ar
         // What the arguments of other tools mean is not known, and 'cluster run' takes a whole shell command.
         if (masks && (CommandCatalog.IsNative(Name) || Name == "cluster run")) return $"{Name} ...";
         var operands = Arguments.Select(word => masks ? Masked(word) : word);
-        IEnumerable<string> words = CommandCatalog.IsNative(Name) ? [Name, .. operands]
+        IEnumerable<string> words = CommandCatalog.IsPlanner(Name) ? ["mainstay", Name, .. operands]
+            : CommandCatalog.IsNative(Name) ? [Name, .. operands]
             : Arguments.Any(word => word is ['-', ..]) ? [program, .. Flags(masks), "--", .. Name.Split(' '), .. operands]
             : [program, .. Name.Split(' '), .. operands, .. Flags(masks)];
         return string.Join(' ', words.Select(ShellScript.Quote));

@@ -1,4 +1,6 @@
 using Mainstay.Api;
+using Mainstay.Cli.Commands.Explain;
+using Mainstay.Cli.Commands.Explain.Resilience;
 using Mainstay.Cli.Commands.Pcs;
 
 namespace Mainstay.Cli.Api.Changes;
@@ -51,10 +53,29 @@ internal static class CommandCatalog
         .. PcsCommandTable.GroupNames.SelectMany(group => PcsCommandTable.Group(group)!).Where(one => !s_neverCommands.Contains(one.Name))
             .Select(Describe),
         .. s_native.Select(name => new CommandView(name, "ARGUMENT...", [], ApiScopes.Hosts, IsEdit: false)),
+        new("explain", "RESOURCE [on NODE] | action ACTION | node NODE", [], ApiScopes.Read, IsEdit: false),
+
+        // It may plan for minutes, on a node that has services to run.
+        new("check", "resilience [--pairs] [--lose NODE,...]", [], ApiScopes.Operate, IsEdit: false),
     ];
 
     /// <summary>Whether it is a tool of its own, whose arguments are passed as they are.</summary>
-    public static bool IsNative(string command) => s_native.Contains(command);
+    public static bool IsNative(string command) => s_native.Contains(command) || IsPlanner(command);
+
+    /// <summary>Whether it is one of Mainstay's own tools that ask the scheduler.</summary>
+    public static bool IsPlanner(string command) => command is "explain" or "check";
+
+    /// <summary>Whether <c>explain</c> or <c>check</c> is asked about a file instead of the cluster.</summary>
+    public static bool PlansFile(IReadOnlyList<string> words) => words.ToArray() switch
+    {
+        ["explain", .. var rest] => ExplainOptions.Parse(rest, out _)?.File is not null,
+        ["check", _, .. var rest] => ResilienceOptions.Parse(rest, out _)?.File is not null,
+        _ => false,
+    };
+
+    /// <summary>Whether a command does nothing to a cluster once <c>-f</c> names a file.</summary>
+    public static bool WorksOnFile(PcsCommand command) =>
+        Describe(command) is { IsEdit: true } or { Scope: ApiScopes.Read or ApiScopes.Configure } or { Command: "cluster cib" };
 
     /// <summary>
     /// The command that the tool would find for a step's words, and the step in that spelling. The scope is of what really runs:
@@ -75,6 +96,7 @@ internal static class CommandCatalog
             "command-unknown",
             $"the API has no command '{step.Command}'{Suggestion.For(step.Command, All.Select(one => one.Command))}; /commands lists all",
             ("command", step.Command));
+        if (PlansFile(words)) throw new ApiException("option-unknown", $"'{name}' takes no file here", ("option", "file"));
         if (options.Keys.FirstOrDefault(option => !command.Options.Contains(option, StringComparer.Ordinal)) is { } other)
         {
             throw new ApiException(

@@ -1,4 +1,6 @@
+using System.Text;
 using Mainstay.Api;
+using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
 using Mainstay.Client;
 using Mainstay.Hosts;
@@ -19,9 +21,11 @@ internal static class ClusterViews
         try
         {
             // A manager that hangs must not hang the page that is to say so.
-            var (status, fencing) = LocalManager.Ask(session.Context, static async (client, token) => (
-                await client.GetStatusAsync(token).WaitAsync(s_patience, token), await client.GetFencingHistoryAsync(token)));
-            return Of(session, session.CibAt(moment: null) with { Fencing = [.. fencing.Select(RecordedPast.Fencing)] }, "running", status);
+            var (status, fencing, text) = LocalManager.Ask(session.Context, static async (client, token) => (
+                await client.GetStatusAsync(token).WaitAsync(s_patience, token), await client.GetFencingHistoryAsync(token),
+                await client.GetBriefCibAsync(token)));
+            var cib = CibDocument.ParseForPlanning(Encoding.UTF8.GetBytes(text), "the running cluster").DocumentOrThrow();
+            return Of(session, new CibMoment(cib, session.Now, [.. fencing.Select(RecordedPast.Fencing)]), "running", status);
         }
         catch (Exception error) when (error is TimeoutException or CommandFailure { ExitCode: NativeExit.Disconnected })
         {
@@ -39,6 +43,7 @@ internal static class ClusterViews
             Add(resources, [resource], null);
         }
 
+        var nodes = state.Nodes.Where(node => !node.IsBundleNode).DistinctBy(node => node.Name, StringComparer.Ordinal);
         return new ClusterView
         {
             Name = status?.ClusterName is { Length: > 0 } name ? name : state.Options.Text("cluster-name", ""),
@@ -49,7 +54,7 @@ internal static class ClusterViews
             HasQuorum = state.HasQuorum,
             IsBusy = status?.Transition.IsRunning ?? false,
             Problems = [.. ClusterProblems.Of(state, status, resources, cib.Upgraded.Section("constraints"))],
-            Nodes = [.. state.Nodes.Where(node => !node.IsBundleNode).Select(Node)],
+            Nodes = [.. nodes.Select(Node)],
             Resources = resources,
             Fencing = cib.Fencing,
         };
@@ -96,7 +101,8 @@ internal static class ClusterViews
         node.IsDc,
         node.ActiveResources.Count(resource => resource.Variant == ResourceVariant.Primitive),
         node.Attributes.Where(pair => pair.Key is not ['#', ..]).ToDictionary(
-            pair => pair.Key, pair => SecretMask.IsSecret(pair.Key, pair.Value) ? SecretMask.Mask : pair.Value, StringComparer.Ordinal));
+            pair => pair.Key, pair => SecretMask.IsSecret(pair.Key, pair.Value) ? SecretMask.Mask : pair.Value, StringComparer.Ordinal),
+        node.Kind != NodeKind.Cluster);
 
     private static void Add(List<ResourceView> views, List<ClusterResource> instances, string? parent)
     {
@@ -111,7 +117,7 @@ internal static class ClusterViews
         views.Add(new ResourceView(
             id, kind, parent, first.Variant == ResourceVariant.Primitive ? ResourceStatus.Agent(first) : null, State(primitives),
             primitives.TrueForAll(one => one.IsManaged), Nodes(primitives),
-                Nodes(primitives.Where(one => one.CurrentRole == Role.Promoted))));
+            Nodes(primitives.Where(one => one.CurrentRole == Role.Promoted))));
         foreach (var members in instances.SelectMany(one => one.Children)
             .GroupBy(one => ResourceStatus.BaseId(one.Id), StringComparer.Ordinal))
         {

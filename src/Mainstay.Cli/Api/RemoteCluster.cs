@@ -1,0 +1,76 @@
+using Mainstay.Api;
+
+namespace Mainstay.Cli.Api;
+
+/// <summary>The cluster whose API the environment names.</summary>
+internal sealed class RemoteCluster : IApplyTarget
+{
+    private const int PollMs = 500;
+    private readonly ToolContext _context;
+    private readonly HttpClient _http;
+
+    /// <summary>Reads address, token and fingerprints; connects at the first request.</summary>
+    public RemoteCluster(ToolContext context)
+    {
+        string Needed(string name) => context.Environment(name) is { Length: > 0 } value ? value.Trim()
+            : throw new CommandFailure($"{name} is not set; 'mainstay api --help' says what it is");
+        var (address, token) = (Needed(ApiClient.AddressVariable), Needed("MAINSTAY_TOKEN"));
+        var fingerprints = context.Environment("MAINSTAY_FINGERPRINT")?.Split([',', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
+        (_context, _http) = (context, ApiClient.Connect(address, fingerprints ?? []));
+        Api = new ApiClient(_http, token);
+    }
+
+    /// <summary>Its API.</summary>
+    public ApiClient Api { get; }
+
+    /// <summary>Whether the environment names one.</summary>
+    public static bool IsChosen(ToolContext context) => context.Environment(ApiClient.AddressVariable) is { Length: > 0 };
+
+    /// <inheritdoc/>
+    public (string? Name, IReadOnlyList<string> Nodes)? Members() =>
+        Wait(Api.GetAsync<ClusterView>("/state")) is { Condition: not "unconfigured" } state
+            ? (state.Name, [.. state.Nodes.Where(node => !node.IsRemote).Select(node => node.Name)])
+            : null;
+
+    /// <inheritdoc/>
+    public ChangePreview Preview(ChangeRequest change) => Wait(Api.PreviewAsync(change));
+
+    /// <inheritdoc/>
+    public TaskView Run(ChangeRequest change, Action ask)
+    {
+        var task = Wait(Api.RunAsync(change));
+        if (task.State != TaskStates.OnTrial) return task;
+        var signal = _context.Cancellation;
+        ask();
+        var line = Task.Factory.StartNew(
+            _context.In.ReadLine, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        while (task.State == TaskStates.OnTrial)
+        {
+            if (line.Wait(PollMs, CancellationToken.None) || signal.IsCancellationRequested)
+            {
+                Decide(task.Id, line is { IsCompletedSuccessfully: true, Result: WorkOrder.Keep } ? "keep" : "take-back");
+            }
+
+            task = Wait(Api.GetAsync<TaskView>($"/tasks/{task.Id}", CancellationToken.None));
+        }
+
+        return Wait(Api.AwaitAsync(task, CancellationToken.None));
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _http.Dispose();
+
+    private static T Wait<T>(Task<T> request) => request.GetAwaiter().GetResult();
+
+    private void Decide(string id, string verdict)
+    {
+        try
+        {
+            Wait(Api.SendAsync(HttpMethod.Post, $"/tasks/{id}/{verdict}"));
+        }
+        catch (ApiException refusal) when (refusal.Problem.Code == "not-on-trial")
+        {
+            // The deadline or a failure was the quicker, and the task says which.
+        }
+    }
+}

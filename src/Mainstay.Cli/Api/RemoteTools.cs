@@ -1,0 +1,85 @@
+using Mainstay.Api;
+using Mainstay.Cli.Api.Changes;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Commands.Pcs;
+
+namespace Mainstay.Cli.Api;
+
+/// <summary>
+/// The tools while <c>MAINSTAY_API</c> names a cluster. A command about a cluster goes there or is refused, never to this host's: a script
+/// must not change two clusters by halves.
+/// </summary>
+internal static class RemoteTools
+{
+    private static readonly string[] s_withoutCluster = ["agent", "completion", "crm_diff", "demo", "iso8601", "ring-sim", "sim"];
+
+    /// <summary>Runs a command line where it belongs.</summary>
+    /// <param name="context">The caller.</param>
+    /// <param name="args">The arguments after the program's name.</param>
+    /// <param name="toolbox">The tools of this host.</param>
+    /// <param name="isNative">Whether a name is that of a native tool.</param>
+    public static int Run(ToolContext context, IReadOnlyList<string> args, Toolbox toolbox, Func<string, bool> isNative) =>
+        ReportText.Guard(context, () =>
+        {
+            string[] words = isNative(context.InvokedName) ? [context.InvokedName, .. args] : [.. args];
+            if (words is ["api" or "apply", ..]) return toolbox.Run(context, args);
+            var isPcs = words is [] or ["pcs", ..] || !(isNative(words[0]) || toolbox.Words.Any(one => one.Word == words[0]));
+            if (words is ["pcs", ..]) words = words[1..];
+            if (isPcs ? !IsAboutCluster(words)
+                : words is [_, "--help" or "--version"] || s_withoutCluster.Contains(words[0]) || CommandCatalog.PlansFile(words))
+            {
+                return toolbox.Run(context.With(name => name == ApiClient.AddressVariable ? null : context.Environment(name)), args);
+            }
+
+            if (!CibSource.Of(context).IsLive)
+            {
+                throw new CommandFailure($"{ApiClient.AddressVariable} names a cluster, CIB_file or CIB_shadow a copy: unset one");
+            }
+
+            if (!isPcs && !CommandCatalog.IsPlanner(words[0])) throw NotRemote(words[0]);
+            using var remote = new RemoteCluster(context);
+            return ReportText.Print(context, remote.Api.RunAsync(Change(words)).GetAwaiter().GetResult());
+        });
+
+    /// <summary>A command line as a change. As on a node, it is made on the configuration that it finds.</summary>
+    public static ChangeRequest Change(string[] words)
+    {
+        if (CommandCatalog.IsNative(words[0])) return new() { Version = "*", Steps = [ChangeStep.Of(words[0], words[1..])] };
+        var options = PcsOptions.Parse(words);
+        if (options.Words is not [var group, .. var rest]) throw new CommandFailure("name a command");
+        var given = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var pair in options.Typed.Select(option => option.TrimStart('-').Split('=', 2)))
+        {
+            given[pair[0]] = pair.ElementAtOrDefault(1) ?? "";
+        }
+
+        return new() { Version = "*", Steps = [new ChangeStep(group, rest, given)] };
+    }
+
+    /// <summary>The refusal of a command that would look for its input, or its cluster, on the wrong host.</summary>
+    public static CommandFailure NotRemote(string command) => new(
+        $"{ApiClient.AddressVariable} is set, and '{command}' is not sent there: unset it to work on this host"
+        + (CommandCatalog.All.Any(one => one.Command == command)
+            ? $", or say 'mainstay api run {command} ...', whose files are that node's"
+            : ""));
+
+    // Help, mistakes and edits of a file are answered here.
+    private static bool IsAboutCluster(string[] words)
+    {
+        var options = PcsOptions.Parse(words);
+        var command = options.Words is [var group, ..] && PcsCommandTable.Group(group) is { } table
+            ? PcsCommandTable.Find(table, options.Words)
+            : null;
+        if (command is null || options.Has("help") || options.Has("version") || options.Words is [_, "help", ..]) return false;
+        if (options.Has("f") && CommandCatalog.WorksOnFile(command)) return false;
+        var hasOperand = options.Words.Skip(command.Pattern.Length).Any(word => !word.StartsWith("scope=", StringComparison.Ordinal));
+        var hasFile = command.Name switch
+        {
+            "cluster cib" => hasOperand,
+            "cluster verify" => false,
+            "host auth" => options.Has("token"),
+            _ => command.Usage.Contains("FILE", StringComparison.Ordinal) || command.Usage.Contains("FOLDER", StringComparison.Ordinal),
+        };
+        return hasFile ? throw NotRemote(command.Name) : true;
+    }
+}
