@@ -156,13 +156,21 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await Expect(page.Locator(".graph .order")).ToHaveCountAsync(1);
         await page.CheckAsync();
         await page.Locator(".graph a[href$=address]").ClickAsync();
-        await Expect(page.Locator(".why")).ToContainTextAsync("runs on node1");
+        await Expect(page.Locator(".why")).ToContainTextAsync(locale == "en-US" ? "runs on node1" : "在 node1 上运行");
         await page.CheckAsync();
         await page.ShootAsync("why-" + locale);
         await page.VisitAsync("nodes");
         await page.GetByRole(AriaRole.Link, new() { Name = "node1" }).ClickAsync();
         await Expect(page.Locator("main")).ToContainTextAsync("<img src=x");
         await page.CheckAsync();
+
+        // The pointer may rest on any kind of button.
+        foreach (var kind in new[] { "rz-primary", "rz-danger" })
+        {
+            await page.Locator($"main .rz-button.{kind}").First.HoverAsync();
+            await page.CheckAsync();
+        }
+
         Assert.Empty(faults);
 
         await page.Locator("[data-switch-theme]").ClickAsync();

@@ -1,3 +1,4 @@
+using Mainstay.Testing;
 using Mainstay.Web.Forms;
 
 namespace Mainstay.Web.Tests;
@@ -32,6 +33,19 @@ public sealed class FormTests : IDisposable
         other.Apply(preview.File!);
         Assert.Equal(_cluster.Text, other.Text);
         Assert.Equal("No change\n", other.Apply(preview.File!));
+    }
+
+    [Theory]
+    [InlineData("web", "address=10.77.0.100/24|server=nginx")]
+    [InlineData("filesystem", "device=none|directory=/srv/my data|fstype=tmpfs")]
+    [InlineData("database", "address=10.77.0.101/24")]
+    public async Task The_files_that_the_lab_starts_are_the_wizards(string wizard, string answers)
+    {
+        SkipWithoutAgents();
+        var services = new ServiceForms(s_words, await _cluster.Client.GetAsync<ClusterView>("/state"));
+        var preview = await ApplyAsync(new[] { services.WebServer(), services.FileSystem(), services.Database() }.First(form => form.FileName == wizard + ".crm"), answers);
+        var file = Path.Combine(Repository.Root, "tests", "Mainstay.Lab.Tests", "Hosts", "Scripts", $"wizard-{wizard}.crm");
+        Assert.Equal(await File.ReadAllTextAsync(file), preview.File);
     }
 
     [Fact]

@@ -25,8 +25,11 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
             values =>
             [
                 Name(),
-                new("kind", T("Kind")) { Choices = Kinds.Select(kind => kind.Agent), Named = agent =>
-                    Kinds.First(kind => kind.Agent == agent).Label },
+                new("kind", T("Kind"))
+                {
+                    Choices = Kinds.Select(kind => kind.Agent),
+                    Named = agent => Kinds.First(kind => kind.Agent == agent).Label,
+                },
                 .. values["kind"] == Other ? [new("device", T("Agent"), IsRequired: true, Kind: FieldKind.Agent)]
                     : Array.Empty<FormField>(),
                 new("targets", T("Nodes that it fences"), true,

@@ -13,10 +13,14 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
         new("fstype", T("File system type"), true) { Suggestions = ["ext4", "xfs", "btrfs"] },
     ];
 
+    // The agent of nginx advises deeper monitors too, which fail unless the server is set up for them.
     public ChangeForm WebServer() => new ChangeForm(
         T("Web server with an address"),
         _ => [Name(), Address, Choice("server", T("Server"), "apache", "nginx"), new("configfile", T("Configuration file"))],
-        values => Group(values, Ip(values), Create(values, "server", values["server"], values.Pairs("configfile"))))
+        values => Group(
+            values,
+            Ip(values),
+            Create(values, "server", values["server"], [.. values.Pairs("configfile"), "op", "monitor", "interval=10s", "timeout=30s"])))
     {
         Introduction = T("An address that moves with the web server. The server must be installed on all nodes, and not start at boot."),
         FileName = "web.crm",
@@ -60,8 +64,8 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
         ],
         values =>
         {
-            var (server, clone, address, programs) = (Id(values, "server"), values.Word("id"), Id(values, "address"),
-                values.Word("programs").TrimEnd('/'));
+            var (server, clone, address) = (Id(values, "server"), values.Word("id"), Id(values, "address"));
+            var programs = values.Word("programs").TrimEnd('/');
             string[] operations = ["start", "stop", "promote", "demote", "notify"];
             return ChangeForm.Steps(
                 Create(values, "server", "pgsql",
