@@ -18,7 +18,7 @@ public sealed class FormTests : IDisposable
     [InlineData("filesystem", Disk, "data")]
     [InlineData("nfs", Disk + "|address=192.0.2.10/24|clientspec=192.0.2.0/24", "nfs-disk nfs-server nfs-export nfs-address")]
     [InlineData("database", "address=192.0.2.10/24", "db-server")]
-    [InlineData("fencing", "id=bmc|targets=n1|parameter:ip=192.0.2.1|parameter:password=a b", "bmc")]
+    [InlineData("fencing", "id=bmc|node=n1|parameter:ip=192.0.2.1|parameter:password=a b", "bmc")]
     [InlineData("fencing", "id=pdu|kind=fence_apc_snmp|targets=n1:3 n2|parameter:ip=192.0.2.1", "pdu")]
     public async Task A_wizard_and_its_file_make_the_same(string wizard, string answers, string started)
     {
@@ -48,6 +48,17 @@ public sealed class FormTests : IDisposable
         Assert.Equal(await File.ReadAllTextAsync(file), preview.File);
     }
 
+    [Theory]
+    [InlineData("fence_ipmilan")]
+    [InlineData("fence_redfish")]
+    public async Task A_management_board_fences_only_the_node_that_is_chosen_for_it(string kind)
+    {
+        var form = new FencingForms(s_words, await _cluster.Client.GetAsync<ClusterView>("/state")).Device();
+        Assert.True(form.Fields(Filled(form, "kind=" + kind)).Single(field => field.Name == "node").IsRequired);
+        Assert.Equal("", Filled(form, "")["node"]);
+        Assert.Equal(["bmc", kind, "pcmk_host_list=n2"], form.Change(Filled(form, $"id=bmc|kind={kind}|node=n2")).Steps![0].Arguments);
+    }
+
     [Fact]
     public async Task The_parameters_that_a_kind_of_device_asks_for_are_its_agents()
     {
@@ -57,7 +68,7 @@ public sealed class FormTests : IDisposable
         {
             var values = new FormValues(form.Initial) { ["kind"] = kind };
             var known = (await _cluster.Client.GetAsync<AgentView>("/agents/" + form.Agent!(values))).Parameters.Select(one => FormValues.Parameter + one.Name);
-            Assert.Empty(form.Fields(values).Select(field => field.Name).Except(["id", "kind", "targets", .. known]));
+            Assert.Empty(form.Fields(values).Select(field => field.Name).Except(["id", "kind", "node", "targets", .. known]));
         }
     }
 
@@ -126,7 +137,7 @@ public sealed class FormTests : IDisposable
         (ChangeForm Form, string Answers, string Commands)[] cases =
         [
             (forms.Setup(), "id=c|nodes=n1 10.0.0.1 10.1.0.1\r\nn2|password=p w",
-                "pcs host auth n1 addr=10.0.0.1 n2 -u hacluster -p 'p w'\npcs cluster setup c n1 addr=10.0.0.1 addr=10.1.0.1 n2 --start --wait --enable\n"),
+                "pcs host auth n1 addr=10.0.0.1 n2 -u hacluster\npcs cluster setup c n1 addr=10.0.0.1 addr=10.1.0.1 n2 --start --wait --enable\n"),
             (forms.AddNode(), "id=n3|addresses=10.0.0.3", "pcs cluster node add n3 addr=10.0.0.3 --start --wait --enable\n"),
             (forms.QuorumDevice(), "host=q", "pcs quorum device add model net host=q algorithm=ffsplit\n"),
             (forms.Confirm("n1"), "", "pcs stonith confirm n1 --yes\n"),

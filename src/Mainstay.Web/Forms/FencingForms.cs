@@ -20,6 +20,10 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
     public ChangeForm Device()
     {
         string Agent(FormValues values) => values["kind"] == Other ? values.Word("device") : "stonith:" + values["kind"];
+        var agent = new FormField("device", T("Agent"), IsRequired: true, Kind: FieldKind.Agent);
+        var owner = Node() with { Help = T("A board switches only its own machine: make a device for each node.") };
+        var targets = new FormField(
+            "targets", T("Nodes that it fences"), true, T("node1 node2, or with their plugs or names at the device: node1:3 node2:4"));
         return new ChangeForm(
             T("Fence device"),
             values =>
@@ -28,26 +32,21 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
                 new("kind", T("Kind"))
                 {
                     Choices = Kinds.Select(kind => kind.Agent),
-                    Named = agent => Kinds.First(kind => kind.Agent == agent).Label,
+                    Named = name => Kinds.First(kind => kind.Agent == name).Label,
                 },
-                .. values["kind"] == Other ? [new("device", T("Agent"), IsRequired: true, Kind: FieldKind.Agent)]
-                    : Array.Empty<FormField>(),
-                new("targets", T("Nodes that it fences"), true,
-                    T("node1 node2, or with their plugs or names at the device: node1:3 node2:4")),
-                .. Kinds.First(kind => kind.Agent == values["kind"]).Parameters.Select(name =>
-                    new FormField(FormValues.Parameter + name, name, Kind: name is "password" or "secret_key" or "community"
-                        ? FieldKind.Secret
-                        : FieldKind.Text)),
+                .. values["kind"] == Other ? [agent] : Array.Empty<FormField>(),
+                IsBoard(values) ? owner : targets,
+                .. Kinds.First(kind => kind.Agent == values["kind"]).Parameters.Select(Parameter),
             ],
             values => ChangeForm.Steps(
-                ChangeStep.Of("stonith create",
-                    [values.Word("id"), Agent(values).Split(':')[^1], Targets(values.Words("targets")), .. values.GivenParameters]),
+                ChangeStep.Of(
+                    "stonith create",
+                    [values.Word("id"), Agent(values).Split(':')[^1], Coverage(Targets(values)), .. values.GivenParameters]),
                 ChangeStep.Of("property set", "stonith-enabled=true")))
         {
             Introduction = T("The preview logs in to the device and asks for the power of each node. It switches nothing."),
             Agent = Agent,
-            Test = values =>
-                ChangeStep.Of("stonith test", [values.Word("id"), .. values.Words("targets").Select(target => target.Split(':')[0])]),
+            Test = values => ChangeStep.Of("stonith test", [values.Word("id"), .. Targets(values).Select(one => one.Split(':')[0])]),
             FileName = "fencing.crm",
         }.With(("kind", Kinds[0].Agent), ("targets", string.Join(' ', NodeNames)));
     }
@@ -63,9 +62,18 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
             },
         ],
         values => ChangeForm.Step("stonith level add", [values.Word("level"), values["node"], .. values.Words("devices")]))
-            .With(("level", "1"));
+        .With(("level", "1"));
 
-    private static string Targets(string[] targets) => Array.Exists(targets, target => target.Contains(':', StringComparison.Ordinal))
+    // A board answers "on" whichever node is asked for, so no test shows that it was given another's: fencing that one would then switch
+    // off the wrong machine, and succeed.
+    private static bool IsBoard(FormValues values) => values["kind"] is "fence_ipmilan" or "fence_redfish";
+
+    private static string[] Targets(FormValues values) => values.Words(IsBoard(values) ? "node" : "targets");
+
+    private static FormField Parameter(string name) =>
+        new(FormValues.Parameter + name, name, Kind: name is "password" or "secret_key" or "community" ? FieldKind.Secret : FieldKind.Text);
+
+    private static string Coverage(string[] targets) => Array.Exists(targets, target => target.Contains(':', StringComparison.Ordinal))
         ? "pcmk_host_map=" + string.Join(
             ';', targets.Select(target => target.Contains(':', StringComparison.Ordinal) ? target : $"{target}:{target}"))
         : "pcmk_host_list=" + string.Join(' ', targets);

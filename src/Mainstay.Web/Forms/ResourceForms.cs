@@ -31,7 +31,7 @@ public sealed class ResourceForms(Words words, ClusterView state) : FormKit(word
         $"{T("Ban")}: {resource.Id}",
         _ => [Node(), new("lifetime", T("For how long"), Help: T("PT30M is half an hour; empty is until it is cleared."))],
         values => ChangeForm.Step("resource ban", [resource.Id, values["node"], .. values.Pairs("lifetime")]))
-            .With(("node", resource.Nodes.ElementAtOrDefault(0)));
+        .With(("node", resource.Nodes.ElementAtOrDefault(0)));
 
     public ChangeForm Create() => new ChangeForm(
         T("Add a resource"),

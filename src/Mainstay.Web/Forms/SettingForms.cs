@@ -44,7 +44,7 @@ public sealed class SettingForms(Words words, ClusterView state) : FormKit(words
         values => ChangeForm.Step(
             roles.Contains(values.Word("role"), StringComparer.Ordinal) ? "acl permission add" : "acl role create",
             values.Word("role"), values["right"], values.Word("what").StartsWith('/') ? "xpath" : "id", values.Word("what")))
-                .With(("right", "read"));
+        .With(("right", "read"));
 
     public ChangeForm Holder(IReadOnlyList<string> roles, IReadOnlyList<ConfiguredObject> holders) => new ChangeForm(
         T("Assign a role"),

@@ -22,7 +22,7 @@ internal sealed record CheckedStep(CommandView Command, IReadOnlyList<string> Ar
 
     /// <summary>The line to be run. Whatever the operands are, they stay operands.</summary>
     public IReadOnlyList<string> Line => CommandCatalog.IsNative(Name) ? [Name, .. Arguments]
-        : [.. Flags(masks: false), "--", .. Name.Split(' '), .. Arguments];
+        : [.. Options.SelectMany(Flag), "--", .. Name.Split(' '), .. Arguments];
 
     /// <summary>The same with another command, and without options that it has not.</summary>
     public CheckedStep As(string command, params IEnumerable<string> arguments)
@@ -46,19 +46,21 @@ internal sealed record CheckedStep(CommandView Command, IReadOnlyList<string> Ar
         var operands = Arguments.Select(word => masks ? Masked(word) : word);
         IEnumerable<string> words = CommandCatalog.IsPlanner(Name) ? ["mainstay", Name, .. operands]
             : CommandCatalog.IsNative(Name) ? [Name, .. operands]
-            : Arguments.Any(word => word is ['-', ..]) ? [program, .. Flags(masks), "--", .. Name.Split(' '), .. operands]
-            : [program, .. Name.Split(' '), .. operands, .. Flags(masks)];
+            : Arguments.Any(word => word is ['-', ..]) ? [program, .. Flags(), "--", .. Name.Split(' '), .. operands]
+            : [program, .. Name.Split(' '), .. operands, .. Flags()];
         return string.Join(' ', words.Select(ShellScript.Quote));
     }
 
     private static string Masked(string word) => word.Split('=', 2) is [var name, var value]
         && (SecretMask.IsSecret(name, value) || name == "invitation") ? $"{name}={SecretMask.Mask}" : new SecretMask().Apply(word);
 
-    private IEnumerable<string> Flags(bool masks) => Options.SelectMany(IEnumerable<string> (one) => one switch
+    private static IEnumerable<string> Flag(KeyValuePair<string, string> option) => option switch
     {
-        ("p", _) when masks => ["-p", SecretMask.Mask],
-        ([_], var value) => [PcsOptions.Dashed(one.Key), value],
-        (_, "") => ["--" + one.Key],
-        _ => [$"--{one.Key}={one.Value}"],
-    });
+        ([_], var value) => [PcsOptions.Dashed(option.Key), value],
+        (_, "") => ["--" + option.Key],
+        _ => [$"--{option.Key}={option.Value}"],
+    };
+
+    // Typed without its password, a command asks for it: that keeps it off the screen and out of the shell's history.
+    private IEnumerable<string> Flags() => Options.Where(one => one.Key != "p").SelectMany(Flag);
 }

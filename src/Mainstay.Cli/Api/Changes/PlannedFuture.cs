@@ -28,8 +28,8 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
         var resources = named is null ? CibTree.Resources(cib) : (CibTree.FindResource(cib, named)
             ?? throw new ApiException(ApiCodes.NotFound, $"there is no resource '{named}'", ("id", named))).DescendantsAndSelf();
         var ids = resources.Where(CibTree.IsResource).Select(CibTree.Id).ToHashSet(StringComparer.Ordinal);
-        var failures = Planner.ReadState(Upgraded(cib),
-            PlanningInput.Circumstances(session.Now / 1000, isSanitized: false)).FailedOperations;
+        var options = PlanningInput.Circumstances(session.Now / 1000, isSanitized: false);
+        var failures = Planner.ReadState(Upgraded(cib), options).FailedOperations;
         foreach (var state in cib.Root!.Elements("status").Elements().Where(state => node is null || state.Text("uname") == node))
         {
             state.Descendants("nvpair")
@@ -165,8 +165,8 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
             .All(one => !known.Contains(ResourceStatus.BaseId(one.Id)) && !ResourceStatus.IsDisabled(one))).Take(ExplainedMax))
         {
             var reason = string.Join(' ', new ResourceAnswers(cluster).Explain(resource, node: null, triesChanges: false).Why);
-            reports.Add(ApiReport.Warning("would-not-run", $"{resource.Id} would not run: {reason}", ("resource", resource.Id),
-                ("reason", reason)));
+            reports.Add(ApiReport.Warning(
+                "would-not-run", $"{resource.Id} would not run: {reason}", ("resource", resource.Id), ("reason", reason)));
         }
     }
 }
