@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Client;
 using Mainstay.Hosts.Trust;
 
@@ -116,6 +117,20 @@ public sealed class LocalHost(HostPaths paths)
         catch (ManagerException)
         {
             return null;
+        }
+    }
+
+    /// <summary>Whether the running configuration has a node. A new member gets its entry a moment after it has joined.</summary>
+    public bool Lists(string node)
+    {
+        try
+        {
+            return XElement.Parse(new ManagerClient(paths.ManagerSocket).GetCibAsync("nodes").GetAwaiter().GetResult()).Elements()
+                .Any(entry => string.Equals((string?)entry.Attribute("uname"), node, StringComparison.OrdinalIgnoreCase));
+        }
+        catch (ManagerException)
+        {
+            return false;
         }
     }
 

@@ -131,6 +131,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
             ["maintenance"] = own.Maintenance,
             ["unclean"] = own.Unclean,
             ["is_dc"] = status.Coordinator == own.Name,
+            ["awaits_entry"] = status.HaveQuorum && !host.Lists(own.Name),
             ["sees"] = status.Nodes.Where(node => node.Online).Select(node => node.Name).ToJson(),
         };
     }

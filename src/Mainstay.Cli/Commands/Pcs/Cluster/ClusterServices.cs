@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Quorum;
 using Mainstay.Hosts;
@@ -135,7 +136,7 @@ internal static class ClusterServices
         var late = nodes;
         Waiting.Until(limit, () =>
         {
-            var states = Peers.Each(nodes, name => session.Peers.Ask(name, HostCall.Of("pacemaker_node_status")));
+            var states = States();
             var names = states.Select(state => state.Value.TextAt("name")).OfType<string>().Union(Running(), StringComparer.Ordinal)
                 .ToList();
             late = [.. states.Where(state => !state.Value.IsTrueAt("online") || state.Value.IsTrueAt("pending")
@@ -148,7 +149,11 @@ internal static class ClusterServices
                 $"{PcsArguments.Quoted(late)} did not join the cluster in time: 'mainstay doctor' looks for the reason");
         }
 
+        // The next command may name a new node. Where its entry cannot be written, the node has started all the same.
+        Waiting.Until(s_joinLimit, () => !States().Exists(state => state.Value.IsTrueAt("awaits_entry")));
         foreach (var name in nodes) session.Info($"{name}: Cluster started");
+
+        List<PeerAnswer<JsonNode?>> States() => Peers.Each(nodes, name => session.Peers.Ask(name, HostCall.Of("pacemaker_node_status")));
 
         IEnumerable<string> Running() =>
             session.Peers.Local.Status() is { } own && session.Paths.ReadConf() is { } conf && nodes.TrueForAll(conf.NodeNames.Contains)
