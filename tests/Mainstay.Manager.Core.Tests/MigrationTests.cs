@@ -46,6 +46,17 @@ public sealed class MigrationTests
         Assert.True(left["vm_migrate_to_0"].LastChange > there["vm_last_0"].LastChange);
     }
 
+    [Fact]
+    public void The_brief_cib_has_all_probes_of_a_resource_once_it_has_migrated()
+    {
+        var cluster = Start();
+        int Histories() => cluster[1].Core.GetBriefCib().Root.Descendants("lrm_resource").Count(one => (string?)one.Attribute("id") == "vm");
+        Assert.Equal(1, Histories());
+        cluster.Prefer("vm", cluster.Nodes.First(node => !node.Agents.IsActive("vm")));
+        cluster.RunFor(5000);
+        Assert.Equal(3, Histories());
+    }
+
     private static SimCluster Start()
     {
         var plans = new ServicePlans();
