@@ -4,7 +4,7 @@
   bench/accelerated/accelerated.py [--transports knet,udp] [--nodes 3] [--sizes 1000] [--rate 200] [--delays 0,200,1000,5000]
                                    [--windows 17] [--seconds 2] [--repeat 3] [--raw FILE] [--with FILE ...] [--write]
 
-Needs root, the lab (../shared/lab, or MAINSTAY_SHARED) with libcpg's header, and cc. Every host hangs on a cable of --rate Mbit/s and
+Needs root, the lab (lab/README.md) with libcpg's header, and cc. Every host hangs on a cable of --rate Mbit/s and
 --delays microseconds one way (link.c beside this file, since not every kernel has netem): so the wire, not this machine's processors, is what
 messages wait for. The window is set in the running ring (corosync-cmapctl), and before each figure for the variant that is measured.
 

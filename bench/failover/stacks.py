@@ -7,14 +7,12 @@ import time
 from xml.etree import ElementTree
 
 ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.realpath(__file__)), "..", ".."))
-SHARED = os.environ.get("MAINSTAY_SHARED") or os.path.join(ROOT, "..", "shared")
+LAB = os.path.join(ROOT, "lab")
 os.environ.setdefault("LAB_DIR", "/srv/lab-bench")
 
 
 def _load_bench():
-    path = os.path.join(SHARED, "lab", "bench.py")
-    if not os.path.exists(path):
-        raise SystemExit("failover.py: the lab (%s) is not here: name its folder's parent with MAINSTAY_SHARED" % path)
+    path = os.path.join(LAB, "bench.py")
     spec = importlib.util.spec_from_file_location("bench", path)
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)

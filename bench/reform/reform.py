@@ -4,7 +4,7 @@
   bench/reform/reform.py [--nodes 3,5,8] [--faults kill,poweroff] [--repeat 2] [--stacks corosync,mainstay] [--transport knet] [--token 3000]
                          [--write] [--raw FILE] [--with FILE]
 
-Needs root, the lab (../shared/lab, or MAINSTAY_SHARED) and Corosync. Only the rings run. Both get the corosync.conf that the lab writes; the
+Needs root, the lab (lab/README.md) and Corosync. Only the rings run. Both get the corosync.conf that the lab writes; the
 victim is another node each time. The time is that of the last survivor's log line "A new membership", counted from the signal to the
 daemon, or from the order to the power switch. --write puts the table into docs/benchmarks.md; --raw appends one JSON object per
 measurement; --with adds the measurements of an earlier --raw file.

@@ -1,5 +1,5 @@
 /*
- * The calls of libcpg that the lab's load generator (../shared/lab/cpgload.c) makes, on the socket of mainstay-ring: so one and the same
+ * The calls of libcpg that the lab's load generator (lab/cpgload.c) makes, on the socket of mainstay-ring: so one and the same
  * generator measures both rings.
  *
  * build: cc -O2 -Wall -o cpgload-mainstay cpgload.c mainstay_cpg.c

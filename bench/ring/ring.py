@@ -6,7 +6,7 @@
                      [--parts throughput,latency,idle] [--quick] [--write] [--raw FILE] [--with FILE]
                      [--before COMMAND] [--after COMMAND] [--stolen-max PERCENT] [--managed FOLDER]
 
-Needs root, the lab (../shared/lab, or MAINSTAY_SHARED), Corosync with libcpg's header, and cc. Both rings stand side by side, each in a lab
+Needs root, the lab (lab/README.md), Corosync with libcpg's header, and cc. Both rings stand side by side, each in a lab
 of its own; every measurement is made on the one, then on the other, while the first is idle. The load is the lab's cpgload, linked with
 libcpg for Corosync and with mainstay_cpg.c for Mainstay.
 
@@ -55,7 +55,7 @@ def say(text):
 def build():
     """The programs as they ship, and the load generator for each ring."""
     subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
-    source, shim = os.path.join(stacks.SHARED, "lab", "cpgload.c"), os.path.join(ROOT, "bench", "ring", "mainstay_cpg.c")
+    source, shim = os.path.join(stacks.LAB, "cpgload.c"), os.path.join(ROOT, "bench", "ring", "mainstay_cpg.c")
     made = {}
     for stack, rest in (("corosync", ["-lcpg"]), ("mainstay", [shim])):
         os.makedirs(LAB_DIRS[stack], exist_ok=True)

@@ -3,7 +3,7 @@
 
   bench/scheduler/scheduler.py [--quick] [--sizes 3x10,32x1000,...] [--kinds plain,...] [--repeat 3] [--limit 120] [--write]
 
-Clusters come from gen_cib.py (../shared/cases, or MAINSTAY_SHARED). Each is planned by both programs with the same arguments
+Clusters come from gen_cib.py in this folder. Each is planned by both programs with the same arguments
 (-x FILE -R -Q -G OUT): processor seconds (user and system), wall time and peak memory of the whole process, medians of --repeat runs. The
 engine alone is timed warm, inside one process, by bench/scheduler/engine. A program that needs more than --limit seconds once is cut,
 and not asked for larger clusters of the same kind and state. Growth is the slope of processor time over nodes x resources in logarithms,
@@ -26,8 +26,7 @@ ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)
 sys.path.insert(0, os.path.join(ROOT, "bench"))
 import document  # noqa: E402
 
-SHARED = os.environ.get("MAINSTAY_SHARED", os.path.join(ROOT, "..", "shared"))
-GENERATOR = os.path.join(SHARED, "cases", "gen_cib.py")
+GENERATOR = os.path.join(ROOT, "bench", "scheduler", "gen_cib.py")
 MAINSTAY = os.path.join(ROOT, "artifacts", "bin", "mainstay")
 ENGINE_PROJECT = os.path.join(ROOT, "bench", "scheduler", "engine")
 ENGINE = os.path.join(ROOT, "artifacts", "build", "bin", "Mainstay.Scheduler.Bench", "release", "scheduler-engine")

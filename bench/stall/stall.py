@@ -3,7 +3,7 @@
 
   bench/stall/stall.py [--minutes 10] [--nodes 3] [--transport knet-crypto] [--size 1000] [--share 0.5] [--raw FILE] [--write]
 
-Needs root, the lab (../shared/lab, or MAINSTAY_SHARED) with libcpg's header, and cc. A ring of Mainstay nodes carries messages of all members
+Needs root, the lab (lab/README.md) with libcpg's header, and cc. A ring of Mainstay nodes carries messages of all members
 for --minutes: --share of the time all they can send, else a hundred messages a second each, in turns of ten seconds. The daemons' own counters are
 read after start-up and the first ten seconds of load, set to zero, and read again at the end:
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Replicated databases under Mainstay with Debian's unmodified agents, through ../shared/lab/fixtures: power cut, network cut, kill of the
+# Replicated databases under Mainstay with Debian's unmodified agents, through lab/fixtures: power cut, network cut, kill of the
 # daemon and standby of the promoted node, each ROUNDS times. Prints what clients lost and waited for. Needs root and the fixtures' packages.
 # Usage: eng/lab/databases.sh pgsql|mariadb|redis [ROUNDS [FAULT...]]   (KEEP=1 leaves the lab up)
 set -eu
 root=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
-fixtures=${MAINSTAY_SHARED:-$root/../shared}/lab/fixtures
+fixtures=$root/lab/fixtures
 kind=${1:?pgsql, mariadb or redis} rounds=${2:-5}
 shift $(($# < 2 ? $# : 2))
 [ -x "$fixtures/$kind.sh" ] || { echo "$fixtures/$kind.sh is not here" >&2; exit 1; }

@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-LAB = Path(os.environ.get("MAINSTAY_SHARED", ROOT.parent / "shared")) / "lab" / "lab"
+LAB = ROOT / "lab" / "lab"
 BIN = os.environ.get("MAINSTAY_PROGRAMS", f"{ROOT}/artifacts/bin")
 STEPS = ["whole", "split", "healed", "arbiter lost", "back", "half lost", "arbiter too", "back"]
 PAIRINGS = list(itertools.product(["real", "ours"], repeat=2))
