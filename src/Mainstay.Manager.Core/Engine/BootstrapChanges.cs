@@ -8,7 +8,7 @@ namespace Mainstay.Manager.Core;
 internal static class BootstrapChanges
 {
     /// <summary>The version tools show as that of the DC.</summary>
-    public const string Version = "0.1.0-mainstay";
+    public static string Version { get; } = FlightStart.PresentVersion + "-mainstay";
 
     private const string Program = "mainstay-manager";
 

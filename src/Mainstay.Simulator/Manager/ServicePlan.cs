@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Mainstay.Manager.Core;
 
 namespace Mainstay.Simulator.Manager;
 
@@ -145,7 +146,7 @@ internal sealed class ServicePlans
         Dictionary<string, string> options = new(Options, StringComparer.Ordinal)
         {
             ["have-watchdog"] = "false",
-            ["dc-version"] = "0.1.0-mainstay",
+            ["dc-version"] = FlightStart.PresentVersion + "-mainstay",
             ["cluster-infrastructure"] = "corosync",
             ["cluster-name"] = "sim",
         };

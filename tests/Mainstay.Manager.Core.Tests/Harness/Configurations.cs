@@ -14,7 +14,7 @@ internal static class Configurations
         text.Append("<cluster_property_set id=\"cib-bootstrap-options\">");
         if (!hasFencing) text.Append("<nvpair id=\"o-fencing\" name=\"stonith-enabled\" value=\"false\"/>");
         text.Append("<nvpair id=\"o-watchdog\" name=\"have-watchdog\" value=\"false\"/>");
-        text.Append("<nvpair id=\"o-version\" name=\"dc-version\" value=\"0.1.0-mainstay\"/>");
+        text.Append($"<nvpair id=\"o-version\" name=\"dc-version\" value=\"{FlightStart.PresentVersion}-mainstay\"/>");
         text.Append("<nvpair id=\"o-infra\" name=\"cluster-infrastructure\" value=\"corosync\"/>");
         text.Append("<nvpair id=\"o-name\" name=\"cluster-name\" value=\"sim\"/>");
         text.Append(options);
