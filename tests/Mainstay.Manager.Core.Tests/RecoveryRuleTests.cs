@@ -2,7 +2,7 @@ using Mainstay.Simulator.Manager;
 
 namespace Mainstay.Manager.Core.Tests;
 
-/// <summary>Rules that live scenarios have recorded of Pacemaker (Mainstay.Lab.Tests/Live/Scenarios), in virtual time.</summary>
+/// <summary>Rules that live scenarios have recorded of Pacemaker (lab/live/scenarios), in virtual time.</summary>
 public sealed class RecoveryRuleTests
 {
     private readonly ServicePlans _plans = new();

@@ -5,7 +5,7 @@ using Mainstay.Testing;
 namespace Mainstay.Lab.Tests.Harness;
 
 /// <summary>
-/// Several hosts on this machine, in their own namespaces (../shared/lab). Every instance has its own state directory, so
+/// Several hosts on this machine, in their own namespaces (lab/README.md). Every instance has its own state directory, so
 /// several may live side by side; it is always taken down, at the latest with the test process.
 /// </summary>
 internal sealed class LabCluster : IDisposable
@@ -25,16 +25,14 @@ internal sealed class LabCluster : IDisposable
         AppDomain.CurrentDomain.ProcessExit += _onExit;
     }
 
+    /// <summary>Path of the lab tool.</summary>
+    public static string Tool { get; } = Path.Combine(Repository.Root, "lab", "lab");
+
     /// <summary>Why labs cannot run here, or <see langword="null"/>.</summary>
     /// <param name="programs">Further programs that the test needs.</param>
     public static string? Obstacle(params string[] programs)
     {
         if (Environment.UserName != "root") return "the lab needs root";
-        if (Repository.Shared is null || !File.Exists(Path.Combine(Repository.Shared, "lab", "lab")))
-        {
-            return "the lab (../shared/lab) is not here";
-        }
-
         var missing = Tools.Concat(programs).FirstOrDefault(p => Programs.Find(p) is null);
         return missing is null ? null : $"the lab needs the program {missing} (eng/install-lab-packages.sh)";
     }
@@ -160,7 +158,7 @@ internal sealed class LabCluster : IDisposable
 
     private ProcessStartInfo StartInfo(IReadOnlyList<string> arguments)
     {
-        var info = new ProcessStartInfo(Path.Combine(Repository.Shared!, "lab", "lab"), arguments)
+        var info = new ProcessStartInfo(Tool, arguments)
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

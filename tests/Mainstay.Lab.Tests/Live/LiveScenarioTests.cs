@@ -5,9 +5,8 @@ using Mainstay.Testing;
 namespace Mainstay.Lab.Tests.Live;
 
 /// <summary>
-/// What a running cluster does in scenarios that were recorded with Corosync and Pacemaker (../shared/cases/live). A choice of one per
-/// kind; <c>run_live.py --stack mainstay --bin artifacts/bin</c> plays all, and with <c>--cases</c> the project's own, in
-/// <c>Scenarios</c>.
+/// What a running cluster does in scenarios that were recorded with Corosync and Pacemaker (lab/live). These tests play one scenario
+/// of each kind; <c>eng/acceptance.sh live</c> plays all.
 /// </summary>
 [Collection("lab")]
 public sealed class LiveScenarioTests
@@ -23,22 +22,16 @@ public sealed class LiveScenarioTests
     [InlineData("partition-minority-stops")]
     [InlineData("promote-host-lost")]
     [InlineData("remote-unreachable")]
-    public void A_running_cluster_does_what_the_reference_did(string scenario) => Play(scenario);
-
-    [Theory]
     [InlineData("cleanup-group")]
     [InlineData("clone-notify-fails")]
     [InlineData("config-reload-fails")]
     [InlineData("limit-migration-target")]
     [InlineData("promote-fails")]
     [InlineData("tools-restart-member")]
-    public void So_it_does_in_scenarios_of_our_own(string scenario) =>
-        Play(scenario, "--cases", Path.Combine(Repository.Root, "tests", "Mainstay.Lab.Tests", "Live", "Scenarios"));
-
-    private static void Play(string scenario, params string[] options)
+    public void A_running_cluster_does_what_Pacemaker_did(string scenario)
     {
         LabCluster.SkipWhereImpossible();
-        var judge = Repository.SharedPath("cases", "live", "run_live.py");
+        var judge = Path.Combine(Repository.Root, "lab", "live", "run_live.py");
         var built = Run(Path.Combine(Repository.Root, "mainstay"), ["--version"], TimeSpan.FromMinutes(10));
         Assert.True(built.ExitCode == 0, built.Error);
         var work = $"/srv/lab-live-{Environment.ProcessId}";
@@ -46,13 +39,13 @@ public sealed class LiveScenarioTests
         {
             // One scenario to a lab, which is kept: the judge would wipe the hosts' recordings for the next.
             var bin = Path.Combine(Repository.Root, "artifacts", "bin");
-            var result = Run(judge, ["--stack", "mainstay", "--bin", bin, "--verbose", "--keep", "--only", scenario, .. options], TimeSpan.FromMinutes(5), work);
+            var result = Run(judge, ["--stack", "mainstay", "--bin", bin, "--verbose", "--keep", "--only", scenario], TimeSpan.FromMinutes(5), work);
             if (result.ExitCode != 0) Assert.Fail($"{result.Output}{result.Error}\nrecorded: mainstay replay {KeepRecordings(work, scenario)}");
             Assert.Contains($"pass {scenario}", result.Output, StringComparison.Ordinal);
         }
         finally
         {
-            _ = Run(Repository.SharedPath("lab", "lab"), ["down"], TimeSpan.FromMinutes(1), work);
+            _ = Run(LabCluster.Tool, ["down"], TimeSpan.FromMinutes(1), work);
             Directory.Delete(work, recursive: true);
         }
     }
@@ -83,7 +76,6 @@ public sealed class LiveScenarioTests
         if (work is not null)
         {
             Directory.CreateDirectory(work);
-            info.Environment["LAB_TOOL"] = Repository.SharedPath("lab", "lab");
             info.Environment["LAB_DIR"] = Path.Combine(work, "lab");
             info.Environment["JUDGE_WORK"] = Path.Combine(work, "judge");
         }
