@@ -1,0 +1,45 @@
+"""The counts of a run, in a form that can be added up."""
+import json
+from collections import Counter
+from pathlib import Path
+
+VIOLATIONS = ("twice", "lost", "stuck", "healthy-reset")
+
+
+class Counts:
+    """Numbers by name. A name such as "faults/cut" belongs to the group before the slash."""
+
+    def __init__(self) -> None:
+        self.numbers: Counter[str] = Counter({f"violations/{rule}": 0 for rule in VIOLATIONS})
+
+    def add(self, name: str, amount: int = 1) -> None:
+        self.numbers[name] += amount
+
+    def add_file(self, path: Path) -> None:
+        self.numbers.update(json.loads(path.read_text()))
+
+    def save(self, path: Path) -> None:
+        draft = path.with_suffix(".new")
+        draft.write_text(json.dumps(self.numbers, indent=1, sort_keys=True) + "\n")
+        draft.replace(path)
+
+    def group(self, name: str) -> dict[str, int]:
+        prefix = name + "/"
+        return {key[len(prefix):]: number for key, number in sorted(self.numbers.items()) if key.startswith(prefix)}
+
+    def violations(self) -> int:
+        return sum(self.group("violations").values())
+
+    def report(self) -> str:
+        seconds = self.group("seconds")
+        minutes = ", ".join(f"{layout} {number / 60:.1f}" for layout, number in seconds.items())
+        lines = [
+            f"minutes: {sum(seconds.values()) / 60:.1f} ({minutes})",
+            f"rounds: {self.numbers['rounds']}",
+            f"acknowledged changes: {self.numbers['changes']}",
+        ]
+        for name in ("faults", "reloads", "refused", "resets", "violations"):
+            group = self.group(name)
+            kinds = ", ".join(f"{kind} {number}" for kind, number in group.items())
+            lines.append(f"{name}: {sum(group.values())}" + (f" ({kinds})" if group else ""))
+        return "\n".join(lines)
