@@ -42,15 +42,29 @@ public static class ApiScopes
     /// <summary>Refuses who lacks a scope.</summary>
     public static void Demand(IReadOnlyList<string> held, string scope, string what)
     {
-        if (held.Contains(scope, StringComparer.Ordinal)) return;
-        throw new ApiException(
-            ApiCodes.ScopeMissing, $"{what} takes the scope '{scope}': ask an administrator for another role or token", ("scope", scope));
+        if (!held.Contains(scope, StringComparer.Ordinal)) throw new ApiException([Missing(scope, what)]);
     }
+
+    /// <summary>The refusal of a caller who lacks a scope.</summary>
+    public static ApiReport Missing(string scope, string what) => ApiReport.Error(
+        ApiCodes.ScopeMissing,
+        $"{what} takes the scope '{scope}': ask an administrator for another role or token",
+        ("scope", scope));
 }
 
 /// <summary>A user with a password, or a token. The method is <c>password</c> or <c>token</c>; others may follow.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record SignInRequest(string Method, string? User = null, string? Password = null, string? Token = null);
+
+/// <summary>The parameter <c>reason</c> of a refused sign-in whose password was right.</summary>
+public static class SignInReasons
+{
+    /// <summary>The password must be changed first.</summary>
+    public const string PasswordExpired = "password-expired";
+
+    /// <summary>The account has expired, or a rule of PAM keeps it out.</summary>
+    public const string AccountRefused = "account-refused";
+}
 
 /// <summary>Who calls, and as which user of the access control lists. The secret is only in the answer to signing in.</summary>
 public sealed record SessionView(string Name, string User, string Role, IReadOnlyList<string> Scopes, long? Expires, string? Secret = null);

@@ -15,15 +15,19 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
     /// <summary>All of them. Those without a scope need no signing in.</summary>
     public static IReadOnlyList<ApiOperation> All { get; } =
     [
-        new("openapi", "GET", "/openapi.json", null, null, "This document"),
+        new("openapi", "GET", "/openapi.json", null, null, "This document") { IsChange = false },
         new("signIn", "POST", "/session", null, typeof(SessionView), "Signs in; the secret is a bearer token on all nodes")
         {
+            IsChange = true,
             Body = typeof(SignInRequest),
         },
         Get<SessionView>("session", "/session", "Who calls"),
-        new("signOut", "DELETE", "/session", Read, typeof(SharedChange), "Ends the session on all nodes"),
+        new("signOut", "DELETE", "/session", Read, typeof(SharedChange), "Ends the session on all nodes")
+            { IsChange = true },
         Get<ClusterView>("state", "/state", "Nodes, resources, fencing and problems; answers while the cluster is down", "at"),
-        new("events", "GET", "/events", Read, null, "Server-sent events: 'state' at once and after each change, 'event' for what happens"),
+        new("events", "GET", "/events", Read, null,
+            "Server-sent events: 'state' at once and after each change, 'event' for what happens")
+            { IsChange = false },
         Get<IReadOnlyList<MemberView>>("nodes", "/nodes", "All nodes", "at"),
         Get<MemberView>("node", "/nodes/{name}", "One node", "at"),
         Get<WhyView>("whyNode", "/nodes/{name}/why", "Why a node is fenced, or runs nothing", "at"),
@@ -40,27 +44,44 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         Get<HistoryView>("history", "/history", "What has happened; by default in the last day", "from", "to"),
         Get<DifferenceView>("difference", "/history/difference", "What differs between two moments; by default until now", "from", "to"),
         Get<IReadOnlyList<CommandView>>("commands", "/commands", "The commands that a step can name"),
-        new("preview", "POST", "/previews", Read, typeof(ChangePreview), "What a change would do") { Body = typeof(ChangeRequest) },
+        new("preview", "POST", "/previews", Read, typeof(ChangePreview), "What a change would do")
+            { IsChange = false, Body = typeof(ChangeRequest) },
         new("start", "POST", "/tasks", Read, typeof(TaskView), "Begins a change; each step takes the scope of its command")
         {
+            IsChange = true,
             Body = typeof(ChangeRequest),
             Query = ["wait"],
         },
         Get<IReadOnlyList<TaskView>>("tasks", "/tasks", "The caller's recent tasks on this node"),
         Get<TaskView>("task", "/tasks/{name}", "One task", "wait"),
-        new("keep", "POST", "/tasks/{name}/keep", Read, typeof(TaskView), "Keeps a change that is on trial"),
-        new("takeBack", "POST", "/tasks/{name}/take-back", Read, typeof(TaskView), "Takes back a change that is on trial"),
-        new("tokens", "GET", "/tokens", Access, typeof(IReadOnlyList<TokenView>), "All tokens"),
-        new("addToken", "POST", "/tokens", Access, typeof(SharedChange), "Makes a token") { Body = typeof(TokenRequest) },
-        new("removeToken", "DELETE", "/tokens/{name}", Access, typeof(SharedChange), "Withdraws a token"),
-        new("roles", "GET", "/roles", Access, typeof(IReadOnlyList<RoleView>), "The roles that were given"),
-        new("setRole", "POST", "/roles", Access, typeof(SharedChange), "Gives a role") { Body = typeof(RoleView) },
-        new("removeRole", "DELETE", "/roles/{name}", Access, typeof(SharedChange), "Takes a role away"),
-        new("audit", "GET", "/audit", Access, typeof(IReadOnlyList<AuditEntry>), "The newest entries of all nodes that answer"),
+        new("keep", "POST", "/tasks/{name}/keep", Read, typeof(TaskView), "Keeps a change that is on trial")
+            { IsChange = true },
+        new("takeBack", "POST", "/tasks/{name}/take-back", Read, typeof(TaskView),
+            "Takes back a change that is on trial")
+            { IsChange = true },
+        new("tokens", "GET", "/tokens", Access, typeof(IReadOnlyList<TokenView>), "All tokens") { IsChange = false },
+        new("addToken", "POST", "/tokens", Access, typeof(SharedChange), "Makes a token")
+            { IsChange = true, Body = typeof(TokenRequest) },
+        new("removeToken", "DELETE", "/tokens/{name}", Access, typeof(SharedChange), "Withdraws a token")
+            { IsChange = true },
+        new("roles", "GET", "/roles", Access, typeof(IReadOnlyList<RoleView>), "The roles that were given")
+            { IsChange = false },
+        new("setRole", "POST", "/roles", Access, typeof(SharedChange), "Gives a role")
+            { IsChange = true, Body = typeof(RoleView) },
+        new("removeRole", "DELETE", "/roles/{name}", Access, typeof(SharedChange), "Takes a role away")
+            { IsChange = true },
+        new("audit", "GET", "/audit", Access, typeof(IReadOnlyList<AuditEntry>),
+            "The newest entries of all nodes that answer")
+            { IsChange = false },
         Get<IReadOnlyList<ClusterSummary>>("clusters", "/clusters", "This cluster and the others that were added"),
-        new("addCluster", "POST", "/clusters", Access, typeof(SharedChange), "Adds a cluster") { Body = typeof(ClusterLink) },
-        new("removeCluster", "DELETE", "/clusters/{name}", Access, typeof(SharedChange), "Forgets a cluster"),
+        new("addCluster", "POST", "/clusters", Access, typeof(SharedChange), "Adds a cluster")
+            { IsChange = true, Body = typeof(ClusterLink) },
+        new("removeCluster", "DELETE", "/clusters/{name}", Access, typeof(SharedChange), "Forgets a cluster")
+            { IsChange = true },
     ];
+
+    /// <summary>Whether it changes anything, and so gets an entry in the audit log.</summary>
+    public required bool IsChange { get; init; }
 
     /// <summary>The type of the request's JSON.</summary>
     public Type? Body { get; init; }
@@ -73,5 +94,5 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         && own.Zip(segments).All(pair => pair.First == pair.Second || pair is ("{name}", not ""));
 
     private static ApiOperation Get<T>(string name, string path, string summary, params string[] query) =>
-        new(name, "GET", path, Read, typeof(T), summary) { Query = query };
+        new(name, "GET", path, Read, typeof(T), summary) { IsChange = false, Query = query };
 }

@@ -12,6 +12,7 @@ namespace Mainstay.Api;
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true,
     GenerationMode = JsonSourceGenerationMode.Metadata)]
+[JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(AgentView))]
 [JsonSerializable(typeof(ApiProblem))]
 [JsonSerializable(typeof(ChangePreview))]

@@ -11,6 +11,9 @@ public sealed record WorkOrder(
     /// <summary>The later line of input that ends a trial well. Any other, and the end of input, takes the change back.</summary>
     public const string Keep = "keep";
 
+    /// <summary>The operation by which the agent itself asks whether access control lists limit the user.</summary>
+    public const string IsUnderAcls = "isUnderAcls";
+
     /// <summary>The word in place of <c>task</c> for one that only reads: a script that polls must not fill the audit log.</summary>
     public const string Reading = "reading";
 }

@@ -106,6 +106,12 @@ public sealed class AgentClient : IDisposable
         }
     }
 
+    // pcsd says no more than that the permission is denied.
+    private static string Reason(string body) =>
+        body.StartsWith(HostCall.Denied, StringComparison.Ordinal)
+            ? $"The host says: {body[HostCall.Denied.Length..]}"
+            : "";
+
     private bool Accept(X509Certificate certificate)
     {
         var shown = HostCertificate.FingerprintOf(certificate);
@@ -118,7 +124,9 @@ public sealed class AgentClient : IDisposable
     {
         400 or 429 => new(body),
         401 => new($"Unable to authenticate (HTTP error: 401), try running 'pcs host auth {_host.Name}'", HostLayer.Login),
-        403 => new($"Permission denied (HTTP error: 403): the user of the token may not call '{call}'", HostLayer.Permission),
+        403 => new(
+            $"Permission denied (HTTP error: 403): the user of the token may not call '{call}'. {Reason(body)}".Trim(),
+            HostLayer.Permission),
         404 => new($"Unsupported command '{call}' (HTTP error: 404): the host runs another version", HostLayer.Version),
         _ => new($"'{call}' failed (HTTP error: {status}): the host's log says why"),
     };

@@ -13,11 +13,14 @@ public sealed record HostCall(string Name, IReadOnlyDictionary<string, byte[]> F
     /// <summary>The header that carries <see cref="Origin"/>.</summary>
     public const string OriginHeader = "Mainstay-Origin";
 
+    /// <summary>What the answer to a refused caller begins with.</summary>
+    public const string Denied = "Permission denied: ";
+
     /// <summary>The host whose command has claimed this one, or null.</summary>
     public string? Origin { get; init; }
 
-    /// <summary>What the caller may do.</summary>
-    public HostRights Rights { get; init; }
+    /// <summary>Who asks; null for a stranger.</summary>
+    public Principal? Caller { get; init; }
 
     /// <summary>The parameter <c>data_json</c>.</summary>
     public JsonNode? Data => Json("data_json");
@@ -65,12 +68,10 @@ public sealed record HostCall(string Name, IReadOnlyDictionary<string, byte[]> F
     public byte[] Bytes(string name) => Decode(this[name], $"the parameter '{name}'");
 
     /// <summary>Refuses a caller who lacks rights.</summary>
-    public void Demand(HostRights needed)
+    public void Demand(RoutePermission needed)
     {
-        if (!Rights.HasFlag(needed))
-        {
-            throw new HostException($"Permission denied: this needs '{needed.ToString().ToLowerInvariant()}'", HostLayer.Permission);
-        }
+        if (AccessDecision.Refuse(Caller, needed, "this") is not { } refusal) return;
+        throw new HostException(Denied + refusal.Message, HostLayer.Permission) { Code = refusal.Code };
     }
 
     /// <summary>The parameters as a form.</summary>

@@ -34,6 +34,9 @@ public sealed class HostException(string message, HostLayer layer = HostLayer.Re
     /// <summary>Where.</summary>
     public HostLayer Layer { get; } = layer;
 
+    /// <summary>For a refused caller, which check has refused; the audit log takes it as the outcome.</summary>
+    public string? Code { get; init; }
+
     /// <summary>Whether the host gave no answer at all.</summary>
     public bool IsOffline => Layer is HostLayer.Name or HostLayer.Route or HostLayer.Port;
 }

@@ -30,11 +30,14 @@ public sealed record HostProgram(int Code, string Output, string Error)
     }
 
     /// <summary>Runs a program to its end.</summary>
-    public static HostProgram Run(string name, IEnumerable<string> arguments, HostPaths? paths = null, string input = "")
+    public static HostProgram Run(
+        string name, IEnumerable<string> arguments, HostPaths? paths = null, string input = "", string? cibUser = null)
     {
         try
         {
-            using var process = Process.Start(Prepare(name, arguments, paths))!;
+            var start = Prepare(name, arguments, paths);
+            if (cibUser is not null) start.Environment["CIB_user"] = cibUser;
+            using var process = Process.Start(start)!;
             var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
             using (process.StandardInput) process.StandardInput.Write(input);
             process.WaitForExit();

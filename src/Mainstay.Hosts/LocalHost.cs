@@ -107,12 +107,19 @@ public sealed class LocalHost(HostPaths paths)
     /// <summary>Runs one of Mainstay's tools on this host.</summary>
     public HostProgram Tool(params string[] words) => HostProgram.Run("mainstay", words, paths);
 
-    /// <summary>What the manager says; null where none answers.</summary>
-    public ManagerStatus? Status()
+    /// <summary>
+    /// Runs a tool that reads or changes the CIB as the caller, so that the manager applies the ACLs. It must start no
+    /// daemon, which would inherit the user.
+    /// </summary>
+    public HostProgram ToolAs(Principal? caller, params string[] words) =>
+        HostProgram.Run("mainstay", words, paths, cibUser: caller?.CibUser);
+
+    /// <summary>What the manager says, to root or to a user; null where none answers.</summary>
+    public ManagerStatus? Status(string? user = null)
     {
         try
         {
-            return new ManagerClient(paths.ManagerSocket).GetStatusAsync().GetAwaiter().GetResult();
+            return new ManagerClient(paths.ManagerSocket, user).GetStatusAsync().GetAwaiter().GetResult();
         }
         catch (ManagerException)
         {

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
@@ -9,14 +10,17 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Mainstay.Node;
 
-/// <summary>From a request to its answer: who calls, with which rights, and what (spec/pcsd-protocol.md sections 1, 2 and 4.1).</summary>
+/// <summary>pcsd's routes and Mainstay's further calls (spec/pcsd-protocol.md sections 1 and 2).</summary>
 internal sealed class NodeRoutes(
-    LocalHost host, CallTable calls, IAccounts accounts, LoginThrottle throttle, Auditor auditor, TimeProvider clock)
+    CallTable calls, PcsdCallers callers, PcsdLogins logins, MetricsDoor metrics, Gate gate, Auditor auditor)
 {
     private const int LoginSizeMax = 16 << 10;
     private const int CallSizeMax = 64 << 20;
     private const string Remote = "/remote/";
-    private readonly IssuedTokens _tokens = new(host.Paths, clock);
+    private const string NotAuthorized = """{"notauthorized":"true"}""";
+
+    /// <summary>All that it serves.</summary>
+    public IEnumerable<NodeRoute> Routes => [MetricsDoor.Route, .. PcsdLogins.Routes, .. calls.Routes];
 
     /// <summary>Answers one request.</summary>
     public async Task HandleAsync(HttpContext context)
@@ -42,11 +46,6 @@ internal sealed class NodeRoutes(
         return HostCall.FromForm(name, form.ToArray());
     }
 
-    // Not the framework's reader: pcs sends base64 unescaped, and pcsd repeats names.
-    private static string? Cookie(HttpContext context, string name) => string.Join(';', context.Request.Headers.Cookie.ToArray()).Split(';')
-        .Select(part => part.Split('=', 2, StringSplitOptions.TrimEntries))
-        .FirstOrDefault(pair => pair[0] == name && pair is [_, not ""])?[1];
-
     private async Task<(int Status, string Body)> AnswerAsync(HttpContext context)
     {
         if (context.Request.Method is not ("GET" or "POST")) return (405, "Method Not Allowed");
@@ -54,22 +53,18 @@ internal sealed class NodeRoutes(
         var name = path == "/capabilities" ? path[1..] : path.StartsWith(Remote, StringComparison.Ordinal) ? path[Remote.Length..] : path;
         try
         {
-            if (path == "/metrics") return await MetricsAsync(context);
-            if (name is "auth" or "mainstay_join")
+            if (name == MetricsDoor.Route.Name) return await metrics.AnswerAsync(context);
+            if (PcsdLogins.Routes.FirstOrDefault(route => route.Name == name) is { } login)
             {
-                return await LogInAsync(context, await ReadAsync(context, name, LoginSizeMax, query: null));
+                if (gate.Refuse(login, caller: null, $"{Source(context)}", name) is not null)
+                {
+                    return (401, NotAuthorized);
+                }
+                var form = await ReadAsync(context, name, LoginSizeMax, query: null);
+                return await logins.AnswerAsync(form, Source(context)!, context.RequestAborted);
             }
 
-            if (Caller(context) is not var (user, rights)) return (401, """{"notauthorized":"true"}""");
-            var origin = context.Request.Headers[HostCall.OriginHeader] is [{ } escaped] ? Uri.UnescapeDataString(escaped) : null;
-            var call = await ReadAsync(context, name, CallSizeMax, context.Request.QueryString.Value) with
-            {
-                Rights = rights,
-                Origin = origin,
-            };
-            if (calls.IsChange(name) || name == RelayedCommands.Route) Log(context, $"{user} asks for {name}");
-            return (200,
-                await Background.RunAsync(() => name == RelayedCommands.Route ? RelayedCommands.Run(host, call) : calls.Serve(call)));
+            return await CallAsync(context, name);
         }
         catch (HostException error)
         {
@@ -87,66 +82,57 @@ internal sealed class NodeRoutes(
         }
     }
 
-    /// <summary>The tool reads them, so that this daemon stays small and knows no scheduler.</summary>
-    private async Task<(int Status, string Body)> MetricsAsync(HttpContext context)
+    private async Task<(int Status, string Body)> CallAsync(HttpContext context, string name)
     {
-        if (context.Request.Headers.Authorization.ToString().Split(' ', 2) is not [var scheme, var token]
-            || !scheme.Equals("Bearer", StringComparison.OrdinalIgnoreCase) || !_tokens.ReadsMetrics(token.Trim()))
+        var source = $"{Source(context)}";
+        var caller = await callers.FindAsync(context);
+        if (calls.RouteOf(name) is not { } route)
         {
-            context.Response.Headers.WWWAuthenticate = "Bearer";
-            return (401, "Metrics take the token that 'mainstay metrics enable FOLDER' makes on a node\n");
+            return caller is null ? (401, NotAuthorized) : (404, "Unknown Request");
         }
 
-        var text = await Background.RunAsync(() => host.Tool("metrics").OrFail("Reading the metrics"));
-        context.Response.ContentType = "application/openmetrics-text; version=1.0.0; charset=utf-8";
-        return (200, text);
+        // Nothing is read from a stranger.
+        var call = caller is null
+            ? HostCall.Of(name)
+            : await ReadAsync(context, name, CallSizeMax, context.Request.QueryString.Value);
+        var origin = context.Request.Headers[HostCall.OriginHeader] is [{ } escaped]
+            ? Uri.UnescapeDataString(escaped)
+            : null;
+        return await Background.RunAsync(() => Serve(route, call with { Caller = caller, Origin = origin }, source));
     }
 
-    /// <summary>Groups are looked up at every request, so that leaving one counts at once.</summary>
-    private (string User, HostRights Rights)? Caller(HttpContext context)
+    private (int Status, string Body) Serve(NodeRoute route, HostCall call, string source)
     {
-        if (_tokens.UserOf(Cookie(context, "token")) is not { } user) return null;
-        if (user != HostPermissions.Superuser)
+        var action = calls.Describe(call);
+        if (gate.Refuse(route, call.Caller, source, action) is { } refusal)
         {
-            var groups = accounts.GroupsOf(user);
-            return groups.Contains(HostPermissions.Group, StringComparer.Ordinal)
-                ? (user, HostPermissions.Of(host.Paths, user, groups))
-                : null;
+            return refusal.Code == ApiCodes.NotSignedIn
+                ? (401, NotAuthorized)
+                : (403, HostCall.Denied + refusal.Message);
         }
 
-        user = Cookie(context, "CIB_user") ?? user;
-        var told = Cookie(context, "CIB_user_groups") is { } text ? HostCall.Decode(Uri.UnescapeDataString(text), "CIB_user_groups") : [];
-        return (user, HostPermissions.Of(host.Paths, user, Encoding.UTF8.GetString(told).Split(' ')));
-    }
-
-    /// <summary>A refusal is an empty answer, as pcs expects it.</summary>
-    private async Task<(int Status, string Body)> LogInAsync(HttpContext context, HostCall call)
-    {
-        var (isJoin, source) = (call.Name != "auth", Source(context)!);
-        var who = isJoin ? $"host '{call.Required("name")}' by invitation" : $"user '{call.Required("username")}'";
-        if (throttle.Admit(source) is not { } wait)
+        // The first entry is on the disk before the change begins, because the node may not live to see its end.
+        var isChange = route.Effect == RouteEffect.Changes;
+        if (isChange) Audit(TaskStates.Running);
+        try
         {
-            Log(context, $"login of {who} not tried: too many have failed");
-            return (429, "Too many failed logins from this address: try again in a minute");
+            var answer = calls.Answer(call);
+            if (isChange) Audit(answer.HasFailed ? TaskStates.Failed : TaskStates.Succeeded);
+            return (200, answer.Body);
+        }
+        catch (HostException error) when (error.Layer == HostLayer.Permission)
+        {
+            // What a call takes can depend on its parameters.
+            Audit(error.Code ?? AccessDecision.PermissionDenied);
+            throw;
+        }
+        catch when (isChange)
+        {
+            Audit(TaskStates.Failed);
+            throw;
         }
 
-        await Task.Delay(wait, clock, context.RequestAborted);
-        var token = await Background.RunAsync(() => isJoin ? Join(call, source) : Authenticate(call));
-        if (token is not null) throttle.Succeeded(source);
-        Log(context, token is null ? $"failed login of {who}" : $"login of {who}");
-        return (200, token ?? "");
-    }
-
-    private string? Authenticate(HostCall call) =>
-        accounts.LogIn(call.Required("username"), call["password"] ?? "") is { } user ? _tokens.Issue(user) : null;
-
-    private string? Join(HostCall call, IPAddress source)
-    {
-        var guest = KnownHost.Of(call.Required("name"), call.Data);
-        if (!_tokens.Redeem(call.Required("invitation"))) return null;
-        new KnownHosts(host.Paths.AgentDir).Change(
-            [HostAddresses.Resolve(guest.Address).Count > 0 ? guest : guest with { Address = source.ToString() }]);
-        return _tokens.Issue(HostPermissions.Superuser);
+        void Audit(string outcome) => auditor.Add(call.Caller?.Name ?? "", source, action, outcome);
     }
 
     private void Log(HttpContext context, string message) => auditor.Log($"{Source(context)}: {message}");

@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
@@ -37,6 +38,12 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
 
     /// <summary>The port that it has got.</summary>
     public int Port => _listener!.IPEndPoint!.Port;
+
+    /// <summary>All routes that it serves, once it is started.</summary>
+    public IReadOnlyList<NodeRoute> Routes { get; private set; } = [];
+
+    /// <summary>Whether access control lists limit a user now.</summary>
+    public Func<string, bool> IsUnderAcls { get; init; } = user => Worker.IsUnderAcls(host, user);
 
     /// <summary>Begins to listen.</summary>
     public async Task StartAsync()
@@ -79,14 +86,24 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
     {
         var (throttle, auditor) = (new LoginThrottle(clock), new Auditor(host.Paths, clock, log));
         var stopping = application.Lifetime.ApplicationStopping;
-        var callers = new Callers(host.Paths, settings, accounts, throttle, auditor, clock)
+        var gate = new Gate(auditor);
+        var users = new Accounts(accounts, auditor, clock);
+        var callers = new Callers(host.Paths, settings, users, throttle, auditor, clock)
         {
             CaughtUp = Background.RunAsync(() => NodeUpkeep.Try(() => new AccessBook(host.Paths, clock).Share(), log)),
         };
         var feeds = new EventFeeds(host.Paths, clock);
-        var api = new ApiDoor(host.Paths, callers, feeds, auditor, clock, stopping);
-        var web = new WebDoor(_web, callers, feeds, application.Services.GetRequiredService<IHttpForwarder>(), settings);
-        var pcsd = new NodeRoutes(host, new CallTable(host, settings, clock), accounts, throttle, auditor, clock);
+        var api = new ApiDoor(host.Paths, callers, feeds, gate, auditor, clock, stopping);
+        var web = new WebDoor(_web, callers, gate, feeds, application.Services.GetRequiredService<IHttpForwarder>(),
+            settings);
+        var pcsd = new NodeRoutes(
+            new CallTable(host, settings, clock),
+            new PcsdCallers(host.Paths, users, IsUnderAcls, clock) { CaughtUp = callers.CaughtUp },
+            new PcsdLogins(host.Paths, users, throttle, auditor, clock),
+            new MetricsDoor(host, gate, clock),
+            gate,
+            auditor);
+        Routes = [.. ApiOperation.All.Select(ApiDoor.RouteOf), .. WebDoor.Routes, .. pcsd.Routes];
         return context => (context.Request.Path.Value ?? "") switch
         {
             var path when ApiDoor.Owns(path) => api.HandleAsync(context),

@@ -4,93 +4,106 @@ using Mainstay.Manager.Api;
 
 namespace Mainstay.Node;
 
-/// <summary>Passwords by PAM, under pcsd's service name so that a site's rules for it hold; groups by the C library.</summary>
+/// <summary>Passwords and accounts by PAM; groups by the C library.</summary>
 internal sealed unsafe partial class SystemAccounts : IAccounts
 {
-    private const string Library = "libpam.so.0";
-    private const int RefuseEmptyPassword = 1;
-    private const int HiddenPrompt = 1;
+    private const string Locked = "the account is locked";
+    private const int ShortestHash = 13;
+    private static readonly string[] s_serviceFolders = ["/etc/pam.d", "/usr/lib/pam.d", "/usr/etc/pam.d"];
 
-    // Some modules of PAM keep static state.
+    // Some modules of PAM keep static state, and so does getspnam.
     private readonly Lock _gate = new();
     private readonly SystemUserDirectory _directory = new();
 
     /// <inheritdoc/>
-    public IReadOnlyCollection<string> GroupsOf(string user) =>
-        _directory.FindUser(user) is { } found ? [.. _directory.GroupsOf(found).Select(_directory.FindGroupName).OfType<string>()] : [];
+    public IReadOnlyCollection<string> GroupsOf(string user) => _directory.FindUser(user) is { } found
+        ? [.. _directory.GroupsOf(found).Select(_directory.FindGroupName).OfType<string>()]
+        : [];
 
     /// <inheritdoc/>
     public string? NameOf(string user) => _directory.FindUser(user)?.Name;
 
     /// <inheritdoc/>
-    public bool IsPassword(string user, string password)
+    public AccountVerdict Authenticate(string user, string password, string source) =>
+        Ask(user, password, source, pam => pam.Authenticate() switch
+        {
+            PamResult.Success => JudgeAccount(pam, user),
+            var result when IsRefusal(result) => new AccountVerdict(AccountState.WrongPassword, WhyNoPassword(user)),
+            _ => Failure(pam),
+        });
+
+    /// <inheritdoc/>
+    public AccountVerdict CheckAccount(string user, string source) =>
+        Ask(user, password: "", source, pam => JudgeAccount(pam, user));
+
+    private static bool IsRefusal(PamResult result) => result is PamResult.PermissionDenied
+        or PamResult.AuthenticationFailed or PamResult.UserUnknown or PamResult.TooManyTries
+        or PamResult.AccountExpired or PamResult.PasswordExpiredForGood;
+
+    // Debian's stack turns every refusal into one code, so the reason has to come from the modules' messages.
+    private static AccountVerdict JudgeAccount(PamTransaction pam, string user)
     {
-        var conversation = new Conversation { Answer = &Answer, Password = Marshal.StringToCoTaskMemUTF8(password) };
+        if (IsLocked(user)) return new AccountVerdict(AccountState.Refused, Locked);
+        return pam.CheckAccount() switch
+        {
+            PamResult.Success => AccountVerdict.Good,
+            PamResult.NewPasswordRequired =>
+                new AccountVerdict(AccountState.PasswordExpired, "the password has expired; change it with 'passwd'"),
+            var result when IsRefusal(result) =>
+                new AccountVerdict(AccountState.Refused, $"PAM refuses the account ({pam.Explain()})"),
+            _ => Failure(pam),
+        };
+    }
+
+    private static AccountVerdict Failure(PamTransaction pam) =>
+        new(AccountState.Unknown, $"PAM has failed ({pam.Explain()}); check /etc/pam.d/{PamTransaction.Service}");
+
+    private static string? WhyNoPassword(string user)
+    {
+        if (IsLocked(user)) return Locked;
+        if (Array.Exists(s_serviceFolders, folder => File.Exists($"{folder}/{PamTransaction.Service}"))) return null;
+        return $"there is no /etc/pam.d/{PamTransaction.Service}, so PAM's rules for 'other' have decided";
+    }
+
+    // 'usermod -L' and 'passwd -l' put a '!' before the hash, which PAM's account check ignores. An account that never
+    // had a password has no hash there, and is not locked: tokens may act as such a user.
+    private static bool IsLocked(string user)
+    {
+        var entry = FindShadowEntry(user);
+        return entry != null && Marshal.PtrToStringUTF8(entry->Hash) is ['!', ..] and { Length: > ShortestHash };
+    }
+
+    [LibraryImport("libc", EntryPoint = "getspnam", StringMarshalling = StringMarshalling.Utf8)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial ShadowEntry* FindShadowEntry(string user);
+
+    private AccountVerdict Ask(string user, string password, string source, Func<PamTransaction, AccountVerdict> judge)
+    {
+        AccountVerdict verdict;
+        TimeSpan delay;
         try
         {
             lock (_gate)
             {
-                if (Start("pcsd", user, &conversation, out var handle) != 0)
-                {
-                    throw new HostException("PAM does not start: check /etc/pam.d/pcsd");
-                }
-
-                var result = Authenticate(handle, RefuseEmptyPassword);
-                if (result == 0) result = CheckAccount(handle, RefuseEmptyPassword);
-                _ = End(handle, result);
-                return result == 0;
+                using var pam = new PamTransaction(user, password, source);
+                verdict = judge(pam);
+                delay = pam.Delay;
             }
         }
-        catch (DllNotFoundException)
+        catch (HostException error)
         {
-            throw new HostException($"{Library} is missing on the host: install PAM, or use 'mainstay host invite'");
+            return new AccountVerdict(AccountState.Unknown, error.Message);
         }
-        finally
-        {
-            Marshal.ZeroFreeCoTaskMemUTF8(conversation.Password);
-        }
+
+        Thread.Sleep(delay);
+        return verdict;
     }
 
-    // A message begins with its style. PAM frees the replies.
-    [UnmanagedCallersOnly]
-    private static int Answer(int count, int** messages, Reply** replies, nint password)
-    {
-        *replies = (Reply*)NativeMemory.AllocZeroed((nuint)count, (nuint)sizeof(Reply));
-        for (var index = 0; index < count; index++)
-        {
-            if (*messages[index] == HiddenPrompt) (*replies)[index].Text = Marshal.StringToCoTaskMemUTF8(Marshal.PtrToStringUTF8(password));
-        }
-
-        return 0;
-    }
-
-    [LibraryImport(Library, EntryPoint = "pam_start", StringMarshalling = StringMarshalling.Utf8)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int Start(string service, string user, Conversation* conversation, out nint handle);
-
-    [LibraryImport(Library, EntryPoint = "pam_authenticate")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int Authenticate(nint handle, int flags);
-
-    [LibraryImport(Library, EntryPoint = "pam_acct_mgmt")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int CheckAccount(nint handle, int flags);
-
-    [LibraryImport(Library, EntryPoint = "pam_end")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int End(nint handle, int status);
-
+    // The beginning of struct spwd.
     [StructLayout(LayoutKind.Sequential)]
-    private struct Conversation
+    private struct ShadowEntry
     {
-        public delegate* unmanaged<int, int**, Reply**, nint, int> Answer;
-        public nint Password;
-    }
-
-    [StructLayout(LayoutKind.Sequential)]
-    private struct Reply
-    {
-        public nint Text;
-        public int Code;
+        public nint Name;
+        public nint Hash;
     }
 }

@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
 using Mainstay.Node.Api;
 using Microsoft.AspNetCore.Http;
 using Yarp.ReverseProxy.Forwarder;
@@ -7,7 +8,8 @@ using Yarp.ReverseProxy.Forwarder;
 namespace Mainstay.Node;
 
 /// <summary><c>/ui/</c>: lets who is signed in through to the process of the interface (docs/adr/0007-web-interface.md).</summary>
-internal sealed class WebDoor(WebProcess process, Callers callers, EventFeeds feeds, IHttpForwarder forwarder, AgentSettings settings)
+internal sealed class WebDoor(
+    WebProcess process, Callers callers, Gate gate, EventFeeds feeds, IHttpForwarder forwarder, AgentSettings settings)
 {
     /// <summary>Where the interface begins, as with pcsd.</summary>
     public const string Root = "/ui/";
@@ -20,6 +22,15 @@ internal sealed class WebDoor(WebProcess process, Callers callers, EventFeeds fe
         + "base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 
     private static readonly string[] s_open = [Root + "assets/", Root + "_content/"];
+
+    private static readonly NodeRoute s_signIn = new("GET " + SignIn, RoutePermission.Anybody, RouteEffect.Reads);
+
+    // The interface has no rights of its own: it makes each change through the API, with the user's session.
+    private static readonly NodeRoute s_pages =
+        new("GET " + Root, RoutePermission.OfScope(ApiScopes.Read), RouteEffect.Reads);
+
+    /// <summary>Its routes: the page for signing in with its styles and scripts, and all other pages.</summary>
+    public static IReadOnlyList<NodeRoute> Routes => [s_signIn, s_pages];
 
     /// <summary>Whether a path is the interface's.</summary>
     public static bool Owns(string path) => path is "/" or "/ui" || path.StartsWith(Root, StringComparison.Ordinal);
@@ -39,13 +50,17 @@ internal sealed class WebDoor(WebProcess process, Callers callers, EventFeeds fe
             if (context.Request.Method != "GET" || context.Request.Headers.Upgrade.Count > 0) Callers.RefuseOtherSites(context);
             var isOpen = context.Request.Method == "GET" && !path.Contains('%', StringComparison.Ordinal)
                 && (path == SignIn || Array.Exists(s_open, folder => path.StartsWith(folder, StringComparison.Ordinal)));
-            if (!isOpen) await callers.CaughtUp;
-            var caller = isOpen ? null : callers.Find(context);
+            var caller = isOpen ? null : await callers.FindAsync(context);
+            var action = $"{context.Request.Method} {path}";
+            if (gate.Refuse(isOpen ? s_signIn : s_pages, caller?.Principal, caller?.Source ?? "", action) is not null)
+            {
+                context.Response.Redirect(SignIn);
+                return;
+            }
 
             // The state is read while the process starts and the page is put together.
             if (caller is not null && context.Request.Headers["Sec-Fetch-Dest"] == "document") _ = feeds.PrepareAsync(caller.View);
-            if (!isOpen && caller is null) context.Response.Redirect(SignIn);
-            else if (path.Length < Root.Length) context.Response.Redirect(Root);
+            if (path.Length < Root.Length) context.Response.Redirect(Root);
             else await ForwardAsync(context, stopping);
         }
         catch (Exception error) when (error is ApiException or HostException)

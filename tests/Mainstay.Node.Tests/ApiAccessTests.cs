@@ -33,7 +33,10 @@ public sealed class ApiAccessTests : IAsyncLifetime, IAccounts
         _folder.Delete(recursive: true);
     }
 
-    bool IAccounts.IsPassword(string user, string password) => password == "right";
+    AccountVerdict IAccounts.Authenticate(string user, string password, string source) =>
+        password == "right" ? AccountVerdict.Good : AccountVerdict.WrongPassword;
+
+    AccountVerdict IAccounts.CheckAccount(string user, string source) => AccountVerdict.Good;
 
     IReadOnlyCollection<string> IAccounts.GroupsOf(string user) => _groups.GetValueOrDefault(user.ToLowerInvariant(), []);
 

@@ -34,7 +34,10 @@ public sealed class NodeServerTests : IAsyncLifetime, IAccounts
         _folder.Delete(recursive: true);
     }
 
-    bool IAccounts.IsPassword(string user, string password) => password == "a b&c=ü";
+    AccountVerdict IAccounts.Authenticate(string user, string password, string source) =>
+        password == "a b&c=ü" ? AccountVerdict.Good : AccountVerdict.WrongPassword;
+
+    AccountVerdict IAccounts.CheckAccount(string user, string source) => AccountVerdict.Good;
 
     IReadOnlyCollection<string> IAccounts.GroupsOf(string user) => _members.Contains(user.ToLowerInvariant()) ? ["haclient"] : ["users"];
 

@@ -10,6 +10,7 @@ namespace Mainstay.Node.Tests;
 internal sealed class TestNode(string folder, string name, IAccounts accounts, TimeProvider clock) : IAsyncDisposable
 {
     private NodeServer? _server;
+    private HttpClient? _http;
 
     public HostPaths Paths { get; } = new($"{folder}/corosync.conf", $"{folder}/{name}", $"{folder}/{name}/run", name);
 
@@ -17,12 +18,23 @@ internal sealed class TestNode(string folder, string name, IAccounts accounts, T
 
     public string Address => $"https://127.0.0.1:{_server!.Port}";
 
+    public int Port => _server!.Port;
+
+    public IReadOnlyList<NodeRoute> Routes => _server!.Routes;
+
+    public bool HasAcls { get; set; }
+
     public string Fingerprint => new HostCertificate(Paths).Fingerprint();
 
     public async Task StartAsync()
     {
-        _server = new NodeServer(new LocalHost(Paths), new AgentSettings(Paths, Settings.GetValueOrDefault), accounts, clock, TextWriter.Null);
+        var settings = new AgentSettings(Paths, Settings.GetValueOrDefault);
+        _server = new NodeServer(new LocalHost(Paths), settings, accounts, clock, TextWriter.Null)
+        {
+            IsUnderAcls = _ => HasAcls,
+        };
         await _server.StartAsync();
+        _http = ApiClient.Connect(Address, [Fingerprint]);
     }
 
     public void Trust(TestNode other) => new KnownHosts(Paths.AgentDir).Change(
@@ -31,11 +43,10 @@ internal sealed class TestNode(string folder, string name, IAccounts accounts, T
     public async Task<(HttpStatusCode Status, string Body, Dictionary<string, string> Headers)> SendAsync(
         string method, string path, string? body = null, params (string Name, string Value)[] headers)
     {
-        using var http = ApiClient.Connect(Address, [Fingerprint]);
         using var request = new HttpRequestMessage(new HttpMethod(method), path);
         if (body is not null) request.Content = new StringContent(body, Encoding.UTF8, body.StartsWith("method=", StringComparison.Ordinal) ? "application/x-www-form-urlencoded" : "application/json");
         foreach (var (header, value) in headers) request.Headers.TryAddWithoutValidation(header, value);
-        using var answer = await http.SendAsync(request);
+        using var answer = await _http!.SendAsync(request);
         return (answer.StatusCode, await answer.Content.ReadAsStringAsync(), answer.Headers.ToDictionary(one => one.Key, one => one.Value.First()));
     }
 
@@ -49,5 +60,6 @@ internal sealed class TestNode(string folder, string name, IAccounts accounts, T
     {
         if (_server is not null) await _server.DisposeAsync();
         _server = null;
+        _http?.Dispose();
     }
 }

@@ -54,6 +54,7 @@ internal static class ApiWorker
             case "network": Answer(NetworkViews.ReadAsync(session).GetAwaiter().GetResult()); break;
             case "history": Answer(session.Recording.Events(Given("from"), Given("to"))); break;
             case "difference": Answer(DifferenceViews.Between(session, Given("from"), Given("to"))); break;
+            case WorkOrder.IsUnderAcls: Answer(session.IsUnderAcls); break;
             case "commands": Answer(CommandCatalog.All); break;
             case "whatIf": Answer(new Prediction(session, new() { Assumptions = [new("node-fails", name)] }).Make()); break;
             case "preview": Answer(new Prediction(session, order.Change!).Make()); break;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
-using Mainstay.Hosts.Trust;
+using static Mainstay.Hosts.Calls.CallKind;
+using static Mainstay.Hosts.Trust.RoutePermission;
 
 namespace Mainstay.Hosts.Calls;
 
@@ -11,18 +12,19 @@ internal sealed class AdministrationCalls(LocalHost host)
 {
     public CallKind[] All() =>
     [
-        new("mainstay_run", HostRights.Full, call =>
+        Changing("mainstay_run", Full, call =>
         {
             var result = HostProgram.Run("sh", ["-c", call.Required("command")], host.Paths);
             return new JsonObject { ["stdout"] = result.Output, ["stderr"] = result.Error, ["code"] = result.Code };
         }),
-        new("mainstay_put_path", HostRights.Full, CallTable.Doing(call => HostFile.Write(
+        Changing("mainstay_put_path", Full, CallTable.Doing(call => HostFile.Write(
             PathOf(call),
             call["data"] is null ? [] : call.Bytes("data"),
-            ushort.TryParse(call["mode"], out var mode) && mode < 1 << 12 ? (UnixFileMode)mode : HostFile.Private))),
-        new("mainstay_get_path", HostRights.Full, call =>
+            ushort.TryParse(call["mode"], out var mode) && mode < 1 << 12 ? (UnixFileMode)mode : HostFile.Private)))
+            with { Details = call => [call["path"]] },
+        Reading("mainstay_get_path", Full, call =>
             Convert.ToBase64String(HostFile.Read(PathOf(call)) ?? throw new HostException($"there is no {PathOf(call)}"))),
-        new("mainstay_get_report", HostRights.Full, call => host.Tool(
+        Reading("mainstay_get_report", Full, call => host.Tool(
         [
             "report", "--local", "--from=" + call.Required("from"), "--to=" + call.Required("to"),
             .. call["secrets"] is null ? [] : new[] { "--show-secrets" }, "-",

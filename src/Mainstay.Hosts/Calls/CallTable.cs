@@ -1,14 +1,10 @@
 using System.Text.Json.Nodes;
 using Mainstay.Api;
 using Mainstay.Hosts.Trust;
+using static Mainstay.Hosts.Calls.CallKind;
+using static Mainstay.Hosts.Trust.RoutePermission;
 
 namespace Mainstay.Hosts.Calls;
-
-/// <summary>One kind of request.</summary>
-/// <param name="Name">What follows <c>/remote/</c>. Those beginning with <c>mainstay_</c> are unknown to pcsd.</param>
-/// <param name="Needs">The rights that it takes.</param>
-/// <param name="Serve">Carries it out; a string is answered as it is, all else as JSON.</param>
-internal sealed record CallKind(string Name, HostRights Needs, Func<HostCall, JsonNode> Serve);
 
 /// <summary>Everything that can be asked of this host: by the node agent for others, and by the tool directly.</summary>
 public sealed class CallTable
@@ -24,38 +20,58 @@ public sealed class CallTable
         [
             .. new InspectionCalls(host, settings, clock).All(), .. new ServiceCalls(host).All(), .. new FileCalls(host).All(),
             .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(), .. new AdministrationCalls(host).All(),
-            new("mainstay_set_metrics", HostRights.Full, call =>
+            RelayedCommands.Kind(host),
+            Changing("mainstay_set_metrics", Full, call =>
             {
                 new IssuedTokens(host.Paths, clock).SetForMetrics(call["token"]);
                 using var certificate = new HostCertificate(host.Paths).Load();
                 return certificate.ExportCertificatePem() + "\n";
             }),
-            new(AccessBook.Call, HostRights.Full, call => new AccessBook(host.Paths, clock).Exchange(call.Data)),
-            new(AuditLog.Call, HostRights.Full, _ => ContractJson.Write(new AuditLog(host.Paths, clock).Own())),
-            new("mainstay_claim", HostRights.Full, Doing(call => _claim.Take(call.Origin ?? "", call.Required("purpose")))),
-            new("mainstay_release", HostRights.Full, Doing(call => _claim.Release(call.Origin ?? ""))),
+            Coordinating(AccessBook.Call, Full, call => new AccessBook(host.Paths, clock).Exchange(call.Data))
+                with { HeedsClaim = false },
+            Reading(AuditLog.Call, Full, _ => ContractJson.Write(new AuditLog(host.Paths, clock).Own())),
+            Coordinating("mainstay_claim", Full,
+                Doing(call => _claim.Take(call.Origin ?? "", call.Required("purpose")))),
+            Coordinating("mainstay_release", Full, Doing(call => _claim.Release(call.Origin ?? ""))),
         ];
-        _kinds = all.ToDictionary(kind => kind.Name, StringComparer.Ordinal);
+        _kinds = all.ToDictionary(kind => kind.Route.Name, StringComparer.Ordinal);
     }
 
-    /// <summary>Whether a call changes the host.</summary>
-    public bool IsChange(string name) =>
-        _kinds.GetValueOrDefault(name)?.Needs > HostRights.Read && !name.Contains("get_", StringComparison.Ordinal)
-        && name != AccessBook.Call;
+    /// <summary>The routes of all calls.</summary>
+    public IEnumerable<NodeRoute> Routes => _kinds.Values.Select(kind => kind.Route);
+
+    /// <summary>The route of a call; null for an unknown one.</summary>
+    public NodeRoute? RouteOf(string name) => _kinds.GetValueOrDefault(name)?.Route;
+
+    /// <summary>A call in words for the audit log, without secrets.</summary>
+    public string Describe(HostCall call)
+    {
+        try
+        {
+            var details = _kinds.GetValueOrDefault(call.Name)?.Details(call) ?? [];
+            return string.Join(' ', details.OfType<string>().Prepend(call.Name));
+        }
+        catch (HostException)
+        {
+            // The call itself reports its bad parameters, to a caller who may make it.
+            return call.Name;
+        }
+    }
 
     /// <summary>Carries a call out; the body of the answer.</summary>
     /// <exception cref="HostException">It is unknown, not permitted, or has failed.</exception>
-    public string Serve(HostCall call)
+    public string Serve(HostCall call) => Answer(call).Body;
+
+    /// <summary>Carries a call out.</summary>
+    /// <exception cref="HostException">It is unknown, not permitted, or has failed.</exception>
+    public CallAnswer Answer(HostCall call)
     {
         var kind = _kinds.GetValueOrDefault(call.Name) ?? throw new HostException("Unknown Request", HostLayer.Version);
-        call.Demand(kind.Needs);
-
-        // Whatever else is under way, a node can be stopped.
-        if (IsChange(call.Name) && call.Name != "cluster_stop") _claim.Check(call.Origin);
+        call.Demand(kind.Route.Permission);
+        if (kind.HeedsClaim) _claim.Check(call.Origin);
         try
         {
-            var answer = kind.Serve(call);
-            return answer.TextAt() ?? answer.ToJsonString();
+            return CallAnswer.Of(kind.Serve(call));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
-using Mainstay.Hosts.Trust;
+using static Mainstay.Hosts.Calls.CallKind;
+using static Mainstay.Hosts.Trust.RoutePermission;
 
 namespace Mainstay.Hosts.Calls;
 
@@ -11,28 +12,31 @@ internal sealed class DeviceCalls(LocalHost host)
 
     public CallKind[] All() =>
     [
-        new("qdevice_net_get_ca_certificate", HostRights.Read, _ => Convert.ToBase64String(HostFile.Read(_arbiter.AuthorityFile)
+        Reading("qdevice_net_get_ca_certificate", Read,
+            _ => Convert.ToBase64String(HostFile.Read(_arbiter.AuthorityFile)
             ?? throw new HostException("it is no arbiter yet: run 'pcs qdevice setup model net --enable --start' there"))),
 
         // Who has a certificate can vote as the cluster.
-        new("qdevice_net_sign_node_certificate", HostRights.Full, call =>
+        Changing("qdevice_net_sign_node_certificate", Full, call =>
             Convert.ToBase64String(_arbiter.Sign(call.Bytes("certificate_request")))),
-        new("qdevice_net_client_init_certificate_storage", HostRights.Full,
+        Changing("qdevice_net_client_init_certificate_storage", Full,
             CallTable.Doing(call => _client.CreateClient(call.Bytes("ca_certificate")))),
-        new("qdevice_net_client_import_certificate", HostRights.Full, CallTable.Doing(call => _client.Import(call.Bytes("certificate")))),
-        new("qdevice_net_client_destroy", HostRights.Full, CallTable.Doing(_ => HostFile.Delete(_client.Folder))),
-        new("qdevice_client_enable", HostRights.Write, call => host.Ring.IsEnabled
+        Changing("qdevice_net_client_import_certificate", Full,
+            CallTable.Doing(call => _client.Import(call.Bytes("certificate")))),
+        Changing("qdevice_net_client_destroy", Full, CallTable.Doing(_ => HostFile.Delete(_client.Folder))),
+        Changing("qdevice_client_enable", Services, call => host.Ring.IsEnabled
             ? CallTable.Doing(_ => host.Qdevice.SetEnabled(isEnabled: true), "corosync-qdevice enabled")(call)
             : "corosync is not enabled, skipping"),
-        new("qdevice_client_start", HostRights.Write, call => host.Ring.IsRunning
+        Changing("qdevice_client_start", Services, call => host.Ring.IsRunning
             ? CallTable.Doing(_ => host.Qdevice.Start(), "corosync-qdevice started")(call)
             : "corosync is not running, skipping"),
-        new("qdevice_client_disable", HostRights.Write,
+        Changing("qdevice_client_disable", Services,
             CallTable.Doing(_ => host.Qdevice.SetEnabled(isEnabled: false), "corosync-qdevice disabled")),
-        new("qdevice_client_stop", HostRights.Write, CallTable.Doing(_ => host.Qdevice.Stop(), "corosync-qdevice stopped")),
-        new("sbd_enable", HostRights.Write, CallTable.Doing(_ => host.Sbd.SetEnabled(isEnabled: true), "SBD enabled")),
-        new("sbd_disable", HostRights.Write, CallTable.Doing(_ => host.Sbd.SetEnabled(isEnabled: false), "SBD disabled")),
-        new("check_sbd", HostRights.Read, CheckSbd),
+        Changing("qdevice_client_stop", Services,
+            CallTable.Doing(_ => host.Qdevice.Stop(), "corosync-qdevice stopped")),
+        Changing("sbd_enable", Services, CallTable.Doing(_ => host.Sbd.SetEnabled(isEnabled: true), "SBD enabled")),
+        Changing("sbd_disable", Services, CallTable.Doing(_ => host.Sbd.SetEnabled(isEnabled: false), "SBD disabled")),
+        Reading("check_sbd", Read, CheckSbd),
     ];
 
     private static bool Test(string what, string path) => HostProgram.Run("test", [what, path]).Code == 0;

@@ -1,6 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Mainstay.Hosts.Trust;
+using static Mainstay.Hosts.Calls.CallKind;
+using static Mainstay.Hosts.Trust.RoutePermission;
 
 namespace Mainstay.Hosts.Calls;
 
@@ -11,25 +13,30 @@ internal sealed class FileCalls(LocalHost host)
 
     public CallKind[] All() =>
     [
-        new("get_corosync_conf", HostRights.Read, call => ReadConf(call)),
-        new("set_corosync_conf", HostRights.Full, CallTable.Doing(call => WriteConf(call.Required("corosync_conf")), "Succeeded")),
-        new("put_file", HostRights.Grant, call => EachFile(call, file => Put(file, call.Rights))),
-        new("remove_file", HostRights.Full, call => EachFile(call, file => HostFile.Delete(Place(file).Path) ? "deleted" : "not_found")),
-        new("set_certs", HostRights.Full,
+        Reading("get_corosync_conf", Read, call => ReadConf(call)),
+        Changing("set_corosync_conf", Full,
+            CallTable.Doing(call => WriteConf(call.Required("corosync_conf")), "Succeeded")),
+        Changing("put_file", Grant, call => EachFile(call, file => Put(file, call.Caller!.Rights)))
+            with { Details = FileTypes },
+        Changing("remove_file", Full, call => EachFile(call, Remove)) with { Details = FileTypes },
+        Changing("set_certs", Full,
             CallTable.Doing(call => new HostCertificate(_paths).Replace(call.Required("ssl_cert"), call.Required("ssl_key")), "success")),
-        new("config_restore", HostRights.Full,
+        Changing("config_restore", Full,
             CallTable.Doing(call => ConfigurationBackup.Restore(host, call.Fields.GetValueOrDefault("tarball") ?? []), "Succeeded")),
-        new("get_sbd_config", HostRights.Read, _ =>
+        Reading("get_sbd_config", Read, _ =>
             HostFile.ReadText(_paths.SbdConf) ?? throw new HostException($"there is no {_paths.SbdConf}")),
-        new("set_sbd_config", HostRights.Full,
+        Changing("set_sbd_config", Full,
             CallTable.Doing(call => HostFile.Write(_paths.SbdConf, call.Required("config"), HostFile.Open), "SBD configuration saved.")),
-        new("booth_get_config", HostRights.Full, call => Booth((call["name"] ?? "booth") + ".conf")),
+        Reading("booth_get_config", Full, call => Booth((call["name"] ?? "booth") + ".conf")),
     ];
+
+    private static IEnumerable<string?> FileTypes(HostCall call) =>
+        call.Data.MembersAt().Select(file => file.Value.TextAt("type"));
 
     private static JsonObject EachFile(HostCall call, Func<JsonNode?, string> action)
     {
         var files = call.Data.MembersAt();
-        if (files.Any(file => file.Value.TextAt("type") != "pcs_settings_conf")) call.Demand(HostRights.Full);
+        if (files.Any(file => file.Value.TextAt("type") != "pcs_settings_conf")) call.Demand(Full);
         return new JsonObject
         {
             ["files"] = files.ToJson(file => file.Key, file => CallTable.Outcome("unexpected", () => action(file.Value))),
@@ -47,6 +54,8 @@ internal sealed class FileCalls(LocalHost host)
         "booth_authfile" => (BoothFile(file.TextAt("name")), HostFile.Private),
         var type => throw new HostException($"'{type}' is no type of file"),
     };
+
+    private string Remove(JsonNode? file) => HostFile.Delete(Place(file).Path) ? "deleted" : "not_found";
 
     private string BoothFile(string? name) => name is [not '.', ..] && !name.AsSpan().ContainsAny('/', '\0')
         ? _paths.InEtc("booth/" + name)
@@ -72,11 +81,10 @@ internal sealed class FileCalls(LocalHost host)
     private string ReadConf(HostCall call)
     {
         var text = HostFile.ReadText(_paths.CorosyncConf) ?? throw new HostException("it is in no cluster");
-        if (call.Rights != HostRights.Full && CorosyncConf.Parse(text).Sections.Exists(part => part["key"] is not null))
-        {
-            call.Demand(HostRights.Full);
-        }
 
+        // The superuser is given even a file that cannot be parsed.
+        if (call.Caller == Principal.Superuser) return text;
+        if (CorosyncConf.Parse(text).Sections.Exists(part => part["key"] is not null)) call.Demand(Full);
         return text;
     }
 

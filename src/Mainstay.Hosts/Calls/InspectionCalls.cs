@@ -2,6 +2,8 @@ using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Mainstay.Client;
 using Mainstay.Hosts.Trust;
+using static Mainstay.Hosts.Calls.CallKind;
+using static Mainstay.Hosts.Trust.RoutePermission;
 
 namespace Mainstay.Hosts.Calls;
 
@@ -26,20 +28,23 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
 
     internal CallKind[] All() =>
     [
-        new("check_auth", HostRights.None, _ => new JsonObject { ["success"] = true }),
-        new("capabilities", HostRights.None, _ => new JsonObject { ["pcsd_capabilities"] = Capabilities.Split(' ').ToJson() }),
-        new("check_host", HostRights.Read, _ =>
+        Reading("check_auth", SignedIn, _ => new JsonObject { ["success"] = true }),
+        Reading("capabilities", SignedIn,
+            _ => new JsonObject { ["pcsd_capabilities"] = Capabilities.Split(' ').ToJson() }),
+        Reading("check_host", Read, _ =>
             new JsonObject { ["services"] = Services(), ["cluster_configuration_exists"] = IsConfigured() }),
-        new("status", HostRights.Read, call =>
-            call["version"] == "2" ? Status() : throw new HostException("Unsupported version of status requested")),
-        new("pacemaker_node_status", HostRights.Read, _ => NodeState()),
+        Reading("status", Read, call =>
+            call["version"] == "2"
+                ? Status(call.Caller)
+                : throw new HostException("Unsupported version of status requested")),
+        Reading("pacemaker_node_status", Read, call => NodeState(call.Caller)),
 
         // Clients know a stopped ring by these words.
-        new("get_quorum_info", HostRights.Read,
+        Reading("get_quorum_info", Read,
             _ => host.Ring.IsRunning ? host.Tool("corosync-quorumtool", "-p", "-s").Output : "Cannot initialize CMAP service"),
-        new("cluster_status_plaintext", HostRights.Read, call => PlainStatus(call.Data)),
-        new("mainstay_get_facts", HostRights.Full, call => Facts(call.Data.TextsAt("names"))),
-        new("mainstay_probe", HostRights.Full, call =>
+        Reading("cluster_status_plaintext", Read, call => PlainStatus(call.Caller, call.Data)),
+        Reading("mainstay_get_facts", Full, call => Facts(call.Data.TextsAt("names"))),
+        Coordinating("mainstay_probe", Full, call =>
             LinkProbe.Unheard(call.Data.TextAt("own") ?? "", call.Data.TextsAt("peers")).ToJson()),
     ];
 
@@ -90,9 +95,9 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         });
     }
 
-    private JsonObject Status()
+    private JsonObject Status(Principal? caller)
     {
-        var (conf, status, services) = (host.Paths.ReadConf(), host.Status(), Services());
+        var (conf, status, services) = (host.Paths.ReadConf(), host.Status(caller?.CibUser), Services());
         var node = new JsonObject { ["name"] = status?.Node, ["status"] = status is null ? "offline" : "online", ["services"] = services };
         foreach (var name in new[] { "corosync", "pacemaker", "pcsd" })
         {
@@ -114,9 +119,9 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         JsonArray Names(Func<NodeStatus, bool> belongs) => (status?.Nodes ?? []).Where(belongs).Select(one => one.Name).ToJson();
     }
 
-    private JsonObject NodeState()
+    private JsonObject NodeState(Principal? caller)
     {
-        if (host.Status() is not { } status) return new JsonObject { ["pacemaker_not_running"] = true };
+        if (host.Status(caller?.CibUser) is not { } status) return new JsonObject { ["pacemaker_not_running"] = true };
         var own = status.Nodes.FirstOrDefault(node => node.Name == status.Node) ?? new NodeStatus { Name = status.Node };
         var hasJoined = status is { Replica: "member", Coordinator: not null };
         return new JsonObject
@@ -136,12 +141,12 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         };
     }
 
-    private JsonObject PlainStatus(JsonNode? wishes)
+    private JsonObject PlainStatus(Principal? caller, JsonNode? wishes)
     {
         List<string> words = ["pcs", "status"];
         if (wishes.IsTrueAt("verbose")) words.Add("--full");
         if (wishes.IsTrueAt("hide_inactive_resources")) words.Add("--hide-inactive");
-        var result = host.Tool([.. words]);
+        var result = host.ToolAs(caller, [.. words]);
         return new JsonObject
         {
             ["status"] = result.Code == 0 ? "success" : "error",

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using Mainstay.Hosts.Trust;
+using static Mainstay.Hosts.Calls.CallKind;
+using static Mainstay.Hosts.Trust.RoutePermission;
 
 namespace Mainstay.Hosts.Calls;
 
@@ -8,28 +10,47 @@ internal sealed class ServiceCalls(LocalHost host)
 {
     public CallKind[] All() =>
     [
-        new("cluster_start", HostRights.Write, HereOrEverywhere("start", _ => host.Start(), "Starting Cluster...\n")),
-        new("cluster_enable", HostRights.Write, HereOrEverywhere("enable", _ => host.SetEnabled(isEnabled: true), "Cluster Enabled")),
-        new("cluster_disable", HostRights.Write, HereOrEverywhere("disable", _ => host.SetEnabled(isEnabled: false), "Cluster Disabled")),
-        new("cluster_stop", HostRights.Write, call =>
-            HereOrEverywhere("stop", Stop, $"Stopping Cluster ({call["component"] ?? "corosync"})...\n")(call)),
-        new("cluster_destroy", HostRights.Full,
-            HereOrEverywhere("destroy", call => host.Destroy(keepsCopy: call["keep"] is not null), "Successfully destroyed cluster")),
-        new("reload_corosync_conf", HostRights.Write, _ => CallTable.Outcome("failed", Reload)),
-        new("remove_nodes_from_cib", HostRights.Write, call => CallTable.Outcome("failed", () => Forget(call.Data.TextsAt("node_list")))),
-        new("manage_services", HostRights.Write, call => new JsonObject
-        {
-            ["actions"] = call.Data.MembersAt().ToJson(one => one.Key, one => CallTable.Outcome("fail", () => Manage(one.Value))),
-        }),
-        new("remove_stonith_watchdog_timeout", HostRights.Write, CallTable.Doing(_ => SetWatchdogTimeout(""), "OK")),
-        new("set_stonith_watchdog_timeout_to_zero", HostRights.Write, CallTable.Doing(_ => SetWatchdogTimeout("0"), "OK")),
+        HereOrEverywhere("start", Operate, _ => host.Start(), _ => "Starting Cluster...\n"),
+        HereOrEverywhere("enable", Services, _ => host.SetEnabled(isEnabled: true), _ => "Cluster Enabled"),
+        HereOrEverywhere("disable", Services, _ => host.SetEnabled(isEnabled: false), _ => "Cluster Disabled"),
+
+        // Whatever else is under way, a node can be stopped.
+        HereOrEverywhere("stop", Operate, Stop, call => $"Stopping Cluster ({call["component"] ?? "corosync"})...\n")
+            with { HeedsClaim = false },
+        HereOrEverywhere(
+            "destroy", Full, call => host.Destroy(keepsCopy: call["keep"] is not null), _ =>
+                "Successfully destroyed cluster"),
+        Changing("reload_corosync_conf", Services, _ => CallTable.Outcome("failed", Reload)),
+        Changing("remove_nodes_from_cib", Configure, call => CallTable.Outcome("failed", () => Forget(call)))
+            with { Details = call => call.Data.TextsAt("node_list") },
+        Changing("manage_services", Services, ManageAll)
+            with { Details = call => call.Data.MembersAt().Select(action => action.Value.TextAt("command")) },
+        Changing("remove_stonith_watchdog_timeout", Configure,
+            CallTable.Doing(call => SetWatchdogTimeout(call, ""), "OK")),
+        Changing("set_stonith_watchdog_timeout_to_zero", Configure,
+            CallTable.Doing(call => SetWatchdogTimeout(call, "0"), "OK")),
     ];
 
-    private Func<HostCall, JsonNode> HereOrEverywhere(string verb, Action<HostCall> here, string answer) => call =>
+    private CallKind HereOrEverywhere(string verb, RoutePermission needs, Action<HostCall> here, Func<HostCall,
+        string> answer)
     {
-        if (call["all"] == "1") host.Tool("cluster", verb, "--all", "--yes").OrFail($"cluster {verb} --all");
-        else here(call);
-        return answer;
+        return Changing("cluster_" + verb, needs, Serve) with
+        {
+            Details = call => [call["component"], call["all"] == "1" ? "--all" : null],
+        };
+
+        JsonNode Serve(HostCall call)
+        {
+            if (call["all"] == "1") host.Tool("cluster", verb, "--all", "--yes").OrFail($"cluster {verb} --all");
+            else here(call);
+            return answer(call);
+        }
+    }
+
+    private JsonObject ManageAll(HostCall call) => new()
+    {
+        ["actions"] = call.Data.MembersAt()
+            .ToJson(action => action.Key, action => CallTable.Outcome("fail", () => Manage(action.Value))),
     };
 
     private void Stop(HostCall call)
@@ -46,12 +67,12 @@ internal sealed class ServiceCalls(LocalHost host)
     }
 
     // A stopped node learns it from the others when it joins.
-    private string Forget(IReadOnlyList<string> nodes)
+    private string Forget(HostCall call)
     {
-        foreach (var node in nodes.Where(_ => host.Manager.IsRunning))
+        foreach (var node in call.Data.TextsAt("node_list").Where(_ => host.Manager.IsRunning))
         {
             // All members are asked at once, and one comes first.
-            var result = host.Tool("crm_node", "--force", "--remove=" + node);
+            var result = host.ToolAs(call.Caller, "crm_node", "--force", "--remove=" + node);
             if (host.Status()?.Nodes.Any(one => one.Name == node) == true) result.OrFail($"removing {node}");
         }
 
@@ -73,10 +94,10 @@ internal sealed class ServiceCalls(LocalHost host)
         return "success";
     }
 
-    private void SetWatchdogTimeout(string value)
+    private void SetWatchdogTimeout(HostCall call, string value)
     {
         if (!host.Manager.IsRunning && !host.HasCib) return;
-        host.Tool("property", "set", "fencing-watchdog-timeout=", "stonith-watchdog-timeout=" + value)
+        host.ToolAs(call.Caller, "property", "set", "fencing-watchdog-timeout=", "stonith-watchdog-timeout=" + value)
             .OrFail("setting stonith-watchdog-timeout");
     }
 }

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using Mainstay.Hosts.Trust;
+using static Mainstay.Hosts.Calls.CallKind;
+using static Mainstay.Hosts.Trust.RoutePermission;
 
 namespace Mainstay.Hosts.Calls;
 
@@ -48,14 +50,14 @@ public sealed class SharedFileCalls(HostPaths paths)
 
     internal CallKind[] All() =>
     [
-        new("known_hosts_change", HostRights.Full, CallTable.Doing(call => _known.Change(
+        Changing("known_hosts_change", Full, CallTable.Doing(call => _known.Change(
             [.. call.Data.MembersAt("known_hosts_add").Select(one => KnownHost.Of(one.Key, one.Value))],
             call.Data.TextsAt("known_hosts_remove")))),
-        new("get_cluster_known_hosts", HostRights.Full, _ =>
+        Reading("get_cluster_known_hosts", Full, _ =>
             Members().ToJson(host => host.Name, host => host.ToEntry(withFingerprint: false))),
-        new("get_configs", HostRights.Full, Get),
-        new("set_configs", HostRights.Full, call => Set(call.Json("configs"))),
-        new("set_sync_options", HostRights.Full, CallTable.Doing(SetOptions, "sync thread options updated")),
+        Reading("get_configs", Full, Get),
+        Changing("set_configs", Full, call => Set(call.Json("configs"))),
+        Changing("set_sync_options", Full, CallTable.Doing(SetOptions, "sync thread options updated")),
     ];
 
     private IEnumerable<KnownHost> Members() => (paths.ReadConf()?.NodeNames ?? []).Select(_known.Find).OfType<KnownHost>();

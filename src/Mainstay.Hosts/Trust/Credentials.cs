@@ -121,15 +121,23 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
     {
         if (user == HostPermissions.Superuser) return ("admin", ApiScopes.All);
         if (!groups.Contains(HostPermissions.Group, StringComparer.Ordinal)) return null;
-        var roles = Roles.ToDictionary(one => one.Holder, one => one.Role, StringComparer.Ordinal);
-        var given = roles.GetValueOrDefault("user:" + user)
-            ?? ApiScopes.Roles.LastOrDefault(role => groups.Any(group => roles.GetValueOrDefault("group:" + group) == role));
-        if (given is not null) return (given, ApiScopes.Of(given));
+        if (RoleOf(user, groups) is { } given) return (given, ApiScopes.Of(given));
         var rights = HostPermissions.Of(paths, user, groups);
         return rights == HostRights.Full ? ("admin", ApiScopes.All)
             : rights.HasFlag(HostRights.Write) ? ("admin", [ApiScopes.Read, ApiScopes.Operate, ApiScopes.Configure, ApiScopes.Fence])
             : rights.HasFlag(HostRights.Read) ? ("viewer", [ApiScopes.Read])
             : null;
+    }
+
+    /// <summary>
+    /// The role given to a user, else the highest given to one of the groups; null where there is none.
+    /// </summary>
+    public string? RoleOf(string user, IReadOnlyCollection<string> groups)
+    {
+        var roles = Roles.ToDictionary(given => given.Holder, given => given.Role, StringComparer.Ordinal);
+        return roles.GetValueOrDefault("user:" + user)
+            ?? ApiScopes.Roles.LastOrDefault(role =>
+                groups.Any(group => roles.GetValueOrDefault("group:" + group) == role));
     }
 
     private static Credential Read((string Name, JsonNode Value) entry) => new(

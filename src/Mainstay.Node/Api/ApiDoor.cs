@@ -11,7 +11,8 @@ namespace Mainstay.Node.Api;
 /// <c>/api/v1</c>: from a request to its operation, with the caller's scope checked and changes written to the audit log.
 /// </summary>
 internal sealed class ApiDoor(
-    HostPaths paths, Callers callers, EventFeeds feeds, Auditor auditor, TimeProvider clock, CancellationToken stopping)
+    HostPaths paths, Callers callers, EventFeeds feeds, Gate gate, Auditor auditor, TimeProvider clock,
+    CancellationToken stopping)
 {
     private const int BodySizeMax = 16 << 20;
     private const int SignInSizeMax = 16 << 10;
@@ -19,6 +20,12 @@ internal sealed class ApiDoor(
     private readonly Credentials _credentials = new(paths, clock);
     private readonly TaskBoard _tasks = new(paths, auditor, clock);
     private readonly OtherClusters _clusters = new(paths, clock);
+
+    /// <summary>The route of an operation.</summary>
+    public static NodeRoute RouteOf(ApiOperation operation) => new(
+        $"{operation.Method} {ApiOperation.Root}{operation.Path}",
+        operation.Scope is { } scope ? RoutePermission.OfScope(scope) : RoutePermission.Anybody,
+        operation.IsChange ? RouteEffect.Changes : RouteEffect.Reads);
 
     /// <summary>Whether a path is the API's. pcsd's own calls below the same root end in their version.</summary>
     public static bool Owns(string path) => path.StartsWith(ApiOperation.Root + "/", StringComparison.Ordinal)
@@ -94,6 +101,13 @@ internal sealed class ApiDoor(
             ? SignInSizeMax
             : BodySizeMax;
         if (method != "GET") Callers.RefuseOtherSites(context);
+        var caller = operation.Scope is null ? null : await callers.FindAsync(context);
+        var action = $"{method} {context.Request.Path}";
+        if (gate.Refuse(RouteOf(operation), caller?.Principal, caller?.Source ?? "", action) is { } refusal)
+        {
+            throw new ApiException([refusal]);
+        }
+
         if (operation.Name == "signIn" && context.Request.HasFormContentType)
         {
             await callers.SignInByFormAsync(context);
@@ -106,7 +120,7 @@ internal sealed class ApiDoor(
         }
         else
         {
-            await ServeAsync(context, await callers.RequireAsync(context), operation, Arguments(context, operation, segments));
+            await ServeAsync(context, caller!, operation, Arguments(context, operation, segments));
         }
     }
 
@@ -121,18 +135,26 @@ internal sealed class ApiDoor(
         }
 
         // A task tells the log itself what it is and how it ends.
-        var (isLogged, action) = (operation.Method != "GET" && operation.Name != "preview", $"{operation.Method} {context.Request.Path}");
+        var action = $"{operation.Method} {context.Request.Path}";
         try
         {
-            ApiScopes.Demand(caller.View.Scopes, operation.Scope!, action);
             var (json, detail) = await AnswerAsync(context, caller, order, arguments);
-            if (isLogged && operation.Name != "start") auditor.Add(caller, $"{action} {detail}".TrimEnd(), TaskStates.Succeeded);
+            if (operation.IsChange && operation.Name != "start")
+            {
+                auditor.Add(caller, $"{action} {detail}".TrimEnd(), TaskStates.Succeeded);
+            }
             await WriteAsync(context, operation.Name == "start" ? 202 : 200, json);
         }
-        catch (ApiException refusal) when (isLogged)
+        catch (ApiException refusal)
+            when (operation.IsChange || refusal.Problem.Code is ApiCodes.ScopeMissing or ApiCodes.AclDenied)
         {
             var commands = refusal.Problem.Reports.Select(report => report.Parameters.GetValueOrDefault("command")).OfType<string>();
             auditor.Add(caller, $"{action} {commands.FirstOrDefault()}".TrimEnd(), refusal.Problem.Code);
+            throw;
+        }
+        catch (HostException) when (operation.IsChange)
+        {
+            auditor.Add(caller, action, TaskStates.Failed);
             throw;
         }
     }

@@ -6,11 +6,16 @@ using Microsoft.AspNetCore.Http;
 namespace Mainstay.Node.Api;
 
 /// <summary>Who has made a request, with the rights of this moment, and from which address.</summary>
-internal sealed record Caller(Credential Credential, SessionView View, string Source);
+internal sealed record Caller(Credential Credential, SessionView View, string Source)
+{
+    /// <summary>The caller for the gate. The worker applies the access control lists to each command.</summary>
+    public Principal Principal => new(View.Name, View.Scopes, HostRights.None);
+}
 
 /// <summary>Signing in, and knowing a caller again.</summary>
 internal sealed class Callers(
-    HostPaths paths, AgentSettings settings, IAccounts accounts, LoginThrottle throttle, Auditor auditor, TimeProvider clock)
+    HostPaths paths, AgentSettings settings, Accounts accounts, LoginThrottle throttle, Auditor auditor,
+        TimeProvider clock)
 {
     private const int UsualSessionSeconds = 12 * 3600;
     private readonly Credentials _credentials = new(paths, clock);
@@ -42,17 +47,16 @@ internal sealed class Callers(
     public Caller? Find(HttpContext context)
     {
         if ((Bearer(context) ?? context.Request.Cookies[ApiOperation.Cookie]) is not { } secret) return null;
-        return _credentials.Find(secret) is { } credential && Present(credential.Grant) is { } view
-            ? new Caller(credential, view, NodeRoutes.Source(context)?.ToString() ?? credential.Source ?? "local")
-            : null;
+        if (_credentials.Find(secret) is not { } credential || Present(credential.Grant) is not { } view) return null;
+        var source = NodeRoutes.Source(context)?.ToString() ?? credential.Source ?? "local";
+        return IsAccountUsable(credential, source) ? new Caller(credential, view, source) : null;
     }
 
-    /// <summary>The caller of a request.</summary>
-    public async Task<Caller> RequireAsync(HttpContext context)
+    /// <summary>The same, once this node knows what the other members know.</summary>
+    public async Task<Caller?> FindAsync(HttpContext context)
     {
         await CaughtUp;
-        return Find(context) ?? throw new ApiException(
-            ApiCodes.NotSignedIn, "sign in, or send 'Authorization: Bearer TOKEN'; 'mainstay api token create' on a node makes one");
+        return Find(context);
     }
 
     /// <summary>Begins a session. Another way to prove who one is, such as OpenID Connect, is another method here.</summary>
@@ -62,22 +66,12 @@ internal sealed class Callers(
         var wait = throttle.Admit(source)
             ?? throw new ApiException(ApiCodes.TooMany, "too many failures from this address: try again in a minute");
         await Task.WhenAll(CaughtUp, Task.Delay(wait, clock, context.RequestAborted));
-        var (user, token) = (request.User ?? "", request.Method == "token" ? _credentials.Find(request.Token?.Trim() ?? "") : null);
-        var grant = request.Method switch
-        {
-            "password" => await Background.RunAsync(() => accounts.LogIn(user, request.Password ?? "")) is { } known
-                ? new TokenView(known, known, ApiScopes.Roles[^1], ApiScopes.All, Expires: null)
-                : null,
-            "token" => token is { IsSession: false } ? token.Grant : null,
-            _ => throw new ApiException(ApiCodes.InvalidRequest, $"'{request.Method}' is no method: use password or token"),
-        };
+        var token = request.Method == "token" ? _credentials.Find(request.Token?.Trim() ?? "") : null;
+        var (grant, verdict) = await ProveAsync(request, token, $"{source}");
         if (grant is null || Present(grant) is not { } view)
         {
-            // A password that was typed into the wrong field does not belong into a log.
-            var isUser = !user.Contains('\0', StringComparison.Ordinal) && accounts.GroupsOf(user).Count > 0;
-            auditor.Add(isUser ? user : "", $"{source}", $"sign in by {request.Method}", ApiCodes.NotSignedIn);
-            throw new ApiException(
-                ApiCodes.NotSignedIn, $"wrong token or password, or the user is not in the group {HostPermissions.Group}");
+            accounts.AuditRefusal(request.User ?? "", $"{source}", $"sign in by {request.Method}", verdict);
+            throw Refusal(verdict);
         }
 
         throttle.Succeeded(source);
@@ -104,13 +98,60 @@ internal sealed class Callers(
         }
         catch (ApiException refusal)
         {
-            context.Response.Headers.Location = $"{WebDoor.SignIn}?failed={refusal.Problem.Code}";
+            context.Response.Headers.Location =
+                $"{WebDoor.SignIn}?failed={Uri.EscapeDataString(FailureOf(refusal.Problem))}";
         }
     }
 
-    private static string? Bearer(HttpContext context) =>
+    /// <summary>The bearer token of a request, or null.</summary>
+    public static string? Bearer(HttpContext context) =>
         context.Request.Headers.Authorization.ToString().Split(' ', 2) is [var scheme, var token]
         && scheme.Equals("Bearer", StringComparison.OrdinalIgnoreCase) ? token.Trim() : null;
+
+    // The page has a sentence of its own for each reason that a user can act on.
+    private static string FailureOf(ApiProblem problem) =>
+        problem.Reports[0].Parameters.GetValueOrDefault("reason") ?? problem.Code;
+
+    // Only a caller who knows the password learns anything about the account.
+    private static ApiException Refusal(AccountVerdict verdict) => verdict.State switch
+    {
+        AccountState.Unknown => new(ApiCodes.Internal, verdict.Reason!),
+        AccountState.PasswordExpired =>
+            new(ApiCodes.NotSignedIn, verdict.Reason!, ("reason", SignInReasons.PasswordExpired)),
+        AccountState.Refused => new(ApiCodes.NotSignedIn, verdict.Reason!, ("reason", SignInReasons.AccountRefused)),
+        _ => new(ApiCodes.NotSignedIn,
+            $"wrong token or password, or the user is not in the group {HostPermissions.Group}"),
+    };
+
+    // Root makes tokens that act as hacluster. Many sites lock the password of that user once the cluster is set up.
+    private bool IsAccountUsable(Credential credential, string source)
+    {
+        var isByPassword = credential is { IsSession: true, TokenDigest: null };
+        if (credential.Grant.User == HostPermissions.Superuser && !isByPassword) return true;
+        return accounts.IsUsable(credential.Grant.User, source);
+    }
+
+    private async Task<(TokenView? Grant, AccountVerdict Verdict)> ProveAsync(SignInRequest request, Credential? token,
+        string source)
+    {
+        switch (request.Method)
+        {
+            case "password":
+                var (user, verdict) =
+                    await Background.RunAsync(() => accounts.LogIn(request.User ?? "", request.Password ?? "", source));
+                var grant = user is null
+                    ? null
+                    : new TokenView(user, user, ApiScopes.Roles[^1], ApiScopes.All, Expires: null);
+                return (grant, verdict);
+            case "token" when token is { IsSession: false } && IsAccountUsable(token, source):
+                return (token.Grant, AccountVerdict.Good);
+            case "token":
+                return (null, AccountVerdict.WrongPassword);
+            default:
+                throw new ApiException(ApiCodes.InvalidRequest,
+                    $"'{request.Method}' is no method: use password or token");
+        }
+    }
 
     /// <summary>Neither session nor token has more than its user has now.</summary>
     private SessionView? Present(TokenView grant) => _credentials.RightsOf(grant.User, accounts.GroupsOf(grant.User)) is var (role, scopes)

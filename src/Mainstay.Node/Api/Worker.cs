@@ -40,6 +40,22 @@ internal sealed class Worker : IDisposable
         }
     }
 
+    /// <summary>Whether access control lists limit a user now. Where the node cannot tell, they do.</summary>
+    public static bool IsUnderAcls(LocalHost host, string user)
+    {
+        if (!host.HasCib) return false;
+        var order =
+            new WorkOrder(WorkOrder.IsUnderAcls, new Dictionary<string, string>(StringComparer.Ordinal), user, []);
+        try
+        {
+            return AskAsync(host.Paths, order, CancellationToken.None).GetAwaiter().GetResult() != "false";
+        }
+        catch (Exception error) when (error is ApiException or HostException)
+        {
+            return true;
+        }
+    }
+
     /// <summary>The failure of one that has ended without its last word.</summary>
     public static ApiException Ended() =>
         new(ApiCodes.Internal, "the command has ended without an answer: the node agent's log may say why");

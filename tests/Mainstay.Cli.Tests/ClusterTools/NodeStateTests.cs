@@ -21,7 +21,8 @@ public sealed class NodeStateTests
         var paths = new HostPaths(Path.Combine(folder, "corosync.conf"), folder, folder, "n2");
         File.CreateSymbolicLink(paths.ManagerSocket, manager.SocketPath);
         var calls = new CallTable(new LocalHost(paths), new AgentSettings(paths, _ => null), TimeProvider.System);
-        var state = JsonNode.Parse(calls.Serve(HostCall.Of("pacemaker_node_status") with { Rights = HostRights.Full }))!;
+        var state =
+            JsonNode.Parse(calls.Serve(HostCall.Of("pacemaker_node_status") with { Caller = Principal.Superuser }))!;
         Assert.Equal((true, awaits), ((bool)state["online"]!, (bool)state["awaits_entry"]!));
     }
 }

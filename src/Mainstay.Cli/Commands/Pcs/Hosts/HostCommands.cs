@@ -54,7 +54,8 @@ internal static class HostCommands
         return client.Call(login, session.Peers.LimitOf(login)).Trim() is { Length: > 0 } token
             ? host with { Token = token, Fingerprint = client.Fingerprint }
             : throw new HostException(login.Name == "auth"
-                ? "Username and/or password is incorrect, or the user is not in the group haclient there"
+                ? "Username and/or password is incorrect, or the user is not in the group haclient there. "
+                    + "If the account is locked or has expired, the audit log of that host says so"
                 : "the invitation is used up or has ended: run 'mainstay host invite' there again");
     }
 

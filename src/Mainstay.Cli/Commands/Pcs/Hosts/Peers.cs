@@ -95,7 +95,7 @@ internal sealed class Peers : IDisposable
     /// <summary>One call to one host.</summary>
     public string Call(string name, HostCall call)
     {
-        call = call with { Rights = HostRights.Full, Origin = _alone is null ? null : Local.Paths.Name };
+        call = call with { Caller = Principal.Superuser, Origin = _alone is null ? null : Local.Paths.Name };
         return IsLocal(name) ? _own.Serve(call) : CallAgent(name, call);
     }
 

@@ -1,0 +1,30 @@
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+using Mainstay.Node.Api;
+using Microsoft.AspNetCore.Http;
+
+namespace Mainstay.Node;
+
+/// <summary><c>/metrics</c>. The tool reads them, so that this daemon stays small and knows no scheduler.</summary>
+internal sealed class MetricsDoor(LocalHost host, Gate gate, TimeProvider clock)
+{
+    private readonly IssuedTokens _tokens = new(host.Paths, clock);
+
+    /// <summary>Its one route.</summary>
+    public static NodeRoute Route { get; } = new("/metrics", RoutePermission.Metrics, RouteEffect.Reads);
+
+    /// <summary>Answers one request.</summary>
+    public async Task<(int Status, string Body)> AnswerAsync(HttpContext context)
+    {
+        var caller = Callers.Bearer(context) is { } token && _tokens.ReadsMetrics(token) ? Principal.Scraper : null;
+        if (gate.Refuse(Route, caller, $"{NodeRoutes.Source(context)}", Route.Name) is not null)
+        {
+            context.Response.Headers.WWWAuthenticate = "Bearer";
+            return (401, "Metrics take the token that 'mainstay metrics enable FOLDER' makes on a node\n");
+        }
+
+        var text = await Background.RunAsync(() => host.Tool("metrics").OrFail("Reading the metrics"));
+        context.Response.ContentType = "application/openmetrics-text; version=1.0.0; charset=utf-8";
+        return (200, text);
+    }
+}
