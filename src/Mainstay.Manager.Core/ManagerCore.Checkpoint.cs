@@ -18,6 +18,7 @@ public sealed partial class ManagerCore
         return new FlightStart
         {
             Version = FlightStart.PresentVersion,
+            Protocol = Protocol,
             Identity = _identity,
             Nodes = [.. _directory.Values],
             Stored = _stored,
@@ -30,7 +31,11 @@ public sealed partial class ManagerCore
     /// <summary>The core as it was where a recording begins.</summary>
     internal static ManagerCore Resume(FlightStart start, ITransitionPlanner planner)
     {
-        var core = new ManagerCore(start.Identity, start.Nodes, start.Stored, planner) { _inputCount = start.Position };
+        var core = new ManagerCore(start.Identity, start.Nodes, start.Stored, planner)
+        {
+            _inputCount = start.Position,
+            Protocol = start.Protocol ?? HelloCommand.RollCallProtocol,
+        };
         if (start.Fields is { } fields) core.Keep(new Checkpoint(fields, isRestoring: true));
         return core;
     }
@@ -114,5 +119,14 @@ public sealed partial class ManagerCore
         checkpoint.Keep(ref _isCondemned);
         checkpoint.Keep(ref _isUnsure);
         checkpoint.Keep(ref _isLapsed);
+        checkpoint.Keep(ref _needsAnswerSoon);
+        checkpoint.Keep(ref _owesAnswer);
+        checkpoint.Keep(ref _quorumSinceMs);
+        checkpoint.Keep(_declaredFenced);
+        _promises.Keep(checkpoint.Of(nameof(_promises)));
+        checkpoint.Keep(ref _timings);
+        checkpoint.Keep(ref _isPromiseNew);
+        checkpoint.Keep(ref _ringPauseMs);
+        checkpoint.Keep(ref _ringPauseHeldUntilMs);
     }
 }

@@ -312,7 +312,11 @@ public sealed partial class ManagerCore
     private void ArmDeadline(InFlightAction action)
     {
         if (_state is not { } state) return;
-        var limit = action.TimeoutMs + action.StartDelayMs + Options(state).Milliseconds("cluster-delay");
+
+        // A result cannot arrive while the ring forms again, and a stop that is given up for lost gets a healthy node fenced.
+        var ringPauseMs = SelfFencingBounds.RingPauseMs(_timings, _directory.Count);
+        var deliveryMs = Math.Max(Options(state).Milliseconds("cluster-delay"), ringPauseMs + SelfFencingBounds.PulseMs);
+        var limit = action.TimeoutMs + action.StartDelayMs + deliveryMs;
         _deadlines[action.TransitionKey] = _now.MonotonicMs + limit;
     }
 

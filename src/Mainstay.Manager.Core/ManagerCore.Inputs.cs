@@ -24,6 +24,9 @@ public sealed partial class ManagerCore
             case FenceResultInput fenced: HandleFenceResult(now, fenced.FenceId, fenced.Attempt, fenced.Outcome, outbox); break;
             case InheritedInput inherited: HandleInherited(now, inherited.Attributes, outbox); break;
             case WatchdogInput watchdog: HandleWatchdog(now, watchdog.Facts, outbox); break;
+            case RingTimingsInput ring: HandleRingTimings(now, ring.Timings, outbox); break;
+            case PromisesLoadedInput loaded: HandlePromisesLoaded(now, loaded.Promises, outbox); break;
+            case PromisesStoredInput written: HandlePromisesStored(now, written.Ticket, written.Error, outbox); break;
             case RequestInput request: HandleRequest(now, request.Request, outbox); break;
             case TimeoutInput: HandleTimeout(now, outbox); break;
             case SettleInput: Settle(now, outbox); break;

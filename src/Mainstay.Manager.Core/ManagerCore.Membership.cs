@@ -75,6 +75,7 @@ public sealed partial class ManagerCore
     public void HandleQuorum(CoreTime now, RingQuorum quorum, CoreOutbox outbox)
     {
         Advance(now);
+        NoticeQuorum(_ringQuorum, quorum);
         _ringQuorum = quorum;
 
         // Every word of the ring is reported, also one that repeats the last: whether two are the same object must not matter.
@@ -239,7 +240,7 @@ public sealed partial class ManagerCore
             new HelloCommand
             {
                 Time = _now.WallMs,
-                Protocol = HelloCommand.CurrentProtocol,
+                Protocol = Protocol,
                 Nonce = start.Nonce,
                 NodeId = _identity.NodeId,
                 NodeName = _identity.NodeName,
@@ -255,6 +256,9 @@ public sealed partial class ManagerCore
                 History = _executor.History,
                 Pending = [.. _executor.Pending],
                 Attributes = _ownAttributes,
+                Promises = SharesPromises ? [.. _promises.All] : null,
+                Fenced = SharesPromises && _declaredFenced.Count > 0 ? _declaredFenced : null,
+                IsBusy = SharesPromises && !LocalRest.IsAtRest(_executor),
             },
             outbox);
     }
@@ -282,6 +286,7 @@ public sealed partial class ManagerCore
         if (!_group.Contains(hello.NodeId) || _absent.Contains(hello.NodeId)) return;
         exchange.Hellos[hello.NodeId] = hello;
         _protocols[hello.NodeId] = hello.Protocol;
+        foreach (var promise in hello.Promises ?? []) _promises.Merge(promise);
         if (HasAllHellos(exchange)) Decide(exchange, outbox);
     }
 
@@ -291,6 +296,8 @@ public sealed partial class ManagerCore
     private void Decide(Exchange exchange, CoreOutbox outbox)
     {
         var choice = ExchangeChoice.Make([.. exchange.Hellos.Values]);
+        if (AwaitsFencedNode(choice, exchange.Hellos.Values, outbox)) return;
+        AdoptDeclarations(choice, exchange.Hellos.Keys);
         exchange.IsDecided = true;
         _isAgreeing = false;
         exchange.Donor = choice.Donor.NodeId;
@@ -443,7 +450,7 @@ public sealed partial class ManagerCore
         if (Mode != ReplicaMode.Member || report.Round != _digestRound || _state?.Coordinator != report.NodeId) return;
 
         // Another version keeps other facts beside the common ones.
-        if (_protocols.GetValueOrDefault(report.NodeId) != HelloCommand.CurrentProtocol) return;
+        if (_protocols.GetValueOrDefault(report.NodeId) != Protocol) return;
         if (string.Equals(report.Digest, _ownDigest, StringComparison.Ordinal)) return;
         var nonce = string.Create(CultureInfo.InvariantCulture, $"{report.Round}");
         if (_digestNonce == nonce) return;

@@ -79,12 +79,11 @@ public sealed partial class ManagerCore
     /// <inheritdoc/>
     public CibDocument GetCib() =>
         _state is { } state
-            ? StatusView.Compose(state.Configuration, state.Version, state, forScheduler: false)
+            ? ComposeCib(state, isBrief: false)
             : CibDocument.Parse(_stored.Xml).Document ?? CibDocument.CreateEmpty();
 
     /// <inheritdoc/>
-    public CibDocument GetBriefCib() =>
-        _state is { } state ? StatusView.Compose(state.Configuration, state.Version, state, forScheduler: false, isBrief: true) : GetCib();
+    public CibDocument GetBriefCib() => _state is { } state ? ComposeCib(state, isBrief: true) : GetCib();
 
     /// <inheritdoc/>
     public CibDocument? GetConfiguration() => _state?.Configuration;
@@ -164,6 +163,12 @@ public sealed partial class ManagerCore
             Requested = operation.Requested,
         });
         return [.. pending, .. Enumerable.Reverse(state.Data.FencingHistory)];
+    }
+
+    private CibDocument ComposeCib(ReplicatedState state, bool isBrief)
+    {
+        var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: false, isBrief: isBrief);
+        return WatchdogView.Decorate(document, state, _promises);
     }
 
     /// <summary>The state keeps the record of a node that was taken out of the ring's list and of the configuration.</summary>

@@ -53,6 +53,7 @@ public sealed partial class ManagerCore : IManagerViews
         _planner = planner;
         _executor = new LocalExecutor(identity.NodeName, identity.NodeId);
         _pulses = new PulseBook(identity.NodeId);
+        _promises = new PromiseBook(identity.NodeId);
     }
 
     /// <inheritdoc/>
@@ -63,6 +64,11 @@ public sealed partial class ManagerCore : IManagerViews
 
     /// <summary>The replicated state, for checkers.</summary>
     internal ReplicatedState? State => _state;
+
+    /// <summary>What this core speaks: an earlier protocol where it replays the recording of an earlier release.</summary>
+    internal int Protocol { get; init; } = HelloCommand.CurrentProtocol;
+
+    private bool SharesPromises => Protocol >= HelloCommand.SharedPromisesProtocol;
 
     private bool IsCoordinator => Mode == ReplicaMode.Member && _state?.Coordinator == _identity.NodeId;
 

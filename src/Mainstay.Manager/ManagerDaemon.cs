@@ -167,6 +167,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             case Trace trace: Report(trace); break;
             case FeedWatchdog feed: _watchdog?.Order(feed, Loop.NowMs); break;
             case ReleaseWatchdog: _watchdog?.Release(); break;
+            case StorePromises store: Loop.Post(new PromisesStoredInput(store.Ticket, Error: null)); break;
+            case ResetHost: break;
             case Alert or ConfigureAlerts: _alerts.Take(output); break;
             case EndProcess end: _end.TrySetResult(end); break;
             default: throw new InvalidOperationException($"no way to carry out {output.GetType().Name}");

@@ -110,7 +110,6 @@ try
     }
 
     identity = identity with { UsesWatchdog = await RingStart.UsesWatchdogAsync(ring, starting.Token) };
-    watchdog.RingPauseMs = await RingStart.PauseAsync(ring, starting.Token);
     logger.Starting(version, identity.NodeName, identity.NodeId, arguments.StateDirectory);
     await using var running = new ManagerDaemon(
         identity,

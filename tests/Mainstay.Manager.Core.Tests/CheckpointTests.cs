@@ -11,7 +11,7 @@ public sealed class CheckpointTests
 
     /// <summary>In the start itself, worked out anew when needed, or empty wherever a recording begins.</summary>
     private const string NotSaved = """
-        _identity _directory _planner _stored _inputCount _executor.nodeName _executor.nodeId _pulses.self
+        _identity _directory _planner _stored _inputCount _executor.nodeName _executor.nodeId _pulses.self _promises.self Protocol
         _options _optionsOf _optionsAt _areOptionsTimeless _ownDigestOf _versionOf _engine._families _engine._familiesOf _engine._size
         _effects _asking _exchange _rollCall _backlog _postponed _codec._partial
         _engine._run _engine._givenUp _engine._held _engine._byTransitionKey _engine._byFencing
@@ -39,7 +39,7 @@ public sealed class CheckpointTests
     {
         const string Option = "<nvpair id=\"o-w\" name=\"stonith-watchdog-timeout\" value=\"-1\"/>";
         var cluster = new SimCluster(3, Configurations.Standard(3, Option)) { Recording = _ => Open() };
-        cluster.Nodes.ForEach(node => node.Watchdog.TimeoutMs = 5000);
+        cluster.Nodes.ForEach(node => node.Watchdog.Device.TimeoutMs = 5000);
         cluster.Devices.Mood = DeviceMood.Fails;
         cluster.StartAll();
         cluster.RunFor(10_000);

@@ -8,6 +8,9 @@ public sealed class SelfFencingTests
 {
     private const int TimeoutMs = 5000;
 
+    /// <summary>The default ring pauses for 10.2 s. That makes 9.02 s of feeding, 10 s until the reset, and the clocks' margin.</summary>
+    private const int WaitMs = 23_746;
+
     private static SimCluster Create(int nodes, int seed, string options, string timeout, bool isTwoNode, Action<SimNode>? prepare)
     {
         var option = $"<nvpair id=\"o-w\" name=\"stonith-watchdog-timeout\" value=\"{timeout}\"/>";
@@ -16,7 +19,7 @@ public sealed class SelfFencingTests
         var cluster = new SimCluster(nodes, configuration, seed, new RealPlanner()) { IsTwoNode = isTwoNode };
         foreach (var node in cluster.Nodes)
         {
-            node.Watchdog.TimeoutMs = TimeoutMs;
+            node.Watchdog.Device.TimeoutMs = TimeoutMs;
             prepare?.Invoke(node);
         }
 
@@ -74,10 +77,10 @@ public sealed class SelfFencingTests
         var begin = cluster.Now;
         Isolate(cluster, lost);
         AssertTakenOver(cluster, lost);
-        Assert.InRange(cluster.Now - begin, 2 * TimeoutMs, 14_000);
+        Assert.InRange(cluster.Now - begin, WaitMs - SelfFencingBounds.PulseMs, WaitMs + 1000);
 
         cluster.RunFor(60_000);
-        Assert.Equal(0, cluster.Nodes.Sum(node => node.Watchdog.Resets));
+        Assert.Equal(0, cluster.Nodes.Sum(node => node.Watchdog.Device.Resets));
         cluster.Ring.Reconfigure(_ => 0);
         cluster.RunUntilIdle();
         AssertSound(cluster);
@@ -93,7 +96,7 @@ public sealed class SelfFencingTests
         lost.Agents.FailAlways["db_stop"] = 1;
         Isolate(cluster, lost);
         AssertTakenOver(cluster, lost);
-        Assert.Equal(1, lost.Watchdog.Resets);
+        Assert.Equal(1, lost.Watchdog.Device.Resets);
         var entry = Assert.Single(cluster.Nodes.First(node => node.IsRunning).Core.GetFencingHistory());
         Assert.Equal((lost.Name, "success", lost.Name, "watchdog"), (entry.Target, entry.State, entry.Delegate, entry.Device));
     }
@@ -106,7 +109,7 @@ public sealed class SelfFencingTests
         lost.RestartsAfterFencing = false;
         lost.HangManager();
         AssertTakenOver(cluster, lost);
-        Assert.Equal(1, lost.Watchdog.Resets);
+        Assert.Equal(1, lost.Watchdog.Device.Resets);
     }
 
     [Fact]
@@ -118,21 +121,21 @@ public sealed class SelfFencingTests
         victim.Agents.FailAlways["db_stop"] = 1;
         victim.Agents.FailMonitor("db");
         AssertTakenOver(cluster, victim);
-        Assert.Equal(1, victim.Watchdog.Resets);
+        Assert.Equal(1, victim.Watchdog.Device.Resets);
     }
 
     [Fact]
     public void A_lost_node_takes_no_other_with_it_while_the_ring_forms_anew()
     {
-        var cluster = Start(prepare: node => node.Watchdog.RingPauseMs = 12_000);
+        var cluster = Start();
         var lost = Owner(cluster);
         lost.RestartsAfterFencing = false;
         lost.PowerOff();
         cluster.Nodes.ForEach(node => node.IsRingSilent = true);
-        cluster.RunFor(12_000);
+        cluster.RunFor(RingTimings.Default.TokenMs + (2 * RingTimings.Default.ConsensusMs));
         cluster.Nodes.ForEach(node => node.IsRingSilent = false);
         AssertTakenOver(cluster, lost);
-        Assert.Equal(0, cluster.Nodes.Sum(node => node.Watchdog.Resets));
+        Assert.Equal(0, cluster.Nodes.Sum(node => node.Watchdog.Device.Resets));
     }
 
     [Fact]
@@ -144,13 +147,13 @@ public sealed class SelfFencingTests
         cluster.RunFor(1500);
         owner.StartManager();
         cluster.RunFor(60_000);
-        Assert.Equal(0, owner.Watchdog.Resets);
+        Assert.Equal(0, owner.Watchdog.Device.Resets);
         Assert.Equal([owner.Name], cluster.Where("db"));
 
         owner.RestartsAfterFencing = false;
         owner.KillManager();
         AssertTakenOver(cluster, owner);
-        Assert.Equal(1, owner.Watchdog.Resets);
+        Assert.Equal(1, owner.Watchdog.Device.Resets);
     }
 
     [Fact]
@@ -161,7 +164,7 @@ public sealed class SelfFencingTests
         owner.Request(id => new ShutDown(id));
         cluster.RunUntil(() => owner.ExitCode == 0, "the manager has ended");
         cluster.RunFor(30_000);
-        Assert.Equal(0, owner.Watchdog.Resets);
+        Assert.Equal(0, owner.Watchdog.Device.Resets);
         AssertSound(cluster);
         Assert.Single(cluster.Where("db"));
     }
@@ -180,7 +183,7 @@ public sealed class SelfFencingTests
     public void The_configuration_says_whether_lost_nodes_reset_themselves(
         string timeout, string options, int nodes, int watchdogMs, bool expected)
     {
-        var cluster = Create(nodes, 1, options, timeout, isTwoNode: nodes == 2, node => node.Watchdog.TimeoutMs = watchdogMs);
+        var cluster = Create(nodes, 1, options, timeout, isTwoNode: nodes == 2, node => node.Watchdog.Device.TimeoutMs = watchdogMs);
         cluster.StartAll();
         cluster.RunFor(10_000);
         var value = $"name=\"have-watchdog\" value=\"{(expected ? "true" : "false")}\"";
@@ -191,7 +194,7 @@ public sealed class SelfFencingTests
     [Fact]
     public void Nothing_is_taken_over_from_a_node_without_watchdog()
     {
-        var cluster = Start(prepare: node => node.Watchdog.TimeoutMs = node.Id == 3 ? TimeoutMs : 0);
+        var cluster = Start(prepare: node => node.Watchdog.Device.TimeoutMs = node.Id == 3 ? TimeoutMs : 0);
         var (resource, lost) = cluster[3].Agents.IsActive("db") ? ("web", cluster[2]) : ("db", Owner(cluster));
         if (!lost.Agents.IsActive(resource)) lost = cluster[1];
         lost.Agents.FailAlways[$"{resource}_stop"] = 1;
@@ -200,6 +203,122 @@ public sealed class SelfFencingTests
         Assert.Equal([lost.Name], cluster.Where(resource));
         AssertSound(cluster);
     }
+
+    [Fact]
+    public void The_only_node_with_a_watchdog_is_answered_by_those_without()
+    {
+        var ownerId = Owner(Start()).Id;
+        var cluster = Start(prepare: node => node.Watchdog.Device.TimeoutMs = node.Id == ownerId ? TimeoutMs : 0);
+        cluster.RunFor(120_000);
+        Assert.True(Owner(cluster).Watchdog.Device is { IsCounting: true, Resets: 0 }, cluster.Tail());
+    }
+
+    [Fact]
+    public void The_status_shows_what_each_node_can_promise()
+    {
+        SimDriver[] drivers = [SimDriver.Exact, SimDriver.DeadTco, SimDriver.Null];
+        var cluster = Start(prepare: node => node.Watchdog.Device.Driver = drivers[node.Id - 1]);
+        var nodes = cluster[3].Core.GetCib().Status!.Elements("node_state").ToList();
+        Assert.Equal(["armed", "unverified", "unavailable"], nodes.Select(node => (string?)node.Attribute("watchdog")));
+        Assert.Equal([WaitMs, null, null], nodes.Select(node => (int?)node.Attribute("watchdog-wait")));
+    }
+
+    [Fact]
+    public void A_watchdog_that_was_busy_is_armed_when_it_is_free()
+    {
+        var cluster = Start(prepare: node => node.Watchdog.Device.IsBusy = node.Id == 2);
+        Assert.Equal("unavailable", WatchdogOf(cluster, 2));
+        cluster[2].Watchdog.Device.IsBusy = false;
+        cluster.RunFor(10_000);
+        Assert.Equal("armed", WatchdogOf(cluster, 2));
+    }
+
+    [Fact]
+    public void Restarted_managers_fence_a_lost_node_by_the_promise_on_their_disks()
+    {
+        var cluster = Start();
+        var lost = Owner(cluster);
+        cluster.Nodes.ForEach(node => node.PowerOff());
+        foreach (var node in cluster.Nodes.Where(node => node != lost)) node.PowerOn();
+        AssertTakenOver(cluster, lost, limitMs: 60_000);
+    }
+
+    [Fact]
+    public void A_node_that_has_never_promised_anything_is_not_taken_to_be_down()
+    {
+        var cluster = Create(3, seed: 1, options: "", timeout: "-1", isTwoNode: false, prepare: null);
+        cluster[1].PowerOn();
+        cluster[2].PowerOn();
+        cluster.RunFor(120_000);
+        Assert.Empty(cluster.Where("db"));
+        Assert.All(cluster[1].Core.GetFencingHistory(), entry => Assert.NotEqual("success", entry.State));
+    }
+
+    [Fact]
+    public void A_side_that_gets_the_vote_of_the_quorum_device_late_waits_from_then()
+    {
+        var cluster = StartWithQuorumDevice(out var first, out var second);
+        cluster.Ring.Device!.CutOff.Add(first.Id);
+        cluster.Ring.Form();
+
+        Assert.False(cluster.TryRunUntil(() => second.Agents.IsActive("db"), WaitMs - 1000));
+        AssertTakenOver(cluster, first);
+    }
+
+    [Fact]
+    public void A_node_keeps_its_promise_while_the_only_other_node_cannot_learn_that_it_is_withdrawn()
+    {
+        var cluster = StartWithQuorumDevice(out var first, out _);
+        const string Off = "<nvpair id=\"o-w\" name=\"stonith-watchdog-timeout\" value=\"0\"/>";
+        first.Request(id => new ChangeCib(id, new CibChange { Operation = "modify", Scope = "crm_config", Xml = Off }, IsDryRun: false));
+        cluster.RunFor(60_000);
+        Assert.Contains("name=\"have-watchdog\" value=\"false\"", first.Core.GetCib().ToXml(), StringComparison.Ordinal);
+        Assert.True(first.Watchdog.Device.IsCounting);
+
+        cluster.Ring.Reconfigure(_ => 0);
+        cluster.RunFor(60_000);
+        Assert.All(cluster.Nodes, node => Assert.False(node.Watchdog.Device.IsCounting));
+        Assert.Equal(0, first.Watchdog.Device.Resets);
+    }
+
+    [Fact]
+    public void A_machine_that_wakes_after_the_takeover_resets_and_leaves_the_new_copy_alone()
+    {
+        var cluster = Start(prepare: node => node.IsVirtualMachine = true);
+        var paused = Owner(cluster);
+        paused.Pause();
+        Isolate(cluster, paused);
+        AssertTakenOver(cluster, paused);
+        var successor = cluster.Nodes.Single(node => node != paused && node.Agents.IsActive("db"));
+
+        paused.RestartsAfterFencing = false;
+        paused.Agents.DurationMs = 10_000;
+        paused.Resume();
+        cluster.Ring.Reconfigure(_ => 0);
+        cluster.RunUntil(() => !paused.IsPowered, "the machine has reset", limitMs: 100);
+        cluster.RunUntilIdle();
+        Assert.DoesNotContain("stop db", successor.Agents.History);
+    }
+
+    /// <summary>Two nodes that have been apart for long. The first has the vote and the service, and keeps it without quorum.</summary>
+    private static SimCluster StartWithQuorumDevice(out SimNode first, out SimNode second)
+    {
+        const string Freeze = "<nvpair id=\"o-q\" name=\"no-quorum-policy\" value=\"freeze\"/>";
+        var cluster = Create(2, seed: 1, Freeze, timeout: "-1", isTwoNode: false, node => node.RestartsAfterFencing = true);
+        cluster.Ring.Device = new SimQuorumDevice(2);
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.Where("db").Count == 1, "db runs");
+        cluster.RunUntilIdle();
+        first = cluster[1];
+        second = cluster[2];
+        Isolate(cluster, second);
+        cluster.RunFor(120_000);
+        Assert.Equal([first.Name], cluster.Where("db"));
+        return cluster;
+    }
+
+    private static string? WatchdogOf(SimCluster cluster, int id) =>
+        (string?)cluster[1].Core.GetCib().Status!.Elements("node_state").ElementAt(id - 1).Attribute("watchdog");
 
     [Fact]
     public void No_resource_runs_twice_whatever_clocks_delays_and_managers_do()
@@ -221,7 +340,7 @@ public sealed class SelfFencingTests
         int[] clocks = [90, 100, 110];
         var cluster = Start(seed: seed, prepare: node => node.ClockPercent = clocks[(node.Id + seed) % 3]);
         var random = cluster.Random;
-        cluster.Nodes.ForEach(node => node.Watchdog.RealTimeoutMs = realTimeoutMs);
+        cluster.Nodes.ForEach(node => node.Watchdog.Device.RealTimeoutMs = realTimeoutMs);
         for (var round = 0; round < 4; round++)
         {
             var victim = cluster.Nodes.Find(node => node.Agents.IsActive("db")) ?? cluster[1];

@@ -64,10 +64,16 @@ internal sealed record SyncStartCommand(string Nonce, List<uint>? Absent = null)
 internal sealed record HelloCommand : Command
 {
     /// <summary>
-    /// What managers of this version understand: 0 the first release, 1 roll calls. While an upgrade goes from node to node, members of
-    /// both kinds work together.
+    /// What managers of this version understand: 0 the first release, 1 roll calls, 2 shared promises. While an upgrade goes from node
+    /// to node, members of several kinds work together.
     /// </summary>
-    public const int CurrentProtocol = 1;
+    public const int CurrentProtocol = SharedPromisesProtocol;
+
+    /// <summary>The first protocol with roll calls.</summary>
+    public const int RollCallProtocol = 1;
+
+    /// <summary>The first protocol in which members store each other's watchdog promises and say whom they have fenced.</summary>
+    public const int SharedPromisesProtocol = 2;
 
     /// <summary>What the sender understands.</summary>
     public int Protocol { get; init; }
@@ -107,6 +113,16 @@ internal sealed record HelloCommand : Command
 
     /// <summary>Its own transient attributes.</summary>
     public OrdinalMap<NodeAttribute> Attributes { get; init; } = [];
+
+    /// <summary>The latest watchdog promise that it knows of each node.</summary>
+    public List<WatchdogPromise>? Promises { get; init; }
+
+    /// <summary>By node, the run of a manager that its partition has declared fenced; null for none.</summary>
+    public SortedDictionary<uint, string>? Fenced { get; init; }
+
+    /// <summary>Resources run on its node, or may.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsBusy { get; init; }
 }
 
 /// <summary>The donor's state, taken where the exchange was complete.</summary>
@@ -230,7 +246,18 @@ internal sealed record ForgetFencingCommand(string Request, string? Target) : Co
 /// <param name="DownWithinMs">Nothing runs there so long after this was sent, unless a majority answers; 0: no watchdog.</param>
 /// <param name="Heard">Number of the last pulse heard, by node.</param>
 /// <param name="IsAsking">The sender needs an answer soon.</param>
-internal sealed record PulseCommand(long Number, int DownWithinMs, SortedDictionary<uint, long> Heard, bool IsAsking) : Command;
+internal sealed record PulseCommand(long Number, int DownWithinMs, SortedDictionary<uint, long> Heard, bool IsAsking) : Command
+{
+    /// <summary>The sender feeds its watchdog by the others' answers, also where it has just withdrawn its promise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsBound { get; init; }
+
+    /// <summary>The sender's promise, where it has changed.</summary>
+    public WatchdogPromise? Promise { get; init; }
+
+    /// <summary>By node, the generation of its promise that is on the sender's disk; null from earlier releases.</summary>
+    public SortedDictionary<uint, long>? Stored { get; init; }
+}
 
 /// <summary>Everyone reports the digest of its state at this position.</summary>
 internal sealed record DigestCommand(long Round) : Command;

@@ -24,20 +24,25 @@ internal static class FencingDirector
     /// <summary>A wait ends early only with the node that waits.</summary>
     private const int ResetAttemptsMax = 5;
 
-    public static FencingStep Next(ReplicatedState state, FencingOperation operation)
+    /// <param name="state">The state.</param>
+    /// <param name="operation">The operation.</param>
+    /// <param name="resetWaitMs">How long the target needs to be down by itself; null where it has not promised that.</param>
+    public static FencingStep Next(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
     {
         if (operation.Running is not null) return FencingWait.Instance;
 
         // Which devices let nodes in, and must all do so, is known when everybody has answered.
         if (operation.Action == "on" && !IsQueryComplete(operation)) return FencingWait.Instance;
         var levels = FencingTopology.LevelsFor(state.Configuration, operation.Target);
-        var step = levels.Count == 0 ? NextFreely(state, operation) : NextInTopology(state, operation, levels);
+        var step = levels.Count == 0
+            ? NextFreely(state, operation, resetWaitMs)
+            : NextInTopology(state, operation, levels, resetWaitMs);
         return step is FencingFinish ordinary && operation.Action == "on" ? NextUnfencing(state, operation, ordinary) : step;
     }
 
     private static bool IsQueryComplete(FencingOperation operation) => operation.Asked.Count == 0 || operation.IsQueryOver;
 
-    private static FencingStep NextFreely(ReplicatedState state, FencingOperation operation)
+    private static FencingStep NextFreely(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
     {
         if (operation.Attempts.Find(attempt => attempt.IsSuccess && !Unfences(operation, attempt.Device)) is { } success)
         {
@@ -55,7 +60,7 @@ internal static class FencingDirector
         }
 
         if (!isComplete) return FencingWait.Instance;
-        if (AwaitReset(state, operation, level: 0, operation.Action) is { } waiting) return waiting;
+        if (AwaitReset(state, operation, level: 0, operation.Action, resetWaitMs) is { } waiting) return waiting;
         return operation.Attempts is [.., { } failed]
             ? new FencingFinish(
                 IsSuccess: false, state.NodeName(failed.NodeId), failed.Device, Reason(operation, failed), IsNoDevice: false)
@@ -90,11 +95,12 @@ internal static class FencingDirector
         operation.Action == "on"
         && operation.Offers.Values.Any(offers => offers.Exists(offer => offer.Device == device && offer.IsRequiredForOn));
 
-    private static FencingStep NextInTopology(ReplicatedState state, FencingOperation operation, IReadOnlyList<TopologyLevel> levels)
+    private static FencingStep NextInTopology(
+        ReplicatedState state, FencingOperation operation, IReadOnlyList<TopologyLevel> levels, long? resetWaitMs)
     {
         foreach (var level in levels)
         {
-            if (NextInLevel(state, operation, level) is { } step) return step;
+            if (NextInLevel(state, operation, level, resetWaitMs) is { } step) return step;
         }
 
         var last = operation.Attempts is [.., { } failed] ? $"; the last: {Reason(operation, failed)}" : "";
@@ -103,7 +109,7 @@ internal static class FencingDirector
     }
 
     /// <summary>The level's next step; null where the level has failed.</summary>
-    private static FencingStep? NextInLevel(ReplicatedState state, FencingOperation operation, TopologyLevel level)
+    private static FencingStep? NextInLevel(ReplicatedState state, FencingOperation operation, TopologyLevel level, long? resetWaitMs)
     {
         // Redundant power supplies: a reboot is off everywhere, then on everywhere; the second half cannot spoil the result.
         var isSplit = operation.Action == "reboot" && level.Devices.Count > 1;
@@ -130,7 +136,7 @@ internal static class FencingDirector
                 if (device == SelfFencing.Device)
                 {
                     if (isOptional) continue;
-                    return AwaitReset(state, operation, level.Index, action);
+                    return AwaitReset(state, operation, level.Index, action, resetWaitMs);
                 }
 
                 var peer = InPreference(state, operation, action)
@@ -147,11 +153,11 @@ internal static class FencingDirector
     }
 
     /// <summary>The last resort: the target resets itself, and the coordinator waits until it must have. Null where it does not.</summary>
-    private static FencingRun? AwaitReset(ReplicatedState state, FencingOperation operation, int level, string action)
+    private static FencingRun? AwaitReset(ReplicatedState state, FencingOperation operation, int level, string action, long? resetWaitMs)
     {
         var attempts = operation.Attempts.FindAll(attempt => attempt.Device == SelfFencing.Device && attempt.Level == level);
         if (action == "on" || attempts.Count >= ResetAttemptsMax) return null;
-        if (SelfFencing.WaitFor(state, operation.Target) is not { } wait) return null;
+        if (resetWaitMs is not { } wait) return null;
         return new FencingRun(new FenceAttempt
         {
             Level = level,

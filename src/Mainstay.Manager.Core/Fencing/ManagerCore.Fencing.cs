@@ -89,7 +89,7 @@ public sealed partial class ManagerCore
         if (_undelivered > 0) return;
         foreach (var operation in state.Data.Fencing.Values)
         {
-            switch (FencingDirector.Next(state, operation))
+            switch (FencingDirector.Next(state, operation, SelfFencing.WaitFor(state, _promises, operation.Target)))
             {
                 case FencingRun run:
                     Send(new FenceRunCommand(operation.Id, run.Attempt) { Time = _now.WallMs, Lineage = state.Data.Lineage }, outbox);
@@ -164,9 +164,7 @@ public sealed partial class ManagerCore
             if (isDown) _returned.Fenced(entry.Target);
         }
 
-        if (finished.Incarnation != _identity.Incarnation || !isDown) return;
-        outbox.Add(new EndProcess(
-            100, $"This node was fenced ({entry.Action}) by {entry.Delegate ?? "another node"} but still runs; it stops here."));
+        if (isDown) NoteFenced(finished, outbox);
     }
 
     private void Query(FencingOperation operation, CoreOutbox outbox)

@@ -1,28 +1,25 @@
 namespace Mainstay.Manager.Core;
 
 /// <content>
-/// Fencing without a power switch: this node feeds its watchdog only while it is entitled to, and waits for lost nodes that do the same
-/// (docs/fencing.md; the times are in <see cref="SelfFencing"/>).
+/// This node's own part in self-fencing: it sends pulses, and feeds its watchdog only while it is entitled to (docs/fencing.md; the
+/// times are in <see cref="SelfFencingBounds"/>).
 /// </content>
 public sealed partial class ManagerCore
 {
-    /// <summary>A loop that does not run any more feeds for no longer than this, even where nothing is promised.</summary>
-    private const int FeedingMs = 5 * SelfFencing.PulseMs;
-
-    /// <summary>Who asks for answers does so at most this often.</summary>
+    /// <summary>A node asks for immediate answers at most this often.</summary>
     private const int AskingMs = 250;
 
     private readonly PulseBook _pulses;
     private readonly SortedSet<string> _heldBack = new(StringComparer.Ordinal);
-    private readonly OrdinalMap<SelfFencingWait> _selfFencing = [];
     private WatchdogFacts _watchdog = WatchdogFacts.None;
     private FeedWatchdog? _feeding;
-    private long _watchdogOption;
-    private int? _promise;
-    private bool _isWatchdogWanted;
     private bool _isWatchdogLeft;
     private long _pulseAt = long.MaxValue;
     private long _askedAt = long.MinValue / 2;
+    private bool _needsAnswerSoon;
+
+    /// <summary>Another node feeds its watchdog by this node's answers, and has sent a pulse since the last one.</summary>
+    private bool _owesAnswer;
     private bool _isCondemned;
     private bool _isUnsure = true;
     private bool _isLapsed;
@@ -45,16 +42,20 @@ public sealed partial class ManagerCore
     {
         get
         {
-            var next = _pulseAt;
-            foreach (var wait in _selfFencing.Values) next = Math.Min(next, DownAt(wait));
-            return next;
+            var next = Math.Min(_pulseAt, NextSelfFencingMs);
+            return SharesPromises ? Math.Min(next, _promises.NextWriteMs) : next;
         }
     }
 
     /// <summary>Actions may begin that must not run on two nodes.</summary>
     private bool HoldsLease => !_isCondemned && _pulses.DeadlineMs > _now.MonotonicMs;
 
-    private void ReadWatchdogOption(ReplicatedState state) => _watchdogOption = SelfFencing.Option(Options(state));
+    /// <summary>Another node may count on this node's reset, so this node needs its pulses confirmed.</summary>
+    private bool IsBound => _promises.BindingMs > 0 || _pulses.DeadlineMs != long.MaxValue;
+
+    private NodeRecord? OwnRecord => _state?.Data.Nodes.GetValueOrDefault(_identity.NodeId);
+
+    private bool IsAtRest => !_isUnsure && LocalRest.IsAtRest(_executor);
 
     private void KeepWatchdog(CoreOutbox outbox)
     {
@@ -66,53 +67,60 @@ public sealed partial class ManagerCore
         if (Mode == ReplicaMode.Member && !_isReceiving && _state is { } state)
         {
             if (state.IsIdle) _isUnsure = false;
-            if (state.Data.Quorum is { IsCurrent: true, IsQuorate: true } agreed) Promise(state, agreed);
+            if (state.Data.Quorum is { IsCurrent: true, IsQuorate: true }) RevisePromise(state, outbox);
         }
 
+        RelaxBinding();
         if (_pulseAt <= _now.MonotonicMs) SendPulse(outbox);
+        WritePromises(outbox);
         OrderFeeding(isStarting: false, outbox);
         RunHeldBack(outbox);
         EndSelfFencing(outbox);
     }
 
-    /// <summary>
-    /// What this node can promise now. Nothing where a part of the cluster that has lost the others would go on: without need for quorum,
-    /// or where each of two nodes has it.
-    /// </summary>
-    private void Promise(ReplicatedState state, QuorumState quorum)
-    {
-        var isSafe = 2 * quorum.Needed > quorum.ExpectedVotes && Options(state).Choice("no-quorum-policy") != "ignore";
-        _isWatchdogWanted = _watchdogOption != 0 && isSafe && _watchdog.State is WatchdogState.Available or WatchdogState.Armed;
-        var promise = _watchdog.State == WatchdogState.Foreign ? SelfFencing.Unpromised : 0;
-        if (_isWatchdogWanted && _watchdog.State == WatchdogState.Armed) promise = SelfFencing.PromiseMs(_watchdog, _watchdogOption);
-        if (promise != _promise || (_pulseAt == long.MaxValue && OwnRecord?.SelfResetMs != promise)) _pulseAt = _now.MonotonicMs;
-        _promise = promise;
-    }
-
-    private NodeRecord? OwnRecord => _state?.Data.Nodes.GetValueOrDefault(_identity.NodeId);
-
     private void SendPulse(CoreOutbox outbox)
     {
-        _pulseAt = _now.MonotonicMs + SelfFencing.PulseMs;
+        _pulseAt = _now.MonotonicMs + SelfFencingBounds.PulseMs;
         if (_promise is not { } promise || Mode == ReplicaMode.Disconnected || _isCondemned) return;
-        if (promise <= 0 && OwnRecord?.SelfResetMs == promise && _pulses is { DeadlineMs: long.MaxValue, IsConfirmed: true })
+        var isBound = IsBound;
+        if (!isBound && !_owesAnswer && !_isPromiseNew && OwnRecord?.SelfResetMs == promise)
         {
-            // Where nothing is promised one word is enough.
+            // Where nothing is promised and nobody waits for an answer, one pulse is enough.
             _pulseAt = long.MaxValue;
             return;
         }
 
-        var deadline = promise > 0 ? _now.MonotonicMs + promise - _watchdog.TimeoutMs : long.MaxValue;
-        var isAsking = !HoldsLease && _askedAt + AskingMs <= _now.MonotonicMs;
+        var bindingMs = _promises.BindingMs;
+        var deadline = bindingMs > 0 ? _now.MonotonicMs + SelfFencingBounds.FeedingMs(_watchdog, bindingMs) : long.MaxValue;
+        var isAsking = _needsAnswerSoon || (!HoldsLease && _askedAt + AskingMs <= _now.MonotonicMs);
         if (isAsking) _askedAt = _now.MonotonicMs;
         var number = _pulses.Send(_now.WallMs, deadline);
-        Send(new PulseCommand(number, promise, _pulses.Heards(), isAsking) { Time = _now.WallMs }, outbox);
+        var pulse = new PulseCommand(number, promise, _pulses.Heards(), isAsking) { Time = _now.WallMs };
+        if (SharesPromises)
+        {
+            pulse = pulse with { IsBound = isBound, Stored = _promises.OnDisk(), Promise = _isPromiseNew ? _promises.Own : null };
+        }
+
+        Send(pulse, outbox);
+        _owesAnswer = false;
+        _isPromiseNew = false;
+        _needsAnswerSoon = false;
     }
 
     private void TakePulse(uint sender, PulseCommand pulse)
     {
         _pulses.Take(sender, pulse, _now.MonotonicMs);
-        if (pulse.IsAsking && sender != _identity.NodeId) HurryPulse();
+        TakePromise(sender, pulse);
+        if (sender == _identity.NodeId) return;
+
+        // A node that promises nothing itself answers all the same. Otherwise the sender would lose its majority and be reset.
+        if (pulse.IsBound || pulse.DownWithinMs > 0)
+        {
+            _owesAnswer = true;
+            if (_pulseAt == long.MaxValue) _pulseAt = _now.MonotonicMs;
+        }
+
+        if (pulse.IsAsking) HurryPulse();
     }
 
     private void NoticePulses(IReadOnlyList<uint> joined, IReadOnlyList<Departure> left)
@@ -122,6 +130,9 @@ public sealed partial class ManagerCore
 
         // Those who came may have heard nodes until now that this one has lost before.
         if (joined.Count > 0) _pulses.HeardUntilNow(id => !_group.Contains(id), _now.MonotonicMs);
+
+        // The ring has been silent, and may fall silent again: the lease has to be renewed now.
+        _needsAnswerSoon |= IsBound;
         HurryPulse();
     }
 
@@ -130,8 +141,6 @@ public sealed partial class ManagerCore
     {
         if (_pulseAt != long.MaxValue) _pulseAt = _now.MonotonicMs;
     }
-
-    private bool IsAtRest => !_isUnsure && LocalRest.IsAtRest(_executor);
 
     /// <summary>The manager ends, and nobody counts on this node any more.</summary>
     private void LeaveWatchdog(CoreOutbox outbox)
@@ -144,24 +153,29 @@ public sealed partial class ManagerCore
     {
         if (_isWatchdogLeft) return;
         var deadline = _pulses.DeadlineMs;
-        if (_watchdog.State is WatchdogState.None or WatchdogState.Foreign || (!_isWatchdogWanted && deadline == long.MaxValue))
+        var isNeeded = _isWatchdogWanted || deadline != long.MaxValue;
+        if (_watchdog.State is WatchdogState.None or WatchdogState.Foreign || !isNeeded)
         {
             ReleaseWatchdog(outbox);
             return;
         }
 
         var isIdle = !isStarting && IsAtRest;
-        var until = isIdle || deadline == long.MaxValue ? _now.MonotonicMs + FeedingMs : deadline;
+        var until = isIdle || deadline == long.MaxValue ? _now.MonotonicMs + UnboundFeedingMs() : deadline;
         if (_isCondemned) until = 0;
-        if (_pulseAt == long.MaxValue) _pulseAt = _now.MonotonicMs + SelfFencing.PulseMs;
-        TellOfLapse(!_isCondemned && !isIdle && deadline <= _now.MonotonicMs, outbox);
+        if (_pulseAt == long.MaxValue) _pulseAt = _now.MonotonicMs + SelfFencingBounds.PulseMs;
+        ReportLapse(!_isCondemned && !isIdle && deadline <= _now.MonotonicMs, outbox);
 
-        // Nothing new: while nothing is promised or runs, orders are renewed with the pulses only.
-        var isSoon = _feeding is { } last && until >= last.UntilMs && until - last.UntilMs < SelfFencing.PulseMs / 2;
+        // An order that only extends the last one by a moment waits for the next pulse.
+        var isSoon = _feeding is { } last && until >= last.UntilMs && until - last.UntilMs < SelfFencingBounds.PulseMs / 2;
         if (isSoon && _feeding!.IsIdle == isIdle) return;
         _feeding = new FeedWatchdog(until, isIdle);
         outbox.Add(_feeding);
     }
+
+    /// <summary>Even where nothing runs, a manager that hangs stops the feeding. It gets as much time as it would have if busy.</summary>
+    private long UnboundFeedingMs() =>
+        Math.Max(SelfFencingBounds.LeastFeedingMs, SelfFencingBounds.FeedingMs(_watchdog, _promises.BindingMs));
 
     private void ReleaseWatchdog(CoreOutbox outbox)
     {
@@ -169,7 +183,7 @@ public sealed partial class ManagerCore
         _feeding = null;
     }
 
-    private void TellOfLapse(bool isLapsed, CoreOutbox outbox)
+    private void ReportLapse(bool isLapsed, CoreOutbox outbox)
     {
         if (isLapsed == _isLapsed) return;
         _isLapsed = isLapsed;
@@ -206,33 +220,4 @@ public sealed partial class ManagerCore
             if (_state?.Data.InFlight.TryGetValue(key, out var action) == true) OnDispatched(action, outbox);
         }
     }
-
-    /// <summary>The target stops feeding, if it still hears of this; who was told to wait does so.</summary>
-    private void BeginSelfFencing(FencingOperation operation, FenceAttempt attempt)
-    {
-        if (operation.Incarnation == _identity.Incarnation) _isCondemned = true;
-        if (attempt.NodeId != _identity.NodeId) return;
-        _selfFencing[operation.Id] = new SelfFencingWait(attempt.Number, operation.Target, _now.MonotonicMs, attempt.TimeoutMs);
-    }
-
-    /// <summary>Where this node has never heard the target, it was lost before now: its last pulse cannot be newer.</summary>
-    private long DownAt(SelfFencingWait wait)
-    {
-        var heard = _state?.FindNode(wait.Target) is { } node ? _pulses.HeardAt(node.Id) : null;
-        return (heard ?? wait.SinceMs) + wait.WaitMs;
-    }
-
-    private void EndSelfFencing(CoreOutbox outbox)
-    {
-        foreach (var (id, wait) in _selfFencing.ToList())
-        {
-            var isWanted = _state?.Data.Fencing.TryGetValue(id, out var operation) == true && operation.Running?.Number == wait.Attempt;
-            if (isWanted && DownAt(wait) > _now.MonotonicMs) continue;
-            _selfFencing.Remove(id);
-            if (!isWanted) continue;
-            Send(new FenceDoneCommand(id, wait.Attempt, IsSuccess: true, IsUnanswered: false, "") { Time = _now.WallMs }, outbox);
-        }
-    }
-
-    internal readonly record struct SelfFencingWait(int Attempt, string Target, long SinceMs, long WaitMs);
 }

@@ -19,6 +19,9 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(RequestInput), "request")]
 [JsonDerivedType(typeof(InheritedInput), "inherited")]
 [JsonDerivedType(typeof(WatchdogInput), "watchdog")]
+[JsonDerivedType(typeof(RingTimingsInput), "timings")]
+[JsonDerivedType(typeof(PromisesLoadedInput), "promises")]
+[JsonDerivedType(typeof(PromisesStoredInput), "promised")]
 public abstract record CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleMessage"/>.</summary>

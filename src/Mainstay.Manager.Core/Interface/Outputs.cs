@@ -15,6 +15,8 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(RunFence), nameof(RunFence))]
 [JsonDerivedType(typeof(FeedWatchdog), nameof(FeedWatchdog))]
 [JsonDerivedType(typeof(ReleaseWatchdog), nameof(ReleaseWatchdog))]
+[JsonDerivedType(typeof(StorePromises), nameof(StorePromises))]
+[JsonDerivedType(typeof(ResetHost), nameof(ResetHost))]
 [JsonDerivedType(typeof(Respond), nameof(Respond))]
 [JsonDerivedType(typeof(Trace), nameof(Trace))]
 [JsonDerivedType(typeof(EndProcess), nameof(EndProcess))]

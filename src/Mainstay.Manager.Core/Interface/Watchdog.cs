@@ -3,33 +3,106 @@ namespace Mainstay.Manager.Core;
 /// <summary>What there is on this node to reset it when nobody feeds it.</summary>
 public enum WatchdogState
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>The node has no device that could do that.</summary>
     None,
 
-    /// <summary>A device that nobody uses.</summary>
+    /// <summary>The node has a device that this manager has not opened.</summary>
     Available,
 
-    /// <summary>A device that this manager has opened: it resets the node when it is not fed.</summary>
+    /// <summary>This manager has opened the device: it resets the node when it is not fed.</summary>
     Armed,
 
     /// <summary>An sbd daemon feeds the device, also where this manager hangs: the node can promise nothing.</summary>
     Foreign,
+
+    /// <summary>The device could not be opened. The shell tries again for as long as it gets orders to feed.</summary>
+    Failed,
 }
 
 /// <summary>The node's watchdog as the shell sees it.</summary>
 /// <param name="State">Whether there is one.</param>
-/// <param name="TimeoutMs">From the last feeding to the reset.</param>
-/// <param name="RingPauseMs">How long the ring may need to go on after the loss of a node: nothing is delivered meanwhile.</param>
+/// <param name="TimeoutMs">The device resets the node no sooner than this after the last feeding.</param>
 /// <param name="HeldForMs">How long the manager that ran before could have fed the device; null: it had made no promise.</param>
 /// <param name="WasIdle">That manager had nothing running.</param>
-public sealed record WatchdogFacts(WatchdogState State, int TimeoutMs, int RingPauseMs, long? HeldForMs = null, bool WasIdle = false)
+public sealed record WatchdogFacts(WatchdogState State, int TimeoutMs, long? HeldForMs = null, bool WasIdle = false)
 {
     /// <summary>No watchdog.</summary>
-    public static WatchdogFacts None { get; } = new(WatchdogState.None, 0, 0);
+    public static WatchdogFacts None { get; } = new(WatchdogState.None, 0);
+
+    /// <summary>
+    /// The device resets the node no later than this after the last feeding (<see cref="WatchdogDrivers.LatestResetMs"/>).
+    /// Null: the driver is not known, and twice the timeout is assumed.
+    /// </summary>
+    public int? LatestResetMs { get; init; }
+
+    /// <summary>Nothing shows that the device resets this host, so the node promises nothing with it.</summary>
+    public bool IsUnverified { get; init; }
+
+    /// <summary>For people: which device it is and why it counts, or why it does not.</summary>
+    public string? Detail { get; init; }
 }
+
+/// <summary>The timeouts that the ring uses now, as its daemon reports them.</summary>
+/// <param name="TokenMs"><c>runtime.config.totem.token</c>, which includes the share of each node.</param>
+/// <param name="ConsensusMs"><c>runtime.config.totem.consensus</c>.</param>
+/// <param name="DeviceTimeoutMs"><c>quorum.device.timeout</c>; 0 without a quorum device.</param>
+/// <param name="DeviceSyncTimeoutMs"><c>quorum.device.sync_timeout</c>; 0 without a quorum device.</param>
+public sealed record RingTimings(long TokenMs, long ConsensusMs, long DeviceTimeoutMs = 0, long DeviceSyncTimeoutMs = 0)
+{
+    /// <summary>Corosync's defaults for two nodes.</summary>
+    public static RingTimings Default { get; } = new(3000, 3600);
+}
+
+/// <summary>Whether a node can be fenced by its watchdog.</summary>
+public enum WatchdogStatus
+{
+    /// <summary>The cluster does not use self-fencing.</summary>
+    Off,
+
+    /// <summary>The node has promised to reset itself.</summary>
+    Armed,
+
+    /// <summary>The node has a device that is not known to reset it.</summary>
+    Unverified,
+
+    /// <summary>The node has no device, or cannot open it.</summary>
+    Unavailable,
+
+    /// <summary>An sbd daemon has the device.</summary>
+    Sbd,
+
+    /// <summary>A part of the cluster would go on without a majority, so no reset can be counted on.</summary>
+    Unsafe,
+}
+
+/// <summary>What a node has last said about its watchdog.</summary>
+/// <param name="NodeId">The node's id on the ring.</param>
+/// <param name="Node">Its name.</param>
+/// <param name="Generation">Rises with every change. Of two reports of one node, the higher one holds.</param>
+/// <param name="Status">Whether it resets itself.</param>
+/// <param name="DownWithinMs">Nothing runs there this long after its last confirmed pulse; 0 unless it is armed.</param>
+/// <param name="Detail">For people: the device, or the reason.</param>
+public sealed record WatchdogPromise(
+    uint NodeId, string Node, long Generation, WatchdogStatus Status, int DownWithinMs, string? Detail);
+
+/// <summary>What a node keeps on its disk about self-fencing.</summary>
+/// <param name="Nodes">The latest promise of each node, this one included.</param>
+/// <param name="BindingMs">The shortest promise of this node that another node may still count on; 0 for none.</param>
+public sealed record StoredPromises(IReadOnlyList<WatchdogPromise> Nodes, int BindingMs);
 
 /// <summary>See <see cref="ManagerCore.HandleWatchdog"/>.</summary>
 public sealed record WatchdogInput(WatchdogFacts Facts) : CoreInput;
+
+/// <summary>The ring's timeouts: before the first membership, and after each change.</summary>
+public sealed record RingTimingsInput(RingTimings Timings) : CoreInput;
+
+/// <summary>Before the first membership: what an earlier manager has stored by <see cref="StorePromises"/>.</summary>
+public sealed record PromisesLoadedInput(StoredPromises Promises) : CoreInput;
+
+/// <summary>The answer to <see cref="StorePromises"/>.</summary>
+/// <param name="Ticket">The write.</param>
+/// <param name="Error">Null where the disk no longer holds older promises; otherwise why it still may.</param>
+public sealed record PromisesStoredInput(long Ticket, string? Error) : CoreInput;
 
 /// <summary>
 /// Feed the watchdog until then and no longer, whatever happens; opens the device where it is not open. Replaces the last order.
@@ -38,5 +111,15 @@ public sealed record WatchdogInput(WatchdogFacts Facts) : CoreInput;
 /// <param name="IsIdle">Nothing runs here that another node must not run too.</param>
 public sealed record FeedWatchdog(long UntilMs, bool IsIdle) : CoreOutput;
 
-/// <summary>Close the watchdog so that it does not reset the node.</summary>
+/// <summary>See to it that the watchdog does not reset the node, also after this process has ended.</summary>
 public sealed record ReleaseWatchdog : CoreOutput;
+
+/// <summary>
+/// Make the promises durable, off the core's thread, and answer with <see cref="PromisesStoredInput"/>. Where they cannot be
+/// written, remove the older ones: knowing nothing is safe, and knowing something outdated is not. One write is open at a time.
+/// </summary>
+public sealed record StorePromises(long Ticket, StoredPromises Promises) : CoreOutput;
+
+/// <summary>Reset this host at once, without stopping anything. An <see cref="EndProcess"/> follows in case that fails.</summary>
+/// <param name="Reason">A sentence for the log.</param>
+public sealed record ResetHost(string Reason) : CoreOutput;

@@ -71,6 +71,8 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(RingQuorum))]
 [JsonSerializable(typeof(WatchdogFacts))]
 [JsonSerializable(typeof(FeedWatchdog))]
+[JsonSerializable(typeof(WatchdogPromise))]
+[JsonSerializable(typeof(RingTimings))]
 [JsonSerializable(typeof(ManagerCore.ObservedAction))]
 [JsonSerializable(typeof(ManagerCore.AttributeWait))]
 [JsonSerializable(typeof(ManagerCore.FencingPause))]

@@ -12,6 +12,9 @@ public sealed record FlightStart
     /// <summary>Version of Mainstay that made the recording; another one may decide differently.</summary>
     public required string Version { get; init; }
 
+    /// <summary>The protocol that the core spoke with the other managers; null in recordings of release 0.2.0.</summary>
+    public int? Protocol { get; init; }
+
     /// <summary>Who the core is.</summary>
     public required ManagerIdentity Identity { get; init; }
 

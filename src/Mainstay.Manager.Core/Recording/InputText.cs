@@ -40,6 +40,11 @@ public sealed class InputText
         FenceOffersInput found => new($"{Count(found.Offers.Count, "fence device")} here for {found.FenceId}", IsNews: false),
         InheritedInput inherited => new($"{Number(inherited.Attributes.Count)} attributes of the manager before", IsNews: true),
         WatchdogInput { Facts: var facts } => new($"watchdog: {facts.State}, {Number(facts.TimeoutMs)} ms", IsNews: true),
+        RingTimingsInput { Timings: var ring } =>
+            new($"the ring's timeouts: token {Number(ring.TokenMs)} ms, consensus {Number(ring.ConsensusMs)} ms", IsNews: true),
+        PromisesLoadedInput loaded => new($"{Count(loaded.Promises.Nodes.Count, "watchdog promise")} on disk", IsNews: false),
+        PromisesStoredInput { Error: null } => new("the watchdog promises are on disk", IsNews: false),
+        PromisesStoredInput { Error: var error } => new($"the disk refuses the watchdog promises: {error}", IsNews: true),
         FenceResultInput { Outcome: var outcome } =>
             new(outcome.IsSuccess ? "the fence device succeeded" : $"the fence device failed{Reason(outcome.Reason)}", IsNews: true),
         RequestInput { Request: var request } => new($"request {Number(request.Id)}: {Describe(request)}", request is not WaitIdle),

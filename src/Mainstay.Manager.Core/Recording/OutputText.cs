@@ -18,6 +18,8 @@ public static class OutputText
         RunFence fence => $"fences {fence.Target} ({fence.Action}) with {fence.Device}, attempt {Number(fence.Attempt)}",
         FeedWatchdog feed => $"feeds the watchdog until {Number(feed.UntilMs)}{(feed.IsIdle ? ", nothing runs" : "")}",
         ReleaseWatchdog => "closes the watchdog",
+        StorePromises => "stores the nodes' watchdog promises",
+        ResetHost reset => $"resets the host: {reset.Reason}",
         Respond respond => $"answers request {Number(respond.RequestId)}: {Describe(respond.Answer)}",
         Trace trace => trace.Text,
         EndProcess end => $"ends with {Number(end.ExitCode)}: {end.Reason}",

@@ -31,7 +31,11 @@ internal sealed record FenceQueried(FencingOperation Operation) : Effect;
 internal sealed record FenceOrdered(FencingOperation Operation, FenceAttempt Attempt) : Effect;
 
 /// <summary>A fencing operation ended; it was about this run of the target's manager.</summary>
-internal sealed record FenceFinished(FencingEntry Entry, string Incarnation) : Effect;
+internal sealed record FenceFinished(FencingEntry Entry, string Incarnation) : Effect
+{
+    /// <summary>The device has cut the node off from its storage and left it running.</summary>
+    public bool IsFabric { get; init; }
+}
 
 /// <summary>The CIB shows a new value of an attribute; null: none any more.</summary>
 internal sealed record AttributeWritten(uint NodeId, string Node, string Name, string? Value) : Effect;

@@ -52,6 +52,10 @@ internal sealed class FencingOperation
     public List<FenceAttempt> Attempts { get; set; } = [];
 
     public FenceAttempt? Running => Attempts is [.., { IsDone: false } last] ? last : null;
+
+    /// <summary>Whether the device cuts a node off and leaves it running: it lets nodes in again, or cannot reboot them.</summary>
+    public bool IsFabricDevice(string? device) => Offers.Values.SelectMany(offers => offers).Any(offer =>
+        offer.Device == device && (offer.IsRequiredForOn || !offer.Actions.Contains("reboot", StringComparer.Ordinal)));
 }
 
 /// <summary>One run of a device on a node.</summary>

@@ -169,7 +169,7 @@ internal sealed partial class ReplicatedState
             Requested = operation.Requested,
             Completed = command.Seconds,
         };
-        Remember(entry, operation.Incarnation, effects);
+        Remember(new FenceFinished(entry, operation.Incarnation) { IsFabric = operation.IsFabricDevice(command.Device) }, effects);
         if (command.IsSuccess) Succeed(operation, command, effects);
         else Fail(operation, command, effects);
         foreach (var request in operation.Waiting) Answer(request, new FencingEnded(entry), effects);
@@ -292,7 +292,7 @@ internal sealed partial class ReplicatedState
         Data.FencingTroubles.Remove(FencingBackOff.Key(name, "off"));
         Trigger();
         MarkFenced(name);
-        Remember(entry, target?.Incarnation ?? "", effects);
+        Remember(new FenceFinished(entry, target?.Incarnation ?? ""), effects);
         Answer(command.Request, new FencingEnded(entry), effects);
     }
 
@@ -329,15 +329,16 @@ internal sealed partial class ReplicatedState
         DropInFlight(node.Id);
     }
 
-    private void Remember(FencingEntry entry, string incarnation, List<Effect> effects)
+    private void Remember(FenceFinished finished, List<Effect> effects)
     {
+        var entry = finished.Entry;
         Data.FencingHistory.Add(entry);
         if (Data.FencingHistory.Count > CoreLimits.FencingHistoryMax)
         {
             Data.FencingHistory.RemoveRange(0, Data.FencingHistory.Count - CoreLimits.FencingHistoryTrimmed);
         }
 
-        effects.Add(new FenceFinished(entry, incarnation));
+        effects.Add(finished);
         var outcome = entry.State == "success" ? "OK" : entry.Reason;
         var by = entry.Delegate ?? "unknown node";
         effects.Add(new Noted(

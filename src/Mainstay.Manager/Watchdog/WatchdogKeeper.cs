@@ -35,9 +35,6 @@ internal sealed class WatchdogKeeper : IDisposable
         _thread = new Thread(Run) { IsBackground = true, Name = "watchdog", Priority = ThreadPriority.Highest };
     }
 
-    /// <summary>How long the ring may deliver nothing while it forms anew.</summary>
-    public int RingPauseMs { get; set; }
-
     /// <summary>The host's monotonic clock.</summary>
     private static long NowMs => (long)Stopwatch.GetElapsedTime(0).TotalMilliseconds;
 
@@ -113,7 +110,7 @@ internal sealed class WatchdogKeeper : IDisposable
         _changed.Dispose();
     }
 
-    private WatchdogFacts Facts => new(_state, _device?.TimeoutMs ?? (_settings.TimeoutSeconds * 1000), RingPauseMs);
+    private WatchdogFacts Facts => new(_state, _device?.TimeoutMs ?? (_settings.TimeoutSeconds * 1000));
 
     private void Run()
     {

@@ -8,8 +8,8 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
 {
     public const string Usage =
         """
-        usage: mainstay sim [--profile storm|endurance|failover] [--nodes N] [--time T] [--seed N] [--count N] [--jobs N]
-                            [--coverage] [--json] [--progress] [--trace] [--record DIR]
+        usage: mainstay sim [--profile storm|endurance|failover|self-fencing] [--nodes N] [--time T] [--seed N] [--count N]
+                            [--jobs N] [--coverage] [--json] [--progress] [--trace] [--record DIR]
 
         Runs whole clusters in one process under virtual time: the managers as they are, with simulated ring, agents, fence devices,
         disks and people, under faults. Checks that no service ever runs twice, that everything runs again, and what else is promised.
@@ -17,6 +17,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
           --profile P        storm: minutes of everything at once, then calm (default)
                              endurance: a week of faults, recovery and hours of calm
                              failover: one failover after the other
+                             self-fencing: watchdog drivers, a quorum device and reloads of the ring
           --nodes N          number of nodes, 1 to 32 (default: drawn)
           --time T           virtual time of each run, as 90s, 10m, 12h or 30d (default: the profile's)
           --seed N           first seed (default 1)
@@ -74,6 +75,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
     {
         ManagerProfile.Endurance => "endurance",
         ManagerProfile.Failover => "failover",
+        ManagerProfile.SelfFencing => "self-fencing",
         _ => "storm",
     };
 
@@ -82,6 +84,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         "storm" => ManagerProfile.Storm,
         "endurance" => ManagerProfile.Endurance,
         "failover" => ManagerProfile.Failover,
+        "self-fencing" => ManagerProfile.SelfFencing,
         _ => null,
     };
 

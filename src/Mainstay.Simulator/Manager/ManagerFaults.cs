@@ -15,6 +15,7 @@ internal sealed class ManagerFaults
     private readonly SimOperator _operator;
     private readonly TroubledPlanner _planner;
     private readonly List<ManagerFault> _kinds;
+    private readonly int _longestSplitMs;
     private readonly SortedSet<uint> _isolated = [];
     private readonly SortedDictionary<uint, int> _sides = [];
 
@@ -25,10 +26,19 @@ internal sealed class ManagerFaults
         _operator = people;
         _planner = planner;
         _kinds = [.. scenario.Faults.Where(Sudden.Contains)];
+        _longestSplitMs = scenario.SelfFencing is null ? 60_000 : 200_000;
+        if (scenario.SelfFencing is { } setup)
+        {
+            SelfFencing = new SelfFencingFaults(cluster, setup, random);
+            _kinds.AddRange(scenario.Faults.Where(SelfFencingFaults.Kinds.Contains));
+        }
 
         // A killed manager moves no service: enough of them to come in between.
         if (scenario.Profile == ManagerProfile.Failover) _kinds.AddRange(_kinds.Where(kind => kind != ManagerFault.ManagerKill).ToList());
     }
+
+    /// <summary>The faults of a cluster that fences by watchdogs; null in any other.</summary>
+    public SelfFencingFaults? SelfFencing { get; }
 
     /// <summary>How many of each kind there were.</summary>
     public long[] Counts { get; } = new long[Enum.GetValues<ManagerFault>().Length];
@@ -49,7 +59,7 @@ internal sealed class ManagerFaults
             case ManagerFault.ManagerKill: KillManager(node); break;
             case ManagerFault.ManagerHang: node.HangManager(_random.Between(50, 300_000)); break;
             case ManagerFault.HostPause: PauseHost(node); break;
-            case ManagerFault.Partition: Split(_random.Between(100, 60_000)); break;
+            case ManagerFault.Partition: Split(_random.Between(100, _longestSplitMs)); break;
             case ManagerFault.Blip: Split(0); break;
             case ManagerFault.RingRestart: RestartRing(node); break;
             case ManagerFault.Disk: SpoilDisk(node); break;
@@ -57,7 +67,8 @@ internal sealed class ManagerFaults
             case ManagerFault.Agents: SpoilAgents(); break;
             case ManagerFault.Scheduler: _planner.FailNext(_random.Between(1, 4)); break;
             case ManagerFault.Shutdown: ShutDown(node); break;
-            default: _operator.Change(); break;
+            case ManagerFault.Changes: _operator.Change(); break;
+            default: SelfFencing?.Make(kind, node); break;
         }
     }
 
@@ -69,6 +80,7 @@ internal sealed class ManagerFaults
         _cluster.Devices.Mood = DeviceMood.Works;
         _cluster.Courses?.Heal();
         _planner.Heal();
+        SelfFencing?.Heal();
         _isolated.Clear();
         _sides.Clear();
         foreach (var node in _cluster.Nodes)

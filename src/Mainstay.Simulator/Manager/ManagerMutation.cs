@@ -44,4 +44,28 @@ internal enum ManagerMutation
 
     /// <summary>A start that was skipped, as by a condition of a systemd unit, counts as a success.</summary>
     SkippedStartSucceeds,
+
+    /// <summary>The ring's pause is worked out as if there were no quorum device.</summary>
+    QuorumDeviceTimesIgnored,
+
+    /// <summary>A manager keeps the ring's timeouts from its start, whatever a reload says.</summary>
+    ReloadIgnored,
+
+    /// <summary>A node that has closed its watchdog sends no more pulses, although another node still waits for its answer.</summary>
+    SilentOnceSwitchedOff,
+
+    /// <summary>Whatever takes a byte counts as a watchdog: <c>/dev/null</c>, and a timer that never fires.</summary>
+    EveryDeviceBelieved,
+
+    /// <summary>A node that was declared fenced rejoins with its resources running.</summary>
+    FencedNodeRejoins,
+
+    /// <summary>A restarted manager takes the nodes that it has not heard to have a watchdog like its own.</summary>
+    UnheardNodesLikeOthers,
+
+    /// <summary>The reset is expected one timeout after the last feeding, whatever the driver and a closing descriptor do.</summary>
+    EveryDriverResetsOnTime,
+
+    /// <summary>A watchdog with <c>nowayout</c> is closed like any other.</summary>
+    NoWayOutLeftUnfed,
 }

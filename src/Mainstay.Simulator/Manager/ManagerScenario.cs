@@ -11,6 +11,9 @@ public enum ManagerProfile
 
     /// <summary>One failover after the other.</summary>
     Failover,
+
+    /// <summary>Fencing by watchdogs, with real drivers' habits, a ring that takes its time, a quorum device and reloads.</summary>
+    SelfFencing,
 }
 
 /// <summary>Kinds of trouble a simulated cluster may have.</summary>
@@ -63,6 +66,24 @@ public enum ManagerFault
 
     /// <summary>The coordinator's manager hangs, and does not come back before something else has failed.</summary>
     DeadCoordinator,
+
+    /// <summary>The ring reloads its configuration with other timeouts.</summary>
+    RingReload,
+
+    /// <summary>Self-fencing is switched off, or on, or gets another timeout.</summary>
+    WatchdogSwitch,
+
+    /// <summary>One node, or all, cannot reach the arbiter of the quorum device.</summary>
+    ArbiterLoss,
+
+    /// <summary>A manager hangs, and is killed some seconds later.</summary>
+    HungManagerKilled,
+
+    /// <summary>All managers of a partition restart together.</summary>
+    ManagersRestart,
+
+    /// <summary>A host reboots, and another program has its watchdog.</summary>
+    WatchdogBusy,
 }
 
 /// <summary>A simulated cluster's size, services and trouble; drawn from a seed.</summary>
@@ -95,6 +116,9 @@ public sealed record ManagerScenario
     /// <summary>What the product would do with one of its rules as it once was; for the tests of the checkers.</summary>
     internal ManagerMutation Mutation { get; init; }
 
+    /// <summary>The hosts' watchdogs and the ring's timeouts; null for a cluster that fences by a device alone.</summary>
+    internal SelfFencingSetup? SelfFencing { get; init; }
+
     /// <summary>Draws a scenario.</summary>
     /// <param name="seed">The seed of the run.</param>
     /// <param name="profile">The kind of life.</param>
@@ -103,6 +127,7 @@ public sealed record ManagerScenario
     public static ManagerScenario Draw(ulong seed, ManagerProfile profile, int nodes, TimeSpan length)
     {
         var random = new Prng(seed, stream: 1);
+        if (profile == ManagerProfile.SelfFencing) return DrawSelfFencing(random, nodes, length);
         var count = nodes > 0 ? nodes : DrawNodes(random, profile);
         var isStorm = profile == ManagerProfile.Storm;
         return new ManagerScenario
@@ -123,6 +148,30 @@ public sealed record ManagerScenario
         };
     }
 
+    /// <summary>An episode has only a few faults, so that most nodes stay healthy, and it lasts until a takeover is complete.</summary>
+    private static ManagerScenario DrawSelfFencing(Prng random, int nodes, TimeSpan length)
+    {
+        int[] sizes = [2, 2, 3, 3, 3, 4, 5];
+        ManagerFault[] occasional =
+        [
+            ManagerFault.ManagerKill, ManagerFault.ManagerHang, ManagerFault.HostPause, ManagerFault.RingRestart, ManagerFault.Disk,
+            ManagerFault.Shutdown, .. SelfFencingFaults.Kinds,
+        ];
+        var count = nodes > 0 ? nodes : sizes[random.Below(sizes.Length)];
+        return new ManagerScenario
+        {
+            Nodes = count,
+            Profile = ManagerProfile.SelfFencing,
+            Length = length > TimeSpan.Zero ? length : TimeSpan.FromMinutes(20),
+            Faults = [ManagerFault.PowerLoss, ManagerFault.Partition, .. occasional.Where(_ => random.Below(2) == 0)],
+            Services = random.Below(2) == 0 ? "SF" : "SP",
+            FaultPeriodMs = (int)random.Between(15_000, 90_000),
+            EpisodeMs = 240_000,
+            CalmMs = 20_000,
+            SelfFencing = SelfFencingSetup.Draw(random, count),
+        };
+    }
+
     private static int DrawNodes(Prng random, ManagerProfile profile) =>
         profile == ManagerProfile.Failover ? 3 : random.Below(10) switch { 0 => 2, < 7 => 3, 7 => 4, _ => 5 };
 
@@ -138,7 +187,7 @@ public sealed record ManagerScenario
     {
         if (profile == ManagerProfile.Failover) return [ManagerFault.ServiceCrash, ManagerFault.PowerLoss, ManagerFault.ManagerKill];
         var share = random.Between(1, 6);
-        return [.. Enum.GetValues<ManagerFault>().Where(_ => random.Below(10) < share)];
+        return [.. Enum.GetValues<ManagerFault>().Except(SelfFencingFaults.Kinds).Where(_ => random.Below(10) < share)];
     }
 
     private static string DrawServices(Prng random)

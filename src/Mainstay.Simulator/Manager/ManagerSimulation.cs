@@ -28,6 +28,7 @@ public sealed class ManagerSimulation
     private readonly RestChecker _rest;
     private readonly FailoverCounter _failovers;
     private readonly HistoryDigest _history;
+    private readonly HealthyNodeChecker? _healthy;
     private readonly Prng _random;
     private long _slowest;
 
@@ -59,6 +60,12 @@ public sealed class ManagerSimulation
         _failovers = _cluster.Add(new FailoverCounter());
         _history = _cluster.Add(new HistoryDigest());
         _cluster.Add(new MigrationChecker());
+        if (scenario.SelfFencing is { } setup)
+        {
+            setup.Equip(_cluster);
+            _healthy = _cluster.Add(new HealthyNodeChecker());
+            _cluster.Add(new WokenNodeChecker());
+        }
     }
 
     /// <summary>Runs a scenario.</summary>
@@ -96,7 +103,17 @@ public sealed class ManagerSimulation
     private static ServicePlans Compose(ManagerScenario scenario)
     {
         var plans = new ServicePlans();
-        plans.AddDevice(scenario.Nodes, isUnfencing: scenario.Services.Contains('U', StringComparison.Ordinal));
+        if (scenario.SelfFencing is not { HasFenceDevice: false })
+        {
+            plans.AddDevice(scenario.Nodes, isUnfencing: scenario.Services.Contains('U', StringComparison.Ordinal));
+        }
+
+        if (scenario.SelfFencing is { } setup)
+        {
+            plans.Options[SelfFencingFaults.Option] = SelfFencingFaults.Automatic;
+            if (setup.Freezes) plans.Options["no-quorum-policy"] = "freeze";
+        }
+
         foreach (var letter in scenario.Services)
         {
             switch (letter)
@@ -165,7 +182,7 @@ public sealed class ManagerSimulation
         while (true)
         {
             if (_cluster.Violations.Count > 0) return false;
-            var problem = WhatIsWrong();
+            var problem = _faults.SelfFencing?.Restore() == false ? "self-fencing cannot be switched on" : WhatIsWrong();
             if (problem is null)
             {
                 _slowest = Math.Max(_slowest, _cluster.Now - since);
@@ -188,6 +205,8 @@ public sealed class ManagerSimulation
 
         _cluster.CheckReplicas();
         _operator.Check();
+        _healthy?.Recovered();
+        foreach (var node in _cluster.Nodes) node.HasLostTime = false;
         return _cluster.Violations.Count == 0;
     }
 
@@ -286,6 +305,7 @@ public sealed class ManagerSimulation
         }
 
         if (_cluster.Nodes.Exists(node => node.Agents.IsBusy)) return "agents are at work";
+        if (_cluster.Ring.Pauses.IsAnySilent) return "the ring is forming";
         if (_cluster.Devices.Running > 0) return "a fence device is at work";
         var coordinators = _cluster.Nodes.Select(node => node.Core.GetStatus().Coordinator).Distinct(StringComparer.Ordinal).Count();
         if (coordinators != 1) return "the members name different coordinators";

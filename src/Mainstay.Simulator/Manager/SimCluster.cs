@@ -63,6 +63,9 @@ internal sealed class SimCluster
     /// <summary>What is wrong on purpose.</summary>
     public ManagerMutation Mutation { get; init; }
 
+    /// <summary>The protocol of the managers. The one before this release let a node that was declared fenced rejoin.</summary>
+    public int Protocol => Mutation == ManagerMutation.FencedNodeRejoins ? HelloCommand.RollCallProtocol : HelloCommand.CurrentProtocol;
+
     /// <summary>A new manager waits for the agents that an earlier one began.</summary>
     public bool IsAdopting => Mutation != ManagerMutation.AgentsNotAdopted;
 

@@ -105,6 +105,7 @@ internal sealed class SimDevices(SimCluster cluster)
     {
         var isBooting = action == "on" || (action == "reboot" && target.RestartsAfterFencing);
         var boot = cluster.Random.Between(BootMs.Least, BootMs.Most);
+        if (action != "on" && target.IsPowered) cluster.Tell(checker => checker.Switching(target));
         if (action != "on") target.PowerOff(isMissed: !isBooting || boot > SimRing.NoticeMs);
         if (isBooting) cluster.At(boot, target.PowerOn);
     }

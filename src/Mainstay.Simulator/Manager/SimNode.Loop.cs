@@ -49,6 +49,13 @@ internal sealed partial class SimNode
             return;
         }
 
+        if (_cluster.Ring.Pauses.SilentUntilMs(this) - _cluster.Now is > 0 and var silentMs)
+        {
+            // The silence may end sooner, with a reboot or a merge.
+            Pump(Math.Min(silentMs, 500));
+            return;
+        }
+
         var count = Math.Min(_cluster.Random.Between(1, 3), Inbox.Count);
         for (var index = 0; index < count && IsRunning && Inbox.Count > 0; index++)
         {
@@ -107,7 +114,7 @@ internal sealed partial class SimNode
         _wakeAt = deadline;
         var run = Run;
         var due = ClockPercent == 100 ? deadline : ((deadline * 100) + ClockPercent - 1) / ClockPercent;
-        _cluster.At(Math.Max(0, due - _cluster.Now), () => Wake(run, deadline));
+        _cluster.At(Math.Max(0, due - UptimeMs), () => Wake(run, deadline));
     }
 
     private void Wake(int run, long deadline)
@@ -158,6 +165,11 @@ internal sealed partial class SimNode
             case RunFence fence: _cluster.Devices.Fence(this, fence); break;
             case FeedWatchdog feed: Watchdog.Order(feed); break;
             case ReleaseWatchdog: Watchdog.Release(); break;
+            case StorePromises promises: Watchdog.Store(promises); break;
+            case ResetHost reset:
+                _cluster.Note($"{Name} resets itself: {reset.Reason}");
+                Reset();
+                break;
             case Respond respond: Answer(respond); break;
             case Trace trace:
                 _cluster.Note($"{Name} {trace.Kind}: {trace.Text}{(trace.Level == TraceLevel.Information ? "" : $" [{trace.Level}]")}");
@@ -173,6 +185,10 @@ internal sealed partial class SimNode
     private bool IsMuted(Multicast multicast) => _cluster.Mutation switch
     {
         ManagerMutation.NobodyIsAbsent => multicast.Payload.Span.IndexOf("\"t\":\"absent\""u8) >= 0,
+        ManagerMutation.SilentOnceSwitchedOff =>
+            multicast.Payload.Span.IndexOf("\"downWithinMs\":0,\"heard\""u8) >= 0
+            && multicast.Payload.Span.IndexOf("\"isBound\""u8) < 0
+            && multicast.Payload.Span.IndexOf("\"promise\""u8) < 0,
         ManagerMutation.NoLeaveWithoutQuorum =>
             !Core.GetStatus().IsQuorate && multicast.Payload.Span.IndexOf("\"t\":\"permit\""u8) >= 0,
         _ => false,
@@ -189,6 +205,7 @@ internal sealed partial class SimNode
         _cluster.Note($"{Name} ends ({end.ExitCode}): {end.Reason}");
         StopProcess();
         ExitCode = end.ExitCode;
+        _cluster.Tell(static checker => checker.ConditionChanged());
         if (IsOnRing) _cluster.Ring.Leave(this, DepartureReason.Leave);
     }
 

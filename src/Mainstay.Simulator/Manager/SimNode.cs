@@ -23,6 +23,8 @@ internal sealed partial class SimNode
     private long _lastRequest;
     private int _outputsLeft = int.MaxValue;
     private bool _isCarryingOut;
+    private long _pausedAtMs;
+    private long _lostMs;
 
     public SimNode(SimCluster cluster, uint id)
     {
@@ -83,7 +85,16 @@ internal sealed partial class SimNode
     public int ClockPercent { get; set; } = 100;
 
     /// <summary>The time by the host's clock.</summary>
-    public CoreTime Time => _cluster.Time with { MonotonicMs = _cluster.Now * ClockPercent / 100 };
+    public CoreTime Time => _cluster.Time with { MonotonicMs = UptimeMs * ClockPercent / 100 };
+
+    /// <summary>Its clocks and its watchdog stand still while it is paused.</summary>
+    public bool IsVirtualMachine { get; set; }
+
+    /// <summary>Its clocks have stood still since its boot, so it may have outlived its own promise. Cleared by the simulation.</summary>
+    public bool HasLostTime { get; set; }
+
+    /// <summary>True time, without the times for which its clocks stood still.</summary>
+    public long UptimeMs => (IsPaused && IsVirtualMachine ? _pausedAtMs : _cluster.Now) - _lostMs;
 
     public StoredConfiguration? Disk { get; set; }
 
@@ -137,16 +148,28 @@ internal sealed partial class SimNode
         _cluster.Tell(checker => checker.PoweredOff(this));
         StopProcess();
         IsPowered = false;
-        IsPaused = false;
+        EndPause();
+        HasLostTime = false;
         _resumed.Clear();
         Agents.PowerOff();
+        Watchdog.PowerOff();
+        _cluster.Ring.Pauses.Forget(this);
         if (isMissed) _cluster.Ring.Form();
         else _cluster.Ring.Overlook();
     }
 
+    /// <summary>The host resets itself.</summary>
+    public void Reset()
+    {
+        _cluster.Tell(checker => checker.Resetting(this));
+        _cluster.Tell(checker => checker.Confirmed(this));
+        PowerOff();
+        if (RestartsAfterFencing) _cluster.At(_cluster.Random.Between(200, 599), PowerOn);
+    }
+
     public void StartManager()
     {
-        if (!IsPowered || _core is not null) return;
+        if (!IsPowered || _core is not null || (IsPaused && IsVirtualMachine)) return;
         _cluster.Ring.Notice();
         Run++;
         ExitCode = null;
@@ -154,12 +177,13 @@ internal sealed partial class SimNode
         _cluster.Note($"START {Name}");
         var incarnation = string.Create(CultureInfo.InvariantCulture, $"00000000-0000-0000-{Id:0000}-{Run:000000000000}");
         var identity = new ManagerIdentity(Id, Name, incarnation, "sim");
-        _core = new ManagerCore(identity, _cluster.Directory, Disk, _cluster.Planner);
+        _core = new ManagerCore(identity, _cluster.Directory, Disk, _cluster.Planner) { Protocol = _cluster.Protocol };
         if (_cluster.Recording is { } open)
         {
             _flight = new FlightWriter(open(this), new FlightStart
             {
                 Version = FlightStart.PresentVersion,
+                Protocol = _cluster.Protocol,
                 Identity = identity,
                 Nodes = _cluster.Directory,
                 Stored = Disk,
@@ -168,8 +192,8 @@ internal sealed partial class SimNode
         }
 
         Agents.ManagerStarted();
-        if (IsOnRing) _cluster.Ring.Join(this);
         Watchdog.ManagerStarted();
+        if (IsOnRing) _cluster.Ring.Join(this);
     }
 
     /// <summary>kill -9.</summary>
@@ -179,6 +203,7 @@ internal sealed partial class SimNode
         _cluster.Ring.Notice();
         _cluster.Note($"KILL {Name}");
         StopProcess();
+        _cluster.Tell(static checker => checker.ConditionChanged());
         if (IsOnRing) _cluster.Ring.Leave(this, DepartureReason.ProcessDown);
     }
 
@@ -206,6 +231,7 @@ internal sealed partial class SimNode
         if (!IsRunning || IsHung) return;
         _cluster.Note($"HANG {Name}");
         IsHung = true;
+        _cluster.Tell(static checker => checker.ConditionChanged());
         TakeAll();
     }
 
@@ -224,6 +250,10 @@ internal sealed partial class SimNode
         if (!IsPowered || IsPaused) return;
         _cluster.Note($"PAUSE {Name}");
         IsPaused = true;
+        _pausedAtMs = _cluster.Now;
+        HasLostTime = IsVirtualMachine;
+        _cluster.Tell(checker => checker.Paused(this));
+        _cluster.Tell(static checker => checker.ConditionChanged());
     }
 
     /// <summary>The host goes on, with its old view of the world.</summary>
@@ -231,7 +261,7 @@ internal sealed partial class SimNode
     {
         if (!IsPaused) return;
         _cluster.Note($"RESUME {Name}");
-        IsPaused = false;
+        EndPause();
         List<Action> waiting = [.. _resumed];
         _resumed.Clear();
         foreach (var action in waiting) action();
@@ -247,6 +277,7 @@ internal sealed partial class SimNode
         if (!IsPowered || !IsOnRing) return;
         _cluster.Note($"RING DOWN {Name}");
         IsOnRing = false;
+        _cluster.Ring.Pauses.Forget(this);
         Inbox.Clear();
         Outgoing.Clear();
         Group = [];
@@ -325,8 +356,15 @@ internal sealed partial class SimNode
         _flight = null;
     }
 
+    private void EndPause()
+    {
+        if (IsPaused && IsVirtualMachine) _lostMs += _cluster.Now - _pausedAtMs;
+        IsPaused = false;
+    }
+
     private void StopProcess()
     {
+        Watchdog.ManagerGone();
         _core = null;
         EndRecording();
         IsHung = false;

@@ -17,7 +17,20 @@ internal sealed class SimRing(SimCluster cluster)
     private bool _isUnaware;
 
     /// <summary>Votes that make a component quorate.</summary>
-    public int Quorum => cluster.IsTwoNode ? 1 : (cluster.Nodes.Count / 2) + 1;
+    public int Quorum => cluster.IsTwoNode ? 1 : (ExpectedVotes / 2) + 1;
+
+    /// <summary>The quorum device; null where there is none.</summary>
+    public SimQuorumDevice? Device { get; set; }
+
+    /// <summary>How long the ring is silent after a loss.</summary>
+    public SimRingPauses Pauses { get; } = new(cluster);
+
+    private int ExpectedVotes => cluster.Nodes.Count + (Device is null ? 0 : 1);
+
+    /// <summary>The votes of the node's ring, with that of the quorum device.</summary>
+    public int VotesOf(SimNode node) => VotesOf([.. Component(node.Component)]);
+
+    public bool IsQuorate(SimNode node) => VotesOf(node) >= Quorum;
 
     public void Send(SimNode sender, byte[] payload)
     {
@@ -28,7 +41,11 @@ internal sealed class SimRing(SimCluster cluster)
     }
 
     /// <summary>Somebody is gone, and the ring has not noticed.</summary>
-    public void Overlook() => _isUnaware = true;
+    public void Overlook()
+    {
+        _isUnaware = true;
+        cluster.Tell(static checker => checker.ConditionChanged());
+    }
 
     /// <summary>Nothing is agreed in a ring that has lost a member: it forms first.</summary>
     public void Notice()
@@ -71,9 +88,12 @@ internal sealed class SimRing(SimCluster cluster)
     {
         _isUnaware = false;
         var onRing = cluster.Nodes.Where(node => node is { IsPowered: true, IsOnRing: true });
-        foreach (var component in onRing.GroupBy(_componentOf).OrderBy(group => group.Key).ToList())
+        var components = onRing.GroupBy(_componentOf).OrderBy(group => group.Key).ToList();
+        Device?.Decide(components.Select(component => component.ToList()));
+        foreach (var component in components)
         {
             var nodes = component.ToList();
+            Pauses.Formed(nodes);
             var running = nodes.Where(node => node.IsRunning).ToList();
             Recover(running);
             foreach (var node in nodes) node.Component = component.Key;
@@ -93,6 +113,8 @@ internal sealed class SimRing(SimCluster cluster)
                 node.Group = members;
             }
         }
+
+        cluster.Tell(static checker => checker.ConditionChanged());
     }
 
     private static List<uint> Ids(IEnumerable<SimNode> nodes) => [.. nodes.Select(node => node.Id).Order()];
@@ -104,9 +126,11 @@ internal sealed class SimRing(SimCluster cluster)
 
     private SimQuorum QuorumOf(List<SimNode> nodes)
     {
-        var votes = (uint)nodes.Count;
-        return new SimQuorum(new RingQuorum(votes >= Quorum, Ids(nodes), votes, (uint)cluster.Nodes.Count, (uint)Quorum));
+        var votes = (uint)VotesOf(nodes);
+        return new SimQuorum(new RingQuorum(votes >= Quorum, Ids(nodes), votes, (uint)ExpectedVotes, (uint)Quorum));
     }
+
+    private int VotesOf(List<SimNode> nodes) => nodes.Count + (Device is { } device && nodes.Exists(device.VotesFor) ? 1 : 0);
 
     private void SendNext(SimNode sender, int run)
     {

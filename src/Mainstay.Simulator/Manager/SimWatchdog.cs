@@ -2,91 +2,146 @@ using Mainstay.Manager.Core;
 
 namespace Mainstay.Simulator.Manager;
 
-/// <summary>
-/// A host's watchdog and the thread that feeds it. The device counts by true time, from its last feeding, whatever becomes of the manager.
-/// </summary>
+/// <summary>The daemon's part in self-fencing on a simulated host: it looks at the device, feeds it, and stores the promises.</summary>
 internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
 {
     private const int FeedingMs = 250;
 
-    private FeedWatchdog? _order;
-    private long _fedAt;
-    private int _arming;
+    /// <summary>The last order. It outlives the manager, as the daemon's permit file does.</summary>
+    private FeedWatchdog? _permit;
+    private StoredPromises? _disk;
+    private bool _isOpen;
+    private bool _hasFailed;
 
-    /// <summary>From the last feeding to the reset; 0: the host has none.</summary>
-    public int TimeoutMs { get; set; }
+    /// <summary>A process of its own feeds a device that cannot be stopped.</summary>
+    private bool _hasFeeder;
+    private int _feeding;
 
-    /// <summary>What it really takes, where that is not the same; 0: it is.</summary>
-    public int RealTimeoutMs { get; set; }
+    public SimWatchdogDevice Device { get; } = new(cluster, node);
 
-    /// <summary>An sbd feeds it, whatever becomes of the manager.</summary>
+    /// <summary>An sbd feeds the device, whatever becomes of the manager.</summary>
     public bool IsForeign { get; set; }
 
-    /// <summary>How long the ring may need to form anew.</summary>
-    public int RingPauseMs { get; set; } = 2000;
-
-    public int Resets { get; private set; }
-
-    private bool IsArmed { get; set; }
-
-    /// <summary>A manager has started: what it finds.</summary>
+    /// <summary>A manager has started: the daemon reports what it finds.</summary>
     public void ManagerStarted()
     {
-        if (TimeoutMs == 0) return;
-        var state = IsForeign ? WatchdogState.Foreign : IsArmed ? WatchdogState.Armed : WatchdogState.Available;
-        var facts = new WatchdogFacts(state, TimeoutMs, RingPauseMs);
-        if (IsArmed && _order is { } left) facts = facts with { HeldForMs = left.UntilMs - node.Time.MonotonicMs, WasIdle = left.IsIdle };
-        Tell(facts);
+        if (StoredPromises() is { } stored) node.Input(node.Run, new PromisesLoadedInput(stored));
+        ReportTimings();
+        if (Device.TimeoutMs == 0) return;
+        _hasFailed = false;
+        if (_permit is not { } left)
+        {
+            node.Input(node.Run, new WatchdogInput(Facts()));
+            return;
+        }
+
+        var heldForMs = left.UntilMs - node.Time.MonotonicMs;
+        if (left.IsIdle || heldForMs > 0) Open();
+        node.Input(node.Run, new WatchdogInput(Facts() with { HeldForMs = heldForMs, WasIdle = left.IsIdle }));
+    }
+
+    /// <summary>The manager's process has ended, and with it the descriptor.</summary>
+    public void ManagerGone()
+    {
+        if (_isOpen) Device.Close(isMagic: false);
+        _isOpen = false;
+    }
+
+    public void PowerOff()
+    {
+        Device.Stop();
+        _permit = null;
+        _hasFeeder = false;
+    }
+
+    /// <summary>Tells the manager the ring's timeouts as they are now.</summary>
+    public void ReportTimings()
+    {
+        if (cluster.Ring.Pauses.Timings is not { } timings) return;
+        if (cluster.Mutation == ManagerMutation.QuorumDeviceTimesIgnored) timings = new RingTimings(timings.TokenMs, timings.ConsensusMs);
+        node.Input(node.Run, new RingTimingsInput(timings));
     }
 
     public void Order(FeedWatchdog order)
     {
-        _order = order;
-        if (IsArmed || TimeoutMs == 0 || IsForeign) return;
-        IsArmed = true;
-        _fedAt = cluster.Now;
-        var arming = ++_arming;
-        cluster.At(FeedingMs, () => Tick(arming));
-        Tell(new WatchdogFacts(WatchdogState.Armed, TimeoutMs, RingPauseMs));
+        if (!_isOpen && order.UntilMs > node.Time.MonotonicMs)
+        {
+            var before = Facts();
+            Open();
+            if (Facts() != before) node.Input(node.Run, new WatchdogInput(Facts()));
+        }
+
+        if (_isOpen) _permit = order;
     }
 
     public void Release()
     {
-        IsArmed = false;
-        _order = null;
-        _arming++;
+        _permit = null;
+        if (!_isOpen) return;
+        _isOpen = false;
+        Device.Close(isMagic: true);
+        _hasFeeder = Device.IsCounting && cluster.Mutation != ManagerMutation.NoWayOutLeftUnfed;
+        node.Input(node.Run, new WatchdogInput(Facts()));
     }
 
-    private void Tell(WatchdogFacts facts)
+    /// <summary>A full disk takes no new file, but lets the old one be removed.</summary>
+    public void Store(StorePromises store)
     {
         var run = node.Run;
-        cluster.At(0, () => node.Input(run, new WatchdogInput(facts)));
+        cluster.At(node.DiskDelayMs, () =>
+        {
+            if (!node.IsRunning || node.Run != run) return;
+            _disk = node.IsDiskFull ? null : store.Promises;
+            node.Input(run, new PromisesStoredInput(store.Ticket, Error: null));
+        });
     }
 
-    private void Tick(int arming)
+    private StoredPromises? StoredPromises()
     {
-        if (_arming != arming) return;
-        if (!node.IsPowered)
-        {
-            Release();
-            return;
-        }
+        var own = _disk?.Nodes.FirstOrDefault(promise => promise.NodeId == node.Id);
+        if (cluster.Mutation != ManagerMutation.UnheardNodesLikeOthers || _disk is null || own is null) return _disk;
+        var generation = _disk.Nodes.Max(promise => promise.Generation) + 1;
+        var copies = cluster.Nodes.Select(other => own with { NodeId = other.Id, Node = other.Name, Generation = generation });
+        return _disk with { Nodes = [.. copies] };
+    }
 
-        var isFed = node is { IsRunning: true, IsHung: false, IsPaused: false }
-            && _order is { } order
-            && order.UntilMs > node.Time.MonotonicMs;
-        if (isFed) _fedAt = cluster.Now;
-        if (cluster.Now - _fedAt < (RealTimeoutMs > 0 ? RealTimeoutMs : TimeoutMs))
+    private WatchdogFacts Facts()
+    {
+        var timeoutMs = Device.TimeoutMs;
+        var isBelieved = cluster.Mutation == ManagerMutation.EveryDeviceBelieved;
+        if (Device.Driver == SimDriver.Null && !isBelieved) return WatchdogFacts.None;
+        var isVerified = isBelieved || Device.Driver == SimDriver.TestedTco || WatchdogDrivers.IsKnownToReset(Device.Identity);
+        var latestResetMs = cluster.Mutation switch
         {
-            cluster.At(FeedingMs, () => Tick(arming));
-            return;
-        }
+            ManagerMutation.EveryDriverResetsOnTime => timeoutMs / 2,
+            _ => WatchdogDrivers.LatestResetMs(Device.Identity, timeoutMs),
+        };
+        return new WatchdogFacts(State(), timeoutMs) { LatestResetMs = latestResetMs, IsUnverified = !isVerified };
+    }
 
-        cluster.Note($"WATCHDOG resets {node.Name}");
-        Resets++;
-        Release();
-        cluster.Tell(checker => checker.Confirmed(node));
-        node.PowerOff();
-        if (node.RestartsAfterFencing) cluster.At(cluster.Random.Between(200, 599), node.PowerOn);
+    private WatchdogState State()
+    {
+        if (IsForeign) return WatchdogState.Foreign;
+        if (_isOpen) return WatchdogState.Armed;
+        return _hasFailed ? WatchdogState.Failed : WatchdogState.Available;
+    }
+
+    private void Open()
+    {
+        _hasFailed = Device.IsBusy && !Device.IsCounting;
+        if (_hasFailed) return;
+        _isOpen = true;
+        _hasFeeder = false;
+        Device.Open();
+        var feeding = ++_feeding;
+        cluster.At(FeedingMs, () => Feed(feeding));
+    }
+
+    private void Feed(int feeding)
+    {
+        if (feeding != _feeding || !(_isOpen || _hasFeeder)) return;
+        var isPermitted = _isOpen && !node.IsHung && _permit?.UntilMs > node.Time.MonotonicMs;
+        if (!node.IsPaused && (isPermitted || _hasFeeder)) Device.Feed();
+        cluster.At(FeedingMs, () => Feed(feeding));
     }
 }

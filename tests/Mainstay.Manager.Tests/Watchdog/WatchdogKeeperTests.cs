@@ -31,7 +31,7 @@ public sealed class WatchdogKeeperTests : IDisposable
     public void The_device_is_opened_when_the_core_wants_it_and_closed_in_order()
     {
         using var keeper = Start();
-        Assert.Equal(new WatchdogFacts(WatchdogState.Available, 7000, 0), Assert.Single(_facts));
+        Assert.Equal(new WatchdogFacts(WatchdogState.Available, 7000), Assert.Single(_facts));
         Assert.Equal("", File.ReadAllText(Device));
 
         keeper.Order(new FeedWatchdog(Minute, IsIdle: false), coreNowMs: 0);

@@ -64,6 +64,26 @@ internal abstract class ManagerChecker
     {
     }
 
+    /// <summary>A host is about to reset itself: by its watchdog, or because its manager has asked for it.</summary>
+    public virtual void Resetting(SimNode node)
+    {
+    }
+
+    /// <summary>A fence device is about to cut a host's power.</summary>
+    public virtual void Switching(SimNode target)
+    {
+    }
+
+    /// <summary>A host has begun to stand still.</summary>
+    public virtual void Paused(SimNode node)
+    {
+    }
+
+    /// <summary>A ring has formed, or a host or a manager has stopped working.</summary>
+    public virtual void ConditionChanged()
+    {
+    }
+
     /// <summary>Reports a broken guarantee.</summary>
     protected void Report(string rule, string text) => Cluster.Violate(rule, text);
 }

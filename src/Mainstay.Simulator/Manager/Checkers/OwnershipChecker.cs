@@ -4,7 +4,8 @@ namespace Mainstay.Simulator.Manager.Checkers;
 /// RES-1: a service that is no clone runs on one node at any instant, and is promoted on one; a live migration hands it over.
 /// RES-2: it is recovered elsewhere only when it is known to be down where it was: stopped, fenced with success, or seen to be down by a
 /// monitor. So a start beside a host that has merely lost its power is a violation too, though nothing runs twice.
-/// Hosts that a device lied about are excused until they lose their power.
+/// Hosts that a device lied about are excused until they lose their power. So are machines that were paused together with their
+/// watchdog, until the cluster has recovered (<see cref="WokenNodeChecker"/> watches those).
 /// </summary>
 internal sealed class OwnershipChecker : ManagerChecker
 {
@@ -76,6 +77,8 @@ internal sealed class OwnershipChecker : ManagerChecker
         _promoted.RemoveWhere(owner => owner.Node == target.Id);
     }
 
+    private bool IsExcused(SimNode node) => _liedAbout.Contains(node.Id) || node.HasLostTime;
+
     private void Learn((string Resource, uint Node) key, int exitCode)
     {
         if (exitCode == 7) Release(key);
@@ -89,15 +92,15 @@ internal sealed class OwnershipChecker : ManagerChecker
     }
 
     /// <summary>A host with a watchdog is down when its time is over, and nobody says so.</summary>
-    private static bool IsDownInTime(SimNode node) => node.Watchdog.TimeoutMs > 0;
+    private static bool IsDownInTime(SimNode node) => node.Watchdog.Device.Works;
 
     /// <summary>An agent that nobody waits for has started its service after all.</summary>
     private void CheckNotLate(string resource, SimNode node)
     {
-        if (Cluster.Shared.Contains(resource) || _liedAbout.Contains(node.Id)) return;
+        if (Cluster.Shared.Contains(resource) || IsExcused(node)) return;
         foreach (var other in Cluster.Nodes)
         {
-            if (other == node || _liedAbout.Contains(other.Id) || !other.Agents.IsActive(resource)) continue;
+            if (other == node || IsExcused(other) || !other.Agents.IsActive(resource)) continue;
             Report("RES-1", $"{resource} is up on {node.Name} while it runs on {other.Name}");
         }
     }
@@ -106,7 +109,7 @@ internal sealed class OwnershipChecker : ManagerChecker
     {
         foreach (var other in Cluster.Nodes)
         {
-            if (other == node || _liedAbout.Contains(other.Id)) continue;
+            if (other == node || IsExcused(other)) continue;
             if (other.Agents.Find(resource) is { Life: not ServiceLife.Down } service)
             {
                 Report("RES-1", $"{resource} is {what} on {node.Name} while it runs ({service.Life}) on {other.Name}");
@@ -122,7 +125,7 @@ internal sealed class OwnershipChecker : ManagerChecker
     {
         foreach (var other in Cluster.Nodes)
         {
-            if (other == node || _liedAbout.Contains(other.Id)) continue;
+            if (other == node || IsExcused(other)) continue;
             if (other.Agents.Find(resource) is { MayBePromoted: true })
             {
                 Report("RES-1", $"{resource} is promoted on {node.Name} while it is on {other.Name}");

@@ -1,0 +1,154 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// What each node has last promised about its watchdog. The book is kept on disk, so that a restarted manager neither forgets a
+/// lost node's promise nor invents one. A node may rely on a weaker promise of its own only when it is on so many disks that every
+/// future quorum includes one of them. Until then the stricter promise binds it.
+/// </summary>
+/// <param name="self">This node.</param>
+internal sealed class PromiseBook(uint self)
+{
+    private const long RetryMs = 5000;
+
+    private readonly SortedDictionary<uint, WatchdogPromise> _promises = [];
+
+    /// <summary>The generation of each node's promise that is on this node's disk.</summary>
+    private readonly SortedDictionary<uint, long> _onDisk = [];
+
+    /// <summary>The generations in the write that is under way.</summary>
+    private readonly SortedDictionary<uint, long> _writing = [];
+
+    /// <summary>The generation of this node's promise that each other node has on its disk.</summary>
+    private readonly SortedDictionary<uint, long> _storedBy = [];
+    private int _bindingMs;
+    private long _ticket;
+    private bool _isChanged;
+    private bool _isWriting;
+    private long _writeAtMs;
+
+    /// <summary>The shortest promise of this node that another node may still count on; 0 for none.</summary>
+    public int BindingMs => _bindingMs;
+
+    /// <summary>This node's latest promise; null where it has made none.</summary>
+    public WatchdogPromise? Own => _promises.GetValueOrDefault(self);
+
+    /// <summary>All promises, ascending by node id.</summary>
+    public IReadOnlyCollection<WatchdogPromise> All => _promises.Values;
+
+    /// <summary>When <see cref="TryBeginWrite"/> is due; the maximum for never.</summary>
+    public long NextWriteMs => _isChanged && !_isWriting ? _writeAtMs : long.MaxValue;
+
+    public WatchdogPromise? Find(string node) =>
+        _promises.Values.FirstOrDefault(promise => promise.Node.Equals(node, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>What this node tells the others about its disk.</summary>
+    public SortedDictionary<uint, long> OnDisk() => new(_onDisk);
+
+    /// <summary>Takes what an earlier manager has stored.</summary>
+    public void Load(StoredPromises stored)
+    {
+        _bindingMs = stored.BindingMs;
+        foreach (var promise in stored.Nodes)
+        {
+            _promises[promise.NodeId] = promise;
+            _onDisk[promise.NodeId] = promise.Generation;
+        }
+    }
+
+    /// <summary>Takes a promise that another node has made or passed on, unless a newer one is known.</summary>
+    public void Merge(WatchdogPromise promise)
+    {
+        if (_promises.TryGetValue(promise.NodeId, out var known) && !Supersedes(promise, known)) return;
+        foreach (var other in _promises.Values.ToList())
+        {
+            // The node had another id before.
+            if (other.Node.Equals(promise.Node, StringComparison.OrdinalIgnoreCase)) _promises.Remove(other.NodeId);
+        }
+
+        _promises[promise.NodeId] = promise;
+        _isChanged = true;
+    }
+
+    /// <summary>Notes what a node promises now. Returns the entry where that is news, otherwise null.</summary>
+    public WatchdogPromise? Revise(uint nodeId, string node, WatchdogStatus status, int downWithinMs, string? detail)
+    {
+        var known = _promises.GetValueOrDefault(nodeId);
+        var promise = new WatchdogPromise(nodeId, node, known?.Generation ?? 0, status, downWithinMs, detail);
+        if (promise == known) return null;
+        promise = promise with { Generation = promise.Generation + 1 };
+        Merge(promise);
+        return promise;
+    }
+
+    /// <summary>A stricter promise of this node binds it at once.</summary>
+    public void Tighten(int downWithinMs)
+    {
+        if (downWithinMs > 0 && (_bindingMs == 0 || downWithinMs < _bindingMs)) Bind(downWithinMs);
+    }
+
+    /// <summary>From now on only this node's latest promise binds it.</summary>
+    public void Relax() => Bind(Own?.DownWithinMs ?? 0);
+
+    /// <summary>Another node has said what is on its disk.</summary>
+    public void NoteStored(uint nodeId, long generation) => _storedBy[nodeId] = generation;
+
+    /// <summary>Whether the node has this node's latest promise on its disk.</summary>
+    public bool IsStoredBy(uint nodeId)
+    {
+        var generation = nodeId == self ? _onDisk.GetValueOrDefault(self) : _storedBy.GetValueOrDefault(nodeId);
+        return generation >= Own?.Generation;
+    }
+
+    /// <summary>The write that is due now; null where there is none.</summary>
+    public StorePromises? TryBeginWrite(long nowMs)
+    {
+        if (NextWriteMs > nowMs) return null;
+        _isChanged = false;
+        _isWriting = true;
+        _writing.Clear();
+        foreach (var promise in _promises.Values) _writing[promise.NodeId] = promise.Generation;
+        return new StorePromises(++_ticket, new StoredPromises([.. _promises.Values], _bindingMs));
+    }
+
+    /// <summary>The write has ended. A failed one is repeated later.</summary>
+    public void EndWrite(long ticket, bool isSuccess, long nowMs)
+    {
+        if (ticket != _ticket) return;
+        _isWriting = false;
+        if (!isSuccess)
+        {
+            _isChanged = true;
+            _writeAtMs = nowMs + RetryMs;
+            return;
+        }
+
+        foreach (var (nodeId, generation) in _writing) _onDisk[nodeId] = generation;
+    }
+
+    /// <summary>Saves or restores what it knows.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(_promises);
+        checkpoint.Keep(_onDisk);
+        checkpoint.Keep(_writing);
+        checkpoint.Keep(_storedBy);
+        checkpoint.Keep(ref _bindingMs);
+        checkpoint.Keep(ref _ticket);
+        checkpoint.Keep(ref _isChanged);
+        checkpoint.Keep(ref _isWriting);
+        checkpoint.Keep(ref _writeAtMs);
+    }
+
+    /// <summary>A node that has lost its disk can use a generation twice. Then the weaker promise is the safe one.</summary>
+    private static bool Supersedes(WatchdogPromise promise, WatchdogPromise known) =>
+        promise.Generation == known.Generation ? Weakness(promise) > Weakness(known) : promise.Generation > known.Generation;
+
+    private static long Weakness(WatchdogPromise promise) =>
+        promise.Status == WatchdogStatus.Armed ? promise.DownWithinMs : long.MaxValue;
+
+    private void Bind(int downWithinMs)
+    {
+        _isChanged |= downWithinMs != _bindingMs;
+        _bindingMs = downWithinMs;
+    }
+}

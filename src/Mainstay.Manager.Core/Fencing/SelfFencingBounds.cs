@@ -1,0 +1,75 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// Every time limit of self-fencing, computed from the watchdog, the ring's timeouts and the size of the cluster as they are now.
+/// docs/fencing.md has the reasoning. A node promises with each pulse that nothing runs on it a certain time after it has sent the
+/// pulse, unless a majority confirms a later one. It keeps the promise by feeding its watchdog only for the first part of that time.
+/// </summary>
+internal static class SelfFencingBounds
+{
+    /// <summary>The time between two pulses.</summary>
+    public const int PulseMs = 1000;
+
+    /// <summary>
+    /// The shortest time for which a node feeds after a confirmed pulse. A killed manager has that long to come back, and a node
+    /// that is cut off has that long to stop its resources.
+    /// </summary>
+    public const int LeastFeedingMs = 5 * PulseMs;
+
+    /// <summary>
+    /// When the ring stops, the newest confirmed pulse is up to two periods old. When it goes on, the next confirmation takes a
+    /// moment more.
+    /// </summary>
+    private const int ConfirmationMs = 3 * PulseMs;
+
+    /// <summary>From the watchdog's signal to a host that does nothing any more.</summary>
+    private const int ResetMs = 500;
+
+    // Clocks may be wrong by a tenth: the lost node's may run slow, and the waiting node's fast.
+    private const int SlowClock = 9;
+    private const int FastClock = 11;
+
+    private const long LongestMs = int.MaxValue / 2;
+
+    /// <summary>The longest time for which the ring delivers nothing after losses that leave a part with quorum.</summary>
+    public static long RingPauseMs(RingTimings ring, int nodes)
+    {
+        // The ring waits for the device's vote, and the arbiter may first wait until the lost side's vote has lapsed.
+        var deviceMs = Math.Max(ring.DeviceSyncTimeoutMs, ring.DeviceTimeoutMs * 26 / 10);
+        var oneLossMs = ring.TokenMs + ring.ConsensusMs + deviceMs;
+        var survivesTwoLosses = nodes >= (deviceMs > 0 ? 3 : 4);
+
+        // A second loss can come just as the ring has formed. In a small cluster only the agreement may have to be repeated.
+        return oneLossMs + (survivesTwoLosses ? oneLossMs : ring.ConsensusMs);
+    }
+
+    /// <summary>
+    /// What a node can promise. The option says how long the others shall wait. They wait longer where the watchdog needs it, and
+    /// where healthy nodes would otherwise be reset while the ring forms again.
+    /// </summary>
+    /// <param name="watchdog">The node's watchdog.</param>
+    /// <param name="ringPauseMs">See <see cref="RingPauseMs"/>.</param>
+    /// <param name="optionMs"><c>fencing-watchdog-timeout</c>; negative for the shortest safe time.</param>
+    public static int PromiseMs(WatchdogFacts watchdog, long ringPauseMs, long optionMs)
+    {
+        // The node outlives a pause as long as its own clock, even a fast one, lets it feed, and then for the watchdog's timeout.
+        var unfedMs = ringPauseMs + ConfirmationMs - watchdog.TimeoutMs;
+        var feedingMs = Math.Max(LeastFeedingMs, unfedMs * FastClock / 10);
+        var leastMs = feedingMs + AfterFeedingMs(watchdog);
+        var byOptionMs = (optionMs - ResetMs) * SlowClock / FastClock;
+        return (int)Math.Min(Math.Max(byOptionMs, leastMs), LongestMs);
+    }
+
+    /// <summary>How long after a confirmed pulse the node may feed this watchdog and still keep the promise.</summary>
+    public static long FeedingMs(WatchdogFacts watchdog, int promiseMs) => promiseMs - AfterFeedingMs(watchdog);
+
+    /// <summary>How long the others wait after they have heard the last pulse of a node with this promise.</summary>
+    public static long WaitMs(int promiseMs) => ((long)promiseMs * FastClock / SlowClock) + ResetMs;
+
+    /// <summary>
+    /// The longest time from the manager's last feeding to the reset. The kernel feeds once more when the descriptor of a killed
+    /// manager closes, which can happen just before the watchdog would have fired.
+    /// </summary>
+    private static long AfterFeedingMs(WatchdogFacts watchdog) =>
+        2L * (watchdog.LatestResetMs ?? WatchdogDrivers.LatestResetMs(identity: null, watchdog.TimeoutMs));
+}

@@ -1,0 +1,34 @@
+using System.Globalization;
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>Shows on each <c>node_state</c> of a CIB whether the cluster can fence that node by its watchdog.</summary>
+internal static class WatchdogView
+{
+    /// <summary>Adds the attributes to a composed document. A cluster that does not use self-fencing gets none.</summary>
+    public static CibDocument Decorate(CibDocument document, ReplicatedState state, PromiseBook promises)
+    {
+        if (SelfFencing.Option(state.TimelessOptions) == 0) return document;
+        foreach (var element in document.Status?.Elements("node_state") ?? [])
+        {
+            var name = element.Value("uname") ?? "";
+            var (status, detail) = Judge(state, promises.Find(name), name);
+            element.SetAttributeValue("watchdog", status.ToString().ToLowerInvariant());
+            element.SetAttributeValue("watchdog-detail", detail);
+            var waitMs = SelfFencing.WaitFor(state, promises, name);
+            element.SetAttributeValue("watchdog-wait", waitMs?.ToString(CultureInfo.InvariantCulture));
+        }
+
+        return document;
+    }
+
+    private static (WatchdogStatus Status, string? Detail) Judge(ReplicatedState state, WatchdogPromise? promise, string node)
+    {
+        if (promise is null) return (WatchdogStatus.Unavailable, "the node has not reported its watchdog yet");
+        if (promise.Status != WatchdogStatus.Armed) return (promise.Status, promise.Detail);
+        if (!SelfFencing.IsInForce(state)) return (WatchdogStatus.Unsafe, SelfFencing.NoMajorityText);
+        if (SelfFencing.IsListed(state.Configuration, node)) return (promise.Status, promise.Detail);
+        return (WatchdogStatus.Off, "the node is not in pcmk_host_list of the device 'watchdog'");
+    }
+}

@@ -1,0 +1,51 @@
+namespace Mainstay.Simulator.Manager.Checkers;
+
+/// <summary>
+/// HEALTHY-1: a node that is healthy and in the quorate partition is never reset or fenced. A node is healthy while its host, ring
+/// daemon and manager work, and while the managers that hang in its partition are too few to cost it the majority. One that has been
+/// stopped in order is not reset either. A node that was unwell is excused until the whole cluster has recovered.
+/// </summary>
+internal sealed class HealthyNodeChecker : ManagerChecker
+{
+    private readonly HashSet<uint> _unwell = [];
+    private readonly HashSet<uint> _stopped = [];
+
+    /// <summary>The cluster has recovered: no node has an excuse any more.</summary>
+    public void Recovered()
+    {
+        _unwell.Clear();
+        _stopped.Clear();
+    }
+
+    public override void ConditionChanged()
+    {
+        foreach (var node in Cluster.Nodes)
+        {
+            var isStopped = node is { IsPowered: true, IsRunning: false, ExitCode: 0 };
+            if (isStopped) _stopped.Add(node.Id);
+            else if (!IsWell(node)) _unwell.Add(node.Id);
+        }
+    }
+
+    public override void Resetting(SimNode node)
+    {
+        if (_unwell.Contains(node.Id)) return;
+        var state = _stopped.Contains(node.Id) ? "stopped in order" : "healthy and has quorum";
+        Report("HEALTHY-1", $"{node.Name} is reset although it is {state}");
+    }
+
+    public override void Switching(SimNode target)
+    {
+        // Managers that have all restarted cannot know that a node has stopped in order.
+        if (_unwell.Contains(target.Id) || _stopped.Contains(target.Id)) return;
+        Report("HEALTHY-1", $"{target.Name} is fenced although it is healthy and has quorum");
+    }
+
+    private bool IsWell(SimNode node)
+    {
+        if (node is not { IsInGroup: true, IsHung: false, IsPaused: false }) return false;
+        var silent = Cluster.Nodes.Count(other =>
+            other is { IsInGroup: true } and ({ IsHung: true } or { IsPaused: true }) && other.Component == node.Component);
+        return Cluster.Ring.VotesOf(node) - silent >= Cluster.Ring.Quorum;
+    }
+}

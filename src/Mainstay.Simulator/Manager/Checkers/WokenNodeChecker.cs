@@ -1,0 +1,27 @@
+namespace Mainstay.Simulator.Manager.Checkers;
+
+/// <summary>
+/// RES-3: a machine that was paused with its watchdog, and has been declared fenced meanwhile, does not become a member again with a
+/// service that runs elsewhere by now. Nothing can keep the two copies apart between its waking and its first contact.
+/// </summary>
+internal sealed class WokenNodeChecker : ManagerChecker
+{
+    private readonly Dictionary<uint, int> _runAtPause = [];
+
+    public override void Paused(SimNode node) => _runAtPause[node.Id] = node.Run;
+
+    /// <summary>A cluster that has let the node in finds the two copies and stops them.</summary>
+    public override void Begun(AgentRun run)
+    {
+        var resource = run.Action.ResourceId;
+        if (run.Action.Name != "stop" || run.Action.Class == "stonith" || Cluster.Shared.Contains(resource)) return;
+        var owners = Cluster.Nodes.FindAll(node => node.Agents.Find(resource) is { Life: not ServiceLife.Down });
+        foreach (var woken in owners.Where(node => node.IsRunning && _runAtPause.GetValueOrDefault(node.Id) == node.Run))
+        {
+            var successor = owners.Find(node => node != woken && AreMembers(node, woken) && AreMembers(woken, node));
+            if (successor is not null) Report("RES-3", $"{woken.Name} has rejoined with {resource}, which runs on {successor.Name}");
+        }
+    }
+
+    private static bool AreMembers(SimNode judge, SimNode other) => judge.IsRunning && judge.Core.State?.IsMember(other.Id) == true;
+}

@@ -1,0 +1,124 @@
+using Mainstay.Manager.Core;
+
+namespace Mainstay.Simulator.Manager;
+
+/// <summary>The changes and faults that matter only to a cluster that fences by watchdogs.</summary>
+internal sealed class SelfFencingFaults(SimCluster cluster, SelfFencingSetup setup, Prng random)
+{
+    /// <summary>The option that switches self-fencing on.</summary>
+    public const string Option = "stonith-watchdog-timeout";
+
+    /// <summary>Its value in good days.</summary>
+    public const string Automatic = "-1";
+
+    /// <summary>The managers learn of a reload, store their new promises and confirm them within this time.</summary>
+    private const int ReloadMs = 200;
+
+    private static readonly string[] s_optionValues = ["0", "0", "0", Automatic, "200s"];
+
+    public static IReadOnlyList<ManagerFault> Kinds { get; } =
+    [
+        ManagerFault.RingReload, ManagerFault.WatchdogSwitch, ManagerFault.ArbiterLoss, ManagerFault.HungManagerKilled,
+        ManagerFault.ManagersRestart, ManagerFault.WatchdogBusy,
+    ];
+
+    public void Make(ManagerFault kind, SimNode node)
+    {
+        switch (kind)
+        {
+            case ManagerFault.RingReload: Reload(); break;
+            case ManagerFault.WatchdogSwitch: SetOption(node, s_optionValues[random.Below(s_optionValues.Length)]); break;
+            case ManagerFault.ArbiterLoss: CutOffArbiter(node); break;
+            case ManagerFault.HungManagerKilled: HangAndKill(node); break;
+            case ManagerFault.ManagersRestart: RestartManagers(node); break;
+            default: OccupyWatchdog(node); break;
+        }
+    }
+
+    /// <summary>All trouble is over. The caller lets the ring form.</summary>
+    public void Heal()
+    {
+        cluster.Ring.Device?.CutOff.Clear();
+        foreach (var node in cluster.Nodes) node.Watchdog.Device.IsBusy = false;
+    }
+
+    /// <summary>Switches self-fencing on again where it is off. Returns whether every manager has it on.</summary>
+    public bool Restore()
+    {
+        var node = cluster.Nodes.Find(node => node.IsRunning && OptionOn(node) is "0");
+        if (node is not null && !cluster.Ring.Pauses.IsAnySilent) SetOption(node, Automatic);
+        return node is null;
+    }
+
+    private static string? OptionOn(SimNode node) => node.Core.State?.TimelessOptions.Text("fencing-watchdog-timeout");
+
+    private void SetOption(SimNode node, string value)
+    {
+        if (!node.IsRunning) return;
+        cluster.Note($"SET {Option}={value} on {node.Name}");
+        var pair = $"<nvpair id=\"cib-bootstrap-options-{Option}\" name=\"{Option}\" value=\"{value}\"/>";
+        var change = new CibChange
+        {
+            Operation = "modify",
+            Scope = "crm_config",
+            Xml = $"<cluster_property_set id=\"cib-bootstrap-options\">{pair}</cluster_property_set>",
+        };
+        node.Ask(id => new ChangeCib(id, change, IsDryRun: false), _ => cluster.Disturb());
+    }
+
+    /// <summary>A reload goes through a working ring, and the manual asks for running managers and a moment before the next loss.</summary>
+    private void Reload()
+    {
+        var powered = cluster.Nodes.FindAll(node => node.IsPowered);
+        var isWhole = powered.TrueForAll(node =>
+            node is { IsInGroup: true, IsHung: false, IsPaused: false } && node.Core.GetStatus().IsQuorate && cluster.Ring.IsQuorate(node));
+        var isStored = powered.TrueForAll(node => node.DiskDelayMs < ReloadMs / 10);
+        if (!isWhole || !isStored || cluster.Ring.Pauses.IsAnySilent) return;
+        var timings = setup.TimingsFor(SelfFencingSetup.DrawTokenMs(random));
+        cluster.Note($"RELOAD token {timings.TokenMs}");
+        cluster.Ring.Pauses.Timings = timings;
+        if (cluster.Mutation == ManagerMutation.ReloadIgnored) return;
+        foreach (var node in powered) node.Watchdog.ReportTimings();
+        cluster.RunFor(ReloadMs);
+    }
+
+    private void CutOffArbiter(SimNode node)
+    {
+        if (cluster.Ring.Device is not { } device) return;
+        List<SimNode> cutOff = random.Below(3) == 0 ? cluster.Nodes : [node];
+        cluster.Note($"ARBITER lost for {string.Join(' ', cutOff.Select(other => other.Name))}");
+        foreach (var other in cutOff) device.CutOff.Add(other.Id);
+        cluster.Ring.Form();
+    }
+
+    /// <summary>systemd kills a manager that stands still. Its descriptor then closes, which feeds the watchdog once more.</summary>
+    private void HangAndKill(SimNode node)
+    {
+        var run = node.Run;
+        node.HangManager();
+        cluster.At(random.Between(setup.TimeoutMs / 2, 2 * setup.TimeoutMs), () =>
+        {
+            if (node.Run == run && node.IsHung && !node.IsPaused) node.KillManager();
+        });
+    }
+
+    /// <summary>All managers of a partition restart together, so that only their disks remember the nodes that are away.</summary>
+    private void RestartManagers(SimNode node)
+    {
+        foreach (var other in cluster.Nodes.FindAll(other => other.Component == node.Component && !other.IsPaused))
+        {
+            other.KillManager();
+            cluster.At(random.Between(100, 1000), other.StartManager);
+        }
+    }
+
+    private void OccupyWatchdog(SimNode node)
+    {
+        // The first node keeps its watchdog, so that the cluster has a means of fencing.
+        if (node.Id == 1 || node.IsPaused) return;
+        cluster.Note($"WATCHDOG of {node.Name} is busy after a reboot");
+        node.PowerOff();
+        node.Watchdog.Device.IsBusy = true;
+        cluster.At(random.Between(500, 5000), node.PowerOn);
+    }
+}
