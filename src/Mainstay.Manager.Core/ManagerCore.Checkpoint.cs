@@ -34,6 +34,7 @@ public sealed partial class ManagerCore
         var core = new ManagerCore(start.Identity, start.Nodes, start.Stored, planner)
         {
             _inputCount = start.Position,
+            Release = start.Version,
             Protocol = start.Protocol ?? HelloCommand.RollCallProtocol,
         };
         if (start.Fields is { } fields) core.Keep(new Checkpoint(fields, isRestoring: true));

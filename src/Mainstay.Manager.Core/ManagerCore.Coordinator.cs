@@ -182,7 +182,7 @@ public sealed partial class ManagerCore
             + string.Concat(StartState.Wishing(state).Select(node => " " + node.Incarnation));
         if (_bootstrapped == mark) return;
         _bootstrapped = mark;
-        var changes = BootstrapChanges.For(state, _identity);
+        var changes = BootstrapChanges.For(state, _identity, Release);
         if (changes.Count > 0)
         {
             Send(new ConfigureCommand("", _identity.NodeName, changes) { Time = _now.WallMs }, outbox);

@@ -68,6 +68,9 @@ public sealed partial class ManagerCore : IManagerViews
     /// <summary>What this core speaks: an earlier protocol where it replays the recording of an earlier release.</summary>
     internal int Protocol { get; init; } = HelloCommand.CurrentProtocol;
 
+    /// <summary>The release that this core writes into the configuration: the recorded one in a replay.</summary>
+    private string Release { get; init; } = FlightStart.PresentVersion;
+
     private bool SharesPromises => Protocol >= HelloCommand.SharedPromisesProtocol;
 
     private bool IsCoordinator => Mode == ReplicaMode.Member && _state?.Coordinator == _identity.NodeId;

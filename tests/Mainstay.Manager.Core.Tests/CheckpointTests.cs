@@ -11,7 +11,7 @@ public sealed class CheckpointTests
 
     /// <summary>In the start itself, worked out anew when needed, or empty wherever a recording begins.</summary>
     private const string NotSaved = """
-        _identity _directory _planner _stored _inputCount _executor.nodeName _executor.nodeId _pulses.self _promises.self Protocol
+        _identity _directory _planner _stored _inputCount _executor.nodeName _executor.nodeId _pulses.self _promises.self Protocol Release
         _options _optionsOf _optionsAt _areOptionsTimeless _ownDigestOf _versionOf _engine._families _engine._familiesOf _engine._size
         _effects _asking _exchange _rollCall _backlog _postponed _codec._partial
         _engine._run _engine._givenUp _engine._held _engine._byTransitionKey _engine._byFencing

@@ -8,12 +8,15 @@ namespace Mainstay.Manager.Core;
 internal static class BootstrapChanges
 {
     /// <summary>The version tools show as that of the DC.</summary>
-    public static string Version { get; } = FlightStart.PresentVersion + "-mainstay";
+    public static string Version { get; } = VersionOf(FlightStart.PresentVersion);
 
     private const string Program = "mainstay-manager";
 
     /// <summary>What is missing; empty where nothing is.</summary>
-    public static List<CibChange> For(ReplicatedState state, ManagerIdentity identity)
+    /// <param name="state">The state.</param>
+    /// <param name="identity">The coordinator.</param>
+    /// <param name="release">The coordinator's release, such as <c>0.3.0</c>.</param>
+    public static List<CibChange> For(ReplicatedState state, ManagerIdentity identity, string release)
     {
         var changes = new List<CibChange>();
         var nodes = new XElement(state.Configuration.Section("nodes") ?? new XElement("nodes"));
@@ -35,9 +38,11 @@ internal static class BootstrapChanges
             if (NodeChange(nodes, id, state.NodeName(id)) is { } change) changes.Add(change);
         }
 
-        if (OptionsChange(state, identity) is { } options) changes.Add(options);
+        if (OptionsChange(state, identity, release) is { } options) changes.Add(options);
         return changes;
     }
+
+    private static string VersionOf(string release) => release + "-mainstay";
 
     private static CibChange? NodeChange(XElement nodes, uint id, string name)
     {
@@ -48,14 +53,14 @@ internal static class BootstrapChanges
         return Modify("nodes", element);
     }
 
-    private static CibChange? OptionsChange(ReplicatedState state, ManagerIdentity identity)
+    private static CibChange? OptionsChange(ReplicatedState state, ManagerIdentity identity, string release)
     {
         const string set = NvSets.BootstrapOptionsId;
         var section = state.Configuration.Section("crm_config");
         var values = section?.Elements("cluster_property_set").FirstOrDefault(element => element.Id() == set);
         List<(string Name, string Value)> wanted =
         [
-            ("dc-version", Version),
+            ("dc-version", VersionOf(release)),
             ("cluster-infrastructure", "corosync"),
         ];
         var hasWatchdog = SelfFencing.HasWatchdog(state);

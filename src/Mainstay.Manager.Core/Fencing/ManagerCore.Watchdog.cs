@@ -83,7 +83,10 @@ public sealed partial class ManagerCore
         _pulseAt = _now.MonotonicMs + SelfFencingBounds.PulseMs;
         if (_promise is not { } promise || Mode == ReplicaMode.Disconnected || _isCondemned) return;
         var isBound = IsBound;
-        if (!isBound && !_owesAnswer && !_isPromiseNew && OwnRecord?.SelfResetMs == promise)
+
+        // Release 0.2.0, whose recordings are replayed here, repeated any pulse until it was confirmed.
+        var hasNews = SharesPromises ? _owesAnswer || _isPromiseNew : !_pulses.IsConfirmed;
+        if (!isBound && !hasNews && OwnRecord?.SelfResetMs == promise)
         {
             // Where nothing is promised and nobody waits for an answer, one pulse is enough.
             _pulseAt = long.MaxValue;
