@@ -35,7 +35,7 @@ SCENARIOS = {
 
 
 def run(patterns, results):
-    environment = dict(os.environ, MAINSTAY_MATRIX=patterns, MAINSTAY_MATRIX_RESULTS=results)
+    environment = dict(os.environ, MAINSTAY_LABS="1", MAINSTAY_MATRIX=patterns, MAINSTAY_MATRIX_RESULTS=results)
     return subprocess.run([TESTS, "--filter-class", "*InteropMatrixTests"], env=environment).returncode
 
 

@@ -1,32 +1,64 @@
+using System.Diagnostics;
+using System.Globalization;
 using System.Reflection;
-using Mainstay.Lab.Tests;
 using Xunit.Sdk;
 using Xunit.v3;
 
-[assembly: TestCollectionOrderer(typeof(BusyLabsFirst))]
+// xUnit starts all tests at once, and LabLoadAttribute decides which of them may go on.
+[assembly: Parallelization(Mode = ParallelMode.All, MaxThreads = 256)]
 
 namespace Mainstay.Lab.Tests;
 
 /// <summary>
-/// A lab that may run beside another of its kind. Busy ones take a processor and judge no timer; quiet ones wait for the timers of a
-/// ring. The two kinds never meet.
+/// Marks tests whose labs may run side by side. Busy labs install packages and run many tools, so they need the processors.
+/// Quiet labs mostly wait for the timers of a cluster, which a busy lab would disturb. The busy labs run first, and the two
+/// kinds never run together. A test that starts a lab needs this attribute or the collection "lab".
 /// </summary>
+/// <remarks>The attribute acts after the constructor, so the test method itself has to start the lab.</remarks>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class LabLoadAttribute(bool isBusy) : BeforeAfterTestAttribute
 {
+    private const int MostBusyLabs = 3;
+    private const int MostQuietLabs = 4;
+
+    // Programs that are not native binaries spend seconds in the just-in-time compiler at each start.
+    private const int MostLabsWithoutNativeBinaries = 2;
+
     private static readonly object s_gate = new();
     private static int s_running;
+    private static int s_busyWaiting;
     private static bool s_areBusy;
 
     public bool IsBusy => isBusy;
 
+    private int Limit
+    {
+        get
+        {
+            if (Environment.GetEnvironmentVariable("MAINSTAY_LABS") is { Length: > 0 } number)
+            {
+                return Math.Max(1, int.Parse(number, CultureInfo.InvariantCulture));
+            }
+
+            if (Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") is null) return MostLabsWithoutNativeBinaries;
+            return isBusy ? MostBusyLabs : MostQuietLabs;
+        }
+    }
+
     public override void Before(MethodInfo methodUnderTest, IXunitTest test)
     {
+        var waiting = Stopwatch.StartNew();
         lock (s_gate)
         {
-            while (s_running > 0 && s_areBusy != isBusy) Monitor.Wait(s_gate);
-            (s_running, s_areBusy) = (s_running + 1, isBusy);
+            if (isBusy) s_busyWaiting++;
+            while (!MayStart()) Monitor.Wait(s_gate);
+            if (isBusy) s_busyWaiting--;
+            s_running++;
+            s_areBusy = isBusy;
         }
+
+        // xUnit counts the wait as part of the test. eng/slowest-tests.py subtracts it.
+        TestContext.Current.TestOutputHelper?.WriteLine($"queued-ms={waiting.ElapsedMilliseconds}");
     }
 
     public override void After(MethodInfo methodUnderTest, IXunitTest test)
@@ -37,12 +69,10 @@ public sealed class LabLoadAttribute(bool isBusy) : BeforeAfterTestAttribute
             Monitor.PulseAll(s_gate);
         }
     }
-}
 
-/// <summary>So that labs of one kind get their turns together.</summary>
-public sealed class BusyLabsFirst : ITestCollectionOrderer
-{
-    public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)
-        where T : ITestCollection =>
-        [.. testCollections.OrderBy(one => !one.TestCollectionDisplayName.Contains(".Hosts.")).ThenBy(one => one.TestCollectionDisplayName)];
+    private bool MayStart()
+    {
+        if (!isBusy && s_busyWaiting > 0) return false;
+        return s_running == 0 || (s_areBusy == isBusy && s_running < Limit);
+    }
 }

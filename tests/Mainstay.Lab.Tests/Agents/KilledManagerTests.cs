@@ -4,7 +4,7 @@ using Mainstay.Lab.Tests.Harness;
 namespace Mainstay.Lab.Tests.Agents;
 
 /// <summary>A start that outlives its manager, of a resource that may not stay: there is never a second copy.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class KilledManagerTests
 {
     // Its start ends when there is a gate in the folder that all hosts share, as they do the list of calls.

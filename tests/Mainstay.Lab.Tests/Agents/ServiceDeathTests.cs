@@ -4,7 +4,7 @@ using Mainstay.Lab.Tests.Harness;
 namespace Mainstay.Lab.Tests.Agents;
 
 /// <summary>A service that dies is started again long before its monitor's time.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class ServiceDeathTests(ITestOutputHelper output)
 {
     private const string Agent = """

@@ -3,7 +3,7 @@ using Mainstay.Lab.Tests.Harness;
 namespace Mainstay.Lab.Tests.Agents;
 
 /// <summary>The <c>systemd</c> class on a real systemd (spec/agents.md section 8).</summary>
-[Collection("lab")]
+[LabLoad(isBusy: true)]
 public sealed class SystemdTests
 {
     [Fact]

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Mainstay.Lab.Tests.Failover;
 
 /// <summary>What a cluster is for, on three hosts with real agents. Each test has a cluster of its own, and a deadline for every step.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class FailoverTests
 {
     private static readonly TimeSpan Takeover = TimeSpan.FromSeconds(30);

@@ -3,7 +3,7 @@ using Mainstay.Lab.Tests.Harness;
 namespace Mainstay.Lab.Tests.Failover;
 
 /// <summary>The native tools at a running cluster, and what its log and an external agent are told of their work.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class LiveToolTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Mainstay.Lab.Tests.Failover;
 
 /// <summary>No fence device: each host has a watchdog that resets it, and the others wait until it must have.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class SelfFencingTests
 {
     private static readonly TimeSpan Takeover = TimeSpan.FromSeconds(60);

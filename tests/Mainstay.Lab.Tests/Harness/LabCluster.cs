@@ -130,7 +130,10 @@ internal sealed class LabCluster : IDisposable
             var (holds, seen) = look();
             if (holds) return;
             Assert.True(watch.Elapsed < limit, $"not within {limit.TotalSeconds:0.#} s: {what}; last seen:\n{seen}");
-            await Task.Delay(100, TestContext.Current.CancellationToken);
+
+            // Each look starts several processes. A long wait looks less often, which leaves the processors to other labs.
+            var pauseMs = watch.Elapsed < TimeSpan.FromSeconds(2) ? 100 : 300;
+            await Task.Delay(pauseMs, TestContext.Current.CancellationToken);
         }
     }
 

@@ -7,6 +7,7 @@ internal static class Programs
 {
     // Hosts see their own copies of these directories of the machine; everything else is shared.
     private static readonly string[] PrivateDirectories = ["/etc", "/var", "/usr", "/opt", "/run", "/tmp", "/dev"];
+    private static readonly Lock s_compiler = new();
 
     /// <summary>Path of <c>mainstay-ring</c>.</summary>
     public static string Ring => Built("Mainstay.Ring", "mainstay-ring");
@@ -22,6 +23,7 @@ internal static class Programs
     /// <param name="libraries">Libraries to link.</param>
     public static string Client(string name, params string[] libraries)
     {
+        using var compiling = s_compiler.EnterScope();
         var source = Path.Combine(AppContext.BaseDirectory, "Clients", name + ".c");
         var target = Path.Combine(AppContext.BaseDirectory, "Clients", name);
         if (File.Exists(target) && File.GetLastWriteTimeUtc(target) >= File.GetLastWriteTimeUtc(source)) return target;

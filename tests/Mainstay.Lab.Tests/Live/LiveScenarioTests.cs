@@ -8,7 +8,7 @@ namespace Mainstay.Lab.Tests.Live;
 /// What a running cluster does in scenarios that were recorded with Corosync and Pacemaker (lab/live). These tests play one scenario
 /// of each kind; <c>eng/acceptance.sh live</c> plays all.
 /// </summary>
-[Collection("lab")]
+[LabLoad(isBusy: false)]
 public sealed class LiveScenarioTests
 {
     [Theory]
@@ -32,13 +32,11 @@ public sealed class LiveScenarioTests
     {
         LabCluster.SkipWhereImpossible();
         var judge = Path.Combine(Repository.Root, "lab", "live", "run_live.py");
-        var built = Run(Path.Combine(Repository.Root, "mainstay"), ["--version"], TimeSpan.FromMinutes(10));
-        Assert.True(built.ExitCode == 0, built.Error);
-        var work = $"/srv/lab-live-{Environment.ProcessId}";
+        var bin = Launcher.BuiltFolder();
+        var work = $"/srv/lab-live-{Environment.ProcessId}-{scenario}";
         try
         {
             // One scenario to a lab, which is kept: the judge would wipe the hosts' recordings for the next.
-            var bin = Path.Combine(Repository.Root, "artifacts", "bin");
             var result = Run(judge, ["--stack", "mainstay", "--bin", bin, "--verbose", "--keep", "--only", scenario], TimeSpan.FromMinutes(5), work);
             if (result.ExitCode != 0) Assert.Fail($"{result.Output}{result.Error}\nrecorded: mainstay replay {KeepRecordings(work, scenario)}");
             Assert.Contains($"pass {scenario}", result.Output, StringComparison.Ordinal);
@@ -65,7 +63,7 @@ public sealed class LiveScenarioTests
         return kept;
     }
 
-    private static CommandResult Run(string program, string[] arguments, TimeSpan limit, string? work = null)
+    private static CommandResult Run(string program, string[] arguments, TimeSpan limit, string work)
     {
         var info = new ProcessStartInfo(program, arguments)
         {
@@ -73,13 +71,9 @@ public sealed class LiveScenarioTests
             RedirectStandardError = true,
             UseShellExecute = false,
         };
-        if (work is not null)
-        {
-            Directory.CreateDirectory(work);
-            info.Environment["LAB_DIR"] = Path.Combine(work, "lab");
-            info.Environment["JUDGE_WORK"] = Path.Combine(work, "judge");
-        }
-
+        Directory.CreateDirectory(work);
+        info.Environment["LAB_DIR"] = Path.Combine(work, "lab");
+        info.Environment["JUDGE_WORK"] = Path.Combine(work, "judge");
         using var process = new LabProcess(info, Path.GetFileName(program));
         return process.WaitForEnd(limit);
     }

@@ -1,7 +1,7 @@
 namespace Mainstay.Lab.Tests.Package;
 
 /// <summary>The remedies of docs/operations.md, each after its symptom.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: true)]
 public sealed class OperationsTests
 {
     private const string IsServed = "crm_resource -W -r web | grep -q n1";

@@ -1,7 +1,7 @@
 namespace Mainstay.Lab.Tests.Package;
 
 /// <summary>The package and its units, as an administrator meets them.</summary>
-[Collection("lab")]
+[LabLoad(isBusy: true)]
 public sealed class PackageTests
 {
     private const string WebServer = "p=$(cat /run/nginx.pid); kill -0 $p; echo $p";

@@ -47,6 +47,7 @@ internal sealed class PackagedHosts : IDisposable
         var lab = LabCluster.Up("package", count, ["--init", "systemd", .. options]);
         lab.Shell("all", """
             for i in $(seq 600); do busctl --system list >/dev/null 2>&1 && break; sleep 0.05; done
+            echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab
             rm -rf /var/lib/mainstay /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf
             """);
         return lab;

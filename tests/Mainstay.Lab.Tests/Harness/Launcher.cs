@@ -1,0 +1,38 @@
+using System.Diagnostics;
+using Mainstay.Lab.Tests.Harness;
+using Mainstay.Testing;
+
+[assembly: AssemblyFixture(typeof(Launcher))]
+
+namespace Mainstay.Lab.Tests.Harness;
+
+/// <summary>Builds <c>artifacts/bin</c> through <c>./mainstay</c>, for the tests that install from there.</summary>
+public sealed class Launcher
+{
+    private static readonly Lazy<CommandResult> s_build = new(Build);
+
+    /// <summary>A whole test run builds before its first lab starts, because the compiler would disturb the labs.</summary>
+    public Launcher()
+    {
+        if (MachineShare.IsPartOfTestRun && LabCluster.Obstacle() is null) _ = s_build.Value;
+    }
+
+    /// <summary>Returns the folder of the programs, and builds them if they are out of date.</summary>
+    internal static string BuiltFolder()
+    {
+        Assert.True(s_build.Value.ExitCode == 0, s_build.Value.Error);
+        return Path.Combine(Repository.Root, "artifacts", "bin");
+    }
+
+    private static CommandResult Build()
+    {
+        var info = new ProcessStartInfo(Path.Combine(Repository.Root, "mainstay"), ["--version"])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            UseShellExecute = false,
+        };
+        using var process = new LabProcess(info, "./mainstay");
+        return process.WaitForEnd(TimeSpan.FromMinutes(10));
+    }
+}
