@@ -18,6 +18,7 @@ packages=(
     pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates
     prometheus prometheus-hacluster-exporter                                       # the reader of our metrics, and their reference
     chromium fonts-dejavu-core                                                     # the browser of the interface's tests
+    shellcheck flake8 mypy                                                         # eng/lint.sh
 )
 
 missing=()
