@@ -1,0 +1,156 @@
+#!/usr/bin/env bash
+# Runs the checks that are too long for .ci/run. CONTRIBUTING.md describes them.
+#
+# Usage: eng/acceptance.sh PART...   runs these parts; "all" runs every part, which takes many hours
+#        eng/acceptance.sh --list    prints the names of the parts
+#
+# A name also selects the parts that begin with it and a hyphen: "vm" runs all VM fixtures.
+#   MAINSTAY_PACKAGE   the Debian package to test; by default eng/package.sh builds one
+#   NEMESIS_MINUTES    the length of each nemesis part (30)
+#   NEMESIS_SEED       the seed of the nemesis's faults (1)
+set -u -o pipefail
+root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
+export PYTHONDONTWRITEBYTECODE=1
+results=$root/artifacts/acceptance
+programs=$root/artifacts/bin
+
+# The lab's hosts must see their state, so it cannot be below /tmp or /var.
+labs=/srv/lab-acceptance-$$
+
+parts=(
+    live agents
+    vm-watchdog vm-sbd vm-drbd vm-nfs
+    nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
+    sim-cluster sim-ring sim-quorum
+)
+
+build_programs() { bash "$root/eng/native.sh"; }
+
+build_package() {
+    [ -z "${MAINSTAY_PACKAGE:-}" ] || return 0
+    rm -f "$root"/artifacts/package/*.deb
+    bash "$root/eng/package.sh" || return 1
+    local built=("$root"/artifacts/package/*.deb)
+    MAINSTAY_PACKAGE=${built[0]}
+}
+
+# Mainstay does not run remote nodes, guests or bundles. Of their scenarios, only remote-unreachable applies.
+live() {
+    local run=(env "LAB_DIR=$labs/live" "JUDGE_WORK=$results/live" "$root/lab/live/run_live.py"
+        --stack mainstay --bin "$programs" --verbose)
+    local failed=0
+    "${run[@]}" --skip remote --skip guest --skip bundle || failed=1
+    "${run[@]}" --only remote-unreachable || failed=1
+    return "$failed"
+}
+
+vm_fixture() {
+    LAB_DIR=$labs/$1 LOGS=$results/$1 PACKAGE=$MAINSTAY_PACKAGE "$root/lab/fixtures/$1.sh"
+}
+
+nemesis() {
+    local part=$1 size failed=0
+    case $part in
+    nemesis-arbiter-*) size=(--quorum-device) ;;
+    nemesis-device) size=(--hosts 5) ;;
+    *) size=(--hosts 3) ;;
+    esac
+    LAB_DIR=$labs/$part "$root/lab/nemesis.py" --package "$MAINSTAY_PACKAGE" "${size[@]}" --fencing "${part##*-}" \
+        --minutes "${NEMESIS_MINUTES:-30}" --seed "${NEMESIS_SEED:-1}" || failed=1
+    rm -rf "${results:?}/$part"
+    mv "$labs/$part-nemesis" "$results/$part"
+    if [ -e "$results/$part/counts.json" ]; then nemesis_results+=("$results/$part"); fi
+    return "$failed"
+}
+
+# Each further argument holds the options of one campaign.
+simulate() {
+    local subject=$1 campaign options failed=0
+    shift
+    for campaign in "$@"; do
+        read -r -a options <<<"$campaign"
+        printf '\n$ mainstay-sim %s %s\n' "$subject" "$campaign"
+        "$programs/mainstay-sim" "$subject" "${options[@]}" || failed=1
+    done
+    return "$failed"
+}
+
+# These are the campaigns of docs/reliability.md.
+simulate_clusters() {
+    simulate cluster \
+        '--seed 1 --count 750' '--seed 751 --count 750' \
+        '--profile endurance --seed 30001 --count 260' '--profile endurance --seed 30261 --count 260' \
+        '--profile failover --seed 1 --count 3450' '--profile failover --seed 3451 --count 3450'
+}
+
+# These are the campaigns of docs/reliability-ring.md.
+simulate_rings() {
+    simulate ring \
+        '--count 3000' '--transport knet --count 1500' \
+        '--profile accelerated --count 500' '--profile accelerated --transport knet --count 500' \
+        '--profile half-dead --count 700' \
+        '--profile endurance --transport knet --count 8' '--profile endurance --count 5300' \
+        '--fuzz-decoders 50000000'
+}
+
+run_part() {
+    case $1 in
+    live) build_programs && live ;;
+    agents) build_programs && "$root/lab/agents/compare.py" --bin "$programs" ;;
+    vm-*) build_package && vm_fixture "$1" ;;
+    nemesis-*) build_package && nemesis "$1" ;;
+    sim-cluster) build_programs && simulate_clusters ;;
+    sim-ring) build_programs && simulate_rings ;;
+    sim-quorum) build_programs && simulate quorum --count=20000 ;;
+    esac
+}
+
+case ${1:-} in
+--list) printf '%s\n' "${parts[@]}"; exit 0 ;;
+--help) sed -n '2,/^set /s/^# \?//p' "$0"; exit 0 ;;
+'') sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 64 ;;
+esac
+
+selected=()
+for name in "$@"; do
+    before=${#selected[@]}
+    for part in "${parts[@]}"; do
+        if [[ $name = all || $part = "$name" || $part = "$name"-* ]]; then selected+=("$part"); fi
+    done
+    if [ "${#selected[@]}" = "$before" ]; then
+        echo "eng/acceptance.sh: no part is named '$name'; --list prints the names" >&2
+        exit 64
+    fi
+done
+for part in "${selected[@]}"; do
+    if [[ $part != sim-* && $(id -u) != 0 ]]; then
+        echo "eng/acceptance.sh: the part $part needs root" >&2
+        exit 64
+    fi
+done
+if [ -n "${MAINSTAY_PACKAGE:-}" ]; then MAINSTAY_PACKAGE=$(realpath -e "$MAINSTAY_PACKAGE") || exit 64; fi
+
+mkdir -p "$results"
+nemesis_results=()
+summary=()
+failures=0
+for part in "${selected[@]}"; do
+    printf '\n== %s\n' "$part"
+    started=$SECONDS
+    verdict=passed
+    if ! run_part "$part" > >(tee "$results/$part.log") 2>&1; then
+        verdict=FAILED
+        failures=$((failures + 1))
+    fi
+    summary+=("$verdict $part in $((SECONDS - started)) s, log: $results/$part.log")
+done
+rmdir "$labs"/* "$labs" 2>/dev/null
+
+if [ "${#nemesis_results[@]}" -gt 1 ]; then
+    printf '\n== all nemesis parts together\n'
+    "$root/lab/nemesis.py" --sum "${nemesis_results[@]}"
+fi
+printf '\n'
+printf '%s\n' "${summary[@]}"
+echo "$((${#selected[@]} - failures)) passed, $failures failed"
+[ "$failures" = 0 ]
