@@ -147,7 +147,7 @@ public sealed class AgentCatalog
                 xml = builtIn.Metadata;
                 break;
             case AgentStandard.Stonith when FindFence(agent.Type) is { } path:
-                xml = await RunAsync(path, [], _runtime.Environment.Base, "action=metadata\n", cancellationToken);
+                xml = await RunAsync(path, [], _runtime.Environment.ForFencing, "action=metadata\n", cancellationToken);
                 break;
             case AgentStandard.Lsb or AgentStandard.Service when FindLsb(agent.Type) is { } path:
                 xml = LsbMetadata.Build(agent.Type, await File.ReadAllTextAsync(path, cancellationToken));

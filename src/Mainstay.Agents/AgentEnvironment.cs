@@ -21,10 +21,17 @@ internal sealed class AgentEnvironment
     {
         _options = options;
         _base = BuildBase(options);
+        ForFencing = new Dictionary<string, string>(_base, StringComparer.Ordinal) { ["PCMK_service"] = "pacemaker-fenced" };
     }
 
-    /// <summary>What every child inherits: LSB scripts and fence agents get nothing else.</summary>
+    /// <summary>What every child inherits: LSB scripts get nothing else.</summary>
     public IReadOnlyDictionary<string, string> Base => _base;
+
+    /// <summary>
+    /// The environment of a fence agent. The library of fence-agents gives up after 20 s of its own unless
+    /// <c>PCMK_service</c> names the fencer; then only the cluster's timeout counts (spec/fencing.md section 1.1).
+    /// </summary>
+    public IReadOnlyDictionary<string, string> ForFencing { get; }
 
     /// <summary>The environment of an OCF action.</summary>
     public Dictionary<string, string> ForOcf(ResourceAction action, IReadOnlyDictionary<string, string> parameters)

@@ -29,6 +29,16 @@ public sealed class LocalFencerTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_agent_is_told_that_the_fencer_limits_its_time()
+    {
+        // For any other value the library of fence-agents gives up on a device after 20 s.
+        Agent("echo $PCMK_service");
+        Register();
+
+        Assert.Equal("pacemaker-fenced\n", (await RunAsync("reboot", "n2")).Output);
+    }
+
+    [Fact]
     public async Task A_failed_attempt_is_repeated_and_the_second_may_succeed()
     {
         var tries = _shop.PathOf("tries");

@@ -56,7 +56,7 @@ internal sealed class FenceAgentRunner(AgentRuntime runtime)
         var child = runtime.Processes.Start(new ProcessSpec
         {
             Path = path,
-            Environment = runtime.Environment.Base,
+            Environment = runtime.Environment.ForFencing,
             StandardInput = Encoding.UTF8.GetBytes(string.Concat(lines.Select(static l => $"{l.Key}={l.Value}\n"))),
             OutputLimit = runtime.Options.OutputLimit,
         });
