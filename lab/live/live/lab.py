@@ -56,6 +56,7 @@ class Lab:
         self.lab("exec", "all", "sh", "-c", """set -e; cd %s; mkdir -p /etc/lab /usr/lib/ocf/resource.d/judge /usr/local/sbin
             printf 'JUDGE=%s BOOT=4\\n' >/etc/judge.conf
             cp agents/Thing agents/Machine /usr/lib/ocf/resource.d/judge/; cp agents/judge_alert agents/judge_power /usr/local/sbin/
+            cp agents/Thing /usr/lib/ocf/resource.d/judge/OldThing
             cp agents/fence_judge /usr/sbin/fence_judge; cp agents/fence_judge /usr/sbin/fence_judge_fabric
             rm -f /etc/lab/boot; cp hosts/%s /etc/lab/boot; chmod 755 /etc/lab/boot""" % (HERE, self.dir, self.stack))
         if self.outposts:

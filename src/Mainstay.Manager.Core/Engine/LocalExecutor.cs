@@ -16,6 +16,9 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
 
     /// <summary>Recurring actions that have been cancelled and have given no answer yet.</summary>
     private readonly SortedSet<string> _cancelled = new(StringComparer.Ordinal);
+
+    /// <summary>The name under which each resource's agent has announced its reload.</summary>
+    private readonly OrdinalMap<string> _reloadActions = [];
     private int _lastCallId;
 
     /// <summary>History of this node's resources as of the results this node has seen itself.</summary>
@@ -80,7 +83,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
             Class = action.Class ?? "",
             Provider = action.Provider,
             Type = action.Type ?? "",
-            Name = action.Task,
+            Name = AgentActionOf(action),
             IntervalMs = Clamp(action.IntervalMs),
             TimeoutMs = Clamp(action.TimeoutMs),
             StartDelayMs = Clamp(action.StartDelayMs),
@@ -104,6 +107,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
             return Cancelled(outcome.TransitionKey, action.ResourceId, action.Task, action.IntervalMs, wallMs);
         }
 
+        if (outcome.ReloadAction is { } reloadAction) _reloadActions[action.ResourceId] = reloadAction;
         var command = new ResultCommand
         {
             Time = wallMs,
@@ -125,6 +129,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     public void Forget(string resource, CoreOutbox outbox)
     {
         _own.History.Remove(resource);
+        _reloadActions.Remove(resource);
         DropAnswered(action => action.ResourceId == resource && action.IntervalMs > 0);
         outbox.Add(new ForgetResource(resource));
     }
@@ -137,8 +142,16 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         checkpoint.Keep(_callIds);
         checkpoint.Keep(_unanswered);
         checkpoint.Keep(_cancelled);
+        checkpoint.Keep(_reloadActions);
         checkpoint.Keep(ref _lastCallId);
     }
+
+    /// <summary>
+    /// A plan always says <c>reload-agent</c>, but an OCF 1.0 agent knows only <c>reload</c> (spec/agents.md section 2).
+    /// The name is known by then: a reload is planned from a restart digest, which comes with the same result.
+    /// </summary>
+    private string AgentActionOf(InFlightAction action) =>
+        action.Task == "reload-agent" ? _reloadActions.GetValueOrDefault(action.ResourceId, action.Task) : action.Task;
 
     private void Know(InFlightAction action)
     {

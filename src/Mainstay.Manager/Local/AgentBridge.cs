@@ -56,6 +56,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
                 ExecTimeMs = result.ExecTimeMs,
                 QueueTimeMs = result.QueueTimeMs,
                 RestartParameters = RestartParameters(metadata),
+                ReloadAction = metadata?.ReloadAction,
                 PrivateParameters = metadata is null ? null : [.. metadata.PrivateParameters],
             };
             loop.Post(new ActionResultInput(outcome));

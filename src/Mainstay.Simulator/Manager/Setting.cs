@@ -201,7 +201,7 @@ internal static class Settings
         Id = "extra",
         Attribute = "type",
         Normal = null,
-        Values = ["Service"],
+        Values = [SimAgentType.For("extra").Name],
         Write = value => value is null
             ? new CibChange { Operation = "delete", Scope = "resources", Xml = "<primitive id=\"extra\"/>", Client = "sim" }
             : Modify("resources", ServicePlans.Primitive("extra", "", monitorSeconds, isPromotable: false)),

@@ -177,6 +177,12 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
     {
         var key = $"{action.ResourceId}_{action.Name}";
         var duration = cluster.Random.Between((DurationMs / 2) + 1, DurationMs);
+        if (!SimAgentType.Of(action.Type).Announces(action.Name))
+        {
+            cluster.Violate("agent-actions", $"{node.Name} calls {action.Name} for {action.ResourceId}, whose agent has none");
+            return new AgentCourse(duration, SimAgentType.Unimplemented, Hangs: false);
+        }
+
         if (FailOnce.Remove(key, out var once)) return new AgentCourse(duration, once, Hangs: false);
         if (FailAlways.TryGetValue(key, out var always)) return new AgentCourse(duration, always, Hangs: false);
         return cluster.Courses?.Draw(node, action) ?? new AgentCourse(duration, ExitCode: 0, Hangs: false);
@@ -291,7 +297,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
             case "notify" or "reload" or "reload-agent":
                 return 0;
             default:
-                return 3;
+                return SimAgentType.Unimplemented;
         }
     }
 
@@ -377,6 +383,8 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
         Status = status,
         LastChange = cluster.Time.EpochSeconds,
         ExecTimeMs = 1,
+        ReloadAction = SimAgentType.Of(action.Type).ReloadAction,
+        RestartParameters = SimAgentType.Of(action.Type).RestartParameters,
     }));
 
     /// <summary>Everything about one resource on the node, in its order.</summary>
