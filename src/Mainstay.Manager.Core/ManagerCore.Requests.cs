@@ -78,14 +78,19 @@ public sealed partial class ManagerCore
 
     private void Request(ChangeCib request, ReplicatedState state, CoreOutbox outbox)
     {
+        var allKnowWords = _group.All(id => _protocols.GetValueOrDefault(id) >= HelloCommand.WordsProtocol);
+        var command = new ConfigureCommand("", _identity.NodeName, [request.Change])
+        {
+            Time = _now.WallMs,
+            SeesWords = allKnowWords ? true : null,
+        };
         if (request.IsDryRun)
         {
-            var command = new ConfigureCommand("", _identity.NodeName, [request.Change]) { Time = _now.WallMs, User = request.User };
-            outbox.Add(new Respond(request.Id, state.Describe(state.Evaluate(command))));
+            outbox.Add(new Respond(request.Id, state.Describe(state.Evaluate(command with { User = request.User }))));
             return;
         }
 
-        Send(new ConfigureCommand(Await(request.Id), _identity.NodeName, [request.Change]) { Time = _now.WallMs }, outbox);
+        Send(command with { Request = Await(request.Id) }, outbox);
     }
 
     private void Request(CleanUp request, ReplicatedState state, CoreOutbox outbox)

@@ -38,6 +38,7 @@ public static class ClusterOptions
         Duration("priority-fencing-delay", "0"),
         Boolean("fence-remote-without-quorum", false),
         Duration("node-pending-timeout", "0"),
+        Boolean("node-state-times", false),
         Duration("cluster-delay", "60s"),
         new("load-threshold", ClusterOptionType.Percentage, "80%"),
         new("node-action-limit", ClusterOptionType.Integer, "0", Minimum: 0),

@@ -75,6 +75,9 @@ internal sealed record HelloCommand : Command
     /// <summary>The first protocol in which members store each other's watchdog promises and say whom they have fenced.</summary>
     public const int SharedPromisesProtocol = 2;
 
+    /// <summary>The first protocol that knows <see cref="ConfigureCommand.SeesWords"/>.</summary>
+    public const int WordsProtocol = 2;
+
     /// <summary>What the sender understands.</summary>
     public int Protocol { get; init; }
 
@@ -145,7 +148,14 @@ internal sealed record AbsentCommand(string Nonce, uint NodeId) : Command;
 internal sealed record PlanFailedCommand(long Base, string Reason) : Command;
 
 /// <summary>A change of the configuration (or of the status, by tools).</summary>
-internal sealed record ConfigureCommand(string Request, string Origin, List<CibChange> Changes) : Command;
+internal sealed record ConfigureCommand(string Request, string Origin, List<CibChange> Changes) : Command
+{
+    /// <summary>
+    /// The changes apply to the status as tools see it (<see cref="NodePresence"/>). Null while a member of an earlier
+    /// release takes part: it applies them to a status with times, and all members must come to the same result.
+    /// </summary>
+    public bool? SeesWords { get; init; }
+}
 
 /// <summary>A member has (or cannot get) the goal's revision on its disk.</summary>
 internal sealed record StoredCommand(uint NodeId, long Goal, long Term, string? Error) : Command;

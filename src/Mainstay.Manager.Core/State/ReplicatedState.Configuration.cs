@@ -288,7 +288,7 @@ internal sealed partial class ReplicatedState
 
     private CibResult Evaluate(CibDocument document, CibVersion version, ConfigureCommand command)
     {
-        var full = StatusView.Compose(document, version, this, forScheduler: false);
+        var full = StatusView.Compose(document, version, this, forScheduler: false, needsTimes: command.SeesWords != true);
         var requests = new List<CibRequest>();
         foreach (var change in command.Changes)
         {

@@ -20,9 +20,10 @@ internal static class StatusView
     /// </param>
     /// <param name="showsPrivate">Private attributes among the others, to judge who may see and change them.</param>
     /// <param name="isBrief">Without the histories that only say that a probe has found nothing.</param>
+    /// <param name="needsTimes">Times in <c>in_ccm</c> and <c>crmd</c>, whatever the cluster property says.</param>
     public static CibDocument Compose(
         CibDocument configuration, CibVersion version, ReplicatedState state, bool forScheduler, bool showsPrivate = false,
-        bool isBrief = false)
+        bool isBrief = false, bool needsTimes = false)
     {
         var document = configuration.Clone();
         var root = document.Root;
@@ -31,7 +32,8 @@ internal static class StatusView
         if (state.Data.Quorum.WasQuorate) root.SetAttributeValue("no-quorum-panic", "1");
         if (state.Coordinator != 0) root.SetAttributeValue("dc-uuid", Text(state.Coordinator));
         root.Element("status")?.Remove();
-        root.Add(Status(state, forScheduler, showsPrivate, isBrief));
+        var showsTimes = forScheduler || needsTimes || state.TimelessOptions.Boolean(NodePresence.TimesOption);
+        root.Add(Status(state, forScheduler, showsPrivate, isBrief, showsTimes));
         return document;
     }
 
@@ -48,11 +50,15 @@ internal static class StatusView
         new XAttribute("id", node),
         new XElement("instance_attributes", new XAttribute("id", "status-" + node), pairs));
 
-    private static XElement Status(ReplicatedState state, bool forScheduler, bool showsPrivate, bool isBrief)
+    private static XElement Status(ReplicatedState state, bool forScheduler, bool showsPrivate, bool isBrief, bool showsTimes)
     {
         var status = new XElement("status");
         var migrated = isBrief ? Migrated(state) : null;
-        foreach (var node in state.Data.Nodes.Values) status.Add(Node(node, state, forScheduler, showsPrivate, migrated));
+        foreach (var node in state.Data.Nodes.Values)
+        {
+            status.Add(Node(node, state, forScheduler, showsPrivate, showsTimes, migrated));
+        }
+
         if (state.Data.Tickets.Count > 0)
         {
             var tickets = new XElement("tickets");
@@ -67,15 +73,13 @@ internal static class StatusView
         return status;
     }
 
-    private static XElement Node(NodeRecord node, ReplicatedState state, bool forScheduler, bool showsPrivate, HashSet<string>? migrated)
+    private static XElement Node(
+        NodeRecord node, ReplicatedState state, bool forScheduler, bool showsPrivate, bool showsTimes, HashSet<string>? migrated)
     {
         var id = Text(node.Id);
-        var element = new XElement(
-            "node_state",
-            new XAttribute("id", id),
-            new XAttribute("uname", node.Name),
-            new XAttribute("in_ccm", Text(node.IsFenced ? 0 : node.RingSince)),
-            new XAttribute("crmd", Text(node.IsFenced ? 0 : node.PeerSince)),
+        var element = new XElement("node_state", new XAttribute("id", id), new XAttribute("uname", node.Name));
+        NodePresence.Write(element, node, showsTimes);
+        element.Add(
             new XAttribute("crm-debug-origin", "mainstay"),
             new XAttribute("join", node is { IsMember: true, IsFenced: false } ? "member" : "down"),
             new XAttribute("expected", node.IsExpectedDown ? "down" : "member"));

@@ -108,6 +108,9 @@ internal static class NodeStates
     private static NodeFacts Facts(ClusterState state, XElement element)
     {
         string? memberText = element.Value("in_ccm");
+
+        // Beside the word, Mainstay's manager keeps the time that node-pending-timeout counts from.
+        if (memberText == "true") memberText = element.Value("member-since") ?? memberText;
         long member = CibBoolean.Parse(memberText) switch
         {
             true => memberText == "1" ? 1 : state.Now,
