@@ -28,7 +28,7 @@ public sealed class ManagerSimulation
     private readonly RestChecker _rest;
     private readonly FailoverCounter _failovers;
     private readonly HistoryDigest _history;
-    private readonly HealthyNodeChecker? _healthy;
+    private readonly HealthyNodeChecker _healthy;
     private readonly Prng _random;
     private long _slowest;
 
@@ -60,10 +60,10 @@ public sealed class ManagerSimulation
         _failovers = _cluster.Add(new FailoverCounter());
         _history = _cluster.Add(new HistoryDigest());
         _cluster.Add(new MigrationChecker());
+        _healthy = _cluster.Add(new HealthyNodeChecker());
         if (scenario.SelfFencing is { } setup)
         {
             setup.Equip(_cluster);
-            _healthy = _cluster.Add(new HealthyNodeChecker());
             _cluster.Add(new WokenNodeChecker());
         }
     }
@@ -205,7 +205,7 @@ public sealed class ManagerSimulation
 
         _cluster.CheckReplicas();
         _operator.Check();
-        _healthy?.Recovered();
+        _healthy.Recovered();
         foreach (var node in _cluster.Nodes) node.HasLostTime = false;
         return _cluster.Violations.Count == 0;
     }

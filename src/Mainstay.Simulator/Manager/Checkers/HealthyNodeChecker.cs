@@ -2,8 +2,9 @@ namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>
 /// HEALTHY-1: a node that is healthy and in the quorate partition is never reset or fenced. A node is healthy while its host, ring
-/// daemon and manager work, and while the managers that hang in its partition are too few to cost it the majority. One that has been
-/// stopped in order is not reset either. A node that was unwell is excused until the whole cluster has recovered.
+/// daemon and manager work, its resources can be stopped, and the managers that hang in its partition are too few to cost it the
+/// majority. One that has been stopped in order is not reset either.
+/// A node that was unwell is excused until the whole cluster has recovered.
 /// </summary>
 internal sealed class HealthyNodeChecker : ManagerChecker
 {
@@ -25,6 +26,11 @@ internal sealed class HealthyNodeChecker : ManagerChecker
             if (isStopped) _stopped.Add(node.Id);
             else if (!IsWell(node)) _unwell.Add(node.Id);
         }
+    }
+
+    public override void Ended(AgentRun run)
+    {
+        if (run.Action.Name == "stop" && run.ExitCode != 0) _unwell.Add(run.Node.Id);
     }
 
     public override void Resetting(SimNode node)
