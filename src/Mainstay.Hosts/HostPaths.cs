@@ -23,6 +23,12 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
     /// <summary>What an arbiter remembers. It is about other clusters, so it outlives this host's own.</summary>
     public string ArbiterDir => Path.Combine(StateDir, "qnetd");
 
+    /// <summary>Tests of the host's watchdog and the administrator's word about it. They outlive a cluster.</summary>
+    public string WatchdogDir => Path.Combine(StateDir, "watchdog");
+
+    /// <summary>What the nodes of this cluster have promised about their watchdogs.</summary>
+    public string Promises => Path.Combine(StateDir, "promises.json");
+
     /// <summary>The key of the ring.</summary>
     public string RingKey => BesideConf("authkey");
 

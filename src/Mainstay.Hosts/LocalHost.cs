@@ -82,9 +82,9 @@ public sealed class LocalHost(HostPaths paths)
         var state = Directory.Exists(paths.StateDir) && !keepsCopy ? Directory.GetFileSystemEntries(paths.StateDir) : [];
         string[] gone =
         [
-            .. state.Where(entry => entry != paths.AgentDir && entry != paths.ArbiterDir),
+            .. state.Where(entry => entry != paths.AgentDir && entry != paths.ArbiterDir && entry != paths.WatchdogDir),
             paths.RingKey, paths.RemoteKey, paths.OfAgent("disaster-recovery"), paths.MetricsToken,
-            NssDatabase.OfClient(paths).Folder, paths.CorosyncConf,
+            NssDatabase.OfClient(paths).Folder, paths.CorosyncConf, paths.Promises,
         ];
 
         // The options that automation has prepared for this cluster; a file with a signature is a Pacemaker's.
@@ -98,6 +98,7 @@ public sealed class LocalHost(HostPaths paths)
     {
         var kept = Path.Combine(paths.StateDir, $"earlier-{DateTimeOffset.Now:yyyyMMdd-HHmmss.fff}");
         Directory.Move(paths.CibDir, kept);
+        HostFile.Delete(paths.Promises);
         foreach (var file in new[] { paths.CorosyncConf, paths.RingKey }.Where(File.Exists))
         {
             File.Copy(file, Path.Combine(kept, Path.GetFileName(file)));

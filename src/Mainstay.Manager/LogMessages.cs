@@ -67,6 +67,30 @@ internal static partial class LogMessages
         + "by itself. Without sbd (systemctl disable --now sbd) the manager feeds it")]
     public static partial void WatchdogLeftToSbd(this ILogger logger, string device);
 
+    [LoggerMessage(
+        3065, LogLevel.Information,
+        "The watchdog {Device} cannot be stopped (nowayout). A separate process feeds it until it is armed again")]
+    public static partial void WatchdogHandedToFeeder(this ILogger logger, string device);
+
+    [LoggerMessage(
+        3066, LogLevel.Critical,
+        "The watchdog {Device} could neither be stopped nor handed to a feeder. It will reset this host")]
+    public static partial void WatchdogAbandoned(this ILogger logger, string device);
+
+    [LoggerMessage(3067, LogLevel.Critical, "This host is reset now: {Reason}")]
+    public static partial void ResettingHost(this ILogger logger, string reason);
+
+    [LoggerMessage(3068, LogLevel.Critical, "This host was not reset: {Reason}")]
+    public static partial void HostNotReset(this ILogger logger, string reason);
+
+    [LoggerMessage(
+        3069, LogLevel.Warning,
+        "{File} cannot be read: {Reason}. No node counts as fenced by its watchdog until it has been heard again")]
+    public static partial void PromisesUnreadable(this ILogger logger, string file, string reason);
+
+    [LoggerMessage(3070, LogLevel.Warning, "{File} cannot be written, so it is removed: {Reason}")]
+    public static partial void PromisesNotStored(this ILogger logger, string file, string reason);
+
     [LoggerMessage(3010, LogLevel.Critical, "The manager fails: {Problem}")]
     public static partial void Failing(this ILogger logger, string problem);
 

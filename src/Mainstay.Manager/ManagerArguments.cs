@@ -1,5 +1,6 @@
 using System.Globalization;
 using Mainstay.Agents;
+using Mainstay.Manager.Watchdog;
 
 namespace Mainstay.Manager;
 
@@ -8,7 +9,7 @@ internal sealed record ManagerArguments
 {
     public const string Usage = """
         usage: mainstay-manager [--config FILE] [--state-dir DIR] [--run-dir DIR] [--ring KIND] [--node NAME] [--import FILE]
-                                [--recording MB] [--watchdog DEVICE] [--foreground] [--hand-over]
+                                [--recording MB] [--watchdog DEVICE] [--foreground] [--hand-over] [--watchdog-task TASK]
 
           --config FILE     corosync.conf of the ring; accepted for symmetry, the ring daemon has read it
           --state-dir DIR   where the configuration is kept (default /var/lib/mainstay)
@@ -24,6 +25,9 @@ internal sealed record ManagerArguments
           --foreground      accepted for symmetry; the daemon never forks
           --hand-over       start nothing: wait until the running manager is idle, and note its node attributes for a successor
                             that starts within 10 s, as in an upgrade
+          --watchdog-task TASK
+                            start no manager, but act for 'mainstay stonith watchdog' and print the watchdog's
+                            state as JSON: status, trust, forget, or test (which resets this host)
           --version         print the version
         environment: MAINSTAY_RING_SOCKET names another socket of the ring daemon
         signals: TERM and INT move the resources away, leave the cluster and end; a second one ends at once
@@ -33,6 +37,7 @@ internal sealed record ManagerArguments
     private const int SocketPathSizeMax = 107;
     private const int RecordingMax = 1_000_000;
     public const string DefaultStateDirectory = "/var/lib/mainstay";
+    private const string DefaultRunDirectory = "/run/mainstay";
 
     public string StateDirectory { get; init; } = DefaultStateDirectory;
 
@@ -40,7 +45,10 @@ internal sealed record ManagerArguments
     public string SecretsDirectory =>
         StateDirectory == DefaultStateDirectory ? SecretFiles.DefaultDirectory : Path.Combine(StateDirectory, "secrets");
 
-    public string RunDirectory { get; init; } = "/run/mainstay";
+    public string RunDirectory { get; init; } = DefaultRunDirectory;
+
+    /// <summary>Whether this is the host's own manager. One of a demo or a test must never reset the machine.</summary>
+    public bool IsHostsOwn => Path.TrimEndingDirectorySeparator(RunDirectory) == DefaultRunDirectory;
 
     /// <summary>Whether the ring is that of a Corosync on this host.</summary>
     public bool UsesCorosync { get; init; }
@@ -54,6 +62,9 @@ internal sealed record ManagerArguments
 
     /// <summary>The watchdog; null: as the host is configured.</summary>
     public string? WatchdogDevice { get; init; }
+
+    /// <summary>What to do with the watchdog instead of running a manager, or null.</summary>
+    public WatchdogTask? WatchdogTask { get; init; }
 
     public bool HandsOver { get; init; }
 
@@ -73,7 +84,7 @@ internal sealed record ManagerArguments
         {
             var (name, value) = args[i].Split('=', 2) is [var left, var right] ? (left, right) : (args[i], (string?)null);
             var takesValue = name is "--config" or "--state-dir" or "--run-dir" or "--ring" or "--node" or "--import" or "--recording"
-                or "--watchdog";
+                or "--watchdog" or "--watchdog-task";
             if (takesValue && value is null)
             {
                 if (++i == args.Count)
@@ -103,6 +114,7 @@ internal sealed record ManagerArguments
                     ? result with { RecordingMegabytes = size }
                     : null,
                 "--watchdog" => result with { WatchdogDevice = value },
+                "--watchdog-task" => ParseTask(value) is { } task ? result with { WatchdogTask = task } : null,
                 "--foreground" or "-f" => result,
                 "--hand-over" => result with { HandsOver = true },
                 "--help" or "-h" => result with { ShowsHelp = true },
@@ -115,6 +127,7 @@ internal sealed record ManagerArguments
                 {
                     "--ring" => $"--ring is mainstay or corosync, not '{value}'",
                     "--recording" => $"--recording is a number of megabytes from 0 to {RecordingMax}, not '{value}'",
+                    "--watchdog-task" => $"--watchdog-task is status, trust, forget or test, not '{value}'",
                     _ => $"unknown option: {name}",
                 };
                 return null;
@@ -127,4 +140,8 @@ internal sealed record ManagerArguments
         problem = $"--run-dir is too long: {result.SocketPath} may have {SocketPathSizeMax} bytes at most, as the path of a socket";
         return null;
     }
+
+    private static WatchdogTask? ParseTask(string? word) =>
+        Enum.GetValues<WatchdogTask>().Cast<WatchdogTask?>()
+            .FirstOrDefault(task => string.Equals(task.ToString(), word, StringComparison.OrdinalIgnoreCase));
 }

@@ -37,6 +37,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     private readonly RingSession _ring;
     private readonly IReadOnlyList<ListedNode> _firstNodes;
     private readonly WatchdogKeeper? _watchdog;
+    private readonly Func<string>? _resetHost;
+    private readonly PromiseStore _promises;
     private readonly EventFeed _events = new();
     private readonly CancellationTokenSource _stopping = new();
     private readonly CancellationTokenSource _hurrying = new();
@@ -51,10 +53,13 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         Func<CancellationToken, Task<IRing>> connect,
         AgentOptions agentOptions,
         ILogger logger,
-        WatchdogKeeper? watchdog = null)
+        WatchdogKeeper? watchdog = null,
+        Func<string>? resetHost = null)
     {
         _logger = logger;
         _watchdog = watchdog;
+        _resetHost = resetHost;
+        _promises = new PromiseStore(arguments.StateDirectory, logger);
         _store = store;
         Identity = identity;
         Arguments = arguments;
@@ -105,6 +110,10 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     {
         await using var api = new ApiServer(this, PeerAccess.OfHost(), _logger);
         await api.StartAsync(Arguments.SocketPath).ConfigureAwait(false);
+        var timings = await RingTimingsWatch.ReadAsync(ring, _stopping.Token).ConfigureAwait(false)
+            ?? RingTimings.Default;
+        TakeTimings(timings);
+        if (_promises.Load() is { } promises) Loop.Post(new PromisesLoadedInput(promises));
         _watchdog?.Report(facts => Loop.Post(new WatchdogInput(facts)));
         var startState = PacemakerVariables.Read(Environment.GetEnvironmentVariable, _logger);
 
@@ -118,6 +127,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             Task.Run(() => Secrets.RunAsync(_stopping.Token)),
             Task.Run(() => JoinAsync(ring)),
             Task.Run(() => _storing.RunAsync(_stopping.Token)),
+            Task.Run(() => _promises.RunAsync(Loop.Post, _stopping.Token)),
+            Task.Run(() => RingTimingsWatch.RunAsync(_ring.ConnectAsync, timings, TakeTimings, _stopping.Token)),
             Task.Run(() => _agents.PumpResultsAsync(_stopping.Token)),
         ];
         var watching = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?
@@ -165,10 +176,10 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             case RunFence fence: Supervise(_agents.FenceAsync(fence, _stopping.Token)); break;
             case Respond respond: Loop.Answer(respond); break;
             case Trace trace: Report(trace); break;
-            case FeedWatchdog feed: _watchdog?.Order(feed, Loop.NowMs); break;
+            case FeedWatchdog feed: _watchdog?.Order(feed, () => Loop.NowMs); break;
             case ReleaseWatchdog: _watchdog?.Release(); break;
-            case StorePromises store: Loop.Post(new PromisesStoredInput(store.Ticket, Error: null)); break;
-            case ResetHost: break;
+            case StorePromises promises: _promises.Enqueue(promises); break;
+            case ResetHost reset: Reset(reset); break;
             case Alert or ConfigureAlerts: _alerts.Take(output); break;
             case EndProcess end: _end.TrySetResult(end); break;
             default: throw new InvalidOperationException($"no way to carry out {output.GetType().Name}");
@@ -229,6 +240,15 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         var following = NodeListWatch.RunAsync(_ring, _firstNodes, TakeNodeList, _stopping.Token);
         await _ring.RunAsync(ring, _stopping.Token).ConfigureAwait(false);
         await following.ConfigureAwait(false);
+    }
+
+    private void TakeTimings(RingTimings timings) => Loop.Post(new RingTimingsInput(timings));
+
+    private void Reset(ResetHost reset)
+    {
+        _logger.ResettingHost(reset.Reason);
+        _watchdog?.Condemn();
+        _logger.HostNotReset(_resetHost?.Invoke() ?? "this manager has a run directory of its own, as in a demo");
     }
 
     private void TakeNodeList(IReadOnlyList<ListedNode> nodes)

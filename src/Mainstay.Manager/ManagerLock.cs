@@ -13,6 +13,21 @@ internal static class ManagerLock
     public static string OfRing(string socket) =>
         (File.ResolveLinkTarget(socket, returnFinalTarget: true)?.FullName ?? socket) + ".manager";
 
+    /// <summary>Whether a process has locked the file with <see cref="TryLock"/>.</summary>
+    public static bool IsHeld(string path)
+    {
+        if (!File.Exists(path)) return false;
+        try
+        {
+            using var shared = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.Read);
+            return false;
+        }
+        catch (IOException problem)
+        {
+            return problem is not FileNotFoundException;
+        }
+    }
+
     /// <summary>Locks a file and writes this process's id into it; null where another process has it.</summary>
     public static FileStream? TryLock(string path)
     {

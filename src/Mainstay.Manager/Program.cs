@@ -23,6 +23,7 @@ if (arguments.ShowsHelp || arguments.ShowsVersion)
 }
 
 if (arguments.HandsOver) return await HandOver.PrepareAsync(arguments);
+if (arguments.WatchdogTask is { } task) return WatchdogTasks.Run(task, arguments, Console.Out, Console.Error);
 
 // From an administrator's shell it would turn the tools that agents call to another cluster.
 Environment.SetEnvironmentVariable("MAINSTAY_API", null);
@@ -51,8 +52,11 @@ if (runLock is null)
 }
 
 // Before all that may take time: the device may be counting since the last manager has ended.
-using var watchdog = new WatchdogKeeper(WatchdogSettings.Read(arguments.WatchdogDevice), arguments.RunDirectory, logger);
+var watchdogFiles = new WatchdogFiles(arguments.RunDirectory, arguments.StateDirectory);
+using var watchdog = new WatchdogKeeper(
+    new LinuxWatchdogHost(watchdogFiles), () => WatchdogSettings.Read(arguments), watchdogFiles, logger);
 watchdog.Start();
+using var watchdogThreads = new WatchdogThreads(watchdog);
 
 using var starting = new CancellationTokenSource();
 ManagerDaemon? daemon = null;
@@ -120,7 +124,8 @@ try
         connect,
         ManagerDaemon.AgentOptionsFor(arguments, identity.NodeName, logger),
         logger,
-        watchdog);
+        watchdog,
+        arguments.IsHostsOwn ? HostReset.Now : null);
     daemon = running;
     return await running.RunAsync(ring);
 }

@@ -13,6 +13,12 @@ internal sealed class LoopbackRing : IRing
 
     public ChannelReader<RingEvent> Events => _events.Reader;
 
+    /// <summary>The keys of the daemon's map.</summary>
+    public Dictionary<string, string> Settings { get; } = [];
+
+    public Task<string?> GetSettingAsync(string key, CancellationToken cancellationToken) =>
+        Task.FromResult(Settings.GetValueOrDefault(key));
+
     public Task JoinAsync(string group, CancellationToken cancellationToken)
     {
         _events.Writer.TryWrite(new RingQuorumChange(new RingConfigurationId(1, 4), true, [1], 1, 1, 1));

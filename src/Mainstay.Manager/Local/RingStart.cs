@@ -1,4 +1,3 @@
-using System.Globalization;
 using Mainstay.Manager.Core;
 using Mainstay.Ring.Client;
 using Microsoft.Extensions.Logging;
@@ -8,8 +7,6 @@ namespace Mainstay.Manager;
 /// <summary>The first connection to the ring: it tells who this node is.</summary>
 internal static class RingStart
 {
-    private const long TokenDefaultMs = 3000;
-
     private static readonly TimeSpan RetryPeriod = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Asks the ring daemon, for a connection or a group, until it is granted; the log gets each new reason once.</summary>
@@ -29,23 +26,6 @@ internal static class RingStart
             }
 
             await Task.Delay(RetryPeriod, cancellationToken).ConfigureAwait(false);
-        }
-    }
-
-    /// <summary>
-    /// How long nothing may be delivered after a node is lost: until the token is missed, and until the others have agreed, which a second
-    /// loss makes them do again.
-    /// </summary>
-    public static async Task<int> PauseAsync(IRing ring, CancellationToken cancellationToken)
-    {
-        var token = await ReadAsync("token", TokenDefaultMs).ConfigureAwait(false);
-        var consensus = await ReadAsync("consensus", token * 12 / 10).ConfigureAwait(false);
-        return (int)Math.Min(token + (2 * consensus), int.MaxValue / 4);
-
-        async Task<long> ReadAsync(string name, long otherwise)
-        {
-            var text = await ring.GetSettingAsync("runtime.config.totem." + name, cancellationToken).ConfigureAwait(false);
-            return uint.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value : otherwise;
         }
     }
 

@@ -30,6 +30,15 @@ internal static partial class DurableFile
         FlushDirectory(Path.GetDirectoryName(path) ?? "/");
     }
 
+    /// <summary>Removes a file, if it exists, so that it does not come back after a power cut.</summary>
+    /// <exception cref="IOException">The file may still be on disk.</exception>
+    public static void Delete(string path)
+    {
+        if (!File.Exists(path)) return;
+        File.Delete(path);
+        FlushDirectory(Path.GetDirectoryName(path) ?? "/");
+    }
+
     private static void FlushDirectory(string directory)
     {
         // The runtime opens no directories as files; the kernel does.

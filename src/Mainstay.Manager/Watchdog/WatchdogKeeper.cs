@@ -1,194 +1,328 @@
-using System.Diagnostics;
 using Mainstay.Manager.Core;
 using Microsoft.Extensions.Logging;
-using Microsoft.Win32.SafeHandles;
 
 namespace Mainstay.Manager.Watchdog;
 
 /// <summary>
-/// Feeds the watchdog on a thread of its own, exactly as long as the core has allowed. What the manager that ran before was allowed holds
-/// until the core has a say. A device that an sbd feeds is left alone.
+/// Feeds the watchdog exactly as long as the core allows. The permit of the manager that ran before holds until the
+/// core gives its first order. <see cref="WatchdogThreads"/> calls <see cref="Step"/> and <see cref="Look"/>.
 /// </summary>
-internal sealed class WatchdogKeeper : IDisposable
+internal sealed partial class WatchdogKeeper(
+    IWatchdogHost host, Func<WatchdogSettings> readSettings, WatchdogFiles files, ILogger logger) : IDisposable
 {
-    private static readonly TimeSpan LookPeriod = TimeSpan.FromSeconds(5);
+    /// <summary>The pause between two steps while the device passes between this process and a feeder.</summary>
+    private const int HandOverStepMs = 100;
 
-    private readonly WatchdogSettings _settings;
-    private readonly string _permitPath;
-    private readonly ILogger _logger;
+    /// <summary>
+    /// The last feeding comes this long before the permit ends, so that a late thread is still in time.
+    /// </summary>
+    private const int LastFeedingMs = 100;
+
+    private const int StepMaxMs = 1000;
+    private const int RetryMs = 5000;
+    private const int ExitWaitMs = 30_000;
+
     private readonly Lock _gate = new();
-    private readonly ManualResetEventSlim _changed = new();
-    private readonly Thread _thread;
-    private Action<WatchdogFacts>? _report;
-    private WatchdogDevice? _device;
-    private SafeFileHandle? _permitFile;
+    private readonly PermitFile _permitFile = new(files);
+    private IWatchdogDevice? _device;
+    private int _timeoutMs;
     private FeedingPermit? _permit;
-    private WatchdogState _state;
-    private bool _hasFailed;
-    private volatile bool _isEnding;
+    private bool _isPermitInherited;
+    private bool _wasTakenOver;
+    private bool _isReleasing;
+    private bool _isCondemned;
 
-    public WatchdogKeeper(WatchdogSettings settings, string runDirectory, ILogger logger)
-    {
-        _settings = settings;
-        _permitPath = Path.Combine(runDirectory, "watchdog.permit");
-        _logger = logger;
-        _thread = new Thread(Run) { IsBackground = true, Name = "watchdog", Priority = ThreadPriority.Highest };
-    }
+    /// <summary>The device that counts down, whether or not this process has it open.</summary>
+    private string? _countingDevice;
 
-    /// <summary>The host's monotonic clock.</summary>
-    private static long NowMs => (long)Stopwatch.GetElapsedTime(0).TotalMilliseconds;
+    private long _openAtMs;
+    private long _startFeederAtMs;
+    private long? _recallBeganMs;
+    private long? _handOverBeganMs;
 
-    /// <summary>Takes over a device that is counting already; to be called as soon as the process runs.</summary>
+    /// <summary>Is raised when <see cref="Step"/> should run before its time.</summary>
+    public event Action? Ordered;
+
+    private bool MayFeed =>
+        _permit is { } permit && (permit.UntilMs > host.NowMs || (permit.IsIdle && _isPermitInherited));
+
+    /// <summary>Takes over a device that already counts. The process calls this as soon as it runs.</summary>
     public void Start()
     {
         lock (_gate)
         {
-            _permit = FeedingPermit.Read(_permitPath);
-            if (_permit is { } left && (left.IsIdle || left.UntilMs > NowMs)) Open();
-            else Look();
+            _permit = _permitFile.Read();
+            _isPermitInherited = _permit is not null;
+            _wasTakenOver = _isPermitInherited;
+            if (_isPermitInherited) _countingDevice = _permitFile.ReadDevice() ?? readSettings().Device;
         }
 
-        _thread.Start();
+        Look();
+        Step();
     }
 
-    /// <summary>Tells now and from now on what there is.</summary>
-    public void Report(Action<WatchdogFacts> report)
+    /// <summary>Carries out the core's order to feed.</summary>
+    /// <param name="order">The order.</param>
+    /// <param name="coreClock">The clock that the order refers to.</param>
+    public void Order(FeedWatchdog order, Func<long> coreClock)
     {
+        // The host's clock is read first, so that a delay between the two readings can only shorten the permit.
+        var nowMs = host.NowMs;
+        var leftMs = Math.Min(order.UntilMs - coreClock(), int.MaxValue);
+        var permit = new FeedingPermit(nowMs + leftMs, order.IsIdle);
         lock (_gate)
         {
-            _report = report;
-            long? held = _permit is { } left ? left.UntilMs - NowMs : null;
-            report(Facts with { HeldForMs = held, WasIdle = _permit?.IsIdle == true });
-        }
-    }
-
-    /// <summary>The core's order, with the time it has now.</summary>
-    public void Order(FeedWatchdog order, long coreNowMs)
-    {
-        lock (_gate)
-        {
-            if (_state == WatchdogState.Available && order.UntilMs > coreNowMs) Open();
-            if (_state != WatchdogState.Armed) return;
-            var permit = new FeedingPermit(NowMs + order.UntilMs - coreNowMs, order.IsIdle);
-
-            // The file never says less than what is done: an extension is written before it counts, and a cut after it.
-            if (permit.UntilMs < _permit?.UntilMs) _permit = permit;
-            _permitFile ??= File.OpenHandle(_permitPath, FileMode.OpenOrCreate, FileAccess.Write);
-            permit.Write(_permitFile);
+            if (_isCondemned) return;
+            var wasReleasing = _isReleasing;
+            _isReleasing = false;
+            _isPermitInherited = false;
             _permit = permit;
+            if (_countingDevice is not null) _permitFile.Write(permit, _countingDevice);
+            if (wasReleasing && _device is not null) SetTimeout(_device, _view.Settings.TimeoutSeconds);
+            Advance();
         }
 
-        _changed.Set();
+        Ordered?.Invoke();
     }
 
-    /// <summary>Nobody counts on this node's reset any more.</summary>
+    /// <summary>
+    /// Carries out the core's order to release the device: nobody counts on this node's reset any more.
+    /// </summary>
     public void Release()
     {
         lock (_gate)
         {
-            _permit = null;
-            _permitFile?.Dispose();
-            _permitFile = null;
-            File.Delete(_permitPath);
-            if (_device is null) return;
-            _device.Disarm();
-            _device.Dispose();
-            _device = null;
-            _logger.WatchdogReleased(_settings.Device);
-            Become(WatchdogState.Available);
+            if (_isCondemned) return;
+            BeginRelease();
+            Advance();
+        }
+
+        Ordered?.Invoke();
+    }
+
+    /// <summary>Stops feeding for good, because the host is about to be reset.</summary>
+    public void Condemn()
+    {
+        lock (_gate)
+        {
+            _isCondemned = true;
+            _isReleasing = false;
+            _isPermitInherited = false;
+            _permit = new FeedingPermit(0, IsIdle: false);
+            try
+            {
+                if (_countingDevice is not null) _permitFile.Write(_permit.Value, _countingDevice);
+            }
+            catch (IOException exception)
+            {
+                logger.WatchdogFails(_view.Description.Device, exception.Message);
+            }
         }
     }
 
-    /// <summary>The process ends. A device that was not released goes on counting.</summary>
+    /// <summary>Opens, feeds or releases the device, as far as that is due.</summary>
+    /// <returns>The milliseconds until the next step.</returns>
+    public int Step()
+    {
+        lock (_gate)
+        {
+            Advance();
+            var isChangingHands = _isReleasing || (_device is null && _countingDevice is not null);
+            if (isChangingHands) return HandOverStepMs;
+            if (_device is null || _permit is not { } permit) return StepMaxMs;
+
+            var periodMs = Math.Clamp(_timeoutMs / 8, HandOverStepMs, StepMaxMs);
+            var untilLastFeedingMs = permit.UntilMs - LastFeedingMs - host.NowMs;
+            return untilLastFeedingMs > 0 ? (int)Math.Min(periodMs, untilLastFeedingMs) : periodMs;
+        }
+    }
+
+    /// <summary>Finishes a release that is under way. A device that was not released goes on counting.</summary>
     public void Dispose()
     {
-        _isEnding = true;
-        _changed.Set();
-        if (_thread.IsAlive) _thread.Join();
-        _device?.Dispose();
-        _permitFile?.Dispose();
-        _changed.Dispose();
-    }
-
-    private WatchdogFacts Facts => new(_state, _device?.TimeoutMs ?? (_settings.TimeoutSeconds * 1000));
-
-    private void Run()
-    {
-        var lookedAt = NowMs;
-        while (!_isEnding)
+        lock (_gate)
         {
-            lock (_gate)
+            // This manager ends before it has joined, and nothing runs here. A reset would serve nobody.
+            if (_isPermitInherited && _permit is { IsIdle: true } && _report is null) BeginRelease();
+
+            var limitMs = host.NowMs + ExitWaitMs;
+            Advance();
+            while (_isReleasing && host.NowMs < limitMs)
             {
-                Feed();
-                if (_device is null && NowMs - lookedAt >= LookPeriod.TotalMilliseconds)
-                {
-                    lookedAt = NowMs;
-                    Look();
-                }
+                host.Sleep(HandOverStepMs);
+                Advance();
             }
 
-            _changed.Wait(_device is null ? LookPeriod : Period);
-            _changed.Reset();
+            if (_isReleasing) logger.WatchdogAbandoned(_view.Description.Device);
+            Close();
+            _permitFile.Dispose();
         }
     }
 
-    private TimeSpan Period => TimeSpan.FromMilliseconds(Math.Clamp((_device?.TimeoutMs ?? 0) / 8, 100, 1000));
+    private void BeginRelease()
+    {
+        _permit = null;
+        _isPermitInherited = false;
+        _isReleasing = _countingDevice is not null;
+        _handOverBeganMs = null;
+    }
+
+    private void Advance()
+    {
+        if (_device is null && (_isReleasing || MayFeed)) Acquire();
+        if (_isReleasing && _device is not null) GiveUp(_device);
+        if (_isReleasing || MayFeed) Feed();
+        Publish();
+    }
 
     private void Feed()
     {
-        if (_permit is not { } permit) return;
-
-        // Until the core speaks, nothing can begin to run here.
-        var isAllowed = permit.UntilMs > NowMs || (permit.IsIdle && _report is null);
-        if (_device is null || !isAllowed) return;
         try
         {
-            _device.Feed();
+            _device?.Feed();
         }
         catch (IOException exception)
         {
-            _logger.WatchdogFails(_settings.Device, exception.Message);
+            logger.WatchdogFails(_view.Description.Device, exception.Message);
         }
     }
 
-    private void Open()
+    private void Acquire()
     {
-        if (_device is not null) return;
-        if (SbdDaemon.IsRunning || SbdDaemon.IsEnabled)
+        var description = _view.Description;
+        if (description.Problem is not null)
         {
-            Look();
+            // Version 0.2.0 wrote permits for /dev/null too. Nothing counts there.
+            if (_countingDevice is not null) Forget();
             return;
         }
 
+        var isNew = _countingDevice is null;
+        if (isNew && (_view.HasSbd || _view.Report.Standing == WatchdogStanding.Unusable || IsRejected)) return;
+        if (host.NowMs < _openAtMs) return;
         try
         {
-            _device = WatchdogDevice.Open(_settings);
-            _device.Feed();
-            if (_device.IsTimeoutKnown) _logger.WatchdogOpened(_settings.Device, _device.TimeoutMs / 1000);
-            else _logger.WatchdogOpenedBlindly(_settings.Device, _device.TimeoutMs / 1000);
-            Become(WatchdogState.Armed);
+            // The permit is written first: if this process dies after the open, the next one must know of the device.
+            if (isNew && _permit is { } permit) _permitFile.Write(permit, description.Device);
+            if (!IsFeederGone()) return;
+            if (_isReleasing || MayFeed) Open(description);
+            else if (isNew) Forget();
+        }
+        catch (NotSupportedException exception)
+        {
+            Reject(exception.Message);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            if (!_hasFailed) _logger.WatchdogFails(_settings.Device, exception.Message);
-            _hasFailed = true;
-            Become(SbdDaemon.IsRunning ? WatchdogState.Foreign : WatchdogState.None);
+            Fail(exception.Message);
+
+            // A device that counts cannot wait five seconds. One that another process keeps is no longer ours.
+            var isUrgent = _countingDevice is not null && host.NowMs - _failedSinceMs < RetryMs;
+            if (isUrgent) return;
+            _openAtMs = host.NowMs + RetryMs;
+            Forget();
         }
     }
 
-    /// <summary>Looks who could feed a device: sbd may come later, or go.</summary>
-    private void Look()
+    /// <summary>A feeder ends when it sees the permit. The device is not armed for as long as it runs.</summary>
+    private bool IsFeederGone()
     {
-        if (SbdDaemon.IsRunning || SbdDaemon.IsEnabled) Become(WatchdogState.Foreign);
-        else if (_hasFailed || !File.Exists(_settings.Device)) Become(WatchdogState.None);
-        else Become(WatchdogState.Available);
+        if (!host.HasFeeder(_view.Description))
+        {
+            _recallBeganMs = null;
+            return true;
+        }
+
+        _countingDevice ??= _view.Description.Device;
+        _recallBeganMs ??= host.NowMs;
+        if (host.NowMs - _recallBeganMs >= RetryMs)
+        {
+            Fail($"the feeder whose process id is in {files.FeederLock(_view.Description)} does not give it back");
+        }
+
+        return false;
     }
 
-    private void Become(WatchdogState state)
+    private void Open(WatchdogDescription description)
     {
-        if (state == _state) return;
-        _state = state;
-        if (state == WatchdogState.Foreign) _logger.WatchdogLeftToSbd(_settings.Device);
-        _report?.Invoke(Facts);
+        var device = host.Open(description);
+        if (!device.HasMagicClose && device.TryStop())
+        {
+            device.Dispose();
+            throw new NotSupportedException(WatchdogInspector.StopsAtClose(description));
+        }
+
+        // The other nodes still count on the promise of the earlier manager, so its timeout must not grow.
+        var seconds = _view.Settings.TimeoutSeconds;
+        if (_wasTakenOver && device.TimeoutSeconds is { } inherited)
+        {
+            seconds = _view.Settings.Problem is null ? Math.Min(seconds, inherited) : inherited;
+        }
+
+        _device = device;
+        _countingDevice = description.Device;
+        _failure = null;
+        SetTimeout(device, seconds);
+        if (device.TimeoutSeconds is null) logger.WatchdogOpenedBlindly(description.Device, seconds);
+        else logger.WatchdogOpened(description.Name, _timeoutMs / 1000);
+    }
+
+    private void SetTimeout(IWatchdogDevice device, int seconds)
+    {
+        _ = device.TrySetTimeout(seconds);
+        _timeoutMs = (device.TimeoutSeconds ?? seconds) * 1000;
+    }
+
+    /// <summary>Stops the device, or feeds it until a feeder is there to go on with that.</summary>
+    private void GiveUp(IWatchdogDevice device)
+    {
+        var path = _view.Description.Device;
+        if (device.TryStop())
+        {
+            logger.WatchdogReleased(path);
+            Close();
+            Forget();
+            return;
+        }
+
+        WatchdogFeeder.RaiseTimeout(device);
+        _permitFile.Delete();
+        _handOverBeganMs ??= host.NowMs;
+        if (host.HasFeeder(_view.Description))
+        {
+            // A feeder that has seen the permit a moment ago is about to end.
+            if (host.NowMs - _handOverBeganMs < 2 * WatchdogFeeder.StepMs) return;
+            logger.WatchdogHandedToFeeder(path);
+            Close();
+            Forget();
+            return;
+        }
+
+        if (host.NowMs < _startFeederAtMs) return;
+        _startFeederAtMs = host.NowMs + RetryMs;
+        try
+        {
+            host.StartFeeder(path);
+        }
+        catch (IOException exception)
+        {
+            logger.WatchdogFails(path, $"its feeder does not start: {exception.Message}");
+        }
+    }
+
+    private void Close()
+    {
+        _device?.Dispose();
+        _device = null;
+    }
+
+    /// <summary>This manager is no longer in charge of any device.</summary>
+    private void Forget()
+    {
+        _permitFile.Delete();
+        _countingDevice = null;
+        _isReleasing = false;
+        _wasTakenOver = false;
+        _startFeederAtMs = 0;
     }
 }

@@ -1,49 +1,98 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace Mainstay.Manager.Watchdog;
 
-/// <summary>Which device, and its time. The names are those of sbd, so that what is configured for it holds here too.</summary>
+/// <summary>The device and its timeout. The variables are those of sbd, so its configuration holds here too.</summary>
 /// <param name="Device">The device.</param>
-/// <param name="TimeoutSeconds">From the last feeding to the reset.</param>
-internal sealed record WatchdogSettings(string Device, int TimeoutSeconds)
+/// <param name="TimeoutSeconds">The time from the last feeding to the reset.</param>
+/// <param name="Problem">Why the settings cannot be used, or null.</param>
+internal sealed partial record WatchdogSettings(string Device, int TimeoutSeconds, string? Problem = null)
 {
-    public const string DeviceDefault = "/dev/watchdog";
+    private const string DeviceVariable = "SBD_WATCHDOG_DEV";
+    private const string TimeoutVariable = "SBD_WATCHDOG_TIMEOUT";
+    private const string DeviceDefault = "/dev/watchdog";
     private const int TimeoutDefault = 5;
+    private const int TimeoutMax = 3600;
 
-    private static readonly string[] Files = ["/etc/default/sbd", "/etc/sysconfig/sbd"];
+    // The first three are the environment of the manager's unit. Commands that run outside the unit must agree with it.
+    private static readonly string[] Files =
+    [
+        "/etc/default/mainstay", "/etc/sysconfig/pacemaker", "/etc/default/pacemaker",
+        "/etc/default/sbd", "/etc/sysconfig/sbd",
+    ];
 
-    /// <summary>From the environment, else from the configuration of sbd.</summary>
-    /// <param name="device">Given on the command line; null: not.</param>
-    public static WatchdogSettings Read(string? device)
+    /// <summary>Reads the command line, then the environment, then the host's files.</summary>
+    public static WatchdogSettings Read(ManagerArguments arguments)
     {
-        var time = Value("SBD_WATCHDOG_TIMEOUT");
-        var isNumber = int.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) && seconds > 0;
-        return new WatchdogSettings(device ?? Value("SBD_WATCHDOG_DEV") ?? DeviceDefault, isNumber ? seconds : TimeoutDefault);
+        if (arguments.WatchdogDevice is null && !arguments.IsHostsOwn)
+        {
+            // A demo or a test must never arm the watchdog of the machine that it runs on.
+            var problem = "a manager with a run directory of its own uses a watchdog only if --watchdog names one";
+            return new WatchdogSettings("/dev/null", TimeoutDefault, problem);
+        }
+
+        try
+        {
+            return Parse(arguments.WatchdogDevice ?? Value(DeviceVariable), Value(TimeoutVariable));
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            var problem = $"the watchdog's settings cannot be read: {exception.Message}";
+            return new WatchdogSettings(arguments.WatchdogDevice ?? DeviceDefault, TimeoutDefault, problem);
+        }
+    }
+
+    /// <summary>Interprets the values of the two variables. Null stands for a variable that is not set.</summary>
+    public static WatchdogSettings Parse(string? device, string? timeout)
+    {
+        device ??= DeviceDefault;
+        if (timeout is null) return new WatchdogSettings(device, TimeoutDefault);
+        if (Seconds(timeout) is >= 1 and <= TimeoutMax and var seconds)
+        {
+            return new WatchdogSettings(device, (int)seconds);
+        }
+
+        var problem = $"{TimeoutVariable} is '{timeout}'; set it to a time between 1 s and 1 h, such as 5, 30s or 1m";
+        return new WatchdogSettings(device, TimeoutDefault, problem);
+    }
+
+    /// <summary>The last assignment of a shell variable.</summary>
+    public static string? Find(IEnumerable<string> lines, string name)
+    {
+        var assignment = lines.Select(line => Assignment().Match(line))
+            .LastOrDefault(match => match.Groups["name"].Value == name);
+        var value = assignment?.Groups["value"].Value.Trim().Trim('"', '\'');
+        return string.IsNullOrEmpty(value) ? null : value;
+    }
+
+    private static long? Seconds(string text)
+    {
+        var span = TimeSpanText().Match(text);
+        if (!span.Success) return null;
+        var number = long.Parse(span.Groups["number"].Value, CultureInfo.InvariantCulture);
+        return span.Groups["unit"].Value.ToLowerInvariant() switch
+        {
+            "" or "s" or "sec" => number,
+            "ms" or "msec" => number / 1000,
+            "us" or "usec" => number / 1_000_000,
+            "m" or "min" => number * 60,
+            "h" or "hr" => number * 3600,
+            _ => null,
+        };
     }
 
     private static string? Value(string name)
     {
         if (Environment.GetEnvironmentVariable(name) is { Length: > 0 } set) return set;
-        foreach (var file in Files)
-        {
-            if (File.Exists(file) && Find(File.ReadLines(file), name) is { } found) return found;
-        }
-
-        return null;
+        return Files.Where(File.Exists)
+            .Select(file => Find(File.ReadLines(file), name))
+            .FirstOrDefault(value => value is not null);
     }
 
-    /// <summary>The last assignment of a shell variable.</summary>
-    internal static string? Find(IEnumerable<string> lines, string name)
-    {
-        string? found = null;
-        foreach (var line in lines)
-        {
-            var text = line.Trim();
-            if (!text.StartsWith(name + "=", StringComparison.Ordinal)) continue;
-            text = text[(name.Length + 1)..].Trim().Trim('"', '\'');
-            found = text.Length > 0 ? text : null;
-        }
+    [GeneratedRegex(@"^\s*(export\s+)?(?<name>\w+)=(?<value>.*?)(\s+#.*)?$")]
+    private static partial Regex Assignment();
 
-        return found;
-    }
+    [GeneratedRegex(@"^\s*(?<number>[0-9]{1,12})\s*(?<unit>[A-Za-z]*)\s*$")]
+    private static partial Regex TimeSpanText();
 }

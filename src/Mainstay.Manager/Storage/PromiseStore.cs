@@ -1,0 +1,101 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Threading.Channels;
+using Mainstay.Manager.Core;
+using Microsoft.Extensions.Logging;
+
+namespace Mainstay.Manager.Storage;
+
+/// <summary>
+/// Keeps on the disk what each node has promised about its watchdog, and writes it off the core's loop.
+/// </summary>
+internal sealed class PromiseStore(string stateDirectory, ILogger logger)
+{
+    private const int Format = 1;
+
+    private readonly string _path = Path.Combine(stateDirectory, "promises.json");
+    private readonly Channel<StorePromises> _waiting = Channel.CreateUnbounded<StorePromises>();
+
+    /// <summary>The stored promises. The result is null if there is no file or if it is unreadable.</summary>
+    public StoredPromises? Load()
+    {
+        if (!File.Exists(_path)) return null;
+        try
+        {
+            var content = JsonSerializer.Deserialize(File.ReadAllBytes(_path), PromiseJson.Default.PromiseFile);
+            if (content?.Format == Format && content.Promises.Nodes.All(node => node is not null))
+            {
+                return content.Promises;
+            }
+
+            logger.PromisesUnreadable(_path, "this version does not know its format");
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or JsonException)
+        {
+            logger.PromisesUnreadable(_path, exception.Message);
+        }
+
+        return null;
+    }
+
+    /// <summary>Queues a write.</summary>
+    public void Enqueue(StorePromises order) => _waiting.Writer.TryWrite(order);
+
+    /// <summary>Carries out the queued writes in their order, and answers each one.</summary>
+    public async Task RunAsync(Action<PromisesStoredInput> answer, CancellationToken stopping)
+    {
+        try
+        {
+            await foreach (var order in _waiting.Reader.ReadAllAsync(stopping).ConfigureAwait(false))
+            {
+                answer(new PromisesStoredInput(order.Ticket, Write(order.Promises)));
+            }
+        }
+        finally
+        {
+            // The last order of a manager that ends must not be lost, or the next one would read older promises.
+            while (_waiting.Reader.TryRead(out var order)) _ = Write(order.Promises);
+        }
+    }
+
+    /// <summary>Replaces the file, or removes it if that fails.</summary>
+    /// <returns>Null if the disk no longer holds older promises, and otherwise the reason.</returns>
+    public string? Write(StoredPromises promises)
+    {
+        try
+        {
+            var content = new PromiseFile(Format, promises);
+            DurableFile.Write(_path, JsonSerializer.SerializeToUtf8Bytes(content, PromiseJson.Default.PromiseFile));
+            return null;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            logger.PromisesNotStored(_path, exception.Message);
+            return Remove();
+        }
+    }
+
+    private string? Remove()
+    {
+        try
+        {
+            DurableFile.Delete(_path);
+            return null;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            return exception.Message;
+        }
+    }
+}
+
+/// <summary>The content of the file of promises.</summary>
+internal sealed record PromiseFile(int Format, StoredPromises Promises);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    UseStringEnumConverter = true,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(PromiseFile))]
+internal sealed partial class PromiseJson : JsonSerializerContext;

@@ -1,0 +1,48 @@
+using System.ComponentModel;
+using System.Diagnostics;
+
+namespace Mainstay.Manager.Watchdog;
+
+/// <summary>The host that this process runs on.</summary>
+internal sealed class LinuxWatchdogHost(WatchdogFiles files) : IWatchdogHost
+{
+    private readonly WatchdogInspector _inspector = new("/");
+
+    /// <inheritdoc/>
+    public long NowMs => (long)Stopwatch.GetElapsedTime(0).TotalMilliseconds;
+
+    /// <inheritdoc/>
+    public bool HasSbd => SbdDaemon.IsRunning || SbdDaemon.IsEnabled;
+
+    /// <inheritdoc/>
+    public bool HasFeeder(WatchdogDescription device) => ManagerLock.IsHeld(files.FeederLock(device));
+
+    /// <inheritdoc/>
+    public WatchdogDescription Inspect(string device) => _inspector.Inspect(device);
+
+    /// <inheritdoc/>
+    public IWatchdogDevice Open(WatchdogDescription device) => KernelWatchdog.Open(device);
+
+    /// <inheritdoc/>
+    public void StartFeeder(string device) => Detach("--watchdog-task=feed", "--watchdog", device);
+
+    /// <inheritdoc/>
+    public void Sleep(int milliseconds) => Thread.Sleep(milliseconds);
+
+    /// <summary>Runs this program again in a session of its own, so that it outlives this process.</summary>
+    /// <exception cref="IOException">The shell cannot be started.</exception>
+    public void Detach(params string[] options)
+    {
+        const string Script = "exec </dev/null >/dev/null 2>&1; cd /; setsid \"$@\" &";
+        var program = Path.Combine(AppContext.BaseDirectory, "mainstay-manager");
+        string[] folders = ["--run-dir", files.RunDirectory, "--state-dir", files.StateDirectory];
+        try
+        {
+            using var shell = Process.Start("/bin/sh", ["-c", Script, "sh", program, .. folders, .. options]);
+        }
+        catch (Win32Exception exception)
+        {
+            throw new IOException(exception.Message, exception);
+        }
+    }
+}

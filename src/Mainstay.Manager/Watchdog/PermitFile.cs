@@ -1,0 +1,52 @@
+using Microsoft.Win32.SafeHandles;
+
+namespace Mainstay.Manager.Watchdog;
+
+/// <summary>Tells the next manager that a device counts, and tells a feeder to give the device back.</summary>
+internal sealed class PermitFile(WatchdogFiles files) : IDisposable
+{
+    private SafeFileHandle? _handle;
+
+    /// <summary>The permit that an earlier manager has left, or null.</summary>
+    public FeedingPermit? Read() => FeedingPermit.Read(files.Permit);
+
+    /// <summary>The device of that permit. Version 0.2.0 did not record it.</summary>
+    public string? ReadDevice()
+    {
+        try
+        {
+            return File.ReadAllText(files.PermitDevice) is { Length: > 0 } device ? device : null;
+        }
+        catch (FileNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Creates or replaces the permit.</summary>
+    public void Write(FeedingPermit permit, string device)
+    {
+        if (_handle is null)
+        {
+            File.WriteAllText(files.PermitDevice, device);
+            _handle = File.OpenHandle(files.Permit, FileMode.OpenOrCreate, FileAccess.Write);
+        }
+
+        permit.Write(_handle);
+    }
+
+    /// <summary>Removes the permit.</summary>
+    public void Delete()
+    {
+        Dispose();
+        File.Delete(files.Permit);
+        File.Delete(files.PermitDevice);
+    }
+
+    /// <summary>Closes the file and leaves it to the next manager.</summary>
+    public void Dispose()
+    {
+        _handle?.Dispose();
+        _handle = null;
+    }
+}

@@ -1,0 +1,32 @@
+namespace Mainstay.Manager.Watchdog;
+
+/// <summary>The files through which the manager, the feeder and the tester of a host work together.</summary>
+/// <param name="RunDirectory">The directory that is empty after a boot.</param>
+/// <param name="StateDirectory">The directory that survives a boot.</param>
+internal sealed record WatchdogFiles(string RunDirectory, string StateDirectory)
+{
+    /// <summary>
+    /// The <see cref="FeedingPermit"/>. It exists for as long as a manager is in charge of the device.
+    /// </summary>
+    public string Permit => Path.Combine(RunDirectory, "watchdog.permit");
+
+    /// <summary>Names the device that the permit is for, because the settings may change while it counts.</summary>
+    public string PermitDevice => Path.Combine(RunDirectory, "watchdog.device");
+
+    /// <summary>The feeder of a device locks this file.</summary>
+    public string FeederLock(WatchdogDescription device) => Path.Combine(RunDirectory, $"{device.Entry}-feeder.pid");
+
+    /// <summary>The tester locks this file.</summary>
+    public string TesterLock => Path.Combine(RunDirectory, "watchdog-tester.pid");
+
+    /// <summary>A process locks this file while it changes the evidence.</summary>
+    public string EvidenceLock => Path.Combine(RunDirectory, "watchdog-evidence.pid");
+
+    /// <summary>Holds the id of a test that began in this boot.</summary>
+    public string TestMarker => Path.Combine(RunDirectory, "watchdog.test");
+
+    /// <summary>
+    /// Tests and the administrator's word. They describe the host, so <c>cluster destroy</c> keeps them.
+    /// </summary>
+    public string Evidence => Path.Combine(StateDirectory, "watchdog", "evidence.json");
+}

@@ -1,0 +1,133 @@
+using Mainstay.Manager.Core;
+
+namespace Mainstay.Manager.Watchdog;
+
+/// <content>What the keeper knows about the device, and what it tells the core.</content>
+internal sealed partial class WatchdogKeeper
+{
+    private readonly EvidenceStore _evidence = new(files);
+    private View _view = View.Empty;
+    private Action<WatchdogFacts>? _report;
+    private WatchdogFacts? _published;
+    private string? _failure;
+    private long _failedSinceMs;
+    private WatchdogDescription? _rejected;
+    private string? _rejection;
+
+    private bool IsRejected => _rejected == _view.Description;
+
+    /// <summary>Tells the facts now and after each change.</summary>
+    public void Report(Action<WatchdogFacts> report)
+    {
+        lock (_gate)
+        {
+            _report = report;
+            _published = Facts();
+            report(_published with { HeldForMs = _permit?.UntilMs - host.NowMs, WasIdle = _permit?.IsIdle == true });
+        }
+    }
+
+    /// <summary>
+    /// Reads settings, sysfs and evidence again. It holds no lock meanwhile, so a slow disk delays no feeding.
+    /// </summary>
+    public void Look()
+    {
+        string? counting;
+        lock (_gate) counting = _countingDevice;
+
+        var settings = readSettings();
+        var description = host.Inspect(counting ?? settings.Device);
+        var timeoutMs = (description.FixedTimeoutSeconds ?? settings.TimeoutSeconds) * 1000;
+        var problem = settings.Problem;
+        if (description.Device != settings.Device)
+        {
+            problem ??= $"{description.Device} is no longer the configured watchdog";
+        }
+
+        var view = new View(settings, description, _evidence.Judge(description, timeoutMs, problem), host.HasSbd);
+        lock (_gate)
+        {
+            // The device that counts has changed during the look, so the next look must describe it.
+            if (_countingDevice is not null && _countingDevice != description.Device) return;
+            if (view.Description != _view.Description) _failure = null;
+            _view = view;
+            ReplaceLostFeeder();
+            Publish();
+        }
+    }
+
+    /// <summary>
+    /// A device that had a feeder in this boot still counts, so it needs a new one if that was killed.
+    /// </summary>
+    private void ReplaceLostFeeder()
+    {
+        var device = _view.Description;
+        if (_countingDevice is not null || _isCondemned || _failure is not null || device.Problem is not null) return;
+        if (!File.Exists(files.FeederLock(device)) || host.HasFeeder(device)) return;
+        _countingDevice = device.Device;
+        if (!MayFeed) BeginRelease();
+    }
+
+    private WatchdogFacts Facts()
+    {
+        var report = _view.Report;
+        var isArmed = _device is not null && !_isReleasing;
+        var timeoutMs = isArmed ? _timeoutMs : report.TimeoutMs;
+        var facts = new WatchdogFacts(WatchdogState.Available, timeoutMs)
+        {
+            LatestResetMs = timeoutMs * (report.LatestResetMs / report.TimeoutMs),
+            IsUnverified = !report.Counts,
+            Detail = report.Detail,
+        };
+        if (isArmed) return facts with { State = WatchdogState.Armed };
+        if (_view.HasSbd)
+        {
+            return facts with { State = WatchdogState.Foreign, Detail = $"{report.Device} is left to sbd" };
+        }
+
+        if (IsRejected) return facts with { State = WatchdogState.None, IsUnverified = true, Detail = _rejection };
+        if (report.Standing == WatchdogStanding.Unusable) return facts with { State = WatchdogState.None };
+        if (_failure is null) return facts;
+        return facts with { State = WatchdogState.Failed, Detail = $"{report.Device} cannot be opened: {_failure}" };
+    }
+
+    private void Publish()
+    {
+        var facts = Facts();
+        if (facts == _published) return;
+        if (facts.State == WatchdogState.Foreign && _published?.State != WatchdogState.Foreign)
+        {
+            logger.WatchdogLeftToSbd(_view.Description.Device);
+        }
+
+        _published = facts;
+        _report?.Invoke(facts);
+    }
+
+    private void Fail(string reason)
+    {
+        if (_failure is null) _failedSinceMs = host.NowMs;
+        if (reason != _failure) logger.WatchdogFails(_view.Description.Device, reason);
+        _failure = reason;
+    }
+
+    /// <summary>The open has shown that the device is of no use. It is not opened again unless it changes.</summary>
+    private void Reject(string reason)
+    {
+        logger.WatchdogFails(_view.Description.Device, reason);
+        _rejected = _view.Description;
+        _rejection = reason;
+        Forget();
+    }
+
+    /// <summary>The result of one look at the host.</summary>
+    private sealed record View(
+        WatchdogSettings Settings, WatchdogDescription Description, WatchdogReport Report, bool HasSbd)
+    {
+        public static View Empty { get; } = new(
+            new WatchdogSettings("", 1),
+            new WatchdogDescription(""),
+            new WatchdogReport("", WatchdogStanding.Unusable, "", 1000, 1000),
+            HasSbd: false);
+    }
+}

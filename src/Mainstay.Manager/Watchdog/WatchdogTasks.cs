@@ -1,0 +1,215 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+
+namespace Mainstay.Manager.Watchdog;
+
+/// <summary>What <c>mainstay-manager --watchdog-task</c> does instead of running a manager.</summary>
+internal enum WatchdogTask
+{
+    /// <summary>Prints the report.</summary>
+    Status,
+
+    /// <summary>Stores the administrator's word.</summary>
+    Trust,
+
+    /// <summary>Removes tests and the administrator's word.</summary>
+    Forget,
+
+    /// <summary>Starts a tester in the background, which resets the host.</summary>
+    Test,
+
+    /// <summary>Is that tester.</summary>
+    Starve,
+
+    /// <summary>Is the feeder of a device that cannot be stopped.</summary>
+    Feed,
+}
+
+/// <summary>
+/// Carries out a <see cref="WatchdogTask"/>. The first four print a <see cref="WatchdogReport"/> as JSON.
+/// </summary>
+internal sealed partial class WatchdogTasks
+{
+    private const int PollMs = 100;
+    private const int LockAttempts = 20;
+    private const int TesterStartMs = 60_000;
+
+    private readonly WatchdogFiles _files;
+    private readonly LinuxWatchdogHost _host;
+    private readonly WatchdogSettings _settings;
+    private readonly WatchdogDescription _description;
+    private readonly EvidenceStore _store;
+
+    private WatchdogTasks(ManagerArguments arguments)
+    {
+        _files = new WatchdogFiles(arguments.RunDirectory, arguments.StateDirectory);
+        _host = new LinuxWatchdogHost(_files);
+        _settings = WatchdogSettings.Read(arguments);
+        _description = _host.Inspect(_settings.Device);
+        _store = new EvidenceStore(_files);
+    }
+
+    /// <summary>Runs a task.</summary>
+    /// <returns>The exit code.</returns>
+    public static int Run(WatchdogTask task, ManagerArguments arguments, TextWriter output, TextWriter error)
+    {
+        try
+        {
+            var tasks = new WatchdogTasks(arguments);
+            tasks.CarryOut(task);
+            output.WriteLine(JsonSerializer.Serialize(tasks.Report(), WatchdogReportJson.Default.WatchdogReport));
+            return ExitCodes.Done;
+        }
+        catch (Exception exception)
+            when (exception is IOException or UnauthorizedAccessException or NotSupportedException)
+        {
+            error.WriteLine(exception.Message);
+            return ExitCodes.Failed;
+        }
+    }
+
+    private void CarryOut(WatchdogTask task)
+    {
+        switch (task)
+        {
+            case WatchdogTask.Status: KeepInterruption(); break;
+            case WatchdogTask.Trust: Trust(); break;
+            case WatchdogTask.Forget: Forget(); break;
+            case WatchdogTask.Test: StartTester(); break;
+            case WatchdogTask.Starve: Starve(); break;
+            default: Feed(); break;
+        }
+    }
+
+    private WatchdogReport Report()
+    {
+        var timeoutMs = (_description.FixedTimeoutSeconds ?? _settings.TimeoutSeconds) * 1000;
+        var report = _store.Judge(_description, timeoutMs, _settings.Problem);
+        if (!_host.HasSbd) return report;
+        return report with { Standing = WatchdogStanding.Sbd, Detail = $"{_description.Name} is left to sbd" };
+    }
+
+    /// <summary>
+    /// Stores that a tester was killed. After the next boot, its last note could look like a passed test.
+    /// </summary>
+    private void KeepInterruption()
+    {
+        if (Report().LastTest?.Outcome != WatchdogTestOutcome.Inconclusive || !File.Exists(_files.TestMarker)) return;
+        using var tester = ManagerLock.TryLock(_files.EvidenceLock);
+        if (tester is null || ManagerLock.IsHeld(_files.TesterLock)) return;
+        _store.Write(_store.Read(_description));
+        File.Delete(_files.TestMarker);
+    }
+
+    private void Trust()
+    {
+        RequireUsable();
+        using var changing = LockEvidence();
+        var evidence = _store.Read(_description);
+        if (_description.IsResetDisabled) throw new NotSupportedException(Report().Detail);
+        if (evidence.Verdict?.Outcome == WatchdogTestOutcome.Failed)
+        {
+            throw new NotSupportedException(
+                $"{Report().Detail}; test it again, or remove that result with 'mainstay stonith watchdog forget'");
+        }
+
+        _store.Write(evidence with { TrustedAt = DateTimeOffset.UtcNow });
+    }
+
+    private void Forget()
+    {
+        using var changing = LockEvidence();
+        _store.Forget();
+    }
+
+    private void StartTester()
+    {
+        RequireTestable();
+        LockEvidence().Dispose();
+        LockOutManager().Dispose();
+        var earlier = _store.Read(_description).LastTest?.Id;
+        _host.Detach("--watchdog-task=starve", "--watchdog", _settings.Device);
+        var limitMs = _host.NowMs + TesterStartMs;
+        while (_store.Read(_description).LastTest?.Id == earlier)
+        {
+            if (_host.NowMs > limitMs)
+            {
+                throw new IOException("the tester has not started; check that the disk is not full");
+            }
+
+            _host.Sleep(PollMs);
+        }
+    }
+
+    private void Starve()
+    {
+        RequireTestable();
+        using var changing = LockEvidence();
+        using var manager = LockOutManager();
+        using var tester = TakeLock(_files.TesterLock, "a test of the watchdog is under way");
+        using var interrupted = new CancellationTokenSource();
+        using var term = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Interrupt);
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Interrupt);
+
+        // The reset loses whatever the kernel has not yet written.
+        Sync();
+        new WatchdogTester(_host, _files, _settings)
+            .Run(Guid.NewGuid().ToString(), DateTimeOffset.UtcNow, interrupted.Token);
+
+        void Interrupt(PosixSignalContext context)
+        {
+            context.Cancel = true;
+            interrupted.Cancel();
+        }
+    }
+
+    private void Feed()
+    {
+        if (_description.Problem is { } problem) throw new NotSupportedException(problem);
+        using var only = TakeLock(_files.FeederLock(_description), "another feeder runs");
+        using var feeder = new WatchdogFeeder(_host, _files, _description);
+        while (feeder.Step()) _host.Sleep(WatchdogFeeder.StepMs);
+    }
+
+    private void RequireUsable()
+    {
+        if ((_settings.Problem ?? _description.Problem) is { } problem) throw new NotSupportedException(problem);
+    }
+
+    private void RequireTestable()
+    {
+        RequireUsable();
+        if (SbdDaemon.IsRunning)
+        {
+            throw new NotSupportedException("sbd has the watchdog open; stop the cluster on this node");
+        }
+
+        if (File.Exists(_files.Permit))
+        {
+            throw new NotSupportedException("a manager has armed the watchdog; stop the cluster on this node in order");
+        }
+    }
+
+    private FileStream LockEvidence() => TakeLock(_files.EvidenceLock, "a test of the watchdog is under way");
+
+    /// <summary>No manager can start for as long as the tester holds the manager's lock.</summary>
+    private FileStream LockOutManager() => ManagerLock.TryTake(_files.RunDirectory)
+        ?? throw new IOException("the cluster runs on this node; stop it with 'mainstay cluster stop'");
+
+    /// <summary>Tries more than once, because a process that only looks at the lock holds it for a moment.</summary>
+    private FileStream TakeLock(string path, string refusal)
+    {
+        Directory.CreateDirectory(_files.RunDirectory);
+        for (var attempt = 0; attempt < LockAttempts; attempt++)
+        {
+            if (ManagerLock.TryLock(path) is { } taken) return taken;
+            _host.Sleep(PollMs);
+        }
+
+        throw new IOException(refusal);
+    }
+
+    [LibraryImport("libc", EntryPoint = "sync")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial void Sync();
+}

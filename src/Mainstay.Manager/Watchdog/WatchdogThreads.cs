@@ -1,0 +1,49 @@
+namespace Mainstay.Manager.Watchdog;
+
+/// <summary>
+/// Runs a keeper on threads of its own, so that neither a busy thread pool nor a slow disk delays a feeding.
+/// </summary>
+internal sealed class WatchdogThreads : IDisposable
+{
+    private static readonly TimeSpan LookPeriod = TimeSpan.FromSeconds(2);
+
+    private readonly WatchdogKeeper _keeper;
+    private readonly AutoResetEvent _ordered = new(initialState: false);
+    private readonly ManualResetEventSlim _ending = new();
+    private readonly Thread _feeding;
+    private readonly Thread _looking;
+
+    public WatchdogThreads(WatchdogKeeper keeper)
+    {
+        _keeper = keeper;
+        _keeper.Ordered += Wake;
+        _feeding = new Thread(Feed) { IsBackground = true, Name = "watchdog", Priority = ThreadPriority.Highest };
+        _looking = new Thread(Look) { IsBackground = true, Name = "watchdog-look" };
+        _feeding.Start();
+        _looking.Start();
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        _keeper.Ordered -= Wake;
+        _ending.Set();
+        _ordered.Set();
+        _looking.Join();
+        _feeding.Join();
+        _ordered.Dispose();
+        _ending.Dispose();
+    }
+
+    private void Wake() => _ordered.Set();
+
+    private void Feed()
+    {
+        while (!_ending.IsSet) _ordered.WaitOne(_keeper.Step());
+    }
+
+    private void Look()
+    {
+        while (!_ending.Wait(LookPeriod)) _keeper.Look();
+    }
+}

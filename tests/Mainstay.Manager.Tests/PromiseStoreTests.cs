@@ -1,0 +1,56 @@
+using Mainstay.Manager.Core;
+using Mainstay.Manager.Storage;
+using Microsoft.Extensions.Logging;
+
+namespace Mainstay.Manager.Tests;
+
+public sealed class PromiseStoreTests : IDisposable
+{
+    private static readonly StoredPromises Promises = new(
+        [
+            new WatchdogPromise(1, "n1", 4, WatchdogStatus.Armed, 21_000, "softdog"),
+            new WatchdogPromise(2, "n2", 9, WatchdogStatus.Unavailable, 0, null),
+        ],
+        BindingMs: 21_000);
+
+    private readonly TemporaryFolder _folder = new();
+    private readonly LogKeeper _log = new();
+
+    private PromiseStore Store => new(_folder.Path, _log);
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public void The_next_manager_reads_what_was_stored()
+    {
+        Assert.Null(Store.Load());
+        Assert.Null(Store.Write(Promises));
+
+        var loaded = Store.Load();
+        Assert.Equal(Promises.Nodes, loaded?.Nodes);
+        Assert.Equal(Promises.BindingMs, loaded?.BindingMs);
+        Assert.Empty(_log.Entries);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("null")]
+    [InlineData("""{"format":1}""")]
+    [InlineData("""{"format":2,"promises":{"nodes":[],"binding_ms":0}}""")]
+    public void An_unreadable_file_counts_as_none(string content)
+    {
+        File.WriteAllText(_folder["promises.json"], content);
+        Assert.Null(Store.Load());
+        Assert.Equal(LogLevel.Warning, Assert.Single(_log.Entries).Level);
+    }
+
+    [Fact]
+    public void Older_promises_are_removed_when_newer_ones_cannot_be_written()
+    {
+        Store.Write(Promises);
+        Directory.CreateDirectory(_folder["promises.json.tmp"]);
+
+        Assert.Null(Store.Write(Promises with { BindingMs = 0 }));
+        Assert.Null(Store.Load());
+    }
+}
