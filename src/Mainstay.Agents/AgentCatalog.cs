@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using Mainstay.Agents.BuiltIn;
+using Mainstay.Agents.Fencing;
 using Mainstay.Agents.Processes;
 
 namespace Mainstay.Agents;
@@ -14,6 +15,7 @@ public sealed class AgentCatalog
 
     private readonly AgentRuntime _runtime;
     private readonly ConcurrentDictionary<string, CachedMetadata> _cache = new(StringComparer.Ordinal);
+    private volatile IReadOnlyList<string> _gluePlugins = [];
 
     internal AgentCatalog(AgentRuntime runtime) => _runtime = runtime;
 
@@ -46,7 +48,8 @@ public sealed class AgentCatalog
             AgentStandard.Service => Executables(_runtime.Options.InitDirectory)
                 .Concat(await _runtime.Systemd.ListUnitsAsync(cancellationToken)),
             AgentStandard.Stonith => _runtime.Options.FenceDirectories.SelectMany(Executables)
-                .Where(static name => name.StartsWith("fence_", StringComparison.Ordinal)).Concat(BuiltInAgents.FenceTypes),
+                .Where(static name => name.StartsWith("fence_", StringComparison.Ordinal)).Concat(BuiltInAgents.FenceTypes)
+                .Concat(await ListGluePluginsAsync(cancellationToken)),
             _ => [],
         };
         return [.. types.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
@@ -79,6 +82,17 @@ public sealed class AgentCatalog
         return metadata;
     }
 
+    /// <summary>
+    /// Whether a fence device's type is a plug-in of cluster-glue on this host. Only a name that cluster-glue lists counts,
+    /// so that a type cannot lead to another program by a path.
+    /// </summary>
+    public async Task<bool> IsGluePluginAsync(string type, CancellationToken cancellationToken)
+    {
+        if (type.StartsWith("fence_", StringComparison.Ordinal) || FindFence(type) is not null) return false;
+        if (_gluePlugins.Contains(type, StringComparer.Ordinal)) return true;
+        return (await ListGluePluginsAsync(cancellationToken)).Contains(type, StringComparer.Ordinal);
+    }
+
     internal string OcfPath(AgentId agent) => Path.Combine(OcfFolders.First(), agent.Provider, agent.Type);
 
     internal string LsbPath(string type) => type.StartsWith('/') ? type : Path.Combine(_runtime.Options.InitDirectory, type);
@@ -101,6 +115,20 @@ public sealed class AgentCatalog
 
     private static bool IsPlainName(string name) =>
         name.Length > 0 && name is not ("." or "..") && !name.Contains('/', StringComparison.Ordinal);
+
+    private async Task<IReadOnlyList<string>> ListGluePluginsAsync(CancellationToken cancellationToken)
+    {
+        if (await AskGlueAsync(["-L"], cancellationToken) is not { } listing) return [];
+        var plugins = listing.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        _gluePlugins = plugins;
+        return plugins;
+    }
+
+    private async Task<string?> AskGlueAsync(string[] arguments, CancellationToken cancellationToken)
+    {
+        if (FindFence(GluePlugin.Program) is not { } program) return null;
+        return await RunAsync(program, arguments, _runtime.Environment.ForFencing, null, cancellationToken);
+    }
 
     private IEnumerable<string> ListOcf(string provider)
     {
@@ -148,6 +176,9 @@ public sealed class AgentCatalog
                 break;
             case AgentStandard.Stonith when FindFence(agent.Type) is { } path:
                 xml = await RunAsync(path, [], _runtime.Environment.ForFencing, "action=metadata\n", cancellationToken);
+                break;
+            case AgentStandard.Stonith when await IsGluePluginAsync(agent.Type, cancellationToken):
+                xml = await AskGlueAsync(["-t", agent.Type, "-m"], cancellationToken);
                 break;
             case AgentStandard.Lsb or AgentStandard.Service when FindLsb(agent.Type) is { } path:
                 xml = LsbMetadata.Build(agent.Type, await File.ReadAllTextAsync(path, cancellationToken));

@@ -43,26 +43,28 @@ internal sealed class FenceAgentRunner(AgentRuntime runtime)
             return await RunBuiltInAsync(builtIn, action, lines, timeout, limit.Token, cancellationToken);
         }
 
-        if (runtime.Catalog.FindFence(agent) is not { } path)
+        var isPlugin = await runtime.Catalog.IsGluePluginAsync(agent, cancellationToken);
+        if (runtime.Catalog.FindFence(isPlugin ? GluePlugin.Program : agent) is not { } path) return NotInstalled(agent);
+        if ((isPlugin ? PluginProcess(path, agent, lines) : AgentProcess(path, lines)) is not { } process)
         {
             return new FenceResult
             {
-                Status = ExecutionStatus.NotInstalled,
+                Status = ExecutionStatus.NotSupported,
                 ExitStatus = 1,
-                Reason = $"{agent} is not installed: not found in {string.Join(", ", runtime.Options.FenceDirectories)}",
+                Reason = $"{agent} is a plug-in of cluster-glue, and those have no action {lines[^1].Value}",
             };
         }
 
-        var child = runtime.Processes.Start(new ProcessSpec
-        {
-            Path = path,
-            Environment = runtime.Environment.ForFencing,
-            StandardInput = Encoding.UTF8.GetBytes(string.Concat(lines.Select(static l => $"{l.Key}={l.Value}\n"))),
-            OutputLimit = runtime.Options.OutputLimit,
-        });
+        var child = runtime.Processes.Start(process);
         await using var killer = limit.Token.Register(() => child.Signal(NativeMethods.SIGKILL, isAgentOnly: false));
         var exit = await child.Exited;
-        if (exit.ExitStatus is { } status) return Judge(action, status, exit.StandardOutput, exit.StandardError);
+        if (exit.ExitStatus is { } status)
+        {
+            return isPlugin
+                ? GluePlugin.Judge(agent, status, exit.StandardOutput, exit.StandardError)
+                : Judge(action, status, exit.StandardOutput, exit.StandardError);
+        }
+
         if (exit.SpawnError != 0)
         {
             return new FenceResult
@@ -81,6 +83,37 @@ internal sealed class FenceAgentRunner(AgentRuntime runtime)
                 ExitStatus = 1,
                 Reason = ExitReason.Interrupted("Fence agent", exit.Signal),
             };
+    }
+
+    private ProcessSpec AgentProcess(string path, IReadOnlyList<KeyValuePair<string, string>> lines) => new()
+    {
+        Path = path,
+        Environment = runtime.Environment.ForFencing,
+        StandardInput = Encoding.UTF8.GetBytes(string.Concat(lines.Select(static l => $"{l.Key}={l.Value}\n"))),
+        OutputLimit = runtime.Options.OutputLimit,
+    };
+
+    private ProcessSpec? PluginProcess(string path, string plugin, IReadOnlyList<KeyValuePair<string, string>> lines)
+    {
+        if (GluePlugin.Arguments(plugin, lines) is not { } arguments) return null;
+        return new ProcessSpec
+        {
+            Path = path,
+            Arguments = arguments,
+            Environment = GluePlugin.Environment(runtime.Environment.ForFencing, lines),
+            OutputLimit = runtime.Options.OutputLimit,
+        };
+    }
+
+    private FenceResult NotInstalled(string agent)
+    {
+        var reason = $"{agent} is not installed: not found in {string.Join(", ", runtime.Options.FenceDirectories)}";
+        if (!agent.StartsWith("fence_", StringComparison.Ordinal))
+        {
+            reason += ", nor among the plug-ins of the package cluster-glue ('stonith -L')";
+        }
+
+        return new FenceResult { Status = ExecutionStatus.NotInstalled, ExitStatus = 1, Reason = reason };
     }
 
     private static async Task<FenceResult> RunBuiltInAsync(

@@ -188,9 +188,12 @@ public sealed class LocalFencer
         return device.CommandFor("off");
     }
 
-    private Task<AgentMetadata?> MetadataAsync(FenceDevice device, CancellationToken cancellationToken) =>
-        _runtime.Catalog.GetMetadataAsync(
-        new AgentId(AgentStandard.Stonith, string.Empty, device.Agent), refresh: false, cancellationToken);
+    private async Task<AgentMetadata?> MetadataAsync(FenceDevice device, CancellationToken cancellationToken)
+    {
+        if (await _runtime.Catalog.IsGluePluginAsync(device.Agent, cancellationToken)) return GluePlugin.Abilities;
+        var agent = new AgentId(AgentStandard.Stonith, string.Empty, device.Agent);
+        return await _runtime.Catalog.GetMetadataAsync(agent, refresh: false, cancellationToken);
+    }
 
     private async Task DelayAsync(FenceDevice device, DeviceCall request, CancellationToken cancellationToken)
     {
@@ -298,7 +301,8 @@ public sealed class LocalFencer
         var targets = await ListTargetsAsync(entry, timeoutMs).WaitAsync(cancellationToken);
         if (targets is not null) return IsIn(targets, device, target);
 
-        if (device.ConfiguredCheck is not null) return false;
+        // A plug-in's status succeeds for any node, and external/ipmi would then reset its own host in the target's place.
+        if (device.ConfiguredCheck is not null || metadata?.Supports("status") == false) return false;
         entry.HasListFailed = true;
         return await HasStatusAsync(device, target, timeoutMs, cancellationToken);
     }

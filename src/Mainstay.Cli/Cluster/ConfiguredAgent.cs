@@ -24,6 +24,13 @@ internal static class ConfiguredAgent
     public static HashSet<string> KnownNames(AgentId agent, AgentMetadata metadata) => metadata.Parameters.Select(p => p.Name)
         .Concat(agent.Standard == AgentStandard.Stonith ? FencerOptions : ["trace_ra", "trace_file"]).ToHashSet(StringComparer.Ordinal);
 
+    /// <summary>
+    /// Whether the name could lead to any program. The slash of <c>stonith:external/ipmi</c> cannot: such a fence agent is
+    /// run only if cluster-glue lists it.
+    /// </summary>
+    public static bool IsPath(AgentId agent) => agent.Standard != AgentStandard.Stonith
+        && ($"{agent.Provider}{agent.Type}".Contains('/', StringComparison.Ordinal) || agent.Provider == "..");
+
     /// <summary>The agent of a primitive, through its template where it has one.</summary>
     public static AgentId? AgentOf(XElement primitive)
     {

@@ -30,7 +30,7 @@ internal static class HostVerification
             if (users.Key is not { Standard: AgentStandard.Ocf or AgentStandard.Stonith } agent) continue;
 
             // Checking a file must not run a program of that file's choice.
-            if ($"{agent.Provider}{agent.Type}".Contains('/', StringComparison.Ordinal) || agent.Provider == "..") continue;
+            if (ConfiguredAgent.IsPath(agent)) continue;
             if ((catalog ??= InstalledAgents.Open(context)).Describe(agent) is not { } metadata) continue;
             var known = ConfiguredAgent.KnownNames(agent, metadata);
             foreach (var pair in users.Elements("instance_attributes").Elements("nvpair"))

@@ -34,7 +34,7 @@ internal sealed class KnownAgents(IAgentCatalog catalog)
     /// <summary>What an agent says of itself; null where this host has none. A loaded file must not run a program of its choice.</summary>
     public AgentMetadata? Describe(AgentId agent)
     {
-        if (agent.Standard == AgentStandard.Unknown || $"{agent.Provider}{agent.Type}".Contains('/') || agent.Provider == "..") return null;
+        if (agent.Standard == AgentStandard.Unknown || ConfiguredAgent.IsPath(agent)) return null;
         return _described.TryGetValue(agent, out var known) ? known : _described[agent] = catalog.Describe(agent);
     }
 

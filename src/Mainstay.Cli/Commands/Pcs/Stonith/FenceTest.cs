@@ -55,6 +55,12 @@ internal static class FenceTest
             }
 
             covered++;
+            if (await runtime.Catalog.IsGluePluginAsync(agent.Type, cancellation))
+            {
+                session.Out.WriteLine($"{node}: power is unknown, because a plug-in of cluster-glue cannot tell it");
+                continue;
+            }
+
             var status = await fencer.RunAsync(call with { Action = "status", Target = node }, cancellation);
             if (status.IsSuccess || (status.ExitStatus == PoweredOff && !IsOnline(session, node)))
             {
