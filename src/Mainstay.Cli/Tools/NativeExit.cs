@@ -10,6 +10,7 @@ internal static class NativeExit
     public const int Usage = 64;
     public const int Data = 65;
     public const int NoInput = 66;
+    public const int CannotCreate = 73;
     public const int Io = 74;
     public const int Configuration = 78;
     public const int Disconnected = 102;

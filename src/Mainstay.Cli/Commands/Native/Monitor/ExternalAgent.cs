@@ -15,40 +15,24 @@ namespace Mainstay.Cli.Commands.Native.Monitor;
 /// </summary>
 internal sealed class ExternalAgent
 {
-    /// <summary>Set for the process that goes on in the background.</summary>
-    private const string BackgroundVariable = "MAINSTAY_CRM_MON_BACKGROUND";
-
     private readonly ToolContext _context;
     private readonly string _program;
     private readonly string _recipient;
     private readonly bool _watchesFencing;
     private HashSet<string>? _known;
 
-    private ExternalAgent(ToolContext context, GivenOptions options)
+    /// <summary>Reads the options.</summary>
+    /// <exception cref="CommandFailure">The program does not exist.</exception>
+    public ExternalAgent(ToolContext context, GivenOptions options)
     {
         _context = context;
         _program = options["external-agent"] ?? "";
         _recipient = options["external-recipient"] ?? "";
         _watchesFencing = options.Has("watch-fencing");
-    }
-
-    /// <summary>Runs until interrupted, or with <c>--daemonize</c> goes on in the background.</summary>
-    public static int Run(ToolContext context, IReadOnlyList<string> args, GivenOptions options, TimeSpan interval)
-    {
-        if (!File.Exists(options["external-agent"]))
+        if (!File.Exists(_program))
         {
-            throw new CommandFailure($"there is no program '{options["external-agent"]}' to run (--external-agent)", NativeExit.NoInput);
+            throw new CommandFailure($"there is no program '{_program}' to run (--external-agent)", NativeExit.NoInput);
         }
-
-        if (options.Has("daemonize") && context.Environment(BackgroundVariable) is null) return GoOnInBackground(args);
-        if (options["pid-file"] is { } file)
-        {
-            File.WriteAllText(file, string.Create(CultureInfo.InvariantCulture, $"{Environment.ProcessId}\n"));
-        }
-
-        new ExternalAgent(context, options).FollowAsync(interval).GetAwaiter().GetResult();
-        if (options["pid-file"] is { } written) File.Delete(written);
-        return NativeExit.Ok;
     }
 
     /// <summary>The variables of everything that has happened since the last call; nothing at the first one.</summary>
@@ -83,18 +67,8 @@ internal sealed class ExternalAgent
     private static int Number(XElement element, string attribute) =>
         int.TryParse(element.Text(attribute), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : -1;
 
-    private static int GoOnInBackground(IReadOnlyList<string> args)
-    {
-        var start = new ProcessStartInfo(
-            "/bin/sh",
-            ["-c", "setsid \"$0\" \"$@\" </dev/null >/dev/null 2>&1 &", Environment.ProcessPath ?? "mainstay", "crm_mon", .. args]);
-        start.Environment[BackgroundVariable] = "1";
-        using var shell = Process.Start(start);
-        shell?.WaitForExit();
-        return shell?.ExitCode ?? NativeExit.Error;
-    }
-
-    private async Task FollowAsync(TimeSpan interval)
+    /// <summary>Runs until it is interrupted.</summary>
+    public async Task FollowAsync(TimeSpan interval)
     {
         using var news = new SemaphoreSlim(1);
         var listening = ListenAsync(news, interval);

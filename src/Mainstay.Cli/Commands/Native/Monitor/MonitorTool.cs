@@ -14,8 +14,8 @@ internal sealed class MonitorTool : ClusterTool
         new('1', "one-shot", null, "Print the status once"),
         new('X', "as-xml", null, "Old form of --output-as=xml"),
         new('i', "interval", "TIME", "Time between updates (5s)"),
-        new('d', "daemonize", null, "Print again and again without a terminal"),
-        new('p', "pid-file", "FILE", ""),
+        new('d', "daemonize", null, "Go on in the background, with --output-to or --external-agent"),
+        new('p', "pid-file", "FILE", "Write the id of the background process to this file"),
         new('E', "external-agent", "FILE", "Run a program for each operation of a resource"),
         new('e', "external-recipient", "RCPT", "Recipient for that program"),
         new('W', "watch-fencing", null, "Run it for fencing, too"),
@@ -61,8 +61,21 @@ internal sealed class MonitorTool : ClusterTool
         if (options.Rest.Count > 0) return output.Usage($"unexpected argument '{options.Rest[0]}'");
         var args = output.Arguments;
         var format = options.Has("as-xml") && !output.IsXml ? "old-xml" : options["output-as"] ?? "console";
-        if (options.Has("external-agent")) return ExternalAgent.Run(context, args, options, Interval(options["interval"]));
         var wanted = MonitorArguments.Read(options, isXml: format is "xml" or "old-xml");
+        var agent = options.Has("external-agent") ? new ExternalAgent(context, options) : null;
+        var keepsFile = options.Has("daemonize") && options["output-to"] is not (null or "-");
+        if (agent is not null || keepsFile)
+        {
+            var interval = Interval(options["interval"]);
+            return MonitorDaemon.Run(context, args, options, () =>
+            {
+                var following = agent is null ? Task.CompletedTask : Task.Run(() => agent.FollowAsync(interval));
+                var code = keepsFile ? PrintRepeatedly(context, args, options, format, wanted) : NativeExit.Ok;
+                if (code == NativeExit.Ok) following.GetAwaiter().GetResult();
+                return code;
+            });
+        }
+
         var isLive = format == "console" && !options.Has("one-shot") && !options.Has("xml-file") && context.Terminal.IsInteractive;
         var isForPeople = format is "console" or "text" && options["output-to"] is null or "-";
         if (isForPeople && (options.Has("daemonize") || isLive))
@@ -80,10 +93,16 @@ internal sealed class MonitorTool : ClusterTool
             throw new CommandFailure($"Connection to cluster failed: {failure.Messages[0]}", failure.ExitCode);
         }
 
+        return PrintRepeatedly(context, args, options, format, wanted);
+    }
+
+    private static int PrintRepeatedly(
+        ToolContext context, IReadOnlyList<string> args, GivenOptions options, string format, MonitorOptions wanted)
+    {
         do
         {
             // Who reads the file must not take the last good status for the present one.
-            output = NativeOutput.Create(context, "crm_mon", args, options);
+            var output = NativeOutput.Create(context, "crm_mon", args, options);
             try
             {
                 if (Print(context, options, format, wanted, output) is not 0 and var code) return code;
