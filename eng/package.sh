@@ -26,7 +26,7 @@ while read -r tool; do
     ln -s ../lib/mainstay/mainstay "$root/usr/sbin/$tool"
     # The package corosync-qnetd may stay beside this one, and has those pages.
     [[ $tool = corosync-qnetd-* ]] || ln -s mainstay.8.gz "$man/$tool.8.gz"
-done < <(cat src/Mainstay.Cli/native-tools.txt; echo pacemakerd)
+done < <(cat src/Mainstay.Cli/native-tools.txt; echo pacemakerd; echo corosync)
 install -D -m 644 -t "$root/lib/systemd/system" packaging/systemd/*.service
 # Automation knows the services by these names.
 for pair in corosync:ring pacemaker:manager pcsd:node corosync-qdevice:qdevice; do

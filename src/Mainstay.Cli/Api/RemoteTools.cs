@@ -11,7 +11,8 @@ namespace Mainstay.Cli.Api;
 /// </summary>
 internal static class RemoteTools
 {
-    private static readonly string[] s_withoutCluster = ["agent", "completion", "crm_diff", "demo", "iso8601", "ring-sim", "sim"];
+    private static readonly string[] s_withoutCluster =
+        ["agent", "completion", "crm_diff", "crm_error", "demo", "iso8601", "ring-sim", "sim"];
 
     /// <summary>Runs a command line where it belongs.</summary>
     /// <param name="context">The caller.</param>

@@ -16,6 +16,9 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
     /// <summary>The version of Pacemaker that the package stands in for.</summary>
     public const string PacemakerVersion = "3.0.2";
 
+    /// <summary>The version of Corosync that the ring stands in for.</summary>
+    public const string CorosyncVersion = "3.1.7";
+
     /// <summary>
     /// What the agent serves, in pcsd's words. Those of its task API are left out: automation then uses the command line.
     /// </summary>
@@ -82,7 +85,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
     {
         (string Name, HostService Service, string? Version)[] all =
         [
-            ("pacemaker", host.Manager, PacemakerVersion), ("corosync", host.Ring, "3.1.7"), ("pcsd", host.Agent, PcsVersion),
+            ("pacemaker", host.Manager, PacemakerVersion), ("corosync", host.Ring, CorosyncVersion), ("pcsd", host.Agent, PcsVersion),
             ("sbd", host.Sbd, null),
             ("qdevice", host.Qdevice, null), ("pacemaker_remote", new(host.Paths, "pacemaker_remote"), null),
             ("booth", new(host.Paths, "booth@booth"), null),

@@ -1,0 +1,92 @@
+using System.Globalization;
+using Mainstay.Cli.Cluster;
+using Mainstay.Hosts;
+
+namespace Mainstay.Cli.Commands.Native;
+
+/// <summary><c>crm_report</c>: the archive of <c>mainstay report</c>, with the options of Pacemaker's tool.</summary>
+internal sealed class CrmReportTool(Toolbox toolbox) : ClusterTool
+{
+    private const string Extension = ".tar.bz2";
+
+    /// <inheritdoc/>
+    protected override string Name => "crm_report";
+
+    /// <inheritdoc/>
+    protected override string Summary => "Collect configurations, logs and status into one archive: crm_report --from TIME [DEST]";
+
+    /// <inheritdoc/>
+    protected override IReadOnlyList<Option> Options { get; } =
+    [
+        new('f', "from", "TIME", "A time before the problem began, such as '2026-03-01 13:05:00' (required)"),
+        new('t', "to", "TIME", "A time after the problem ended (default: now)"),
+        new('n', "nodes", "NODES", "Only these nodes; may be repeated"),
+        new('S', "single-node", null, "Only this node"),
+        new('d', "as-directory", null, "Write a directory instead of an archive"),
+        new('\0', "dest", "DEST", "The name of the result (default: pcmk-DATE in the home directory)"),
+        new('v', "version"),
+
+        // These say how to find the stack and its logs, which Mainstay knows.
+        new('M', ""),
+        new('C', "corosync"),
+        new('c', "cluster", "TYPE"),
+        new('D', "max-depth", "DEPTH"),
+        new('\0', "sos-mode"),
+
+        // The node agents bring the other nodes' parts, so that no remote shell is needed.
+        new('u', "user", "USER"),
+        new('e', "rsh", "COMMAND"),
+    ];
+
+    /// <inheritdoc/>
+    protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
+    {
+        if (!options.Has("from")) return output.Usage("say when the problem began, such as --from '2026-03-01 13:05:00'");
+        if (options.Rest.Count > 1) return output.Usage($"unexpected argument '{options.Rest[1]}'; put quotes around a time");
+        var name = options["dest"] ?? options.Rest.FirstOrDefault() ?? DefaultName(context);
+        var isFolder = options.Has("as-directory");
+        var result = Path.GetFullPath(isFolder ? name : name + Extension);
+        if (Path.Exists(result)) throw new CommandFailure($"{result} exists already: remove it, or give another name");
+
+        var code = isFolder ? CollectIntoFolder(context, options, result) : Collect(context, options, result);
+        if (code != NativeExit.Ok) return code;
+        output.Line($"Collected results are available in {result}");
+        output.Line("Keys and values that are named like secrets are left out. Read the logs before you pass them on.");
+        return output.Finish(NativeExit.Ok);
+    }
+
+    private static string DefaultName(ToolContext context) => Path.Combine(
+        context.Environment("HOME") ?? ".", string.Create(CultureInfo.InvariantCulture, $"pcmk-{context.Now:ddd-dd-MMM-yyyy}"));
+
+    private int Collect(ToolContext context, GivenOptions options, string archive)
+    {
+        List<string> words = ["--quiet", $"--from={options["from"]}"];
+        if (options["to"] is { } end) words.Add($"--to={end}");
+        if (options.Has("single-node")) words.Add("--local");
+        words.AddRange(["--", "report", archive]);
+        words.AddRange(options.All("nodes").SelectMany(names => names.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+        return toolbox.Run(context.WithName("mainstay"), words);
+    }
+
+    private int CollectIntoFolder(ToolContext context, GivenOptions options, string folder)
+    {
+        using var scratch = new ScratchFolder();
+        var archive = Path.Combine(scratch.Path, "report.tar.gz");
+        var code = Collect(context, options, archive);
+        if (code != NativeExit.Ok) return code;
+        try
+        {
+            foreach (var (path, content) in ReportArchive.Unpack(File.ReadAllBytes(archive), archive))
+            {
+                // The folder takes the place of the archive's top directory.
+                HostFile.Write(Path.Combine(folder, path.Split('/', 2)[^1]), content);
+            }
+        }
+        catch (HostException error)
+        {
+            throw new CommandFailure(error.Message, NativeExit.CannotCreate);
+        }
+
+        return NativeExit.Ok;
+    }
+}
