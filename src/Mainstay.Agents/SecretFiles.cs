@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Security.Cryptography;
 using System.Text;
+using Mainstay.Cib;
+using Mainstay.Manager.Storage;
 
 namespace Mainstay.Agents;
 
@@ -31,11 +32,14 @@ public sealed class SecretFiles(string directory)
         && !name.EndsWith(TemporarySuffix, StringComparison.Ordinal);
 
     /// <summary>The hash that is kept beside a value.</summary>
-    [SuppressMessage("Security", "CA5351", Justification = "The signature file's format is fixed; it detects unequal copies, not attacks.")]
     public static string Hash(string value)
     {
         ArgumentNullException.ThrowIfNull(value);
-        return Convert.ToHexStringLower(MD5.HashData(Encoding.UTF8.GetBytes(value.TrimEnd())));
+
+        // OpenSSL has no MD5 in FIPS mode. The hash only detects unequal copies, and the file's format is fixed.
+        Span<byte> digest = stackalloc byte[Md5.Size];
+        Md5.Hash(Encoding.UTF8.GetBytes(value.TrimEnd()), digest);
+        return Convert.ToHexStringLower(digest);
     }
 
     /// <summary>A secret as it is on the disk; null: there is none.</summary>
@@ -82,17 +86,14 @@ public sealed class SecretFiles(string directory)
         ArgumentNullException.ThrowIfNull(value);
         if (!IsName(resource) || !IsName(parameter)) throw new IOException($"'{resource}/{parameter}' cannot name a file");
         var folder = Path.Combine(directory, resource);
-        if (!Directory.Exists(directory))
-        {
-            // Only this folder is nobody else's: others use what is above it.
-            if (Path.GetDirectoryName(directory) is { Length: > 0 } parent) Directory.CreateDirectory(parent);
-            Directory.CreateDirectory(directory, OwnerFolder);
-        }
 
-        Directory.CreateDirectory(folder, OwnerFolder);
+        // Only these two folders are nobody else's: others use what is above them.
+        DurableFile.CreateDirectory(directory, OwnerFolder);
+        DurableFile.CreateDirectory(folder, OwnerFolder);
         var path = Path.Combine(folder, parameter);
         Replace(path, value.TrimEnd(), time);
         Replace(path + SignatureSuffix, Hash(value), time);
+        DurableFile.FlushDirectory(folder);
     }
 
     /// <summary>Deletes a secret, and its resource's folder with the last one.</summary>
@@ -104,6 +105,7 @@ public sealed class SecretFiles(string directory)
         if (!IsName(resource) || !IsName(parameter) || !Directory.Exists(folder)) return;
         File.Delete(Path.Combine(folder, parameter));
         File.Delete(Path.Combine(folder, parameter + SignatureSuffix));
+        DurableFile.FlushDirectory(folder);
         if (!Directory.EnumerateFileSystemEntries(folder).Any()) Directory.Delete(folder);
     }
 

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Mainstay.Manager.Storage;
 
 namespace Mainstay.Hosts;
 
@@ -34,32 +35,47 @@ public static class HostFile
     {
         var target = Path.GetFullPath(path);
         if (File.Exists(target)) target = File.ResolveLinkTarget(target, returnFinalTarget: true)?.FullName ?? target;
-        Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+        DurableFile.CreateDirectory(Path.GetDirectoryName(target)!);
         try
         {
-            Manager.Storage.DurableFile.Write(target, content);
+            DurableFile.Write(target, content, mode);
         }
         finally
         {
             File.Delete(target + ".tmp");
         }
 
-        File.SetUnixFileMode(target, mode);
         return true;
     });
 
     /// <inheritdoc cref="Write(string, byte[], UnixFileMode)"/>
     public static void Write(string path, string text, UnixFileMode mode = Private) => Write(path, Encoding.UTF8.GetBytes(text), mode);
 
-    /// <summary>Removes a file or a folder.</summary>
+    /// <summary>Removes a file or a folder, so that a power cut does not bring it back.</summary>
     /// <returns>Whether it was there.</returns>
     public static bool Delete(string path) => Guarded("remove", path, () =>
     {
         if (!Path.Exists(path)) return false;
         if (Directory.Exists(path)) Directory.Delete(path, recursive: true);
         else File.Delete(path);
+        FlushName(path);
         return true;
     });
+
+    /// <summary>Moves a file or a folder. A file takes the place of one that is there.</summary>
+    public static void Move(string path, string destination) => Guarded("move", path, () =>
+    {
+        if (Directory.Exists(path)) Directory.Move(path, destination);
+        else File.Move(path, destination, overwrite: true);
+        FlushName(destination);
+        FlushName(path);
+        return true;
+    });
+
+    /// <summary>Puts on disk that a name was made, replaced or removed.</summary>
+    /// <exception cref="IOException">It may not be on disk.</exception>
+    public static void FlushName(string path) =>
+        DurableFile.FlushDirectory(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)))!);
 
     /// <summary>Changes a JSON file that the tool and the agent may both be at.</summary>
     public static void Change<T>(string path, T empty, Action<T> change)
@@ -83,7 +99,7 @@ public static class HostFile
     /// <summary>The lock that belongs to a file; null where somebody has it. It ends with its process.</summary>
     public static IDisposable? TryLock(string path) => Guarded("lock", path, () =>
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        DurableFile.CreateDirectory(Path.GetDirectoryName(path)!);
         try
         {
             var options = new FileStreamOptions

@@ -97,11 +97,12 @@ public sealed class LocalHost(HostPaths paths)
     public void SetAside()
     {
         var kept = Path.Combine(paths.StateDir, $"earlier-{DateTimeOffset.Now:yyyyMMdd-HHmmss.fff}");
-        Directory.Move(paths.CibDir, kept);
+        HostFile.Move(paths.CibDir, kept);
         HostFile.Delete(paths.Promises);
         foreach (var file in new[] { paths.CorosyncConf, paths.RingKey }.Where(File.Exists))
         {
-            File.Copy(file, Path.Combine(kept, Path.GetFileName(file)));
+            HostFile.Write(Path.Combine(kept, Path.GetFileName(file)), HostFile.Read(file)!,
+                File.GetUnixFileMode(file));
         }
     }
 

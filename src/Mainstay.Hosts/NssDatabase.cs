@@ -114,7 +114,7 @@ public sealed record NssDatabase(string Folder, string Nickname)
             // It names the folder, and is made again where it is missing.
             HostFile.Delete(made.In("pkcs11.txt"));
             HostFile.Delete(Folder);
-            Directory.Move(made.Folder, Folder);
+            HostFile.Move(made.Folder, Folder);
         }
         finally
         {

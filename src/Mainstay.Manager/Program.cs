@@ -34,7 +34,7 @@ var logger = factory.CreateLogger("mainstay-manager");
 try
 {
     Directory.CreateDirectory(arguments.RunDirectory);
-    Directory.CreateDirectory(arguments.StateDirectory);
+    DurableFile.CreateDirectory(arguments.StateDirectory);
 }
 catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
 {

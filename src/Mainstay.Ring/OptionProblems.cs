@@ -1,6 +1,7 @@
+using System.Security.Cryptography;
+using Mainstay.Knet;
 using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Configuration;
-using Mainstay.Totem;
 
 namespace Mainstay.Ring;
 
@@ -15,15 +16,37 @@ internal static class OptionProblems
     public static RingNodeOptions? TryCreate(
         RingConfiguration configuration, ulong storedSequence, uint storedVotes, out IReadOnlyList<ConfigurationProblem> problems)
     {
+        if (configuration.Knet?.Settings.Crypto.Hash == CryptoHash.Md5 && !HasMd5())
+        {
+            const string Lack =
+                "is md5, which this host's OpenSSL does not offer (FIPS mode?): use sha256 on all nodes";
+            problems = [Locate(configuration, "totem.crypto_hash", Lack)];
+            return null;
+        }
+
         var options = RingNodeOptions.FromConfiguration(configuration, storedSequence, storedVotes, out var refused);
-        problems = [.. refused.Select(problem => Locate(configuration, problem))];
+        problems = [.. refused.Select(problem => Locate(configuration, problem.Option, problem.Message))];
         return options;
     }
 
-    private static ConfigurationProblem Locate(RingConfiguration configuration, TotemProblem problem) => new(
+    // Here the hash protects the ring, so an implementation of our own would go round the host's policy.
+    private static bool HasMd5()
+    {
+        try
+        {
+            using var probe = IncrementalHash.CreateHMAC(HashAlgorithmName.MD5, new byte[32]);
+            return probe.GetHashAndReset().Length > 0;
+        }
+        catch (CryptographicException)
+        {
+            return false;
+        }
+    }
+
+    private static ConfigurationProblem Locate(RingConfiguration configuration, string option, string message) => new(
         ProblemSeverity.Error,
         configuration.File,
-        configuration.Keys.TryGetValue(problem.Option, out var given) ? given.Line : 0,
-        $"{problem.Option} {problem.Message}",
+        configuration.Keys.TryGetValue(option, out var given) ? given.Line : 0,
+        $"{option} {message}",
         ConfigurationProblem.FileExitStatus);
 }

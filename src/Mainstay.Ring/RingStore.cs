@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Mainstay.Manager.Storage;
 using Microsoft.Win32.SafeHandles;
 
 namespace Mainstay.Ring;
@@ -40,7 +41,8 @@ internal sealed class RingStore : IDisposable
     /// <exception cref="UnauthorizedAccessException">Likewise.</exception>
     public static RingStore Open(string directory, uint nodeId)
     {
-        Directory.CreateDirectory(directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        DurableFile.CreateDirectory(directory,
+            UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         var path = Path.Combine(directory, $"ringid_{nodeId}");
         var isNew = !File.Exists(path);
         var file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.ReadWrite);
@@ -58,6 +60,7 @@ internal sealed class RingStore : IDisposable
         try
         {
             store.WriteSequence(store.Sequence);
+            if (isNew) DurableFile.FlushDirectory(directory);
         }
         catch (IOException)
         {
@@ -85,8 +88,10 @@ internal sealed class RingStore : IDisposable
     {
         Span<byte> buffer = stackalloc byte[VotesSize];
         BinaryPrimitives.WriteUInt32LittleEndian(buffer, votes);
+        var isNew = !File.Exists(_votesPath);
         using var file = File.OpenHandle(_votesPath, FileMode.OpenOrCreate, FileAccess.ReadWrite);
         Write(file, buffer, $"expected votes cannot be stored in {_votesPath}");
+        if (isNew) DurableFile.FlushDirectory(Path.GetDirectoryName(Path.GetFullPath(_votesPath))!);
     }
 
     public void Dispose() => _sequenceFile.Dispose();

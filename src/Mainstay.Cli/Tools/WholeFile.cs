@@ -1,4 +1,5 @@
 using System.Text;
+using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Tools;
 
@@ -18,6 +19,7 @@ internal static class WholeFile
             stream.Write(Encoding.UTF8.GetBytes(text));
             stream.Flush(flushToDisk: true);
             File.Move(temporary, target, overwrite: true);
+            HostFile.FlushName(target);
         }
         finally
         {

@@ -4,7 +4,7 @@ using Mainstay.Client;
 
 namespace Mainstay.Hosts.Trust;
 
-/// <summary>Who has asked this host's API for which change, and how it ended: a line of JSON each.</summary>
+/// <summary>Who has asked this host's agent for which change, and how it ended: a line of JSON each.</summary>
 public sealed class AuditLog(HostPaths paths, TimeProvider clock)
 {
     /// <summary>The call by which a member reads another's entries.</summary>
@@ -25,9 +25,9 @@ public sealed class AuditLog(HostPaths paths, TimeProvider clock)
         try
         {
             using var held = HostFile.Lock(_file);
-            if (new FileInfo(_file) is { Exists: true, Length: > SizeMax }) File.Move(_file, _file + ".1", overwrite: true);
+            if (new FileInfo(_file) is { Exists: true, Length: > SizeMax }) HostFile.Move(_file, _file + ".1");
             if (!File.Exists(_file)) HostFile.Write(_file, "");
-            File.AppendAllText(_file, ContractJson.Write(entry) + "\n", new UTF8Encoding(encoderShouldEmitUTF8Identifier: false));
+            Append(ContractJson.Write(entry));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -51,6 +51,20 @@ public sealed class AuditLog(HostPaths paths, TimeProvider clock)
             ? ContractJson.Read<IReadOnlyList<AuditEntry>>(one.Answer?.ToJsonString() ?? "[]")
             : [new AuditEntry(clock.GetUtcNow().ToUnixTimeMilliseconds(), one.Node, "", "", one.Failure, ApiCodes.Unreachable)]);
         return [.. Writes().Concat(others).Concat(Own()).Reverse().OrderByDescending(entry => entry.Time).Take(ShownMax)];
+    }
+
+    private void Append(string line)
+    {
+        using var file = File.OpenHandle(_file, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
+        var length = RandomAccess.GetLength(file);
+
+        // A full disk or a power cut may have left half a line, which must not spoil this one.
+        Span<byte> last = [(byte)'\n'];
+        if (length > 0) RandomAccess.Read(file, last, length - 1);
+        RandomAccess.Write(file, Encoding.UTF8.GetBytes(last[0] == '\n' ? $"{line}\n" : $"\n{line}\n"), length);
+
+        // A node that is fenced gets no time to write its cache.
+        RandomAccess.FlushToDisk(file);
     }
 
     private IEnumerable<AuditEntry> Writes()

@@ -26,7 +26,7 @@ internal sealed class ConfigurationStore
     {
         _directory = Path.Combine(stateDirectory, "cib");
         _logger = logger;
-        Directory.CreateDirectory(_directory);
+        DurableFile.CreateDirectory(_directory);
         File.SetUnixFileMode(_directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 

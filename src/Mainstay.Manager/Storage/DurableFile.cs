@@ -8,9 +8,11 @@ internal static partial class DurableFile
 {
     private const int OpenReadOnly = 0;
     private const int OpenDirectory = 0x10000;
+    private const int CannotBeFlushed = 22;
 
+    /// <summary>Replaces the content. The file is for its owner alone unless a mode is given.</summary>
     /// <exception cref="IOException">The content may not be on disk; the old file is untouched.</exception>
-    public static void Write(string path, byte[] content)
+    public static void Write(string path, byte[] content, UnixFileMode? mode = null)
     {
         var temporary = path + ".tmp";
         using (var file = new FileStream(
@@ -23,6 +25,7 @@ internal static partial class DurableFile
             }))
         {
             file.Write(content);
+            if (mode is { } given) File.SetUnixFileMode(file.SafeFileHandle, given);
             file.Flush(flushToDisk: true);
         }
 
@@ -39,14 +42,30 @@ internal static partial class DurableFile
         FlushDirectory(Path.GetDirectoryName(path) ?? "/");
     }
 
-    private static void FlushDirectory(string directory)
+    /// <summary>Makes a directory and those above it. A flushed file is still lost if its new directory is.</summary>
+    /// <exception cref="IOException">It may not be on disk.</exception>
+    public static void CreateDirectory(string directory, UnixFileMode? mode = null)
+    {
+        directory = Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory));
+        if (Directory.Exists(directory) || Path.GetDirectoryName(directory) is not { } parent) return;
+        CreateDirectory(parent);
+        if (mode is { } given) Directory.CreateDirectory(directory, given);
+        else Directory.CreateDirectory(directory);
+        FlushDirectory(parent);
+    }
+
+    /// <summary>Puts on disk which names a directory has, after one was added, changed or removed.</summary>
+    /// <exception cref="IOException">They may not be on disk.</exception>
+    public static void FlushDirectory(string directory)
     {
         // The runtime opens no directories as files; the kernel does.
         var flags = RuntimeInformation.ProcessArchitecture == Architecture.Arm64 ? 0x4000 : OpenDirectory;
         var descriptor = Open(directory, OpenReadOnly | flags);
         if (descriptor < 0) throw new IOException($"cannot open the directory {directory} (errno {Marshal.GetLastPInvokeError()})");
         using var handle = new SafeFileHandle(descriptor, ownsHandle: true);
-        if (Fsync(descriptor) == 0) return;
+
+        // Some network file systems have no such operation.
+        if (Fsync(descriptor) == 0 || Marshal.GetLastPInvokeError() == CannotBeFlushed) return;
         throw new IOException($"cannot flush the directory {directory} (errno {Marshal.GetLastPInvokeError()})");
     }
 
