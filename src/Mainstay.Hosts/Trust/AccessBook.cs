@@ -14,22 +14,25 @@ public sealed class AccessBook(HostPaths paths, TimeProvider clock)
 
     private readonly string _file = paths.AccessBook;
 
+    // What a full disk did not take. The run folder is in memory, and is seen by the agent and the tools alike.
+    private readonly string _unsaved = Path.Combine(paths.RunDir, "access.unsaved");
+
     /// <summary>Whether anybody has used the API yet.</summary>
-    public bool IsUsed => File.Exists(_file);
+    public bool IsUsed => File.Exists(_file) || File.Exists(_unsaved);
 
     /// <summary>The values whose keys begin so, by the rest of the key.</summary>
-    public IEnumerable<(string Name, JsonNode Value)> All(string prefix) => HostFile.ReadJson(_file).MembersAt()
+    public IEnumerable<(string Name, JsonNode Value)> All(string prefix) => Read()
         .Where(entry => entry.Key.StartsWith(prefix, StringComparison.Ordinal) && entry.Value.At("value") is not null)
         .Where(entry => !HasEnded(entry.Value)).Select(entry => (entry.Key[prefix.Length..], entry.Value.At("value")!));
 
     /// <summary>Sets a value on this host; null removes it. At its end an entry is forgotten, a removal too.</summary>
-    public void Set(string key, JsonNode? value, long? end = null) => Change(book => book[key] = new JsonObject
-    {
-        // Later than what it replaces, whatever the clocks say.
-        ["time"] = Math.Max(clock.GetUtcNow().ToUnixTimeMilliseconds(), book[key].NumberAt("time") + 1),
-        ["end"] = end,
-        ["value"] = value,
-    });
+    /// <exception cref="HostException">The disk does not take it; nothing is changed.</exception>
+    public void Set(string key, JsonNode? value, long? end = null) =>
+        Change(Entry(key, value, end), mayStayUnsaved: false);
+
+    /// <summary>The same for a value that may be lost at the next boot. A full disk does not refuse it.</summary>
+    public void SetTransient(string key, JsonNode? value, long? end) =>
+        Change(Entry(key, value, end), mayStayUnsaved: true);
 
     /// <summary>Exchanges the book with all other members.</summary>
     /// <returns>A warning for each that has not answered.</returns>
@@ -53,20 +56,28 @@ public sealed class AccessBook(HostPaths paths, TimeProvider clock)
     }
 
     /// <summary>For a host that leaves its cluster: the next one must not inherit tokens and roles.</summary>
-    public void Forget() => HostFile.Delete(_file);
+    public void Forget()
+    {
+        HostFile.Delete(_file);
+        HostFile.Delete(_unsaved);
+    }
 
-    private JsonObject Offer() => new() { ["cluster"] = paths.ReadConf()?.ClusterName, ["book"] = HostFile.ReadJson(_file) };
+    private JsonObject Offer() => new() { ["cluster"] = paths.ReadConf()?.ClusterName, ["book"] = Read() };
 
     private void Take(JsonNode? offer)
     {
         if (paths.ReadConf()?.ClusterName is not { } own || offer.TextAt("cluster") != own || offer.At("book") is null) return;
-        Change(book =>
+
+        // The member that offers it has it on its disk, and offers it again after this host's next boot.
+        Change(offer.MembersAt("book"), mayStayUnsaved: true);
+    }
+
+    private static void Merge(JsonObject book, JsonObject entries)
+    {
+        foreach (var (key, entry) in entries.Where(entry => IsLater(entry.Value, book[entry.Key])))
         {
-            foreach (var (key, entry) in offer.MembersAt("book").Where(entry => IsLater(entry.Value, book[entry.Key])))
-            {
-                book[key] = entry?.DeepClone();
-            }
-        });
+            book[key] = entry?.DeepClone();
+        }
     }
 
     // Of two of the same millisecond all members have to choose the same.
@@ -76,9 +87,58 @@ public sealed class AccessBook(HostPaths paths, TimeProvider clock)
 
     private bool HasEnded(JsonNode? entry) => entry.NumberAt("end") is > 0 and var end && end <= clock.GetUtcNow().ToUnixTimeMilliseconds();
 
-    private void Change(Action<JsonObject> change) => HostFile.Change(_file, new JsonObject(), book =>
+    private JsonObject Entry(string key, JsonNode? value, long? end) => new()
     {
-        change(book);
+        [key] = new JsonObject
+        {
+            // Later than what it replaces, whatever the clocks say.
+            ["time"] = Math.Max(clock.GetUtcNow().ToUnixTimeMilliseconds(), Read()[key].NumberAt("time") + 1),
+            ["end"] = end,
+            ["value"] = value,
+        },
+    };
+
+    // In this order an entry that is just being saved is found in one of the two files.
+    private JsonObject Read()
+    {
+        var unsaved = HostFile.ReadJson(_unsaved).MembersAt();
+        var book = HostFile.ReadJson(_file).MembersAt();
+        Merge(book, unsaved);
+        return book;
+    }
+
+    private void Change(JsonObject entries, bool mayStayUnsaved)
+    {
+        try
+        {
+            Save(entries);
+        }
+        catch (HostException) when (mayStayUnsaved)
+        {
+            HostFile.Change(_unsaved, new JsonObject(), unsaved => Update(unsaved, entries));
+        }
+    }
+
+    private void Save(JsonObject entries)
+    {
+        var unsaved = HostFile.ReadJson(_unsaved).MembersAt();
+        HostFile.Change(_file, new JsonObject(), book =>
+        {
+            Merge(book, unsaved);
+            Update(book, entries);
+        });
+
+        // The file is emptied and not removed, because a reader may be about to open it.
+        if (unsaved.Count == 0) return;
+        HostFile.Change(_unsaved, new JsonObject(), present =>
+        {
+            if (JsonNode.DeepEquals(present, unsaved)) present.Clear();
+        });
+    }
+
+    private void Update(JsonObject book, JsonObject entries)
+    {
+        Merge(book, entries);
         foreach (var (key, _) in book.Where(entry => HasEnded(entry.Value)).ToList()) book.Remove(key);
-    });
+    }
 }

@@ -85,7 +85,8 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
     public TokenView AddSession(TokenView grant, Credential? token, string source) => Add(grant, isSession: true, token?.Digest, source);
 
     /// <summary>Ends a session or token.</summary>
-    public void Remove(Credential credential) => Book.Set(Secrets + credential.Digest, value: null, credential.Grant.Expires);
+    public void Remove(Credential credential) =>
+        Store(credential.Digest, value: null, credential.Grant.Expires, credential.IsSession);
 
     /// <summary>Withdraws the token of a name; two nodes may each have made one.</summary>
     public void RemoveToken(string name)
@@ -146,6 +147,13 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
 
     private IEnumerable<Credential> All() => Book.All(Secrets).Select(Read);
 
+    // A full disk must not keep anybody from signing in to repair the cluster.
+    private void Store(string digest, JsonObject? value, long? end, bool isSession)
+    {
+        if (isSession) Book.SetTransient(Secrets + digest, value, end);
+        else Book.Set(Secrets + digest, value, end);
+    }
+
     private TokenView Add(TokenView grant, bool isSession, string? token, string? source)
     {
         var secret = IssuedTokens.NewSecret();
@@ -156,7 +164,7 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
             ["token"] = token,
             ["source"] = source,
         };
-        Book.Set(Secrets + IssuedTokens.Digest(secret), value, grant.Expires);
+        Store(IssuedTokens.Digest(secret), value, grant.Expires, isSession);
         return grant with { Secret = secret };
     }
 }
