@@ -1,5 +1,6 @@
 using System.Globalization;
 using Mainstay.Api;
+using Mainstay.Cli.Api.Views;
 using Mainstay.Cli.Commands.Explain.Replay;
 using Mainstay.Manager.Core;
 
@@ -48,7 +49,8 @@ internal sealed class RecordedPast(ApiSession session)
             }
         }
 
-        return new HistoryView(Recording?.Segments[0].Start.WallMs ?? session.Now, isCut, [.. events]);
+        return new HistoryView(Recording?.Segments[0].Start.WallMs ?? session.Now, isCut,
+            [.. events.Select(EventViews.Masked)]);
 
         static string Word(Enum value) => value.ToString().ToLowerInvariant();
     }

@@ -63,7 +63,8 @@ internal sealed class StateWatch(ApiSession session, ToolContext process)
                 _ = Task.Delay(s_retry).ContinueWith(_ => _stale.Writer.TryWrite(item: true), TaskScheduler.Default);
                 await foreach (var one in _client.EventsAsync())
                 {
-                    Tell("event", new EventView(one.Time, one.Kind, "info", one.Text, one.Node, one.Subject));
+                    var view = new EventView(one.Time, one.Kind, "info", one.Text, one.Node, one.Subject);
+                    Tell("event", EventViews.Masked(view));
                     _stale.Writer.TryWrite(item: true);
                 }
             }

@@ -13,12 +13,19 @@ internal sealed partial class SecretMask
     public const string Mask = "******";
 
     private const int ValueLengthMin = 4;
-    private static readonly string[] s_names = ["pass", "secret", "token", "key", "community", "credential"];
+    private static readonly string[] s_names = ["pass", "secret", "token", "key", "community", "credential", "pwd"];
     private readonly HashSet<string> _values = new(StringComparer.Ordinal);
 
     /// <summary>Whether a pair is named like a secret, and is no switch.</summary>
     public static bool IsSecret(string name, string value) =>
         Array.Exists(s_names, part => name.Contains(part, StringComparison.OrdinalIgnoreCase)) && CibBoolean.Parse(value) is null;
+
+    /// <summary>A value as it may be shown: a mask for a secret, else without the secrets inside it.</summary>
+    public static string Hide(string name, string value) => IsSecret(name, value) ? Mask : EmbeddedSecrets.Hide(value);
+
+    /// <summary>The attributes that may have a secret inside: of pairs, alert recipients and containers.</summary>
+    public static IEnumerable<XAttribute> FreeTexts(XContainer part) => part.Descendants().Attributes()
+        .Where(attribute => attribute.Name.LocalName is "value" or "options" or "run-command" or "description");
 
     /// <summary>Masks a CIB, and notes what it had.</summary>
     public XDocument Apply(XDocument cib)
@@ -29,12 +36,14 @@ internal sealed partial class SecretMask
             if (name.StartsWith("#digests", StringComparison.Ordinal)) pair.SetAttributeValue("value", Mask);
             if (!IsSecret(name, value)) continue;
             pair.SetAttributeValue("value", Mask);
+            Note(value);
+        }
 
-            // Shorter ones would be found everywhere.
-            if (value.Length >= ValueLengthMin)
-            {
-                _values.UnionWith([value, JsonEncodedText.Encode(value).Value, new XAttribute("v", value).ToString()[3..^1]]);
-            }
+        foreach (var attribute in FreeTexts(cib))
+        {
+            if (EmbeddedSecrets.Find(attribute.Value) is not [_, ..] secrets) continue;
+            secrets.ForEach(secret => Note(secret.Text));
+            attribute.Value = EmbeddedSecrets.Hide(attribute.Value);
         }
 
         // A digest of parameters lets a password be guessed at leisure.
@@ -46,6 +55,13 @@ internal sealed partial class SecretMask
     public string Apply(string text) => _values.OrderByDescending(value => value.Length)
         .Aggregate(Login().Replace(text, "${user}" + Mask + "@"), (masked, value) => masked.Replace(value, Mask, StringComparison.Ordinal));
 
-    [GeneratedRegex("""(?<user>://[^\s/:@"]+:)[^\s/@"]+@""", RegexOptions.NonBacktracking)]
+    private void Note(string value)
+    {
+        // Shorter ones would be found everywhere.
+        if (value.Length < ValueLengthMin) return;
+        _values.UnionWith([value, JsonEncodedText.Encode(value).Value, new XAttribute("v", value).ToString()[3..^1]]);
+    }
+
+    [GeneratedRegex("""(?<user>://[^\s/:@"]*:)[^\s/"]+@""", RegexOptions.NonBacktracking)]
     private static partial Regex Login();
 }

@@ -2,7 +2,6 @@ using System.Text;
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Api.Changes;
 
@@ -69,10 +68,15 @@ internal sealed class ChangeScript
     public void Run(CheckedStep step, DraftCib? draft, CheckedStep? instead = null)
     {
         var run = instead ?? step;
+        var before = draft?.Cib;
         var (code, output, error) = _session.Call((draft is null ? run : run.With("wait", isGiven: false)).Line, draft);
         _output.Append(output);
         Take(ToolReports.Read(error, code), code, ("step", $"{Steps.Index().First(one => ReferenceEquals(one.Item, step)).Index}"),
             ("command", step.Name), (ToolReports.ExitCode, $"{code}"));
+        if (before is not null && run.Arguments.Any(word => word.Contains(SecretMask.Mask, StringComparison.Ordinal)))
+        {
+            MaskedValues.Restore(before, draft!.Cib);
+        }
     }
 
     /// <summary>Puts the definitions into a draft: what they name is made or replaced, the rest stays.</summary>
@@ -86,14 +90,7 @@ internal sealed class ChangeScript
         var told = (output + error).Replace("standard input, ", "", StringComparison.Ordinal)
             .Replace("standard input:", "line ", StringComparison.Ordinal);
         Take(ToolReports.Read(told, code), code);
-
-        // The text that somebody has edited was shown without secrets.
-        foreach (var pair in CibTree.Configuration(draft.Cib).Descendants("nvpair").Where(pair => pair.Text("value") == SecretMask.Mask))
-        {
-            pair.SetAttributeValue("value", CibTree.FindById(before, pair.Id())?.Text("value") ?? throw new ApiException(
-                "value-invalid", $"'{pair.Text("name")}' is {SecretMask.Mask}, and there is no value to keep: write it out",
-                ("option", pair.Text("name") ?? "")));
-        }
+        MaskedValues.Restore(before, draft.Cib);
     }
 
     private void Take(List<ApiReport> reports, int code, params (string Name, string Value)[] place)

@@ -51,8 +51,16 @@ internal sealed record CheckedStep(CommandView Command, IReadOnlyList<string> Ar
         return string.Join(' ', words.Select(ShellScript.Quote));
     }
 
-    private static string Masked(string word) => word.Split('=', 2) is [var name, var value]
-        && (SecretMask.IsSecret(name, value) || name == "invitation") ? $"{name}={SecretMask.Mask}" : new SecretMask().Apply(word);
+    // What stands before the '=' of a URL is no name, and may hold a password itself.
+    private static string Masked(string word)
+    {
+        if (word.Split('=', 2) is not [var name, var value] || name.Contains("://", StringComparison.Ordinal))
+        {
+            return EmbeddedSecrets.Hide(word);
+        }
+
+        return $"{name}={(name == "invitation" ? SecretMask.Mask : SecretMask.Hide(name, value))}";
+    }
 
     private static IEnumerable<string> Flag(KeyValuePair<string, string> option) => option switch
     {

@@ -101,7 +101,7 @@ internal static class ClusterViews
         node.IsDc,
         node.ActiveResources.Count(resource => resource.Variant == ResourceVariant.Primitive),
         node.Attributes.Where(pair => pair.Key is not ['#', ..]).ToDictionary(
-            pair => pair.Key, pair => SecretMask.IsSecret(pair.Key, pair.Value) ? SecretMask.Mask : pair.Value, StringComparer.Ordinal),
+            pair => pair.Key, pair => SecretMask.Hide(pair.Key, pair.Value), StringComparer.Ordinal),
         node.Kind != NodeKind.Cluster);
 
     private static void Add(List<ResourceView> views, List<ClusterResource> instances, string? parent)

@@ -53,7 +53,7 @@ internal static class ResourceMetrics
         foreach (var one in status.Elements("node_attributes").Elements().Elements())
         {
             var (name, value) = (one.Text("name") ?? "", one.Text("value") ?? "");
-            attributes.Add(1, name, one.Parent!.Text("name"), SecretMask.IsSecret(name, value) ? SecretMask.Mask : value);
+            attributes.Add(1, name, one.Parent!.Text("name"), SecretMask.Hide(name, value));
         }
     }
 

@@ -1,0 +1,36 @@
+using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Cluster.Editing;
+
+namespace Mainstay.Cli.Api.Changes;
+
+/// <summary>What somebody has edited was shown without secrets. A mask must never be written in place of one.</summary>
+internal static class MaskedValues
+{
+    /// <summary>Puts the secrets that a configuration had back where its edited copy has masks.</summary>
+    /// <exception cref="ApiException">A mask stands for nothing.</exception>
+    public static void Restore(XDocument before, XDocument edited)
+    {
+        foreach (var attribute in SecretMask.FreeTexts(CibTree.Configuration(edited)))
+        {
+            if (!attribute.Value.Contains(SecretMask.Mask, StringComparison.Ordinal)) continue;
+            var earlier = Counterpart(before, attribute.Parent!)?.Attribute(attribute.Name)?.Value;
+            var restored = attribute.Value == SecretMask.Mask
+                ? earlier
+                : EmbeddedSecrets.Restore(attribute.Value, earlier);
+            var name = attribute.Parent!.Text("name") ?? attribute.Name.LocalName;
+            attribute.Value = restored ?? throw new ApiException(
+                "value-invalid",
+                $"'{name}' has {SecretMask.Mask}, and there is no value to keep: write it out",
+                ("option", name));
+        }
+    }
+
+    // The container of a bundle has no id of its own.
+    private static XElement? Counterpart(XDocument before, XElement element)
+    {
+        if (element.Text("id") is { } id) return CibTree.FindById(before, id);
+        return element.Parent is { } parent ? Counterpart(before, parent)?.Element(element.Name) : null;
+    }
+}

@@ -1,0 +1,79 @@
+using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Cli.Api.Views;
+using Mainstay.Cli.Cluster;
+
+namespace Mainstay.Cli.Tests.Api;
+
+/// <summary>Secrets inside option strings and URLs.</summary>
+public sealed class EmbeddedSecretTests : IDisposable
+{
+    private readonly ApiConsole _api = new();
+
+    public void Dispose() => _api.Dispose();
+
+    [Theory]
+    [InlineData("username=joe,password=s3 c;r,,et,vers=3.0", "username=joe,password=******,vers=3.0")]
+    [InlineData("pass=s3c,ret,user=joe", "pass=******,user=joe")]
+    [InlineData("name=admin,secret=AQBx+z==,noatime", "name=admin,secret=******,noatime")]
+    [InlineData("host=db password='s3 \\' cret' port=5", "host=db password='******' port=5")]
+    [InlineData("host=db password = s3cret port=5", "host=db password = ****** port=5")]
+    [InlineData("Server=db;Pwd=s3 c,ret;Uid=joe", "Server=db;Pwd=******;Uid=joe")]
+    [InlineData("-e DB_PASSWORD=s3cret --token s3cret -v", "-e DB_PASSWORD=****** --token ****** -v")]
+    [InlineData("https://joe:s3@cret@host/a?api_key=s3cret&b=1", "https://joe:******@host/a?api_key=******&b=1")]
+    [InlineData("redis://:s3cret@host", "redis://:******@host")]
+    [InlineData("jdbc:sqlserver://db:1433;password=s3@cret", "jdbc:sqlserver://db:1433;password=******")]
+    [InlineData("rw,vers=3,bypass=true,password=", null)]
+    [InlineData("--no-password --port 5 http://host:80/a@b", null)]
+    public void A_secret_is_hidden_and_comes_back(string value, string? shown)
+    {
+        Assert.Equal(shown ?? value, EmbeddedSecrets.Hide(value));
+        Assert.Equal(value, EmbeddedSecrets.Restore(shown ?? value, value));
+    }
+
+    [Fact]
+    public void A_report_loses_them_in_the_configuration_and_in_logs()
+    {
+        var mask = new SecretMask();
+        var cib = mask.Apply(XDocument.Parse("""
+            <cib><nvpair name="options" value="user=joe,password=first"/><recipient value="https://h/?token=second"/>
+            <podman options="-e PASSWORD=third"/></cib>
+            """));
+        Assert.DoesNotMatch("first|second|third", cib.ToString());
+        Assert.Equal("mount -o user=joe,password=******", mask.Apply("mount -o user=joe,password=first"));
+    }
+
+    [Theory]
+    [InlineData("ipmi-password", "Setting ipmi-password[n1]: (unset) -> s3cret")]
+    [InlineData("url", "Setting url[n1]: (unset) -> ftp://joe:s3cret@host")]
+    public void An_event_does_not_quote_them(string name, string text) => Assert.Equal(
+        $"Setting {name}[n1]: ******", EventViews.Masked(new EventView(0, "attribute", "info", text, "n1", name)).Text);
+
+    [Fact]
+    public void They_are_neither_shown_nor_logged_nor_overwritten_by_their_mask()
+    {
+        var task = Update("options=username=joe,password=hunter2,vers=2");
+        Assert.Contains("password=******,vers=2", task.Summary);
+        var text = _api.Get<ConfigurationView>("configuration").Objects.First(found => found.Id == "power").Text;
+        Assert.DoesNotContain("hunter2", _api.Output);
+
+        _api.Start(new() { Version = "*", Text = text.Replace("vers=2", "vers=3"), Force = true });
+        Assert.Contains("username=joe,password=hunter2,vers=3", _api.Text);
+        Update("options=password=******,username=ann", "password=******");
+        Assert.Contains("password=hunter2,username=ann", _api.Text);
+        Assert.Contains(ApiConsole.Password, _api.Text);
+
+        var refusal = Assert.Throws<ApiException>(() => Update("options=username=ann,secret=******"));
+        Assert.Equal("value-invalid", refusal.Problem.Code);
+        Assert.DoesNotContain("******", _api.Text);
+
+        _api.Scopes = ApiScopes.Of("viewer");
+        _api.Preview(new() { Steps = [ChangeStep.Of("resource unmanage", "power")], Force = true });
+        Assert.Contains("password=******,username=ann", _api.Output);
+        Assert.DoesNotContain("hunter2", _api.Output);
+    }
+
+    private TaskView Update(params string[] pairs) =>
+        _api.Start(
+            new() { Version = "*", Steps = [ChangeStep.Of("stonith update", ["power", .. pairs])], Force = true });
+}
