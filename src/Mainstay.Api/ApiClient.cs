@@ -28,6 +28,7 @@ public sealed class ApiClient(HttpClient http, string secret)
         {
             var shown = "sha256:" + Convert.ToHexStringLower(certificate?.GetCertHash(HashAlgorithmName.SHA256) ?? []);
             return fingerprints.Contains(shown, StringComparer.Ordinal) || (fingerprints.Count == 0 && errors == SslPolicyErrors.None)
+                || CertificateSuccession.IsRenewal(place, fingerprints, shown)
                 ? true
                 : throw new CryptographicException(
                     $"its certificate is {shown}; name that fingerprint if 'mainstay host fingerprint' there shows the same");

@@ -1,6 +1,7 @@
 using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Mainstay.Api;
 using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Hosts;
@@ -29,14 +30,7 @@ public sealed class AgentClient : IDisposable
             ConnectCallback = ConnectAsync,
         };
         handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null && Accept(certificate);
-
-        // No authority is asked, so none is loaded or fetched.
-        handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy
-        {
-            TrustMode = X509ChainTrustMode.CustomRootTrust,
-            RevocationMode = X509RevocationMode.NoCheck,
-            DisableCertificateDownloads = true,
-        };
+        handler.SslOptions.CertificateChainPolicy = CertificateSuccession.WithoutAuthorities();
         _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = AnswerSizeMax };
     }
 
@@ -115,7 +109,10 @@ public sealed class AgentClient : IDisposable
     private bool Accept(X509Certificate certificate)
     {
         var shown = HostCertificate.FingerprintOf(certificate);
-        var isKnown = (Fingerprint ?? shown) == shown || (File.Exists(_own?.CertificateFile) && _own.Fingerprint() == shown);
+        var isKnown = (Fingerprint ?? shown) == shown
+            || (File.Exists(_own?.CertificateFile) && _own.Fingerprint() == shown)
+            || CertificateSuccession.IsRenewal(new UriBuilder("https", _host.Address, _host.Port).Uri, [Fingerprint!],
+                shown);
         (Fingerprint, _stranger) = isKnown ? (shown, null) : (Fingerprint, shown);
         return isKnown;
     }

@@ -51,9 +51,11 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         _alone = HostFile.TryLock(host.Agent.SocketPath) ?? throw new HostException("another node agent runs on this host");
         HostFile.Delete(host.Agent.SocketPath);
         HostFile.Delete(host.Paths.ApiSocket);
+        var tls = new TlsPolicy(settings, log);
+        NodeUpkeep.TendCertificate(_certificate, clock.GetUtcNow(), log);
         var fingerprint = _certificate.Fingerprint();
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(Configure);
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(options => Configure(options, tls));
         builder.Services.AddHttpForwarder();
         _application = builder.Build();
         _application.Run(Doors(_application));
@@ -113,7 +115,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         };
     }
 
-    private void Configure(KestrelServerOptions options)
+    private void Configure(KestrelServerOptions options, TlsPolicy tls)
     {
         options.AddServerHeader = false;
         options.Limits.MaxConcurrentConnections = ConnectionsMax;
@@ -122,21 +124,21 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
             var address = HostAddresses.Resolve(name) is [var first, ..]
                 ? first
                 : throw new HostException($"PCSD_BIND_ADDR: '{name}' does not resolve");
-            options.Listen(address, settings.Port, Secure);
+            options.Listen(address, settings.Port, listen => Secure(listen, tls));
         }
 
-        if (settings.Addresses.Count == 0) options.ListenAnyIP(settings.Port, Secure);
+        if (settings.Addresses.Count == 0) options.ListenAnyIP(settings.Port, listen => Secure(listen, tls));
         options.ListenUnixSocket(host.Paths.ApiSocket);
         options.ListenUnixSocket(host.Agent.SocketPath, listen => listen.Use(_ => _ => Task.CompletedTask));
     }
 
-    private void Secure(ListenOptions listen)
+    private void Secure(ListenOptions listen, TlsPolicy tls)
     {
         _listener = listen;
         listen.Protocols = HttpProtocols.Http1;
         listen.UseHttps(new TlsHandshakeCallbackOptions
         {
-            OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions { ServerCertificateContext = Current() }),
+            OnConnection = _ => ValueTask.FromResult(tls.For(Current())),
         });
     }
 
@@ -151,7 +153,9 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
                 {
                     var chain = new X509Certificate2Collection();
                     chain.ImportFromPem(text);
+                    var isReplaced = _served.Text is not null;
                     _served = (text, SslStreamCertificateContext.Create(_certificate.Load(), chain, offline: true));
+                    if (isReplaced && _certificate.Problem(clock.GetUtcNow()) is { } problem) log.WriteLine(problem);
                 }
             }
             catch (Exception error) when (error is HostException or CryptographicException)

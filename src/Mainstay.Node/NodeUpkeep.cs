@@ -19,6 +19,7 @@ internal static class NodeUpkeep
             if (host.Qnetd is { IsUnit: false, IsEnabled: true }) Try(host.Qnetd.Start, log);
         }
 
+        _ = TendCertificateDailyAsync(new HostCertificate(host.Paths), log);
         const int CatchUpMinutes = 10;
         var book = new AccessBook(host.Paths, TimeProvider.System);
         for (var (minutes, hasHeard) = (1, false); ; minutes++)
@@ -28,6 +29,20 @@ internal static class NodeUpkeep
             if (hasHeard && minutes < CatchUpMinutes) continue;
             minutes = 0;
             Try(() => hasHeard = new SharedFileCalls(host.Paths).CatchUp(), log);
+        }
+    }
+
+    /// <summary>Renews the agent's own certificate when that is due, and logs what is wrong with any other.</summary>
+    public static void TendCertificate(HostCertificate certificate, DateTimeOffset now, TextWriter log)
+    {
+        Try(Renew, log);
+        if (certificate.Problem(now) is { } problem) log.WriteLine(problem);
+
+        void Renew()
+        {
+            if (!certificate.RenewIfDue(now)) return;
+            log.WriteLine($"the certificate was renewed and is {certificate.Fingerprint()} now; "
+                + "if Prometheus reads this node, run 'mainstay metrics enable' again");
         }
     }
 
@@ -44,5 +59,11 @@ internal static class NodeUpkeep
             log.WriteLine(error.Message);
             return false;
         }
+    }
+
+    private static async Task TendCertificateDailyAsync(HostCertificate certificate, TextWriter log)
+    {
+        using var days = new PeriodicTimer(TimeSpan.FromDays(1));
+        while (await days.WaitForNextTickAsync()) TendCertificate(certificate, DateTimeOffset.UtcNow, log);
     }
 }

@@ -11,8 +11,8 @@ namespace Mainstay.Node;
 /// <param name="accounts">Its users.</param>
 /// <param name="isUnderAcls">Whether access control lists limit a user now.</param>
 /// <param name="clock">The time.</param>
-internal sealed class PcsdCallers(HostPaths paths, Accounts accounts, Func<string, bool> isUnderAcls,
-    TimeProvider clock)
+internal sealed class PcsdCallers(
+    HostPaths paths, Accounts accounts, Func<string, bool> isUnderAcls, TimeProvider clock)
 {
     private readonly IssuedTokens _tokens = new(paths, clock);
     private readonly Credentials _credentials = new(paths, clock);

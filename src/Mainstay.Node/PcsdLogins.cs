@@ -21,8 +21,8 @@ internal sealed class PcsdLogins(
     ];
 
     /// <summary>Answers with the token. A refusal is an empty answer, as pcs expects it.</summary>
-    public async Task<(int Status, string Body)> AnswerAsync(HostCall call, IPAddress source,
-        CancellationToken cancellation)
+    public async Task<(int Status, string Body)> AnswerAsync(
+        HostCall call, IPAddress source, CancellationToken cancellation)
     {
         var name = call.Required(call.Name == ByPassword ? "username" : "name");
         var who = call.Name == ByPassword ? $"user '{name}'" : $"host '{name}' by invitation";

@@ -22,6 +22,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
     private static readonly (string Callers, string Routes)[] s_table =
     [
         (Everybody, "!auth, !mainstay_join, GET /api/v1/openapi.json, !POST /api/v1/session, GET /ui/sign-in"),
+        (Everybody, "mainstay_get_succession"),
         ("scraper", "/metrics"),
         (Readers, """
             check_auth, capabilities, check_host, status, pacemaker_node_status, get_quorum_info,

@@ -18,7 +18,8 @@ public sealed class CallTable
         _claim = new HostClaim(host.Paths, clock);
         CallKind[] all =
         [
-            .. new InspectionCalls(host, settings, clock).All(), .. new ServiceCalls(host).All(), .. new FileCalls(host).All(),
+            .. new InspectionCalls(host, settings, clock).All(), .. new ServiceCalls(host).All(),
+                .. new FileCalls(host, clock).All(),
             .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(), .. new AdministrationCalls(host).All(),
             RelayedCommands.Kind(host),
             Changing("mainstay_set_metrics", Full, call =>

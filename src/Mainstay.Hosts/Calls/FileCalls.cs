@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Mainstay.Api;
 using Mainstay.Hosts.Trust;
 using static Mainstay.Hosts.Calls.CallKind;
 using static Mainstay.Hosts.Trust.RoutePermission;
@@ -7,7 +8,7 @@ using static Mainstay.Hosts.Trust.RoutePermission;
 namespace Mainstay.Hosts.Calls;
 
 /// <summary>Calls that read and write the files of the cluster. The caller names a type, never a path.</summary>
-internal sealed class FileCalls(LocalHost host)
+internal sealed class FileCalls(LocalHost host, TimeProvider clock)
 {
     private readonly HostPaths _paths = host.Paths;
 
@@ -19,8 +20,10 @@ internal sealed class FileCalls(LocalHost host)
         Changing("put_file", Grant, call => EachFile(call, file => Put(file, call.Caller!.Rights)))
             with { Details = FileTypes },
         Changing("remove_file", Full, call => EachFile(call, Remove)) with { Details = FileTypes },
-        Changing("set_certs", Full,
-            CallTable.Doing(call => new HostCertificate(_paths).Replace(call.Required("ssl_cert"), call.Required("ssl_key")), "success")),
+        Changing("set_certs", Full, CallTable.Doing(ReplaceCertificate, "success")),
+
+        // A client asks before it trusts the connection with its token.
+        Reading(CertificateSuccession.Call, Anybody, _ => new HostCertificate(_paths).Succession()),
         Changing("config_restore", Full,
             CallTable.Doing(call => ConfigurationBackup.Restore(host, call.Fields.GetValueOrDefault("tarball") ?? []), "Succeeded")),
         Reading("get_sbd_config", Read, _ =>
@@ -54,6 +57,9 @@ internal sealed class FileCalls(LocalHost host)
         "booth_authfile" => (BoothFile(file.TextAt("name")), HostFile.Private),
         var type => throw new HostException($"'{type}' is no type of file"),
     };
+
+    private void ReplaceCertificate(HostCall call) =>
+        new HostCertificate(_paths).Replace(call.Required("ssl_cert"), call.Required("ssl_key"), clock.GetUtcNow());
 
     private string Remove(JsonNode? file) => HostFile.Delete(Place(file).Path) ? "deleted" : "not_found";
 

@@ -168,6 +168,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         ["has_watchdog"] = File.Exists("/dev/watchdog"),
         ["key"] = HostFile.Read(host.Paths.RingKey) is { } key ? Convert.ToHexStringLower(SHA256.HashData(key)) : null,
         ["disk"] = WriteProblem(host.Paths.BesideConf("")) ?? WriteProblem(host.Paths.StateDir) ?? WriteProblem(host.Paths.AgentDir),
+        ["certificate"] = new HostCertificate(host.Paths).Problem(clock.GetUtcNow()),
         ["time"] = clock.GetUtcNow().ToUnixTimeSeconds(),
     };
 }

@@ -18,8 +18,8 @@ internal sealed class ServiceCalls(LocalHost host)
         HereOrEverywhere("stop", Operate, Stop, call => $"Stopping Cluster ({call["component"] ?? "corosync"})...\n")
             with { HeedsClaim = false },
         HereOrEverywhere(
-            "destroy", Full, call => host.Destroy(keepsCopy: call["keep"] is not null), _ =>
-                "Successfully destroyed cluster"),
+            "destroy", Full, call => host.Destroy(keepsCopy: call["keep"] is not null),
+            _ => "Successfully destroyed cluster"),
         Changing("reload_corosync_conf", Services, _ => CallTable.Outcome("failed", Reload)),
         Changing("remove_nodes_from_cib", Configure, call => CallTable.Outcome("failed", () => Forget(call)))
             with { Details = call => call.Data.TextsAt("node_list") },
@@ -31,8 +31,8 @@ internal sealed class ServiceCalls(LocalHost host)
             CallTable.Doing(call => SetWatchdogTimeout(call, "0"), "OK")),
     ];
 
-    private CallKind HereOrEverywhere(string verb, RoutePermission needs, Action<HostCall> here, Func<HostCall,
-        string> answer)
+    private CallKind HereOrEverywhere(
+        string verb, RoutePermission needs, Action<HostCall> here, Func<HostCall, string> answer)
     {
         return Changing("cluster_" + verb, needs, Serve) with
         {

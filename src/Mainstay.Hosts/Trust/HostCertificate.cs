@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text.Json.Nodes;
+using Mainstay.Api;
 
 namespace Mainstay.Hosts.Trust;
 
@@ -9,6 +11,11 @@ public sealed class HostCertificate(HostPaths paths)
     /// <summary>A name in every certificate that an agent makes, for clients that trust a list of them and insist on a name.</summary>
     public const string SharedName = "mainstay-node";
 
+    private const int LifetimeYears = 10;
+    private static readonly TimeSpan s_renewalLead = TimeSpan.FromDays(30);
+    private static readonly TimeSpan s_warningLead = TimeSpan.FromDays(14);
+    private readonly CertificateHistory _history = new(paths);
+
     /// <summary>The certificate's file.</summary>
     public string CertificateFile => paths.OfAgent("pcsd.crt");
 
@@ -16,15 +23,26 @@ public sealed class HostCertificate(HostPaths paths)
     public string KeyFile => paths.OfAgent("pcsd.key");
 
     /// <summary>What people compare and hosts pin.</summary>
-    public static string FingerprintOf(X509Certificate certificate) =>
-        "sha256:" + Convert.ToHexStringLower(certificate.GetCertHash(HashAlgorithmName.SHA256));
+    public static string FingerprintOf(X509Certificate certificate) => CertificateSuccession.FingerprintOf(certificate);
 
     /// <summary>The certificate with its key; a self-signed one is made where there is none.</summary>
     public X509Certificate2 Load()
     {
         using var held = HostFile.Lock(CertificateFile);
         if (!File.Exists(CertificateFile)) Create();
-        return Pair(HostFile.ReadText(CertificateFile)!, HostFile.ReadText(KeyFile) ?? "", $"{CertificateFile} and {KeyFile}");
+        var certificate = HostFile.ReadText(CertificateFile) ?? "";
+        var key = HostFile.ReadText(KeyFile) ?? "";
+        var pair = Pair(certificate, key, $"{CertificateFile} and {KeyFile}");
+        try
+        {
+            _history.Note(certificate, key, FingerprintOf(pair));
+        }
+        catch (HostException)
+        {
+            // A full disk must not keep the agent from serving. Each later call tries again.
+        }
+
+        return pair;
     }
 
     /// <summary>The fingerprint of <see cref="Load"/>.</summary>
@@ -35,12 +53,80 @@ public sealed class HostCertificate(HostPaths paths)
     }
 
     /// <summary>Checks and stores another pair, in PEM.</summary>
-    public void Replace(string certificate, string key)
+    /// <exception cref="HostException">They are no pair, or the certificate has expired.</exception>
+    public void Replace(string certificate, string key, DateTimeOffset now)
     {
-        Pair(certificate, key, "The certificate and the key").Dispose();
+        using var pair = Pair(certificate, key, "The certificate and the key");
+        if (EndOf(pair) <= now)
+        {
+            throw new HostException(
+                $"The certificate expired on {EndOf(pair):yyyy-MM-dd} and is not installed: renew it first");
+        }
+
         using var held = HostFile.Lock(CertificateFile);
         HostFile.Write(KeyFile, key);
         HostFile.Write(CertificateFile, certificate);
+    }
+
+    /// <summary>The links by which a client follows this host from an earlier certificate to the present one.</summary>
+    public JsonNode Succession()
+    {
+        Load().Dispose();
+        return _history.Links();
+    }
+
+    /// <summary>
+    /// Renews a certificate that an agent has made, shortly before its end. Any other is the site's to renew.
+    /// </summary>
+    /// <returns>Whether it was renewed.</returns>
+    public bool RenewIfDue(DateTimeOffset now)
+    {
+        using var present = Load();
+        using var key = present.GetECDsaPrivateKey();
+        var isOwn = present.Issuer == present.Subject
+            && present.MatchesHostname(SharedName, allowWildcards: false, allowCommonName: false);
+        if (!isOwn || key is null || EndOf(present) - now > s_renewalLead) return false;
+
+        // The key stays. So only one file changes, and a power cut cannot leave two that are no pair.
+        var request = new CertificateRequest(present.SubjectName, key, HashAlgorithmName.SHA256);
+        foreach (var extension in present.Extensions) request.CertificateExtensions.Add(extension);
+        using var held = HostFile.Lock(CertificateFile);
+        HostFile.Write(CertificateFile, SelfSigned(request, now));
+        return true;
+    }
+
+    /// <summary>
+    /// What is wrong with the certificate, and what to do; null where nothing is, or where there is none yet.
+    /// </summary>
+    public string? Problem(DateTimeOffset now)
+    {
+        const string Remedy = "renew it, or install another with 'pcs pcsd certkey CERTIFICATE KEY --force'";
+        if (!File.Exists(CertificateFile)) return null;
+        try
+        {
+            using var present = Load();
+            var begin = new DateTimeOffset(present.NotBefore).ToUniversalTime();
+            var end = EndOf(present);
+            if (now >= end) return $"{CertificateFile} expired on {end:yyyy-MM-dd}: {Remedy}";
+            if (now < begin) return $"{CertificateFile} is not valid before {begin:u}: check the host's clock";
+
+            // Short-lived certificates are renewed when a third of their time is left.
+            var isNear = end - now < s_warningLead && end - now < (end - begin) / 4;
+            return isNear ? $"{CertificateFile} expires on {end:yyyy-MM-dd}: {Remedy}" : null;
+        }
+        catch (HostException error)
+        {
+            return error.Message;
+        }
+    }
+
+    private static DateTimeOffset EndOf(X509Certificate2 certificate) =>
+        new DateTimeOffset(certificate.NotAfter).ToUniversalTime();
+
+    private static string SelfSigned(CertificateRequest request, DateTimeOffset now)
+    {
+        using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddYears(LifetimeYears));
+        return certificate.ExportCertificatePem() + "\n";
     }
 
     private static X509Certificate2 Pair(string certificate, string key, string what)
@@ -65,8 +151,7 @@ public sealed class HostCertificate(HostPaths paths)
         names.AddDnsName(SharedName);
         if (Uri.CheckHostName(paths.Name) == UriHostNameType.Dns) names.AddDnsName(paths.Name);
         request.CertificateExtensions.Add(names.Build());
-        using var certificate = request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddYears(10));
         HostFile.Write(KeyFile, key.ExportPkcs8PrivateKeyPem() + "\n");
-        HostFile.Write(CertificateFile, certificate.ExportCertificatePem() + "\n");
+        HostFile.Write(CertificateFile, SelfSigned(request, DateTimeOffset.UtcNow));
     }
 }

@@ -15,7 +15,7 @@ internal sealed record Caller(Credential Credential, SessionView View, string So
 /// <summary>Signing in, and knowing a caller again.</summary>
 internal sealed class Callers(
     HostPaths paths, AgentSettings settings, Accounts accounts, LoginThrottle throttle, Auditor auditor,
-        TimeProvider clock)
+    TimeProvider clock)
 {
     private const int UsualSessionSeconds = 12 * 3600;
     private readonly Credentials _credentials = new(paths, clock);
@@ -131,8 +131,8 @@ internal sealed class Callers(
         return accounts.IsUsable(credential.Grant.User, source);
     }
 
-    private async Task<(TokenView? Grant, AccountVerdict Verdict)> ProveAsync(SignInRequest request, Credential? token,
-        string source)
+    private async Task<(TokenView? Grant, AccountVerdict Verdict)> ProveAsync(
+        SignInRequest request, Credential? token, string source)
     {
         switch (request.Method)
         {

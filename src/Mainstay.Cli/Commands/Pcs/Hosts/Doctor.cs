@@ -18,6 +18,11 @@ internal static class Doctor
         var conf = own is not null && args.All(own.NodeNames.Contains) ? own : SetupPlan.Parse(session, ["doctor", .. hosts]).ToConf(null);
         var checkup = new Checkup(session, conf, conf == own && args.Count > 0 ? args : conf.NodeNames);
         checkup.CheckLinks();
+        foreach (var host in checkup.Reports)
+        {
+            if (host.Facts.TextAt("certificate") is { } problem) checkup.Add(host.Name, "certificate", problem);
+        }
+
         if (conf == own) CompareMembers(session, checkup, own);
         else checkup.Reports.FindAll(host => !host.IsFree && host.Conf != own?.Print()).ForEach(checkup.AddLeftOver);
         var problems = checkup.Problems.Distinct().ToList();

@@ -40,8 +40,8 @@ internal static class NodeAgentCommands
         if (args is not [var certificate, var key]) throw new UsageFailure();
         var own = new HostCertificate(session.Paths);
         if (File.Exists(own.CertificateFile)) session.Overridable("certificate and key already exist");
-        own.Replace(Read(certificate), Read(key));
-        session.Info($"The certificate is {own.Fingerprint()} from now on. 'cluster auth' here tells the other nodes");
+        own.Replace(Read(certificate), Read(key), session.Context.Now);
+        session.Info($"The certificate is {own.Fingerprint()} from now on. The other nodes follow by themselves");
         return 0;
     }
 
