@@ -33,6 +33,9 @@ for pair in corosync:ring pacemaker:manager pcsd:node corosync-qdevice:qdevice; 
     ln -s "mainstay-${pair#*:}.service" "$root/lib/systemd/system/${pair%:*}.service"
 done
 install -D -m 644 packaging/default/mainstay "$root/etc/default/mainstay"
+install -D -m 644 packaging/logrotate/corosync "$root/etc/logrotate.d/corosync"
+# PAM looks here when /etc/pam.d has no such file, so the site's own or one that pcs has left still holds.
+install -D -m 644 packaging/pam/pcsd "$root/usr/lib/pam.d/pcsd"
 install -D -m 644 packaging/completions/mainstay.bash "$root/usr/share/bash-completion/completions/mainstay"
 for name in pcs crm; do ln -s mainstay "$root/usr/share/bash-completion/completions/$name"; done
 install -D -m 644 packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/mainstay"
@@ -43,7 +46,7 @@ gzip -9n <CHANGELOG.md >"$doc/NEWS.gz"
 mkdir -p "$root/etc/corosync" "$root/var/log/corosync"
 
 install -D -m 755 -t "$root/DEBIAN" packaging/debian/{preinst,postinst,prerm,postrm}
-echo /etc/default/mainstay >"$root/DEBIAN/conffiles"
+printf '%s\n' /etc/default/mainstay /etc/logrotate.d/corosync >"$root/DEBIAN/conffiles"
 (cd "$root" && find usr lib -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
 libc=$(objdump -T "$lib"/mainstay* "$lib"/web/*.so | grep -o 'GLIBC_[0-9][0-9.]*' | sort -uV | tail -1)
 sed "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@LIBC@/${libc#GLIBC_}/; s/@SIZE@/$(du -sk "$root" | cut -f1)/" \
