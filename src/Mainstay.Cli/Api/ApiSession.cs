@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Commands.Crm;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 using Mainstay.Scheduler;
@@ -44,6 +45,9 @@ internal sealed class ApiSession
 
     /// <summary>What the caller may do.</summary>
     public IReadOnlyList<string> Scopes { get; }
+
+    /// <summary>The agents of this host.</summary>
+    public KnownAgents Agents => field ??= new KnownAgents(InstalledAgents.Open(Context));
 
     /// <summary>The files of this host.</summary>
     public HostPaths Paths => field ??= HostPaths.Of(Context.Environment);

@@ -46,7 +46,7 @@ internal static class ApiWorker
             case "resource": Answer(State().Resources.FirstOrDefault(one => one.Id == name) ?? throw Missing("resource", name)); break;
             case "whyNode": Answer(WhyViews.OfNode(session, name, Given("at"))); break;
             case "whyResource": Answer(WhyViews.OfResource(session, name, Given("node"), Given("at"))); break;
-            case "configuration": Answer(ConfigurationViews.Of(session.CibAt(Given("at")).Document)); break;
+            case "configuration": Answer(ConfigurationViews.Of(session, session.CibAt(Given("at")).Document)); break;
             case "options": Answer(SettingViews.Options(session)); break;
             case "agents": Answer(SettingViews.Agents(session)); break;
             case "agent": Answer(SettingViews.Agent(session, name)); break;

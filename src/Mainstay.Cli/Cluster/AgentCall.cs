@@ -24,7 +24,7 @@ internal static class AgentCall
 
         async Task<FenceResult> AskAsync()
         {
-            await using var runtime = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(context) });
+            await using var runtime = new AgentRuntime(InstalledAgents.Options(context));
             var fencer = new LocalFencer(runtime);
             fencer.Register(call.DeviceId, agent, parameters, FenceDeviceOrigin.Api);
             return await fencer.RunAsync(call, context.Cancellation).ConfigureAwait(false);
@@ -33,7 +33,7 @@ internal static class AgentCall
 
     private static async Task<ActionResult> RunAsync(ToolContext context, ResourceAction action)
     {
-        await using var runtime = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(context) });
+        await using var runtime = new AgentRuntime(InstalledAgents.Options(context));
         return await RunAsync(runtime, action, context.Cancellation).ConfigureAwait(false);
     }
 }

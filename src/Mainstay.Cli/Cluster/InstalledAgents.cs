@@ -14,8 +14,12 @@ internal sealed class InstalledAgents : IAgentCatalog
     private InstalledAgents(ToolContext context)
     {
         _context = context;
-        _catalog = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(context) }).Catalog;
+        _catalog = new AgentRuntime(Options(context)).Catalog;
     }
+
+    /// <summary>Where the agents of this host are found. A test names folders of its own.</summary>
+    public static AgentOptions Options(ToolContext context) =>
+        context.StandIn<AgentOptions>() ?? new AgentOptions { NodeName = HostName.Local(context) };
 
     /// <summary>The catalog of this host; agents are looked for when they are asked for.</summary>
     public static IAgentCatalog Open(ToolContext context) => context.StandIn<IAgentCatalog>() ?? new InstalledAgents(context);

@@ -43,6 +43,9 @@ internal sealed class ApiConsole : IDisposable
 
     public IReadOnlyList<string> Scopes { get; set; } = ApiScopes.All;
 
+    /// <summary>What stands in for the agents of the host: a catalog, or the options that name folders of agents.</summary>
+    public object Agents { get; init; } = new PcsConsole.TestAgents();
+
     public string Output { get; private set; } = "";
 
     public string Error { get; private set; } = "";
@@ -72,7 +75,7 @@ internal sealed class ApiConsole : IDisposable
         using StringWriter output = new(), error = new();
         var context = new ToolContext("mainstay", output, error, input ?? TextReader.Null, Variable, TerminalFacts.Plain)
         {
-            StandIns = [new PcsConsole.TestAgents()],
+            StandIns = [Agents],
             Clock = clock ?? TimeProvider.System,
         };
         var code = ToolRegistry.Run(context, words);

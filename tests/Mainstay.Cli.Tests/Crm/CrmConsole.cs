@@ -18,6 +18,9 @@ internal sealed class CrmConsole : IDisposable
         </configuration><status/></cib>
         """);
 
+    /// <summary>What stands in for the agents of the host: a catalog, or the options that name folders of agents.</summary>
+    public object Agents { get; init; } = new PcsConsole.TestAgents();
+
     public string Output { get; private set; } = "";
 
     public string Error { get; private set; } = "";
@@ -33,7 +36,7 @@ internal sealed class CrmConsole : IDisposable
     public ToolContext Context(string name, TextWriter output, TextWriter error, TextReader input) => new(
         name, output, error, input, variable => variable switch { "CIB_file" => PathOf("cib.xml"), "HOME" or "CIB_shadow_dir" => _folder.Path, _ => null }, TerminalFacts.Plain)
     {
-        StandIns = [new PcsConsole.TestAgents()],
+        StandIns = [Agents],
     };
 
     public int Run(string line, string input = "") => Run(ScriptText.Words(line), new StringReader(input));

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Xml.Linq;
+using Mainstay.Agents;
 using Mainstay.Cib;
 using Mainstay.Cli;
 using Mainstay.Cli.Commands.Crm;
@@ -24,8 +25,12 @@ public sealed class CrmRoundTripTests
     public void The_text_changes_nothing_where_it_came_from_and_means_the_same_in_an_empty_cluster(string folder, int least)
     {
         var (count, differing) = (0, new List<string>());
-        using var shell = new CrmShell(
-            new ToolContext("crm", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.Plain), ToolRegistry.Toolbox, new GivenOptions());
+        using var agents = new ScratchFolder();
+        var context = new ToolContext("crm", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.Plain)
+        {
+            StandIns = [OnlyLinbitDrbd(agents)],
+        };
+        using var shell = new CrmShell(context, ToolRegistry.Toolbox, new GivenOptions());
         foreach (var file in Directory.GetFiles(Repository.SharedPath("cases", folder), "*.xml", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
         {
             if (CibDocument.Parse(File.ReadAllBytes(file)).Document is not { Configuration: not null } document) continue;
@@ -50,6 +55,14 @@ public sealed class CrmRoundTripTests
         TestContext.Current.TestOutputHelper?.WriteLine($"{count} CIBs");
     }
 
+    // Some cases use ocf:heartbeat:drbd. On this host the short name "drbd" means another agent.
+    private static AgentOptions OnlyLinbitDrbd(ScratchFolder folder)
+    {
+        var agent = folder.Write("resource.d/linbit/drbd", "#!/bin/sh\nexit 1\n"u8.ToArray());
+        File.SetUnixFileMode(agent, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        return new AgentOptions { NodeName = "n1", OcfRoot = folder.Path, InitDirectory = folder.Path, FenceDirectories = [] };
+    }
+
     private static string? Difference(CrmShell shell, XDocument cib)
     {
         var before = shell.Draft = new Draft(cib);
@@ -72,14 +85,5 @@ public sealed class CrmRoundTripTests
     }
 
     private static HashSet<string> Meanings(Draft draft) =>
-        draft.Objects.Select(element => CrmObject.Word(element) + ObjectSyntax.Meaning(Likened(element))).ToHashSet(StringComparer.Ordinal);
-
-    // A fence agent takes a dash for an underscore, and a new definition gets the spelling of the agent's description, as from crmsh.
-    private static XElement Likened(XElement element)
-    {
-        if ((string?)element.Attribute("class") != "stonith") return element;
-        var copy = new XElement(element);
-        foreach (var name in copy.Elements("instance_attributes").Elements().Attributes("name")) name.Value = name.Value.Replace('-', '_');
-        return copy;
-    }
+        draft.Objects.Select(element => CrmObject.Word(element) + ObjectSyntax.Meaning(element)).ToHashSet(StringComparer.Ordinal);
 }

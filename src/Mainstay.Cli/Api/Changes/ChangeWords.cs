@@ -43,20 +43,21 @@ internal static class ChangeWords
     }
 
     /// <summary>The commands of crm that make one configuration of another.</summary>
-    public static string Crm(XDocument before, XDocument after)
+    public static string Crm(ApiSession session, XDocument before, XDocument after)
     {
         var changes = new ObjectChanges(before, after);
         var pairs = Unset(changes).Select(pair => $"cibadmin --delete --xml-text {Xml(new XElement("nvpair", pair.Attribute("id")))}\n");
         var removal = changes.Removed.Count == 0 ? ""
             : $"crm configure delete {string.Join(' ', changes.Removed.Select(one => ShellScript.Quote(CrmObject.Name(one))))}\n";
-        var (text, end) = (Definitions(before, after), "END");
+        var (text, end) = (Definitions(session, before, after), "END");
         while (text.Contains(end, StringComparison.Ordinal)) end += "_";
         return (text.Length == 0 ? "" : $"crm configure load update - <<'{end}'\n{text}{end}\n") + removal + string.Concat(pairs);
     }
 
     /// <summary>The file for <c>mainstay apply</c>; null where something is removed, which such a file never does.</summary>
-    public static string? File(XDocument before, XDocument after) => new ObjectChanges(before, after) is { Removed: [] } changes
-        && !Unset(changes).Any() && Definitions(before, after) is { Length: > 0 } text ? text : null;
+    public static string? File(ApiSession session, XDocument before, XDocument after) =>
+        new ObjectChanges(before, after) is { Removed: [] } changes
+        && !Unset(changes).Any() && Definitions(session, before, after) is { Length: > 0 } text ? text : null;
 
     /// <summary>The commands of pcs for what a text has added. What it has altered is replaced whole, for which pcs has no word.</summary>
     public static string Pcs(ApiSession session, XDocument before, XDocument after)
@@ -94,7 +95,7 @@ internal static class ChangeWords
     private static bool IsAdditive(XElement one) => CrmObject.Word(one) is "node" or "property" or "rsc_defaults" or "op_defaults";
 
     // Of properties only the changed ones: the file must not give another cluster this one's name.
-    private static string Definitions(XDocument before, XDocument after)
+    private static string Definitions(ApiSession session, XDocument before, XDocument after)
     {
         var copy = new XDocument(after);
         var changes = new ObjectChanges(before, copy);
@@ -105,7 +106,8 @@ internal static class ChangeWords
         }
 
         var altered = changes.Altered.Where(one => !IsAdditive(one) || one.Descendants("nvpair").Any());
-        return string.Concat(changes.Added.Concat(altered).OrderBy(CrmObject.Rank).Select(ConfigurationViews.Printer(copy)));
+        var print = ConfigurationViews.Printer(session, copy);
+        return string.Concat(changes.Added.Concat(altered).OrderBy(CrmObject.Rank).Select(print));
     }
 
     private static IEnumerable<XElement> Unset(ObjectChanges changes) => changes.Altered.Where(IsAdditive)

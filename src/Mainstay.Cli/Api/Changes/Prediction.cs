@@ -37,7 +37,7 @@ internal sealed class Prediction(ApiSession session, ChangeRequest request)
         foreach (var step in _script.Steps)
         {
             var words = ChangeWords.Crm(step) ?? (step.Command.IsEdit ? null : step.Text("mainstay", masks: false) + "\n");
-            if (words is not null) _crm.Append(ChangeWords.Crm(told, Shown(draft.Cib))).Append(words);
+            if (words is not null) _crm.Append(ChangeWords.Crm(session, told, Shown(draft.Cib))).Append(words);
             Model(step, draft, future);
             if (words is not null) told = Shown(draft.Cib);
         }
@@ -46,13 +46,13 @@ internal sealed class Prediction(ApiSession session, ChangeRequest request)
         _script.Load(draft);
         var after = Shown(draft.Cib);
         if (_script.Text is not null) pcs += ChangeWords.Pcs(session, edited, after);
-        _crm.Append(ChangeWords.Crm(told, after));
+        _crm.Append(ChangeWords.Crm(session, told, after));
         if (session.Source is CibLiveSource live) live.Try(before, draft.Cib);
         var moves = future.Plan(draft.Cib, request.Assumptions ?? [], _passing);
         return new ChangePreview(
             ApiSession.VersionOf(before.Root!), _isPredicted, _script.IsOneEdit, moves, _script.Reports, _script.Output,
-            _passing.Count > 0 ? "" : DifferenceViews.Lines(start, after), pcs, _crm.ToString(),
-            _script.IsOneEdit ? ChangeWords.File(start, after) : null);
+            _passing.Count > 0 ? "" : DifferenceViews.Lines(session, start, after), pcs, _crm.ToString(),
+            _script.IsOneEdit ? ChangeWords.File(session, start, after) : null);
     }
 
     private XDocument? Present()

@@ -16,10 +16,10 @@ internal static class ConfigurationViews
     private static readonly string[] s_references = ["rsc", "with-rsc", "first", "then"];
 
     /// <summary>All of them, without secrets.</summary>
-    public static ConfigurationView Of(CibDocument document)
+    public static ConfigurationView Of(ApiSession session, CibDocument document)
     {
         var cib = Masked(document.PackedRoot);
-        var print = Printer(cib);
+        var print = Printer(session, cib);
         return new ConfigurationView(ApiSession.VersionOf(cib.Root!),
         [
             .. CrmObject.All(CibTree.Configuration(cib)).Select(element => new ConfiguredObject(
@@ -37,10 +37,11 @@ internal static class ConfigurationViews
     public static XDocument Masked(XElement root) => new SecretMask().Apply(WithoutStatus(root));
 
     /// <summary>Prints objects of a CIB as <c>crm configure save</c> does.</summary>
-    public static Func<XElement, string> Printer(XDocument cib)
+    public static Func<XElement, string> Printer(ApiSession session, XDocument cib)
     {
         List<string> nodes = [.. CibTree.Nodes(cib).Attributes("uname").Select(name => name.Value)];
-        var (syntax, style) = (new ObjectSyntax(() => nodes, static _ => "heartbeat"), TextStyle.ToSave(cib));
+        var syntax = new ObjectSyntax(() => nodes, session.Agents.ProviderOf);
+        var style = TextStyle.ToSave(cib);
         return element => syntax.Print(element, style);
     }
 

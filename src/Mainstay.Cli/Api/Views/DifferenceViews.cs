@@ -22,17 +22,21 @@ internal static class DifferenceViews
                     .Select(key => new StateDifference(key.Kind, key.Name, was.GetValueOrDefault(key), now.GetValueOrDefault(key)))
                     .Where(one => one.Before != one.After),
             ],
-            Lines(ConfigurationViews.Masked(before.Upgraded.PackedRoot), ConfigurationViews.Masked(after.Upgraded.PackedRoot)));
+            Lines(
+                session,
+                ConfigurationViews.Masked(before.Upgraded.PackedRoot),
+                ConfigurationViews.Masked(after.Upgraded.PackedRoot)));
     }
 
     /// <summary>Between two configurations, in the language of crm and the unified form of diff.</summary>
-    public static string Lines(XDocument before, XDocument after) =>
+    public static string Lines(ApiSession session, XDocument before, XDocument after) =>
         XNode.DeepEquals(CibTree.Configuration(before), CibTree.Configuration(after))
         ? ""
-        : string.Join('\n', LineDifference.Of(("before", Text(before)), ("after", Text(after))).Split('\n').Skip(2));
+        : string.Join('\n', LineDifference.Of(("before", Text(session, before)), ("after", Text(session, after)))
+            .Split('\n').Skip(2));
 
-    private static byte[] Text(XDocument cib) =>
-        Encoding.UTF8.GetBytes(string.Concat(CrmObject.All(CibTree.Configuration(cib)).Select(ConfigurationViews.Printer(cib))));
+    private static byte[] Text(ApiSession session, XDocument cib) => Encoding.UTF8.GetBytes(
+        string.Concat(CrmObject.All(CibTree.Configuration(cib)).Select(ConfigurationViews.Printer(session, cib))));
 
     private static Dictionary<(string Kind, string Name), string> States(ApiSession session, CibMoment cib)
     {

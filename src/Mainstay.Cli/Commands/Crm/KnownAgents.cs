@@ -1,12 +1,12 @@
 using Mainstay.Agents;
 using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Commands.Crm.Language;
 
 namespace Mainstay.Cli.Commands.Crm;
 
 /// <summary>The agents of this host, each asked once.</summary>
 internal sealed class KnownAgents(IAgentCatalog catalog)
 {
-    private const string UsualProvider = "heartbeat";
     private readonly Dictionary<AgentId, AgentMetadata?> _described = [];
 
     /// <summary>The catalog.</summary>
@@ -20,7 +20,9 @@ internal sealed class KnownAgents(IAgentCatalog catalog)
     public IEnumerable<string> Providers(string type) => ProvidersByType[type];
 
     /// <summary>The provider that is meant where none is typed.</summary>
-    public string ProviderOf(string type) => Providers(type).OrderBy(provider => provider != UsualProvider).FirstOrDefault(UsualProvider);
+    public string ProviderOf(string type) => Providers(type)
+        .OrderBy(provider => provider != ResourceSyntax.UsualProvider)
+        .FirstOrDefault(ResourceSyntax.UsualProvider);
 
     /// <summary>The agent of <c>[CLASS:[PROVIDER:]]TYPE</c>.</summary>
     public AgentId Parse(string name) => name.Split(':', 3) switch

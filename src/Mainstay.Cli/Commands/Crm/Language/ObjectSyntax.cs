@@ -144,7 +144,7 @@ internal sealed class ObjectSyntax(Func<IReadOnlyList<string>> nodes, Func<strin
         if (line.Length == 0 || line.AsSpan().ContainsAny('\n', '\r') || line.EndsWith('\\')) return false;
         try
         {
-            var again = new ObjectSyntax(nodes, _ => "heartbeat").Read(ScriptText.Words(line));
+            var again = Read(ScriptText.Words(line));
             if (again.Name == "node") again.SetAttributeValue("id", again.Text("id") ?? again.Text("uname"));
             return Meaning(again) == Meaning(element)
                 && !PartIds.Of(element).Where(style.Referenced.Contains).Except(PartIds.Of(again), StringComparer.Ordinal).Any();
@@ -158,7 +158,7 @@ internal sealed class ObjectSyntax(Func<IReadOnlyList<string>> nodes, Func<strin
     private IEnumerable<string> Parts(XElement element, TextStyle style) => (CrmObject.Word(element) switch
     {
         "node" => ClusterSyntax.PrintNode(element, style),
-        "primitive" or "rsc_template" => ResourceSyntax.PrintPrimitive(element, style),
+        "primitive" or "rsc_template" => ResourceSyntax.PrintPrimitive(element, style, providerOf),
         "group" or "clone" or "ms" => ResourceSyntax.PrintContainer(element, style),
         "bundle" => ResourceSyntax.PrintBundle(element, style),
         "tag" => ClusterSyntax.PrintTag(element),

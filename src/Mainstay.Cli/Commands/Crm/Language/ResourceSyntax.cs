@@ -9,6 +9,9 @@ internal static class ResourceSyntax
     /// <summary>The element that stands for a member until a container is put into a configuration.</summary>
     public const string Member = "member";
 
+    /// <summary>The provider that is preferred for an agent that is named without one.</summary>
+    public const string UsualProvider = "heartbeat";
+
     private static readonly string[] s_operationAttributes =
         ["id", "interval", "timeout", "role", "on-fail", "enabled", "start-delay", "interval-origin", "record-pending", "description"];
     private static readonly string[] s_containers = ["docker", "podman", "rkt"];
@@ -88,10 +91,10 @@ internal static class ResourceSyntax
     }
 
     /// <summary>The parts of a primitive or template.</summary>
-    public static IEnumerable<string?> PrintPrimitive(XElement primitive, TextStyle style)
+    public static IEnumerable<string?> PrintPrimitive(XElement primitive, TextStyle style, Func<string, string> providerOf)
     {
-        var agent = primitive.Text("template") is { } template ? "@" + template : AgentName(primitive);
-        yield return $"{CrmObject.Word(primitive)} {primitive.Id()} {agent.Replace("ocf:heartbeat:", "", StringComparison.Ordinal)}";
+        var agent = primitive.Text("template") is { } template ? "@" + template : ShortAgentName(primitive, providerOf);
+        yield return $"{CrmObject.Word(primitive)} {primitive.Id()} {agent}";
         yield return TextStyle.Attribute(primitive.Attribute("description"));
         foreach (var child in primitive.Elements())
         {
@@ -133,6 +136,14 @@ internal static class ResourceSyntax
     /// <summary>CLASS:PROVIDER:TYPE.</summary>
     public static string AgentName(XElement primitive) =>
         string.Join(':', new[] { primitive.Text("class"), primitive.Text("provider"), primitive.Text("type") }.OfType<string>());
+
+    // The type alone stands for an agent of the usual provider, unless this host would read it as another provider's agent.
+    private static string ShortAgentName(XElement primitive, Func<string, string> providerOf)
+    {
+        var type = primitive.Text("type") ?? "";
+        var isUsual = primitive.Text("class") == "ocf" && primitive.Text("provider") == UsualProvider;
+        return isUsual && providerOf(type) == UsualProvider ? type : AgentName(primitive);
+    }
 
     private static bool TryReadOperation(WordReader words, XElement primitive)
     {

@@ -174,7 +174,8 @@ internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
             revision == Live ? OfFirstNode("cib.xml") : File.ReadAllText(Revisions().Find(one => $"{one.Number}" == revision).File
                 ?? throw new CommandFailure($"there is no revision {revision}: 'revisions' lists them")),
             revision);
-        var syntax = new ObjectSyntax(() => [.. CibTree.Nodes(cib).Select(node => node.Text("uname") ?? "")], type => type);
+        var syntax = new ObjectSyntax(
+            () => [.. CibTree.Nodes(cib).Select(node => node.Text("uname") ?? "")], shell.Agents.ProviderOf);
         return string.Concat(
             CrmObject.All(CibTree.Configuration(cib)).OrderBy(CrmObject.Rank).ThenBy(CrmObject.Name, StringComparer.Ordinal)
             .Select(element => syntax.Print(element, TextStyle.Plain)));
