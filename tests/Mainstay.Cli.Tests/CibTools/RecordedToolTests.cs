@@ -75,6 +75,7 @@ public sealed partial class RecordedToolTests(ITestOutputHelper output)
                 words[0], stdout, stderr, stdin, name => name == "CIB_file" ? cib : null, TerminalFacts.OfProcess(_ => null))
             {
                 Clock = RecordingTime.Clock,
+                StandIns = [NoAgents.Options],
             };
             var code = s_tools[words[0]]().Run(context, words[1..]);
             if (code != expected.GetProperty("rc").GetInt32())

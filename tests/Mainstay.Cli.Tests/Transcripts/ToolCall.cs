@@ -33,6 +33,7 @@ internal sealed partial class ToolCall
         var context = new ToolContext(_words[0], output, TextWriter.Null, input, _variables.GetValueOrDefault, TerminalFacts.OfProcess(_ => null))
         {
             Clock = Testing.RecordingTime.Clock,
+            StandIns = [NoAgents.Options],
         };
         return (ToolRegistry.Run(context, _words[1..]), output.ToString());
     }
