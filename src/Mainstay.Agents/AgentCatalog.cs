@@ -15,6 +15,7 @@ public sealed class AgentCatalog
 
     private readonly AgentRuntime _runtime;
     private readonly ConcurrentDictionary<string, CachedMetadata> _cache = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<AgentId, SemaphoreSlim> _turns = new();
     private volatile IReadOnlyList<string> _gluePlugins = [];
 
     internal AgentCatalog(AgentRuntime runtime) => _runtime = runtime;
@@ -64,6 +65,21 @@ public sealed class AgentCatalog
     /// <param name="refresh">Ask the agent even if the answer is cached.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     public async Task<AgentMetadata?> GetMetadataAsync(AgentId agent, bool refresh, CancellationToken cancellationToken)
+    {
+        // Callers take turns, so that all who ask while the agent runs get its answer from the cache.
+        var turn = _turns.GetOrAdd(agent, static _ => new SemaphoreSlim(1));
+        await turn.WaitAsync(cancellationToken);
+        try
+        {
+            return await CachedOrFetchedAsync(agent, refresh, cancellationToken);
+        }
+        finally
+        {
+            turn.Release();
+        }
+    }
+
+    private async Task<AgentMetadata?> CachedOrFetchedAsync(AgentId agent, bool refresh, CancellationToken cancellationToken)
     {
         var key = agent.ToString();
         var stamp = StampOf(agent);

@@ -69,6 +69,19 @@ public sealed class CatalogTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Callers_that_ask_for_meta_data_together_share_one_run_of_the_agent()
+    {
+        var calls = _shop.PathOf("calls");
+        var agent = _shop.Ocf("M", $"# meta-data\necho x >> {calls}; echo '<resource-agent name=\"M\"/>'\n");
+
+        var answers = await Task.WhenAll(Enumerable.Range(0, 8).Select(
+            _ => _shop.Runtime.Catalog.GetMetadataAsync(agent, refresh: false, CancellationToken.None)));
+
+        Assert.All(answers, answer => Assert.Equal("M", answer?.Name));
+        Assert.Single(await File.ReadAllLinesAsync(calls));
+    }
+
+    [Fact]
     public void Meta_data_tells_reloadable_private_and_unique_parameters()
     {
         const string xml = """
