@@ -10,6 +10,9 @@ internal sealed class AgentEnvironment
 
     private const string CheckLevel = "OCF_CHECK_LEVEL";
 
+    /// <summary>The result that the plan expects of a monitor. Pacemaker keeps it from the agent.</summary>
+    private const string ExpectedResult = "CRM_meta_op_target_rc";
+
     /// <summary>Belongs to this process's own relation with the service manager; an agent that used it would speak in our name.</summary>
     private static readonly string[] Withheld =
         ["NOTIFY_SOCKET", "WATCHDOG_USEC", "WATCHDOG_PID", "LISTEN_FDS", "LISTEN_PID", "LISTEN_FDNAMES", "INVOCATION_ID", "JOURNAL_STREAM"];
@@ -44,6 +47,7 @@ internal sealed class AgentEnvironment
         if (action.IsRecurring) variables["OCF_RESKEY_CRM_meta_interval"] = action.IntervalMs.ToString();
         foreach (var (name, value) in parameters)
         {
+            if (name == ExpectedResult) continue;
             variables[name == CheckLevel ? CheckLevel : "OCF_RESKEY_" + name] = value;
         }
 

@@ -36,6 +36,7 @@ public sealed class OcfProcessTests : IAsyncDisposable
                 ["mit leer"] = "a b",
                 ["OCF_CHECK_LEVEL"] = "10",
                 ["CRM_meta_on_node"] = "n7",
+                ["CRM_meta_op_target_rc"] = "7",
             },
         });
 
@@ -51,6 +52,8 @@ public sealed class OcfProcessTests : IAsyncDisposable
         {
             Assert.Contains(expected, lines);
         }
+
+        Assert.DoesNotContain("op_target_rc", result.StandardOutput, StringComparison.Ordinal);
     }
 
     [Fact]
