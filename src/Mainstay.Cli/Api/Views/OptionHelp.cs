@@ -28,7 +28,7 @@ internal static class OptionHelp
         "node-pending-timeout" => "A node on the ring whose manager does not join in this time is fenced; 0 is never.",
         "node-state-times" => "The CIB says since when each node is online. DRBD's handlers before 9.28 cannot read that.",
         "cluster-delay" => "Added to an action's timeout before its answer counts as lost.",
-        "node-action-limit" => "Actions at once on one node; 0 is twice its processors.",
+        "node-action-limit" => "Actions at once on one node; 0 is no limit.",
         "batch-limit" => "Actions at once in the cluster; 0 is no limit.",
         "migration-limit" => "Live migrations at once on one node; -1 is no limit.",
         "stop-all-resources" => "Stops every resource.",
