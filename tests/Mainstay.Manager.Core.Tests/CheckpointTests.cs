@@ -14,7 +14,7 @@ public sealed class CheckpointTests
         _identity _directory _planner _stored _inputCount _executor.nodeName _executor.nodeId _pulses.self _promises.self Protocol Release
         _options _optionsOf _optionsAt _areOptionsTimeless _ownDigestOf _versionOf _engine._families _engine._familiesOf _engine._size
         _effects _asking _exchange _rollCall _backlog _postponed _codec._partial
-        _engine._run _engine._givenUp _engine._held _engine._byTransitionKey _engine._byFencing
+        _engine._run _engine._givenUp _engine._held _engine._byTransitionKey _engine._byFencing _engine._notified
         """;
 
     private readonly List<MemoryStream> _recordings = [];

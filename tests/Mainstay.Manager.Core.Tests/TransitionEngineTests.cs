@@ -56,7 +56,67 @@ public sealed class TransitionEngineTests
         Assert.Equal(["db_notify_0"], FireGivenUp(isPlanDue: true));
     }
 
-    private static Synapse Action(int id, string resource, string task, int priority = 0, params int[] inputs) => new()
+    [Fact]
+    public void Two_clones_that_announce_in_turn_are_both_promoted()
+    {
+        Synapse[] db = [Announcement(1, "db", "node1"), Action(2, "db", "promote", 0, 1)];
+        Synapse[] cache = [Announcement(3, "cache", "node1"), Action(4, "cache", "promote", 0, 3)];
+        Begin(db);
+        Assert.Equal(["db_notify_0"], Fire());
+        Begin([.. db, .. cache]);
+        Assert.Equal(["cache_notify_0"], Fire());
+
+        // Each clone is released while the other is busy, and each release makes a new plan.
+        End("db_notify_0");
+        Begin([.. db, .. cache]);
+        Assert.Equal(["db_promote_0"], Fire());
+        End("cache_notify_0");
+        Begin([.. db, .. cache]);
+        Assert.Equal(["cache_promote_0"], Fire());
+    }
+
+    [Fact]
+    public void An_announcement_is_sent_again_when_it_says_something_else()
+    {
+        Announce();
+        Begin(Announcement(1, "db", "node2"), Action(2, "db", "promote", 0, 1));
+        Assert.Equal(["db_notify_0"], Fire());
+    }
+
+    [Fact]
+    public void An_announcement_is_sent_again_after_a_plan_without_it()
+    {
+        Announce();
+        Begin();
+        Begin(Announcement(1, "db", "node1"), Action(2, "db", "promote", 0, 1));
+        Assert.Equal(["db_notify_0"], Fire());
+    }
+
+    [Fact]
+    public void An_announcement_is_sent_again_for_the_next_attempt()
+    {
+        Announce();
+        Assert.Equal(["db_promote_0"], Fire());
+        End("db_promote_0");
+        Begin(Announcement(1, "db", "node1"), Action(2, "db", "promote", 0, 1));
+        Assert.Equal(["db_notify_0"], Fire());
+    }
+
+    private void Announce()
+    {
+        Begin(Announcement(1, "db", "node1"), Action(2, "db", "promote", 0, 1));
+        Assert.Equal(["db_notify_0"], Fire());
+        End("db_notify_0");
+    }
+
+    private static Synapse Announcement(int id, string resource, string promotedNode) => Action(
+        id, resource, "notify", 0, [], [new("CRM_meta_notify_type", "pre"), new("CRM_meta_notify_promote_uname", promotedNode)]);
+
+    private static Synapse Action(int id, string resource, string task, int priority = 0, params int[] inputs) =>
+        Action(id, resource, task, priority, inputs, []);
+
+    private static Synapse Action(
+        int id, string resource, string task, int priority, int[] inputs, KeyValuePair<string, string>[] attributes) => new()
     {
         Id = id - 1,
         Priority = priority,
@@ -72,7 +132,7 @@ public sealed class TransitionEngineTests
                 NodeName = "node1",
                 NodeId = "1",
                 Resource = new GraphResource(resource, null, "ocf", "heartbeat", "Dummy"),
-                Attributes = [],
+                Attributes = attributes,
             },
         ],
     };

@@ -52,6 +52,9 @@ internal sealed class FiringPolicy
         _pausing = pausing;
     }
 
+    /// <summary>Whether each plan sends its own notifications, as release 0.2.0 did. Only the replay of its recordings needs that.</summary>
+    public bool RepeatsNotifications { get; init; }
+
     /// <summary>Whether a node may be given one more action now; counts it, if so.</summary>
     public bool TryDispatch(ReplicatedState state, uint node, GraphAction action)
     {

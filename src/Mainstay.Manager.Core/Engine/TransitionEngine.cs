@@ -15,6 +15,7 @@ internal sealed class TransitionEngine
     private readonly OrdinalMap<(GraphRun Run, Step Step)> _byTransitionKey = [];
     private readonly OrdinalMap<Step> _byFencing = [];
     private readonly SortedSet<string> _held = new(StringComparer.Ordinal);
+    private readonly DeliveredNotifications _notified = new();
     private ResourceFamilies _families = new();
     private CibDocument? _familiesOf;
     private GraphRun? _run;
@@ -51,6 +52,7 @@ internal sealed class TransitionEngine
         _byTransitionKey.Clear();
         _byFencing.Clear();
         _held.Clear();
+        _notified.Clear();
         Base = -1;
         _mustPlan = true;
         _isVerified = false;
@@ -97,6 +99,7 @@ internal sealed class TransitionEngine
         RecheckBy = graph.RecheckBy;
         _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator);
         foreach (var step in _run?.Steps ?? []) AdoptFencing(step, state);
+        _notified.KeepFor(_run, IsHeld);
     }
 
     /// <summary>
@@ -127,6 +130,7 @@ internal sealed class TransitionEngine
     {
         if (!_byTransitionKey.Remove(transitionKey, out var place)) return;
         place.Run.Move(place.Step, isSuccess ? StepState.Confirmed : StepState.Failed);
+        if (isSuccess && DeliveredNotifications.IsAnnouncement(place.Step)) _notified.Add(place.Step);
     }
 
     /// <summary>A fencing operation has ended.</summary>
@@ -148,6 +152,7 @@ internal sealed class TransitionEngine
         outcome = string.Create(
             CultureInfo.InvariantCulture, $"Transition {Id} (Complete={confirmed}, Failed={failed}, Incomplete={incomplete}): {end}");
         _run = null;
+        _notified.Clear();
 
         // One look whether the state reached is the one wanted; never twice without something new, so that a plan that cannot
         // be fulfilled does not keep the cluster busy.
@@ -296,7 +301,19 @@ internal sealed class TransitionEngine
         }
 
         if (AwaitedProbes.Delay(run, step, nodeId, firing.State)) return false;
+        if (!firing.Policy.RepeatsNotifications && _notified.Contains(step))
+        {
+            run.Move(step, StepState.Confirmed);
+            return true;
+        }
+
         if (!firing.Policy.TryDispatch(firing.State, nodeId, action)) return false;
+        if (!DeliveredNotifications.IsAnnouncement(step) && step.Resource is { } resource)
+        {
+            // Any other action may change what the agents have prepared, so the next announcement is sent in any case.
+            _notified.Forget(notified => _families.Find(notified) == _families.Find(resource));
+        }
+
         firing.Dispatched.Add(ClusterActions.Dispatch(step, nodeId));
         _byTransitionKey[step.TransitionKey] = (run, step);
         run.Move(step, action.IsConfirmedWhenSent ? StepState.Confirmed : StepState.Fired);

@@ -48,7 +48,10 @@ public sealed partial class ManagerCore
             if (!pause.IsOver) pausing.Add(key);
         }
 
-        return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing);
+        return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing)
+        {
+            RepeatsNotifications = Protocol <= HelloCommand.RollCallProtocol,
+        };
     }
 
     private void FencingTimeouts(ReplicatedState state, CoreOutbox outbox)
