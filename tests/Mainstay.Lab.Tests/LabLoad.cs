@@ -20,16 +20,21 @@ public sealed class LabLoadAttribute(bool isBusy) : BeforeAfterTestAttribute
 {
     private const int MostBusyLabs = 3;
     private const int MostQuietLabs = 4;
+    private const int MostHeavyLabs = 2;
 
     // Programs that are not native binaries spend seconds in the just-in-time compiler at each start.
     private const int MostLabsWithoutNativeBinaries = 2;
 
     private static readonly object s_gate = new();
     private static int s_running;
+    private static int s_heavyRunning;
     private static int s_busyWaiting;
     private static bool s_areBusy;
 
     public bool IsBusy => isBusy;
+
+    /// <summary>Whether one such lab can keep a processor busy for most of its time.</summary>
+    public bool IsHeavy { get; set; }
 
     private int Limit
     {
@@ -53,6 +58,7 @@ public sealed class LabLoadAttribute(bool isBusy) : BeforeAfterTestAttribute
             if (isBusy) s_busyWaiting++;
             while (!MayStart()) Monitor.Wait(s_gate);
             if (isBusy) s_busyWaiting--;
+            if (IsHeavy) s_heavyRunning++;
             s_running++;
             s_areBusy = isBusy;
         }
@@ -65,6 +71,7 @@ public sealed class LabLoadAttribute(bool isBusy) : BeforeAfterTestAttribute
     {
         lock (s_gate)
         {
+            if (IsHeavy) s_heavyRunning--;
             s_running--;
             Monitor.PulseAll(s_gate);
         }
@@ -73,6 +80,7 @@ public sealed class LabLoadAttribute(bool isBusy) : BeforeAfterTestAttribute
     private bool MayStart()
     {
         if (!isBusy && s_busyWaiting > 0) return false;
+        if (IsHeavy && s_heavyRunning >= MostHeavyLabs) return false;
         return s_running == 0 || (s_areBusy == isBusy && s_running < Limit);
     }
 }

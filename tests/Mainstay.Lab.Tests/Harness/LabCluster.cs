@@ -156,7 +156,7 @@ internal sealed class LabCluster : IDisposable
     private CommandResult Run(IReadOnlyList<string> arguments)
     {
         using var process = new LabProcess(StartInfo(arguments), string.Join(' ', arguments));
-        return process.WaitForEnd(TimeSpan.FromSeconds(90));
+        return process.WaitForEnd(TimeSpan.FromSeconds(240));
     }
 
     private ProcessStartInfo StartInfo(IReadOnlyList<string> arguments)

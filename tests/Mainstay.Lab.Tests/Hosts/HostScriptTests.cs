@@ -4,7 +4,7 @@ using Mainstay.Testing;
 namespace Mainstay.Lab.Tests.Hosts;
 
 /// <summary>Clusters that are run from one place, on hosts that have the package.</summary>
-[LabLoad(isBusy: true)]
+[LabLoad(isBusy: true, IsHeavy = true)]
 public sealed class HostScriptTests
 {
     [Theory(SkipTestWithoutData = true)]

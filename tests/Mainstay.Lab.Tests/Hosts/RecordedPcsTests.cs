@@ -5,7 +5,7 @@ using Mainstay.Testing;
 namespace Mainstay.Lab.Tests.Hosts;
 
 /// <summary>The recorded command lines of pcs; in a host, because their checker installs fence agents and they may start daemons.</summary>
-[LabLoad(isBusy: true)]
+[Collection("lab")]
 public sealed class RecordedPcsTests
 {
     [Fact]

@@ -1,7 +1,7 @@
 namespace Mainstay.Lab.Tests.Hosts;
 
 /// <summary>Clusters whose tools, node agents or quorum device are the reference's on some hosts.</summary>
-[LabLoad(isBusy: true)]
+[LabLoad(isBusy: true, IsHeavy = true)]
 public sealed class ReferenceHostTests
 {
     [Theory(SkipTestWithoutData = true)]

@@ -3,7 +3,7 @@ using Mainstay.Lab.Tests.Harness;
 namespace Mainstay.Lab.Tests.Package;
 
 /// <summary>The NuGet packages that <c>eng/package.sh</c> puts beside the Debian package.</summary>
-[LabLoad(isBusy: true)]
+[Collection("lab")]
 public sealed class LibraryPackageTests
 {
     [Fact]

@@ -7,7 +7,7 @@ internal sealed class PackagedHosts : IDisposable
 {
     public const string RemoveReference = "dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs";
 
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(180);
 
     /// <summary>Brings the hosts up and installs a package.</summary>
     /// <param name="count">How many.</param>

@@ -4,7 +4,7 @@ using Mainstay.Testing;
 namespace Mainstay.Lab.Tests.Package;
 
 /// <summary>Types the command lines of docs/from-pacemaker.md.</summary>
-[LabLoad(isBusy: true)]
+[LabLoad(isBusy: true, IsHeavy = true)]
 public sealed class TakeoverTests
 {
     private const string AllOnline = "crm_mon -1 | grep -q 'Online: . n1 n2 n3'";

@@ -9,7 +9,7 @@ namespace Mainstay.Lab.Tests.Ring.Matrix;
 /// ring id agree on all nodes by their own tools, and the group's order by the records of all of them (<see cref="OrderCheck"/>).
 /// </summary>
 /// <remarks><c>eng/interop-matrix.py</c> runs the whole matrix and writes the table in docs/conformance.md.</remarks>
-[LabLoad(isBusy: false)]
+[LabLoad(isBusy: false, IsHeavy = true)]
 public sealed class InteropMatrixTests
 {
     /// <summary>Token timeout before the coefficient for the third node.</summary>
