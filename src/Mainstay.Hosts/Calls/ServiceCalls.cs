@@ -73,7 +73,8 @@ internal sealed class ServiceCalls(LocalHost host)
         {
             // All members are asked at once, and one comes first.
             var result = host.ToolAs(call.Caller, "crm_node", "--force", "--remove=" + node);
-            if (host.Status()?.Nodes.Any(one => one.Name == node) == true) result.OrFail($"removing {node}");
+            var isLeft = host.Lists(node) || host.Status()?.Nodes.Any(known => known.Name == node) == true;
+            if (isLeft) result.OrFail($"removing {node}");
         }
 
         return "success";
