@@ -58,6 +58,10 @@ using var watchdog = new WatchdogKeeper(
 watchdog.Start();
 using var watchdogThreads = new WatchdogThreads(watchdog);
 
+// systemd counts from the start of the process, and the ring may keep this manager waiting for any time.
+using var waiting = new CancellationTokenSource();
+_ = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?.RunAsync(() => Task.CompletedTask, waiting.Token);
+
 using var starting = new CancellationTokenSource();
 ManagerDaemon? daemon = null;
 var signals = 0;
@@ -127,6 +131,9 @@ try
         watchdog,
         arguments.IsHostsOwn ? HostReset.Now : null);
     daemon = running;
+
+    // From here on only a core that works gives signs of life.
+    await waiting.CancelAsync();
     return await running.RunAsync(ring);
 }
 catch (UnauthorizedAccessException exception)

@@ -1,5 +1,7 @@
+using System.Diagnostics;
 using System.Net.Sockets;
 using System.Text;
+using Mainstay.Ring.Client;
 
 namespace Mainstay.Manager.Tests;
 
@@ -33,6 +35,40 @@ public sealed class ServiceWatchdogTests
         var buffer = new byte[100];
         for (var i = 0; i < 3; i++) Assert.Equal("WATCHDOG=1", Encoding.ASCII.GetString(buffer, 0, service.Receive(buffer)));
         Assert.Equal(0, service.Available);
+    }
+
+    [Fact]
+    public async Task A_manager_that_waits_for_its_ring_gives_signs_of_life()
+    {
+        using var folder = new TemporaryFolder();
+        var path = Path.Combine(folder.Path, "notify");
+        using var service = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
+        service.Bind(new UnixDomainSocketEndPoint(path));
+        string[] arguments =
+            ["--run-dir", folder.Path, "--state-dir", folder.Path, "--watchdog", Path.Combine(folder.Path, "none")];
+        var start = new ProcessStartInfo(Path.Combine(AppContext.BaseDirectory, "mainstay-manager"), arguments)
+        {
+            RedirectStandardOutput = true,
+            Environment = { ["NOTIFY_SOCKET"] = path, ["WATCHDOG_USEC"] = "300000", ["WATCHDOG_PID"] = null },
+        };
+        start.Environment[RingClient.SocketVariable] = Path.Combine(folder.Path, "ring.sock");
+        using var manager = Process.Start(start)!;
+        try
+        {
+            var buffer = new byte[100];
+            var cancellation = TestContext.Current.CancellationToken;
+            for (var i = 0; i < 3; i++)
+            {
+                var receiving = service.ReceiveAsync(buffer, cancellation).AsTask();
+                var size = await receiving.WaitAsync(TimeSpan.FromSeconds(60), cancellation);
+                Assert.Equal("WATCHDOG=1", Encoding.ASCII.GetString(buffer, 0, size));
+            }
+        }
+        finally
+        {
+            manager.Kill();
+            await manager.WaitForExitAsync(CancellationToken.None);
+        }
     }
 
     [Theory]
