@@ -234,6 +234,10 @@ public sealed partial class ManagerCore
         if (_planRetryMs > _now.MonotonicMs || IsDelayed(state, options)) return false;
         var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: true);
         NodeEntries.Align(document.Section("nodes"), _directory);
+
+        // The scheduler lets only nodes shut down that it knows.
+        var leaving = state.Data.Nodes.Values.Where(node => node.IsShuttingDown);
+        NodeEntries.Complete(document.Section("nodes"), leaving.Select(node => (node.Id, node.Name)));
         StartState.Apply(document.Section("nodes"), state);
         UnsupportedResources.Disable(document.Section("resources"));
         _returned.Hide(document.Status);

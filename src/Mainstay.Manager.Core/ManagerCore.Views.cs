@@ -168,6 +168,13 @@ public sealed partial class ManagerCore
     private CibDocument ComposeCib(ReplicatedState state, bool isBrief)
     {
         var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: false, isBrief: isBrief);
+
+        // Until the first quorum lets the cluster write its nodes down, tools see those of the ring.
+        if (state.Data.Quorum is { IsCurrent: true, WasQuorate: false } && !state.MayWrite)
+        {
+            NodeEntries.Complete(document.Section("nodes"), _directory.Values.Select(node => (node.NodeId, node.Name)));
+        }
+
         return WatchdogView.Decorate(document, state, _promises);
     }
 

@@ -41,6 +41,21 @@ internal static class NodeEntries
         return isChanged | DropStrangers(nodes, directory);
     }
 
+    /// <summary>
+    /// Adds the entries that the list lacks. The configuration cannot be written without quorum, so a cluster that has
+    /// never had quorum has none.
+    /// </summary>
+    public static void Complete(XElement? nodes, IEnumerable<(uint Id, string Name)> known)
+    {
+        if (nodes is null) return;
+        foreach (var (number, name) in known)
+        {
+            var id = number.ToString(CultureInfo.InvariantCulture);
+            if (nodes.Elements("node").Any(node => node.Id() == id || IsNamed(node, name))) continue;
+            nodes.Add(new XElement("node", new XAttribute("id", id), new XAttribute("uname", name)));
+        }
+    }
+
     /// <summary>An id that now is another node's: the entry of a name that the ring no longer has.</summary>
     private static bool DropStrangers(XElement nodes, SortedDictionary<uint, ListedNode> directory)
     {
