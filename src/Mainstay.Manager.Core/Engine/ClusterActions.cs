@@ -68,11 +68,17 @@ internal static class ClusterActions
         "mainstay-manager",
         (int)Math.Clamp(Interval.Parse(graph.FencingTimeout, 60_000), 1000, int.MaxValue),
         ToleranceMs: 0,
-        (int)Interval.Parse(step.Action.Attribute("CRM_meta_priority_fencing_delay")))
+        DelayMs(step.Action, operation, state))
     {
         Time = wallMs,
         Lineage = state.Data.Lineage,
         DigestsAll = step.Action.Attribute("CRM_meta_digests_all"),
         DigestsSecure = step.Action.Attribute("CRM_meta_digests_secure"),
     };
+
+    private static int DelayMs(GraphAction action, string operation, ReplicatedState state)
+    {
+        var byPriority = (int)Interval.Parse(action.Attribute("CRM_meta_priority_fencing_delay"));
+        return byPriority > 0 || operation == "on" ? byPriority : TwoNodeDelay.For(state, action.NodeName ?? "");
+    }
 }
