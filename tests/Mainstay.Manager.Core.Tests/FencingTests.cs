@@ -187,7 +187,7 @@ public sealed class FencingTests
         cluster.Ring.Reconfigure(node => node == victim ? 1 : 0);
         cluster.RunUntil(() => !victim.IsPowered, "the node is switched off");
         cluster.Ring.Reconfigure(_ => 0);
-        cluster.RunUntil(() => victim.IsRunning && cluster.Where("db").Count == 1, "the node is back and db runs");
+        cluster.RunUntil(() => victim.IsRunning && victim.Core.Mode == ReplicaMode.Member, "the node is back");
         var started = cluster.Now;
         cluster.RunUntil(() => cluster.Log.Exists(line => line.Contains("by node", StringComparison.Ordinal)), "the device has answered");
         Assert.True(cluster.Now - started > 1000, "the answer came later than the node");

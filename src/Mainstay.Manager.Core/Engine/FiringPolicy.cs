@@ -12,13 +12,16 @@ internal enum FencingVerdict
     /// <summary>Not before a grace period is over.</summary>
     Hold,
 
-    /// <summary>It has failed too often to be tried again at once: not in this transition, a later one begins by itself.</summary>
+    /// <summary>
+    /// Not in this transition. A later one begins by itself when the pause is over or the node has joined.
+    /// </summary>
     GivenUp,
 }
 
 /// <summary>
 /// Limits on what the engine fires: load (spec/agents.md section 6.6) and the two cases in which fencing waits although the plan wants it:
 /// a node not seen since this cluster's state began (dc-deadtime), and a node that is alive on the ring while only its manager is gone.
+/// A node that is being fenced gets no action until the device has answered.
 /// </summary>
 internal sealed class FiringPolicy
 {
@@ -58,6 +61,7 @@ internal sealed class FiringPolicy
     /// <summary>Whether a node may be given one more action now; counts it, if so.</summary>
     public bool TryDispatch(ReplicatedState state, uint node, GraphAction action)
     {
+        if (AwaitsFencing(state, node, action)) return false;
         if (_load is null)
         {
             _load = [];
@@ -84,10 +88,31 @@ internal sealed class FiringPolicy
     {
         if (_pausing.Contains(FencingBackOff.Key(target, action))) return FencingVerdict.GivenUp;
         var node = state.FindNode(target);
+        if (action == "on")
+        {
+            // The scheduler asks as soon as the node is on the ring. But the result is kept in attributes, which only
+            // a member has, so the node would be unfenced again when its manager joins.
+            if (node is not { IsMember: true }) return FencingVerdict.GivenUp;
+
+            // An "off" that the device carries out after the "on" would leave the node without its storage.
+            return state.IsBeingFenced(target) ? FencingVerdict.Hold : FencingVerdict.Go;
+        }
+
         if (node is null) return _isStartGrace ? FencingVerdict.Hold : FencingVerdict.Go;
         return node is { IsManagerLost: true, RingSince: > 0 } && _recentlyLostManagers.Contains(node.Id)
             ? FencingVerdict.Hold
             : FencingVerdict.Go;
+    }
+
+    /// <summary>Without quorum a node still stops its resources at once, because others may take them over.</summary>
+    private static bool AwaitsFencing(ReplicatedState state, uint node, GraphAction action)
+    {
+        if (state.Data.Fencing.Count == 0) return false;
+        if (!state.Data.Quorum.IsQuorate && !LocalRest.Begins(action.Task)) return false;
+        if (state.IsBeingFenced(state.NodeName(node))) return true;
+
+        // A live migration puts the service on its target, although the agent runs on the source.
+        return action.Task == "migrate_to" && state.IsBeingFenced(action.Attribute("CRM_meta_migrate_target") ?? "");
     }
 
     /// <summary>The nodes that a live migration loads: both, wherever the agent runs.</summary>

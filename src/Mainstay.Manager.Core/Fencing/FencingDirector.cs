@@ -1,3 +1,5 @@
+using Mainstay.Scheduler;
+
 namespace Mainstay.Manager.Core;
 
 /// <summary>What a fencing operation does next.</summary>
@@ -37,8 +39,23 @@ internal static class FencingDirector
         var step = levels.Count == 0
             ? NextFreely(state, operation, resetWaitMs)
             : NextInTopology(state, operation, levels, resetWaitMs);
+        if (step is FencingRun && IsOvertaken(state, operation))
+        {
+            var failed = operation.Attempts[^1];
+            var reason = $"{Reason(operation, failed)}; not tried again, because the node has restarted and joined";
+            return new FencingFinish(
+                IsSuccess: false, state.NodeName(failed.NodeId), failed.Device, reason, IsNoDevice: false);
+        }
+
         return step is FencingFinish ordinary && operation.Action == "on" ? NextUnfencing(state, operation, ordinary) : step;
     }
+
+    /// <summary>The target has restarted and joined while a device worked on it in vain, and no user waits.</summary>
+    private static bool IsOvertaken(ReplicatedState state, FencingOperation operation) =>
+        operation is { Action: not "on", Waiting.Count: 0, Attempts.Count: > 0 }
+        && !operation.Attempts.Exists(attempt => attempt.IsSuccess)
+        && !state.IsCurrent(operation.Target, operation.Incarnation)
+        && state.IsMember(TargetId(state, operation));
 
     private static bool IsQueryComplete(FencingOperation operation) => operation.Asked.Count == 0 || operation.IsQueryOver;
 

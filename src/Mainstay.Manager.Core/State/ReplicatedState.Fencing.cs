@@ -45,9 +45,11 @@ internal sealed partial class ReplicatedState
         if (command.Request is not null) operation.Waiting.Add(command.Request);
         Data.Fencing[operation.Id] = operation;
         effects.Add(new FenceQueried(operation));
+        var delay = operation.DelayMs > 0 ? $", after a delay of {operation.DelayMs / 1000} s" : "";
         effects.Add(new Noted(
             TraceTopic.Fencing,
-            $"Requesting fencing ({operation.Action}) of {operation.Target} for {operation.Client}@{operation.Origin}",
+            $"Requesting fencing ({operation.Action}) of {operation.Target} for {operation.Client}@{operation.Origin}"
+            + delay,
             operation.Target)
         {
             Level = operation.Action == "on" ? TraceLevel.Information : TraceLevel.Warning,
@@ -68,6 +70,13 @@ internal sealed partial class ReplicatedState
 
         return null;
     }
+
+    /// <summary>
+    /// Whether a device may still take the node down. This includes operations about an earlier life of the node: a
+    /// host can be back before the device has answered, and nobody knows that the device has finished with it.
+    /// </summary>
+    public bool IsBeingFenced(string target) => Data.Fencing.Values.Any(operation =>
+        operation.Action != "on" && operation.Target.Equals(target, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Whether no other manager has started on the node since.</summary>
     public bool IsCurrent(string target, string incarnation) => (FindNode(target)?.Incarnation ?? "") == incarnation;

@@ -24,6 +24,12 @@ internal enum ManagerMutation
     /// <summary>A node that has been let in by a fence device is let in again, and again.</summary>
     UnfencingForgotten,
 
+    /// <summary>A node that is back gets actions although the device that fences it has not answered.</summary>
+    FencingUnderWayIgnored,
+
+    /// <summary>A node is unfenced as soon as it is on the ring, and again when its manager has joined.</summary>
+    UnfencedBeforeJoining,
+
     /// <summary>A node is whoever has its id in the configuration, wherever that came from.</summary>
     NodesKnownById,
 

@@ -46,6 +46,9 @@ public sealed class ManagerSimulation
             Mutation = scenario.Mutation,
             Courses = new AgentCourses(new Prng(seed, stream: 3)),
         };
+
+        // On a real host the manager starts some time after the ring daemon.
+        _cluster.Devices.ManagerStartMs = seed % 2 == 0 ? 0 : 300;
         _cluster.Scores = new PromotionScores(_cluster, new Prng(seed, stream: 4));
         foreach (var service in _plans.Services)
         {

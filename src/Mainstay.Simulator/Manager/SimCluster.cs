@@ -29,6 +29,8 @@ internal sealed class SimCluster
         Directory = [.. Nodes.Select(node => new ListedNode(node.Id, node.Name, 1))];
         Add(new OwnershipChecker());
         Add(new ActionChecker());
+        Add(new FencingUnderWayChecker());
+        Add(new UnfencingChecker());
     }
 
     /// <summary>Pace of the ring, of processes and disks.</summary>

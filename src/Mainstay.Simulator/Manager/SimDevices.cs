@@ -22,6 +22,9 @@ internal enum DeviceMood
 
     /// <summary>It says that it is done and has done nothing. Nobody can keep a promise on such a device.</summary>
     Lies,
+
+    /// <summary>It acts at once and says so when its time is nearly over: the host is back before that.</summary>
+    AnswersLate,
 }
 
 /// <summary>Fence devices and the power they switch.</summary>
@@ -32,6 +35,9 @@ internal sealed class SimDevices(SimCluster cluster)
 
     /// <summary>Time from power to a manager, least and most.</summary>
     public (int Least, int Most) BootMs { get; set; } = (200, 599);
+
+    /// <summary>Time from the ring daemon to the manager on a host that a device has started.</summary>
+    public int ManagerStartMs { get; set; }
 
     private int _failures;
 
@@ -58,6 +64,7 @@ internal sealed class SimDevices(SimCluster cluster)
     public void Fence(SimNode node, RunFence fence)
     {
         var mood = node.IsFencingBroken ? DeviceMood.Fails : Mood;
+        if (mood == DeviceMood.Slow && cluster.Random.Below(2) == 0) mood = DeviceMood.AnswersLate;
         var isFabric = node.Devices.Any(device => device.Id == fence.Device && IsFabric(device));
         var timeout = Math.Max(100, fence.TimeoutMs);
         var duration = mood switch
@@ -77,24 +84,32 @@ internal sealed class SimDevices(SimCluster cluster)
             return;
         }
 
+        var isLate = mood == DeviceMood.AnswersLate;
+        var replyMs = isLate ? cluster.Random.Between(timeout / 4, timeout / 2) : node.FencingReplyMs;
         Running++;
+        cluster.Tell(checker => checker.FencingBegun(node, fence));
         cluster.At(duration, () =>
         {
             // The order has left the node: the device acts even if the node that sent it is gone.
             Running--;
             cluster.Note($"{(mood == DeviceMood.Fails ? "REFUSED" : "DEVICE")} {fence.Device} {fence.Action} {fence.Target}: {mood}");
             var target = cluster.Nodes.Find(other => other.Name == fence.Target);
-            var isActing = mood is DeviceMood.Works or DeviceMood.Slow or DeviceMood.DeniesSuccess;
+            var isActing = mood is DeviceMood.Works or DeviceMood.Slow or DeviceMood.DeniesSuccess || isLate;
             if (target is not null && isActing && !isFabric) Switch(target, fence.Action);
             var outcome = mood switch
             {
                 DeviceMood.Works or DeviceMood.Slow or DeviceMood.Lies => new DeviceOutcome(IsSuccess: true, ""),
+                DeviceMood.AnswersLate => new DeviceOutcome(IsSuccess: true, ""),
                 DeviceMood.Hangs => new DeviceOutcome(IsSuccess: false, "timed out"),
                 _ => new DeviceOutcome(IsSuccess: false, "login denied"),
             };
             _failures = outcome.IsSuccess ? 0 : _failures + 1;
             if (target is not null) cluster.Tell(checker => checker.Fenced(node, target, fence.Action, mood, outcome.IsSuccess));
-            cluster.At(node.FencingReplyMs, () => node.Input(run, new FenceResultInput(fence.FenceId, fence.Attempt, outcome)));
+            cluster.At(replyMs, () =>
+            {
+                cluster.Tell(checker => checker.FencingAnswered(node, fence));
+                node.Input(run, new FenceResultInput(fence.FenceId, fence.Attempt, outcome));
+            });
         });
     }
 
@@ -107,6 +122,6 @@ internal sealed class SimDevices(SimCluster cluster)
         var boot = cluster.Random.Between(BootMs.Least, BootMs.Most);
         if (action != "on" && target.IsPowered) cluster.Tell(checker => checker.Switching(target));
         if (action != "on") target.PowerOff(isMissed: !isBooting || boot > SimRing.NoticeMs);
-        if (isBooting) cluster.At(boot, target.PowerOn);
+        if (isBooting) cluster.At(boot, () => target.PowerOn(ManagerStartMs));
     }
 }

@@ -98,7 +98,9 @@ internal sealed partial class SimNode
     {
         if (_cluster.Mutation == ManagerMutation.PendingForgotten && input is SettleInput) Core.State?.Data.InFlight.Clear();
         var before = _outbox.Items.Count;
+        var restore = input is SettleInput ? FencingMutations.Mislead(_cluster.Mutation, Core.State) : null;
         Core.Handle(Time, input, _outbox);
+        restore?.Invoke();
         _flight?.Add(Time, input, _outbox.After(before));
     }
 

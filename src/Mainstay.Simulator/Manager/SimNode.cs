@@ -126,7 +126,10 @@ internal sealed partial class SimNode
 
     public ManagerCore Core => _core ?? throw new InvalidOperationException($"{Name} does not run");
 
-    public void PowerOn()
+    public void PowerOn() => PowerOn(managerStartMs: 0);
+
+    /// <summary>The host boots. Its ring daemon is there at once, its manager after the given time.</summary>
+    public void PowerOn(int managerStartMs)
     {
         if (IsPowered) return;
         _cluster.Note($"POWER ON {Name}");
@@ -136,7 +139,8 @@ internal sealed partial class SimNode
         Group = [];
         _cluster.Tell(checker => checker.PoweredOn(this));
         _cluster.Ring.Form();
-        StartManager();
+        if (managerStartMs == 0) StartManager();
+        else _cluster.At(managerStartMs, StartManager);
     }
 
     /// <summary>The host loses power.</summary>

@@ -54,6 +54,16 @@ internal abstract class ManagerChecker
     {
     }
 
+    /// <summary>A node has called a fence device.</summary>
+    public virtual void FencingBegun(SimNode by, RunFence fence)
+    {
+    }
+
+    /// <summary>The call of a fence device has returned.</summary>
+    public virtual void FencingAnswered(SimNode by, RunFence fence)
+    {
+    }
+
     /// <summary>A fence device has acted, or not, and says so, or not.</summary>
     public virtual void Fenced(SimNode by, SimNode target, string action, DeviceMood mood, bool saysSuccess)
     {

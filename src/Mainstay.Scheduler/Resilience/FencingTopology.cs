@@ -3,13 +3,13 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Mainstay.Cib;
 
-namespace Mainstay.Manager.Core;
+namespace Mainstay.Scheduler;
 
 /// <summary>One level of a target's topology: all its devices must succeed.</summary>
-internal sealed record TopologyLevel(int Index, IReadOnlyList<string> Devices);
+public sealed record TopologyLevel(int Index, IReadOnlyList<string> Devices);
 
 /// <summary>Reads <c>fencing-topology</c> (spec/fencing.md section 4).</summary>
-internal static class FencingTopology
+public static class FencingTopology
 {
     private const int IndexMax = 9;
     private static readonly TimeSpan PatternTimeout = TimeSpan.FromMilliseconds(250);

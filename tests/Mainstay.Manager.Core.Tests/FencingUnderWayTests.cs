@@ -1,0 +1,148 @@
+using Mainstay.Simulator.Manager;
+
+namespace Mainstay.Manager.Core.Tests;
+
+/// <summary>Hosts that are back, or still there, while a device works on them.</summary>
+public sealed class FencingUnderWayTests
+{
+    [Theory]
+    [InlineData(nameof(ManagerMutation.None), true)]
+    [InlineData(nameof(ManagerMutation.FencingUnderWayIgnored), false)]
+    public void A_host_that_is_back_before_the_device_has_answered_runs_nothing(string rule, bool isHeld)
+    {
+        var cluster = Start(Enum.Parse<ManagerMutation>(rule), isUnfencing: false);
+        var victim = LoseAndAwaitReturn(cluster);
+        victim.Agents.History.Clear();
+        cluster.RunFor(10_000);
+
+        Assert.Equal("pending", victim.Core.GetFencingHistory()[0].State);
+        Assert.Equal(isHeld, victim.Agents.History.Count == 0);
+        Assert.Equal(isHeld, !Breaks(cluster, "ACT-3"));
+        cluster.RunUntilIdle();
+        Assert.Single(cluster.Where("db"));
+        Assert.Equal(1, Count(cluster, "DEVICE fence reboot"));
+    }
+
+    [Fact]
+    public void A_host_is_not_unfenced_before_its_fencing_has_ended()
+    {
+        var cluster = Start(ManagerMutation.None, isUnfencing: true);
+        var victim = LoseAndAwaitReturn(cluster);
+        cluster.Devices.Mood = DeviceMood.Works;
+        cluster.RunFor(10_000);
+        Assert.Equal(1, Count(cluster, $"DEVICE fence on {victim.Name}"));
+
+        cluster.RunUntilIdle();
+        Assert.Equal(2, Count(cluster, $"DEVICE fence on {victim.Name}"));
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
+    public void Nothing_moves_to_a_member_that_an_administrator_is_fencing()
+    {
+        var cluster = Start(ManagerMutation.None, isUnfencing: false);
+        var owner = cluster.Nodes.Single(node => node.Agents.IsActive("db"));
+        var others = cluster.Nodes.FindAll(node => node != owner);
+        var target = others[0];
+        cluster.Devices.Mood = DeviceMood.Hangs;
+        owner.Request(id => new FenceNode(id, target.Name, "reboot", 20_000, ToleranceMs: 0, DelayMs: 0, "test"));
+        cluster.RunFor(1000);
+        target.Agents.History.Clear();
+        foreach (var node in (SimNode[])[others[1], owner])
+        {
+            var standby = new AttributeChange { Name = "standby", Node = node.Name, Value = "true" };
+            owner.Request(id => new SetAttribute(id, standby, DampeningMs: null));
+        }
+
+        cluster.RunFor(15_000);
+        Assert.Empty(target.Agents.History);
+
+        // The fencing fails, so the node is as good as any other again.
+        cluster.RunUntil(() => target.Agents.IsActive("db"), "db runs on the node", limitMs: 120_000);
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
+    public void A_host_that_is_back_is_not_shot_again_when_the_device_reports_a_failure()
+    {
+        var cluster = Start(ManagerMutation.None, isUnfencing: false);
+        cluster.Devices.Mood = DeviceMood.DeniesSuccess;
+        cluster.Nodes.ForEach(node => node.FencingReplyMs = 10_000);
+        cluster.Nodes.Single(node => node.Agents.IsActive("db")).PowerOff();
+        cluster.RunFor(60_000);
+
+        Assert.Equal(1, Count(cluster, "DEVICE fence reboot"));
+        Assert.Single(cluster.Where("db"));
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Theory]
+    [InlineData(nameof(ManagerMutation.None), 1)]
+    [InlineData(nameof(ManagerMutation.UnfencedBeforeJoining), 2)]
+    public void A_host_whose_manager_starts_after_its_ring_is_unfenced_once(string rule, int times)
+    {
+        var cluster = Start(Enum.Parse<ManagerMutation>(rule), isUnfencing: true);
+        var victim = cluster.Nodes.Single(node => node.Agents.IsActive("db"));
+        victim.RestartsAfterFencing = false;
+        victim.PowerOff();
+        cluster.RunFor(10_000);
+        cluster.Log.Clear();
+        victim.PowerOn(managerStartMs: 2000);
+        cluster.RunFor(10_000);
+
+        Assert.InRange(Count(cluster, $"DEVICE fence on {victim.Name}"), times, times == 1 ? 1 : int.MaxValue);
+        Assert.Equal(times > 1, Breaks(cluster, "UNF-1"));
+        Assert.True(cluster.IsIdle(), cluster.Tail());
+    }
+
+    [Theory]
+    [InlineData(nameof(ManagerMutation.FencingUnderWayIgnored), "ACT-3")]
+    [InlineData(nameof(ManagerMutation.UnfencedBeforeJoining), "UNF-1")]
+    public void A_campaign_finds_the_old_rule(string rule, string found)
+    {
+        Assert.Contains(Enumerable.Range(1, 20), seed => Run((ulong)seed, Enum.Parse<ManagerMutation>(rule))
+            .Any(violation => violation.StartsWith(found, StringComparison.Ordinal)));
+
+        static IReadOnlyList<string> Run(ulong seed, ManagerMutation mutation)
+        {
+            var scenario = ManagerScenario.Draw(seed, ManagerProfile.Storm, nodes: 3, TimeSpan.FromMinutes(2)) with
+            {
+                Services = "SU",
+                Faults = [ManagerFault.PowerLoss, ManagerFault.Device],
+                FaultPeriodMs = 10_000,
+                CalmMs = 10_000,
+                Mutation = mutation,
+            };
+            return ManagerSimulation.Run(seed, scenario, trace: null, isLogging: false).Violations;
+        }
+    }
+
+    private static SimCluster Start(ManagerMutation mutation, bool isUnfencing)
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing);
+        plans.AddSingle("db");
+        var cluster = new SimCluster(3, plans.ToXml(3)) { Mutation = mutation };
+        cluster.StartAll();
+        cluster.RunUntilIdle();
+
+        // The first unfencing has switched the hosts on, which takes effect after their boot time.
+        cluster.RunFor(1000);
+        return cluster;
+    }
+
+    private static SimNode LoseAndAwaitReturn(SimCluster cluster)
+    {
+        var victim = cluster.Nodes.Single(node => node.Agents.IsActive("db"));
+        cluster.Devices.Mood = DeviceMood.AnswersLate;
+        victim.PowerOff();
+        cluster.RunUntil(() => victim.IsRunning && victim.Core.Mode == ReplicaMode.Member, "the host is back");
+        return victim;
+    }
+
+    private static int Count(SimCluster cluster, string what) =>
+        cluster.Log.Count(line => line.Contains(what, StringComparison.Ordinal));
+
+    private static bool Breaks(SimCluster cluster, string rule) =>
+        cluster.Violations.Exists(violation => violation.StartsWith(rule, StringComparison.Ordinal));
+}
