@@ -156,7 +156,7 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
             case VoterOutput.Close: await _attempt.CancelAsync(); break;
             case VoterOutput.Send send: _connection?.Send(send.Bytes); break;
             case VoterOutput.Secure: _wantsTls = true; break;
-            case VoterOutput.Log line: await Console.Error.WriteLineAsync(line.Text); break;
+            case VoterOutput.Log line: await Console.Error.WriteLineAsync(LogLine.Of(line)); break;
             case VoterOutput.RunHeuristics run:
                 await _heuristics.CancelAsync();
                 _ = ExamineAsync(run.Run, (_heuristics = new CancellationTokenSource(TimeSpan.FromMilliseconds(run.TimeoutMs))).Token);

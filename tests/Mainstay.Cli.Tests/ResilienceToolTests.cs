@@ -44,6 +44,20 @@ public sealed class ResilienceToolTests
     }
 
     [Fact]
+    public void A_node_that_no_device_covers_is_not_called_safe()
+    {
+        Assert.SkipWhen(Repository.Shared is null, "the conformance data is not there");
+        var file = Repository.SharedPath("cases", "field", "safe-without-fence-device.xml");
+
+        var (code, output, _) = Run("resilience", "--file", file);
+
+        Assert.Equal(1, code);
+        Assert.DoesNotContain("safe", output, StringComparison.Ordinal);
+        Assert.Matches(@"\nnode2 .* SERVICES LOST\n", output);
+        Assert.Contains("web: stopped, because node2 cannot be fenced", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Json_holds_the_same()
     {
         var (code, output, _) = Run("resilience", "--file", Case("whitebox-fail1"), "--lose", "18node1,18node2", "--output-format=json");

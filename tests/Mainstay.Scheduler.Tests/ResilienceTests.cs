@@ -1,9 +1,15 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+
 namespace Mainstay.Scheduler.Tests;
 
 public sealed class ResilienceTests
 {
     private static ResilienceCheck Check(TestCluster cluster, QuorumAssumption quorum = QuorumAssumption.Majority) =>
         new(cluster.Document(), new PlannerOptions { Now = TestCluster.Now }, quorum);
+
+    private static ResilienceCheck Check(CibDocument cib, LiveFacts? live) =>
+        new(cib, new PlannerOptions { Now = TestCluster.Now }, QuorumAssumption.Majority, live);
 
     private static string Fence(string id, string hosts) => $"""
         <primitive id="{id}" class="stonith" type="fence_test"><instance_attributes id="{id}-i">
@@ -138,6 +144,120 @@ public sealed class ResilienceTests
 
         Assert.Equal("n3", Assert.Single(check.FencingGapsBefore).Node);
         Assert.Empty(check.Evaluate(["n1"]).FencingGaps);
+    }
+
+    [Fact]
+    public void What_runs_on_a_node_that_no_device_covers_is_lost_with_it()
+    {
+        var cluster = new TestCluster(3, fencing: true, withDevice: false).Resource(Fence("f12", "n1 n2"))
+            .Primitive("web").Location("web", "n3", "100").Primitive("db").Location("db", "n1", "100");
+
+        var check = Check(cluster);
+        var outcome = check.Evaluate(["n3"]);
+
+        var loss = Assert.Single(outcome.Services);
+        Assert.Equal(("web", LossCause.FencingImpossible), (loss.Resource, loss.Cause));
+        Assert.Equal("n3", Assert.Single(outcome.FencingGaps).Node);
+        Assert.Empty(outcome.Unsettled);
+        Assert.True(check.Evaluate(["n1"]).IsHarmless);
+        Assert.True(check.Evaluate(["n3"], knownDown: ["n3"]).IsHarmless);
+    }
+
+    [Fact]
+    public void A_device_that_only_its_target_may_use_does_not_fence_it()
+    {
+        var cluster = new TestCluster(2, fencing: true, withDevice: false)
+            .Resource(Fence("f1", "n1")).Resource(Fence("f2", "n2"));
+        cluster.Location("f1", "n2", "-INFINITY").Primitive("web").Location("web", "n1", "100");
+
+        Assert.Equal(LossCause.FencingImpossible, Assert.Single(Check(cluster).Evaluate(["n1"]).Services).Cause);
+    }
+
+    [Theory]
+    [InlineData("all", true)]
+    [InlineData("all,other", false)]
+    [InlineData("watchdog", false)]
+    public void A_topology_needs_all_devices_of_a_level(string devices, bool isSafe)
+    {
+        var cib = new TestCluster(3, fencing: true, withDevice: false)
+            .Resource(Fence("all", "n1 n2 n3")).Resource(Fence("other", "n2")).Document();
+        var level = XElement.Parse($"""<fencing-level id="l" index="1" target="n1" devices="{devices}"/>""");
+        cib.Configuration!.Add(new XElement("fencing-topology", level));
+
+        Assert.Equal(isSafe, Check(cib, live: null).Evaluate(["n1"]).IsHarmless);
+    }
+
+    [Theory]
+    [InlineData(null, null, true)]
+    [InlineData("armed", "armed", true)]
+    [InlineData("unverified", "armed", false)]
+    [InlineData(null, "armed", false)]
+    public void A_watchdog_counts_where_the_node_has_armed_it(string? own, string? others, bool isSafe)
+    {
+        var cib = new TestCluster(3, fencing: true, withDevice: false).Option("have-watchdog", "true")
+            .Primitive("web").Location("web", "n1", "100").Document();
+        foreach (var node in cib.Status!.Elements("node_state"))
+        {
+            node.SetAttributeValue("watchdog", node.Attribute("uname")!.Value == "n1" ? own : others);
+        }
+
+        Assert.Equal(isSafe, Check(cib, live: null).Evaluate(["n1"]).Services.Count == 0);
+    }
+
+    [Theory]
+    [InlineData("n1 n2", null, true, 0)]
+    [InlineData("", null, false, 0)]
+    [InlineData("n2", null, false, 0)]
+    [InlineData("n1 n2", "not asked", true, 1)]
+    public void Only_votes_that_are_present_count(string withDeviceVote, string? doubt, bool hasQuorum, int doubts)
+    {
+        var votes = new PresentVotes(new Dictionary<string, int> { ["n1"] = 1, ["n2"] = 1 }, Expected: 3, Needed: 2)
+        {
+            DeviceVotes = 1,
+            DeviceVotesFor = withDeviceVote.Split(' '),
+            DeviceDoubt = doubt,
+        };
+        var cib = new TestCluster(2, fencing: true).Primitive("web").Document();
+
+        var outcome = Check(cib, new LiveFacts { Votes = votes }).Evaluate(["n2"]);
+
+        Assert.Equal((hasQuorum, doubts), (outcome.HasQuorum, outcome.Doubts.Count));
+        Assert.Equal(hasQuorum && doubts == 0, outcome.IsHarmless);
+    }
+
+    [Fact]
+    public void Of_two_equal_halves_the_one_with_the_tie_breaker_keeps_quorum()
+    {
+        var members = new Dictionary<string, int> { ["n1"] = 1, ["n2"] = 1 };
+        var votes = new PresentVotes(members, Expected: 2, Needed: 2) { TieBreaker = "n1" };
+
+        Assert.True(votes.HasQuorumWithout(["n2"]));
+        Assert.False(votes.HasQuorumWithout(["n1"]));
+    }
+
+    [Fact]
+    public void The_loss_of_a_node_that_is_unclean_already_is_counted_once()
+    {
+        var cluster = new TestCluster(3, fencing: true).Primitive("web");
+        cluster.Node("n2").IsLost = true;
+
+        Assert.True(Check(cluster).Evaluate(["n2"]).HasQuorum);
+    }
+
+    [Fact]
+    public void What_a_running_cluster_cannot_tell_is_unknown()
+    {
+        var cib = new TestCluster(3, fencing: true).Primitive("web").Location("web", "n2", "100").Document();
+        ScenarioOutcome Without(string node, string? problem) => Check(cib, new LiveFacts
+        {
+            Targets = new Dictionary<string, DeviceTargets> { ["fence"] = new(["n1"], problem) },
+        }).Evaluate([node]);
+
+        Assert.True(Without("n1", "no answer").IsHarmless);
+        Assert.Equal(["fence device fence may not be able to fence n2: no answer"], Without("n2", "no answer").Doubts);
+        Assert.False(Without("n2", "no answer").HasConsequences);
+        Assert.Equal("web", Assert.Single(Without("n2", problem: null).Services).Resource);
+        Assert.Equal(["no ring"], Check(cib, new LiveFacts { VotesProblem = "no ring" }).Evaluate(["n1"]).Doubts);
     }
 
     private const string Guest = """

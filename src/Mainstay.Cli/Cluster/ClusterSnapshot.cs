@@ -39,6 +39,9 @@ internal sealed class ClusterSnapshot
     /// <summary>Why the cluster has no plan; null where it has one, and for a file.</summary>
     public Client.PlanningProblem? PlanningProblem { get; init; }
 
+    /// <summary>Members that lack the vote of the quorum device; empty for a file.</summary>
+    public IReadOnlyList<string> WithoutDeviceVote { get; set; } = [];
+
     /// <summary>Reads a state out of a CIB.</summary>
     /// <param name="cib">The CIB; upgraded in memory where it is of an older schema.</param>
     /// <param name="now">Seconds since 1970.</param>

@@ -14,7 +14,10 @@ internal static class SnapshotSource
         }
 
         var (history, status) = RunTime(context);
-        return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), isLive: true, history, status, withConstraints);
+        var snapshot = ClusterSnapshot.Read(
+            cib, now.ToUnixTimeSeconds(), isLive: true, history, status, withConstraints);
+        snapshot.WithoutDeviceVote = LiveVotes.WithoutDeviceVote(context);
+        return snapshot;
     }
 
     // An answer without the facts that only the manager has is better than none.

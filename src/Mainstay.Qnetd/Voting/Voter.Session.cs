@@ -165,7 +165,8 @@ public sealed partial class Voter
         Outbox.Add(new VoterOutput.Close());
         if (reason != Problem)
         {
-            Outbox.Add(new VoterOutput.Log($"no connection to the arbiter {settings.Host} port {settings.Port}: {reason}"));
+            var text = $"no connection to the arbiter {settings.Host} port {settings.Port}: {reason}";
+            Outbox.Add(new VoterOutput.Log(text, IsWarning: true));
         }
 
         // Soon after a session that has lasted, then at intervals of up to 3.2 s; not all nodes at the same moment.

@@ -106,7 +106,8 @@ public sealed partial class Voter(VoterSettings settings)
             if (casts != Casts)
             {
                 Outbox.Add(new VoterOutput.Log(
-                    $"the arbiter {(casts ? "gives" : "refuses")} its vote to the nodes {string.Join(", ", Members)}"));
+                    $"the arbiter {(casts ? "gives" : "refuses")} its vote to the nodes {string.Join(", ", Members)}",
+                    IsWarning: !casts));
             }
 
             Vote(casts);

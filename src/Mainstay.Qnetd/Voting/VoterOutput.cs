@@ -25,6 +25,6 @@ public abstract record VoterOutput
     /// <summary>Run the heuristics in place of any that run; programs that exceed the time have failed.</summary>
     public sealed record RunHeuristics(long Run, long TimeoutMs) : VoterOutput;
 
-    /// <summary>Tell the administrator.</summary>
-    public sealed record Log(string Text) : VoterOutput;
+    /// <summary>Tell the administrator; a warning says that the node lacks the arbiter's vote.</summary>
+    public sealed record Log(string Text, bool IsWarning = false) : VoterOutput;
 }

@@ -5,7 +5,10 @@ namespace Mainstay.Scheduler;
 /// <summary>Whether the rest keeps quorum when nodes are lost.</summary>
 public enum QuorumAssumption
 {
-    /// <summary>By majority of the configured cluster nodes; of two nodes one is enough (<c>two_node</c>).</summary>
+    /// <summary>
+    /// By the votes of the running cluster. Without them, by majority of the configured cluster nodes; of two nodes
+    /// one is enough (<c>two_node</c>).
+    /// </summary>
     Majority,
 
     /// <summary>The rest always has quorum (last_man_standing, a quorum device).</summary>
@@ -25,22 +28,29 @@ public sealed class ResilienceCheck
     private readonly QuorumAssumption _quorum;
     private readonly SettledCluster _before;
     private readonly ServiceCensus _census;
+    private readonly LiveFacts _live;
+    private readonly FenceCoverage _coverage;
 
     /// <summary>Brings the cluster to rest, as the starting point of all scenarios.</summary>
     /// <param name="cib">The CIB in the form of the newest schema; not changed.</param>
     /// <param name="options">Time and other circumstances.</param>
     /// <param name="quorum">What is assumed of quorum.</param>
-    public ResilienceCheck(CibDocument cib, PlannerOptions options, QuorumAssumption quorum)
+    /// <param name="live">What the running cluster tells beyond its CIB; null for a file.</param>
+    public ResilienceCheck(CibDocument cib, PlannerOptions options, QuorumAssumption quorum, LiveFacts? live = null)
     {
+        _live = live ?? new LiveFacts();
+        var means = new FencingMeans(cib, options.Now);
+        _coverage = new FenceCoverage(cib, means, live);
         _options = options;
         _quorum = quorum;
         _before = SettledCluster.From(cib, options);
         _census = ServiceCensus.Of(_before.State);
         var online = _before.State.NodeList.FindAll(n => n is { IsOnlineAndClean: true, Pending: false });
-        ClusterNodeCount = online.Count(n => n.Kind == NodeKind.Cluster);
         Nodes = [.. online.Where(n => n.Kind == NodeKind.Cluster || LostNodes.CarrierOf(_before.State, n) is not null).Select(n => n.Name)];
         OverflowsBefore = Overflows(_before.State);
-        FencingGapsBefore = FenceCoverage.Gaps(_before.State, []);
+        FencingGapsBefore = _coverage.Gaps(_before.State, []);
+        var unasked = means.Devices.Where(device => means.IsEnabled && !_live.Targets.ContainsKey(device.Id));
+        AssumedDevices = [.. unasked.Where(device => Nodes.Any(node => device.Covers(node) is null)).Select(d => d.Id)];
         OtherNodes = [.. online.Select(n => n.Name).Except(Nodes, StringComparer.Ordinal)];
     }
 
@@ -65,15 +75,28 @@ public sealed class ResilienceCheck
     /// <summary>Fencing that would not work although nothing is lost.</summary>
     public IReadOnlyList<FencingGap> FencingGapsBefore { get; }
 
+    /// <summary>
+    /// Fence devices that have no list of hosts and were not asked: they are taken to cover every node.
+    /// </summary>
+    public IReadOnlyList<string> AssumedDevices { get; }
+
     /// <summary>Plays one scenario through.</summary>
     /// <param name="lost">Names out of <see cref="Nodes"/>.</param>
+    /// <param name="knownDown">Those of them that need no fencing: they stop in order, or a person confirms it.</param>
     /// <returns>What would become of the services.</returns>
-    public ScenarioOutcome Evaluate(IReadOnlyList<string> lost)
+    public ScenarioOutcome Evaluate(IReadOnlyList<string> lost, IReadOnlyList<string>? knownDown = null)
     {
         var state = _before.State;
         var nodes = state.NodeList.FindAll(n => lost.Contains(n.Name, StringComparer.OrdinalIgnoreCase));
-        bool hasQuorum = HasQuorum(state, nodes);
-        var after = SettledCluster.From(LostNodes.Mark(_before.Cib, state, nodes, hasQuorum, _options.Now), _options);
+        var doubts = new List<string>();
+        bool hasQuorum = HasQuorum(state, nodes, doubts);
+        var toFence = nodes
+            .Where(n => IsFencingEnabled && !n.IsGuest && n.Online && knownDown?.Contains(n.Name) != true);
+        var unfenced = toFence.Where(n => !_coverage.CanFence(state, n, nodes, doubts)).Select(n => n.Name).ToList();
+        var marked = LostNodes.Mark(_before.Cib, state, nodes, hasQuorum, _options.Now);
+        var after = SettledCluster.From(marked, _options, unfenced);
+        var gaps = _coverage.Gaps(after.State, [.. nodes.Select(n => n.Name)])
+            .FindAll(g => !FencingGapsBefore.Any(b => b.Device == g.Device && b.Node == g.Node));
         var left = ServiceCensus.Of(after.State);
         var services = new List<LostService>();
         int recovered = 0;
@@ -94,22 +117,30 @@ public sealed class ResilienceCheck
             Services = services,
             Overflows = Overflows(after.State).FindAll(o => !OverflowsBefore.Any(b => b.Node == o.Node && b.Attribute == o.Attribute
                 && b.Used >= o.Used)),
-            FencingGaps = FenceCoverage.Gaps(after.State, [.. nodes.Select(n => n.Name)])
-                .FindAll(g => !FencingGapsBefore.Any(b => b.Device == g.Device && b.Node == g.Node)),
+            FencingGaps = [.. unfenced.Select(name => new FencingGap(null, name, FenceCoverage.Uncovered)).Union(gaps)],
+            Doubts = doubts,
             Recovered = recovered,
             Unsettled = [.. after.RemainingWithout(nodes).Except(_before.Remaining, StringComparer.Ordinal)],
         };
     }
 
-    private int ClusterNodeCount { get; }
-
-    private bool HasQuorum(ClusterState state, List<ClusterNode> lost)
+    private bool HasQuorum(ClusterState state, List<ClusterNode> lost, List<string> doubts)
     {
         if (_quorum != QuorumAssumption.Majority) return _quorum == QuorumAssumption.Kept;
         if (!state.HasQuorum) return false;
-        int all = state.NodeList.Count(n => n.Kind == NodeKind.Cluster);
-        int left = ClusterNodeCount - lost.Count(n => n.Kind == NodeKind.Cluster);
-        return left * 2 > all || (all == 2 && left == 1);
+        if (_live.Votes is { } votes)
+        {
+            var names = lost.ConvertAll(n => n.Name);
+            bool hasQuorum = votes.HasQuorumWithout(names);
+            bool restsOnDevice = hasQuorum && !votes.HasQuorumWithout(names, withDevice: false);
+            if (restsOnDevice && votes.DeviceDoubt is { } doubt) doubts.Add(doubt);
+            return hasQuorum;
+        }
+
+        if (_live.VotesProblem is { } problem) doubts.Add(problem);
+        var all = state.NodeList.FindAll(n => n.Kind == NodeKind.Cluster);
+        int left = all.Count(n => n is { IsOnlineAndClean: true, Pending: false } && !lost.Contains(n));
+        return left * 2 > all.Count || (all.Count == 2 && left == 1);
     }
 
     private static LostService? Compare(ClusterState after, string id, ServiceCount had, ServiceCount has, List<ClusterNode> lost)

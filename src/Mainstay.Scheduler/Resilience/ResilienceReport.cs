@@ -75,7 +75,7 @@ public sealed record ScenarioOutcome
     /// <summary>Nodes that carry too much.</summary>
     public required IReadOnlyList<NodeOverflow> Overflows { get; init; }
 
-    /// <summary>Fencing that would not work for a further failure.</summary>
+    /// <summary>Fencing that would not work for the lost nodes or for a further failure.</summary>
     public required IReadOnlyList<FencingGap> FencingGaps { get; init; }
 
     /// <summary>How many services other nodes take over.</summary>
@@ -86,6 +86,13 @@ public sealed record ScenarioOutcome
     /// </summary>
     public required IReadOnlyList<string> Unsettled { get; init; }
 
+    /// <summary>What the outcome rests on and could not be found out, each with the reason.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
+
+    /// <summary>Whether something is known to go wrong.</summary>
+    public bool HasConsequences =>
+        Unsettled.Count > 0 || Services.Count > 0 || Overflows.Count > 0 || FencingGaps.Count > 0;
+
     /// <summary>True if nothing has to be reported.</summary>
-    public bool IsHarmless => Unsettled.Count == 0 && Services.Count == 0 && Overflows.Count == 0 && FencingGaps.Count == 0;
+    public bool IsHarmless => !HasConsequences && Doubts.Count == 0;
 }

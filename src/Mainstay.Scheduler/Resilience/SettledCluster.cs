@@ -3,7 +3,7 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>The cluster once everything that was planned has been carried out, every action with the result it should have.</summary>
-internal sealed record SettledCluster(CibDocument Cib, Plan LastPlan)
+internal sealed record SettledCluster(CibDocument Cib, Plan LastPlan, TransitionGraph LastGraph)
 {
     // Fencing, then recovery, then what depends on it: a few transitions; more means that the plans go in circles.
     private const int TransitionsMax = 10;
@@ -17,26 +17,46 @@ internal sealed record SettledCluster(CibDocument Cib, Plan LastPlan)
     /// <summary><see cref="Remaining"/> without fencing of some nodes: a remote node is fenced until its connection is back.</summary>
     public IReadOnlyList<string> RemainingWithout(IReadOnlyList<ClusterNode> fenced) =>
     [
-        .. Work(LastPlan).Where(a => a.Task != "stonith" || !fenced.Any(n => n.Name == a.NodeName))
+        .. Work(LastGraph).Where(a => a.Task != "stonith" || !fenced.Any(n => n.Name == a.NodeName))
             .Select(a => a.NodeName is { } node ? $"{a.Key} on {node}" : a.Key),
     ];
 
     /// <summary>Plans and carries out until nothing is left to be done.</summary>
     /// <param name="cib">The CIB; not changed.</param>
     /// <param name="options">Time and other circumstances.</param>
-    public static SettledCluster From(CibDocument cib, PlannerOptions options)
+    /// <param name="unfenced">Nodes whose fencing never succeeds.</param>
+    public static SettledCluster From(CibDocument cib, PlannerOptions options, IReadOnlyList<string>? unfenced = null)
     {
         var current = cib;
         for (int i = 0; ; i++)
         {
             var plan = Planner.Plan(current, options);
-            if (i == TransitionsMax || !Work(plan).Any()) return new SettledCluster(current, plan);
+            var graph = unfenced is { Count: > 0 } ? WithoutFencing(plan.Graph, unfenced) : plan.Graph;
+            if (i == TransitionsMax || !Work(graph).Any()) return new SettledCluster(current, plan, graph);
             current = current.Clone();
-            new SimulatedExecution(current, plan.State, options.Now).Run(plan.Graph, []);
+            new SimulatedExecution(current, plan.State, options.Now).Run(graph, []);
         }
     }
 
+    /// <summary>What can be done of a plan while the fencing of some nodes does not succeed.</summary>
+    private static TransitionGraph WithoutFencing(TransitionGraph graph, IReadOnlyList<string> unfenced)
+    {
+        var waiting = graph.Synapses
+            .SelectMany(synapse => synapse.Inputs, (synapse, input) => (Synapse: synapse, Input: input))
+            .ToLookup(edge => edge.Input, edge => edge.Synapse);
+        var blocked = new HashSet<int>();
+        var next = new Stack<Synapse>(graph.Synapses.Where(synapse =>
+            synapse.Actions.Any(action => action.Task == "stonith" && unfenced.Contains(action.NodeName))));
+        while (next.TryPop(out var synapse))
+        {
+            if (!blocked.Add(synapse.Id)) continue;
+            foreach (var dependent in synapse.Actions.SelectMany(action => waiting[action.Id])) next.Push(dependent);
+        }
+
+        return new TransitionGraph { Synapses = [.. graph.Synapses.Where(synapse => !blocked.Contains(synapse.Id))] };
+    }
+
     // Some graphs always hold points in the order (load_stopped of utilization) though there is nothing to be done.
-    private static IEnumerable<GraphAction> Work(Plan plan) =>
-        plan.Graph.Synapses.SelectMany(s => s.Actions).Where(a => a.Kind != GraphActionKind.PseudoEvent);
+    private static IEnumerable<GraphAction> Work(TransitionGraph graph) =>
+        graph.Synapses.SelectMany(s => s.Actions).Where(a => a.Kind != GraphActionKind.PseudoEvent);
 }

@@ -20,6 +20,9 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
     /// <summary>What steps stand for.</summary>
     public List<Assumption> Assumed { get; } = [];
 
+    /// <summary>The nodes that a step confirms to be down, so that they need no fence device.</summary>
+    public List<string> Confirmed { get; } = [];
+
     /// <summary>Forgets failures in a draft's status, as <c>resource cleanup [ID] [node=NODE]</c> will.</summary>
     public void CleanUp(XDocument cib, IReadOnlyList<string> arguments)
     {
@@ -134,8 +137,12 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
     {
         List<string> lost = [.. scenario.Nodes.Where(one => one.Event != NodeEvent.Up).Select(one => one.Node)];
         if (lost.Count == 0) return true;
-        var check = new ResilienceCheck(cib, options, QuorumAssumption.Majority);
-        var outcome = check.Evaluate(lost);
+        var live = session.Source.IsLive ? LiveVotes.Read(session.Context) : null;
+        var check = new ResilienceCheck(cib, options, QuorumAssumption.Majority, live);
+        var stopped = scenario.Nodes.Where(node => node.Event == NodeEvent.Down).Select(node => node.Node);
+        var outcome = check.Evaluate(lost, [.. stopped, .. Confirmed]);
+        reports.AddRange(outcome.Doubts.Select(reason => ApiReport.Warning(
+            "outcome-unknown", $"The outcome is not certain: {reason}", ("reason", reason))));
         if (!outcome.HasQuorum) reports.Add(ApiReport.Warning("would-lose-quorum", "The nodes that are left would have no quorum."));
         reports.AddRange(outcome.Services.Select(service => ApiReport.Warning(
             service.Loss == ServiceLoss.Degraded ? "would-degrade" : "would-not-run",

@@ -94,6 +94,7 @@ internal sealed class Prediction(ApiSession session, ChangeRequest request)
             case "stonith fence" or "stonith confirm" or "cluster stop" or "cluster start":
                 var kind = step.Name == "cluster start" ? "node-starts" : step.Name == "cluster stop" ? "node-stops" : "node-fails";
                 future.Assumed.AddRange(Nodes().Select(node => new Assumption(kind, node)));
+                if (step.Name == "stonith confirm") future.Confirmed.AddRange(Nodes());
                 break;
             default:
                 _isPredicted &= step.Command.Scope != ApiScopes.Hosts && step.Command.Scope != ApiScopes.Operate;

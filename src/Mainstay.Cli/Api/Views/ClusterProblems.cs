@@ -11,7 +11,9 @@ namespace Mainstay.Cli.Api.Views;
 internal static class ClusterProblems
 {
     /// <summary>All of it, the gravest first.</summary>
-    public static IEnumerable<ApiReport> Of(ClusterState state, ManagerStatus? status, List<ResourceView> resources, XElement? constraints)
+    public static IEnumerable<ApiReport> Of(
+        ClusterState state, ManagerStatus? status, List<ResourceView> resources, XElement? constraints,
+        IReadOnlyList<string> withoutDeviceVote)
     {
         if (!state.HasQuorum)
         {
@@ -45,6 +47,13 @@ internal static class ClusterProblems
         {
             yield return ApiReport.Error(
                 "resource-blocked", $"{blocked.Id} is blocked: make sure that it has stopped, then clean it up.", ("resource", blocked.Id));
+        }
+
+        if (withoutDeviceVote.Count > 0)
+        {
+            var nodes = string.Join(", ", withoutDeviceVote);
+            yield return ApiReport.Warning(
+                "device-vote-missing", ManagerProblemText.MissingVote(withoutDeviceVote), ("nodes", nodes));
         }
 
         foreach (var failure in state.FailedOperations.Where(failure => !failure.IsMaskableProbe)) yield return Of(failure);

@@ -44,6 +44,8 @@ internal static class ClusterViews
         }
 
         var nodes = state.Nodes.Where(node => !node.IsBundleNode).DistinctBy(node => node.Name, StringComparer.Ordinal);
+        var constraints = cib.Upgraded.Section("constraints");
+        var withoutVote = status is null ? [] : LiveVotes.WithoutDeviceVote(session.Context);
         return new ClusterView
         {
             Name = status?.ClusterName is { Length: > 0 } name ? name : state.Options.Text("cluster-name", ""),
@@ -53,7 +55,7 @@ internal static class ClusterViews
             Time = cib.Time,
             HasQuorum = state.HasQuorum,
             IsBusy = status?.Transition.IsRunning ?? false,
-            Problems = [.. ClusterProblems.Of(state, status, resources, cib.Upgraded.Section("constraints"))],
+            Problems = [.. ClusterProblems.Of(state, status, resources, constraints, withoutVote)],
             Nodes = [.. nodes.Select(Node)],
             Resources = resources,
             Fencing = cib.Fencing,

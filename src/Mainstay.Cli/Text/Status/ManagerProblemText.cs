@@ -11,7 +11,13 @@ internal static class ManagerProblemText
     {
         if (snapshot.PlanningProblem is { } planning) yield return Problem(planning);
         foreach (var fencing in snapshot.FencingProblems) yield return Problem(fencing);
+        if (snapshot.WithoutDeviceVote.Count > 0) yield return MissingVote(snapshot.WithoutDeviceVote);
     }
+
+    /// <summary>Which members lack the vote of the quorum device.</summary>
+    public static string MissingVote(IReadOnlyList<string> nodes) =>
+        $"The vote of the quorum device is missing on {string.Join(", ", nodes)}, so the loss of a node can stop all "
+        + "services: 'mainstay quorum device status' says why";
 
     /// <summary>Why a node cannot be fenced, and when the cluster tries again.</summary>
     public static string Problem(FencingProblem problem)

@@ -13,6 +13,7 @@ internal static class ResilienceJson
         ("notPlayedThrough", Texts(check.OtherNodes)),
         ("overflowsBefore", Json.Array(check.OverflowsBefore.Select(Overflow))),
         ("fencingGapsBefore", Json.Array(check.FencingGapsBefore.Select(Gap))),
+        ("assumedDevices", Texts(check.AssumedDevices)),
         ("scenarios", Json.Array(outcomes.Select(Scenario))),
         ("safe", outcomes.All(o => o.IsHarmless)))) + "\n";
 
@@ -30,6 +31,7 @@ internal static class ResilienceJson
             ("reason", s.Reason))))),
         ("overflows", Json.Array(outcome.Overflows.Select(Overflow))),
         ("fencingGaps", Json.Array(outcome.FencingGaps.Select(Gap))),
+        ("unknown", Texts(outcome.Doubts)),
         ("safe", outcome.IsHarmless));
 
     private static JsonObject Overflow(NodeOverflow overflow) => Json.Object(

@@ -18,10 +18,13 @@ internal static class ResilienceText
             WriteDetails(outcome, text);
         }
 
-        int harmful = outcomes.Count(o => !o.IsHarmless);
+        int harmful = outcomes.Count(o => o.HasConsequences);
+        int unknown = outcomes.Count(o => !o.IsHarmless) - harmful;
+        var summary = new List<string>();
+        if (harmful > 0) summary.Add($"{Number(harmful)} of them with consequences");
+        if (unknown > 0) summary.Add($"{Number(unknown)} of them with an unknown outcome");
         text.Append(CultureInfo.InvariantCulture, $"\n{outcomes.Count} losses played through, ");
-        text.Append(harmful == 0 ? "every service survives each of them.\n" : string.Create(
-            CultureInfo.InvariantCulture, $"{harmful} of them with consequences.\n"));
+        text.AppendJoin(", ", summary.DefaultIfEmpty("every service survives each of them")).Append(".\n");
         return text.ToString();
     }
 
@@ -47,6 +50,12 @@ internal static class ResilienceText
         if (check.OtherNodes.Count > 0)
         {
             text.Append("Not played through, nodes of bundles: ").AppendJoin(' ', check.OtherNodes).Append('\n');
+        }
+
+        if (check.AssumedDevices.Count > 0)
+        {
+            text.Append("Assumed to cover every node, because a file does not say which: ")
+                .AppendJoin(' ', check.AssumedDevices).Append('\n');
         }
 
         foreach (var overflow in check.OverflowsBefore) text.Append("Already now: ").Append(Overflow(overflow)).Append('\n');
@@ -94,6 +103,7 @@ internal static class ResilienceText
 
         foreach (var overflow in outcome.Overflows) text.Append("  ").Append(Overflow(overflow)).Append('\n');
         foreach (var gap in outcome.FencingGaps) text.Append("  ").Append(Gap(gap)).Append('\n');
+        foreach (var doubt in outcome.Doubts) text.Append("  unknown: ").Append(doubt).Append('\n');
         if (outcome.IsHarmless)
         {
             text.Append(CultureInfo.InvariantCulture, $"  every service runs; {outcome.Recovered} taken over by other nodes\n");
@@ -115,8 +125,12 @@ internal static class ResilienceText
         ? $"fence device {device} cannot be used: {gap.Reason}"
         : $"node {gap.Node} could not be fenced: {gap.Reason}";
 
-    private static string Verdict(ScenarioOutcome outcome) =>
-        outcome.IsHarmless ? "safe" : outcome.Services.Any(s => s.Loss == ServiceLoss.Stopped) ? "SERVICES LOST" : "weakened";
+    private static string Verdict(ScenarioOutcome outcome)
+    {
+        if (outcome.Services.Any(s => s.Loss == ServiceLoss.Stopped)) return "SERVICES LOST";
+        if (outcome.HasConsequences) return "weakened";
+        return outcome.IsHarmless ? "safe" : "unknown";
+    }
 
     private static string Number(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -16,12 +16,14 @@ internal sealed class ResilienceTool : ITool
               --pairs               every pair of nodes too
               --lose NODE[,NODE...] only this loss; may be given several times
               --quorum majority|kept|lost
-                                    whether the nodes that are left keep quorum: by majority of the cluster's nodes
-                                    (of two nodes, one is enough), always (a quorum device, last_man_standing), or never
+                                    whether the nodes that are left keep quorum: by the votes that the running
+                                    cluster has now (for a file: by majority of the nodes, and of two nodes one
+                                    is enough), always, or never
               --full                say for harmless losses too what was played through
               --output-format text|json
 
-        Exit status: 0 every service survives every loss, 1 some do not (or a node or fence device is overtaxed),
+        Exit status: 0 every service survives every loss, 1 some do not, a node or fence device is overtaxed, or the
+        outcome is unknown,
         64 wrong arguments, 65 not well-formed or no node is online, 66 no such file, 78 the configuration is not valid,
         102 the cluster does not answer.
 
@@ -65,11 +67,22 @@ internal sealed class ResilienceTool : ITool
     private static int Check(ToolContext context, ResilienceOptions options)
     {
         var input = PlanningInput.Load(context, options.File, date: null);
-        var check = new ResilienceCheck(input.Document, input.Options, options.Quorum);
+        var isLive = !input.IsFile && CibSource.Of(context).IsLive;
+        var live = isLive ? Ask(context, input) : null;
+        var check = new ResilienceCheck(input.Document, input.Options, options.Quorum, live);
         var scenarios = Scenarios(check, options);
         var outcomes = new ScenarioRunner(check, scenarios).Run();
         context.Out.Write(options.IsJson ? ResilienceJson.Print(check, outcomes) : ResilienceText.Print(check, outcomes, options.Full));
         return outcomes.All(o => o.IsHarmless) ? 0 : 1;
+    }
+
+    private static LiveFacts Ask(ToolContext context, PlanningInput input)
+    {
+        var means = new FencingMeans(input.Document, input.Options.Now);
+        var nodes = Planner.ReadState(input.Document, input.Options).Nodes
+            .Where(node => node is { Online: true, IsGuest: false })
+            .Select(node => node.Name);
+        return LiveVotes.Read(context) with { Targets = DeviceQuestions.Ask(context, means, [.. nodes]) };
     }
 
     private static List<IReadOnlyList<string>> Scenarios(ResilienceCheck check, ResilienceOptions options)

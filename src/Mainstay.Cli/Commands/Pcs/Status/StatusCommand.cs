@@ -206,7 +206,8 @@ internal static class StatusCommand
             ("mainstay-ring", LocalRing.SocketPath(session.Context, null)),
             ("mainstay-manager", LocalManager.SocketPath(session.Context)),
             ("mainstay-node", new LocalHost(session.Paths).Agent.SocketPath),
-        }.Select(d => (
+            ("mainstay-qdevice", new LocalHost(session.Paths).Qdevice.SocketPath),
+        }.Where(d => d.Item1 != "mainstay-qdevice" || LiveVotes.IsDeviceConfigured(session.Context)).Select(d => (
             Name: d.Item1, IsActive: File.Exists(d.Item2),
             IsEnabled: File.Exists($"/etc/systemd/system/multi-user.target.wants/{d.Item1}.service")));
 }

@@ -43,6 +43,7 @@ internal static class StatusJson
                 ("failures", p.Failures),
                 ("reason", p.Reason),
                 ("next_try", p.NextTry))))),
+            ("without_device_vote", Json.Array(snapshot.WithoutDeviceVote.Select(node => (JsonNode)node))),
             ("planning_problem", snapshot.PlanningProblem is { } planning
                 ? Json.Object(
                     ("node", planning.Node), ("failures", planning.Failures), ("since", planning.Since), ("reason", planning.Reason))

@@ -1,0 +1,107 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+
+namespace Mainstay.Scheduler;
+
+/// <summary>A fence device that is not disabled.</summary>
+/// <param name="Id">The resource id.</param>
+/// <param name="Agent">The fence agent.</param>
+/// <param name="Parameters">Its instance attributes.</param>
+public sealed record EnabledFenceDevice(string Id, string Agent, IReadOnlyDictionary<string, string> Parameters)
+{
+    private static readonly char[] Separators = [' ', ',', ';', '\t', '\n'];
+    private static readonly char[] MapSeparators = [':', '='];
+
+    /// <summary>Whether the configuration lets it fence a node; null where only the device itself knows.</summary>
+    public bool? Covers(string node)
+    {
+        var check = Parameters.GetValueOrDefault("pcmk_host_check");
+        if (check == "none") return true;
+        var listed = Words("pcmk_host_list").Concat(Words("pcmk_host_map").Select(Node)).ToList();
+        var isStatic = check == "static-list" || (check is null && listed.Count > 0);
+        return isStatic ? listed.Contains(node, StringComparer.OrdinalIgnoreCase) : null;
+
+        static string Node(string entry) => entry.Split(MapSeparators)[0];
+    }
+
+    private string[] Words(string name) =>
+        Parameters.GetValueOrDefault(name, "").Split(Separators, StringSplitOptions.RemoveEmptyEntries);
+}
+
+/// <summary>What a CIB has to fence nodes with: devices, and the watchdogs of the nodes.</summary>
+public sealed class FencingMeans
+{
+    /// <summary>The name of a node's watchdog in a topology, and of the device that limits it to some nodes.</summary>
+    public const string Watchdog = "watchdog";
+
+    private readonly bool _hasWatchdog;
+    private readonly EnabledFenceDevice? _watchdogList;
+    private readonly Dictionary<string, string> _watchdogs = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Reads a CIB, which is not changed.</summary>
+    /// <param name="cib">The CIB; its status may be missing.</param>
+    /// <param name="now">The time for rules, seconds since 1970.</param>
+    public FencingMeans(CibDocument cib, long now)
+    {
+        var options = ClusterOptions.Read(cib, new CibDateTime(now));
+        IsEnabled = options.Boolean("fencing-enabled");
+        _hasWatchdog = options.Boolean("have-watchdog");
+        var timeout = options.Text("fencing-watchdog-timeout")?.Trim() ?? "";
+        var hasTimeout = timeout.StartsWith('-') || Interval.Parse(timeout) > 0;
+        AllowsWatchdogs = hasTimeout && options.Choice("no-quorum-policy") != "ignore";
+        var devices = EnabledDevices(cib.Section("resources")).ToList();
+        _watchdogList = devices.Find(device => device is { Id: Watchdog, Agent: "fence_watchdog" });
+        Devices = devices.FindAll(device => device.Agent != "fence_watchdog");
+        foreach (var node in cib.Status?.Elements("node_state") ?? [])
+        {
+            if (node.Value("uname") is { } name && node.Value("watchdog") is { } state) _watchdogs[name] = state;
+        }
+    }
+
+    /// <summary>Whether the cluster fences at all (<c>fencing-enabled</c>).</summary>
+    public bool IsEnabled { get; }
+
+    /// <summary>Whether the cluster properties ask for self-fencing, and do not rule it out.</summary>
+    public bool AllowsWatchdogs { get; }
+
+    /// <summary>The devices that are not disabled.</summary>
+    public IReadOnlyList<EnabledFenceDevice> Devices { get; }
+
+    /// <summary>
+    /// Whether the node resets itself when it is lost. A CIB of Pacemaker says that for all nodes at once.
+    /// </summary>
+    public bool ResetsItself(string node) =>
+        _hasWatchdog
+        && _watchdogList?.Covers(node) != false
+        && (_watchdogs.Count == 0 || _watchdogs.GetValueOrDefault(node) == "armed");
+
+    private static IEnumerable<EnabledFenceDevice> EnabledDevices(XElement? resources)
+    {
+        foreach (var primitive in resources?.Descendants("primitive") ?? [])
+        {
+            var template = primitive.Value("template") is { } id
+                ? resources!.Elements("template").FirstOrDefault(element => element.Id() == id)
+                : null;
+            var definition = template ?? primitive;
+            if (definition.Value("class") != "stonith" || IsDisabled(primitive)) continue;
+            var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
+            foreach (var pair in Pairs(primitive, "instance_attributes").Concat(Pairs(template, "instance_attributes")))
+            {
+                if (pair.Value("name") is { } name) parameters.TryAdd(name, pair.Value("value") ?? "");
+            }
+
+            yield return new EnabledFenceDevice(primitive.Id() ?? "", definition.Value("type") ?? "", parameters);
+        }
+    }
+
+    private static bool IsDisabled(XElement primitive)
+    {
+        var role = primitive.AncestorsAndSelf()
+            .SelectMany(element => Pairs(element, "meta_attributes"))
+            .FirstOrDefault(pair => pair.Value("name") == "target-role");
+        return string.Equals(role?.Value("value"), "Stopped", StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static IEnumerable<XElement> Pairs(XElement? element, string set) =>
+        element?.Elements(set).Elements("nvpair") ?? [];
+}

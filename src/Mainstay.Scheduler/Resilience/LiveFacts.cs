@@ -1,0 +1,52 @@
+namespace Mainstay.Scheduler;
+
+/// <summary>The votes that a running cluster has at one moment.</summary>
+/// <param name="Members">The votes of the nodes that are on the ring, by name.</param>
+/// <param name="Expected">The votes of the whole cluster.</param>
+/// <param name="Needed">The votes that make a quorum.</param>
+public sealed record PresentVotes(IReadOnlyDictionary<string, int> Members, int Expected, int Needed)
+{
+    /// <summary>The votes of the quorum device.</summary>
+    public int DeviceVotes { get; init; }
+
+    /// <summary>The nodes to which the quorum device can give its votes after a loss.</summary>
+    public IReadOnlyList<string> DeviceVotesFor { get; init; } = [];
+
+    /// <summary>Why nobody knows whether the quorum device would really give them; null where that is known.</summary>
+    public string? DeviceDoubt { get; init; }
+
+    /// <summary>The node whose half of the cluster wins a tie (<c>auto_tie_breaker</c>), or null.</summary>
+    public string? TieBreaker { get; init; }
+
+    /// <summary>Whether the nodes that are left have quorum.</summary>
+    /// <param name="lost">The nodes that go.</param>
+    /// <param name="withDevice">Whether the quorum device is counted.</param>
+    public bool HasQuorumWithout(IReadOnlyList<string> lost, bool withDevice = true)
+    {
+        var left = Members.Keys.Except(lost, StringComparer.OrdinalIgnoreCase).ToList();
+        if (left.Count == 0) return false;
+        var votes = left.Sum(node => Members[node]);
+        if (withDevice && left.TrueForAll(DeviceVotesFor.Contains)) votes += DeviceVotes;
+        var winsTie = 2 * votes == Expected && TieBreaker is { } winner && left.Contains(winner);
+        return votes >= Needed || winsTie;
+    }
+}
+
+/// <summary>What a fence device without a list of hosts has said about the nodes that it can fence.</summary>
+/// <param name="Nodes">The nodes that it is known to cover.</param>
+/// <param name="Problem">Why nothing is known of the other nodes; null where it does not cover them.</param>
+public sealed record DeviceTargets(IReadOnlyList<string> Nodes, string? Problem);
+
+/// <summary>What a running cluster can tell beyond its CIB. For a file there is nothing.</summary>
+public sealed record LiveFacts
+{
+    /// <summary>The votes; null where they were not read.</summary>
+    public PresentVotes? Votes { get; init; }
+
+    /// <summary>Why the votes could not be read, or null.</summary>
+    public string? VotesProblem { get; init; }
+
+    /// <summary>What devices have answered, by id. A device that was not asked is taken to cover every node.</summary>
+    public IReadOnlyDictionary<string, DeviceTargets> Targets { get; init; } =
+        new Dictionary<string, DeviceTargets>(StringComparer.Ordinal);
+}
