@@ -139,6 +139,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
             ["maintenance"] = own.Maintenance,
             ["unclean"] = own.Unclean,
             ["is_dc"] = status.Coordinator == own.Name,
+            ["quorate"] = status.HaveQuorum,
             ["awaits_entry"] = status.HaveQuorum && !host.Lists(own.Name),
             ["sees"] = status.Nodes.Where(node => node.Online).Select(node => node.Name).ToJson(),
         };
@@ -165,6 +166,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         ["addresses"] = HostAddresses.Own().Select(address => address.ToString()).ToJson(),
         ["resolved"] = names.ToJson(name => name, name => HostAddresses.Resolve(name) is [var first, ..] ? first.ToString() : null),
         ["has_cib"] = host.HasCib,
+        ["arbiter_lost"] = ArbiterLink.IsConnected(host.Paths) == false,
         ["has_watchdog"] = File.Exists("/dev/watchdog"),
         ["key"] = HostFile.Read(host.Paths.RingKey) is { } key ? Convert.ToHexStringLower(SHA256.HashData(key)) : null,
         ["disk"] = WriteProblem(host.Paths.BesideConf("")) ?? WriteProblem(host.Paths.StateDir) ?? WriteProblem(host.Paths.AgentDir),

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Quorum;
@@ -133,6 +134,7 @@ internal static class ClusterServices
     {
         if (nodes.Count == 0) return;
         session.Info($"Waiting for node(s) to start: {PcsArguments.Quoted(nodes)}...");
+        var clock = Stopwatch.StartNew();
         var late = nodes;
         Waiting.Until(limit, () =>
         {
@@ -147,6 +149,11 @@ internal static class ClusterServices
         {
             throw new CommandFailure(
                 $"{PcsArguments.Quoted(late)} did not join the cluster in time: 'mainstay doctor' looks for the reason");
+        }
+
+        if (session.Paths.ReadConf() is { } cluster && nodes.TrueForAll(cluster.NodeNames.Contains))
+        {
+            new ClusterJoin(session, cluster, nodes).Await(limit - clock.Elapsed);
         }
 
         // The next command may name a new node. Where its entry cannot be written, the node has started all the same.

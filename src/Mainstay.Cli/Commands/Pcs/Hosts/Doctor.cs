@@ -56,11 +56,38 @@ internal static class Doctor
 
         var running = checkup.Reports.Where(host => host.Check.IsTrueAt("services", "corosync", "running")).Select(host => host.Name)
             .ToList();
-        foreach (var answer in Peers.Each(running, name => QuorumReport.Ask(session.Peers, name)).Where(answer => answer.Value is not null))
+
+        // Rings that have just started find each other within seconds. Only what lasts longer is a fault.
+        List<PeerAnswer<QuorumReport?>> rings = [];
+        Waiting.Until(ClusterJoin.MergeTime(conf), () =>
         {
-            if (running.FindAll(name => !answer.Value!.Votes.ContainsKey(name)) is not { Count: > 0 } apart) continue;
-            checkup.Add(answer.Name, "firewall", $"its ring is without {PcsArguments.Quoted(apart)}, though running: open UDP 5405 and up; "
-                + "'mainstay ring status' there shows the links");
+            rings = Peers.Each(running, name => QuorumReport.Ask(session.Peers, name));
+            var isWhole = rings.TrueForAll(ring => Apart(ring).Count == 0 && !LacksDeviceVote(ring));
+            return isWhole || session.Context.Cancellation.IsCancellationRequested;
+        });
+        foreach (var ring in rings)
+        {
+            if (Apart(ring) is { Count: > 0 } apart)
+            {
+                checkup.Add(ring.Name, "firewall", $"its ring is without {PcsArguments.Quoted(apart)}, though running: "
+                    + "open UDP 5405 and up; 'mainstay ring status' there shows the links");
+            }
+
+            if (LacksDeviceVote(ring) || (ring.Value is not null && HasLostArbiter(ring.Name)))
+            {
+                checkup.Add(ring.Name, "quorum device", "the vote of the quorum device is missing, so the loss of "
+                    + "a node can stop all services: 'mainstay quorum device status' there says why");
+            }
         }
+
+        List<string> Apart(PeerAnswer<QuorumReport?> ring) =>
+            ring.Value is { } report ? running.FindAll(name => !report.Votes.ContainsKey(name)) : [];
+
+        bool LacksDeviceVote(PeerAnswer<QuorumReport?> ring) =>
+            conf.Device is not null && ring.Value is { DeviceVotes: 0 };
+
+        // With lms the vote is still counted then, but it would not come again after the loss of a node.
+        bool HasLostArbiter(string name) => conf.Device is not null
+            && checkup.Reports.Exists(host => host.Name == name && host.Facts.IsTrueAt("arbiter_lost"));
     }
 }
