@@ -44,7 +44,7 @@ def _switch_self_fencing(settings: Settings) -> Reload:
     outcome = Settings(settings.timeouts, not settings.self_fencing)
     if outcome.self_fencing:
         return Reload("watchdog-on", "pcs property set stonith-watchdog-timeout=-1", outcome)
-    return Reload("watchdog-off", "pcs property set stonith-watchdog-timeout=0", outcome)
+    return Reload("watchdog-off", "pcs property set stonith-watchdog-timeout=0 --force", outcome)
 
 
 def _change_timeouts(settings: Settings, new: Timeouts) -> Reload:

@@ -98,7 +98,10 @@ internal sealed class ServiceCalls(LocalHost host)
     private void SetWatchdogTimeout(HostCall call, string value)
     {
         if (!host.Manager.IsRunning && !host.HasCib) return;
-        host.ToolAs(call.Caller, "property", "set", "fencing-watchdog-timeout=", "stonith-watchdog-timeout=" + value)
+
+        // The command that makes this call has judged what it means for fencing.
+        var timeout = "stonith-watchdog-timeout=" + value;
+        host.ToolAs(call.Caller, "property", "set", "--force", "fencing-watchdog-timeout=", timeout)
             .OrFail("setting stonith-watchdog-timeout");
     }
 }

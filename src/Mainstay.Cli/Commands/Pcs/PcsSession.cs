@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Hosts;
 using Mainstay.Scheduler;
@@ -78,6 +79,9 @@ internal sealed class PcsSession : IDisposable
     /// <summary>The command has got as far as writing its first change, and no further: it may be begun anew.</summary>
     public bool IsAtFirstChange { get; private set; }
 
+    /// <summary>Whether the user has been told that the command takes a means of fencing away.</summary>
+    public bool HasReportedFencingLoss { get; set; }
+
     /// <summary>The ids in use.</summary>
     public IdPool Ids => _ids ??= new IdPool(Cib);
 
@@ -117,6 +121,8 @@ internal sealed class PcsSession : IDisposable
             throw new CommandFailure([.. invalid.Select(error => "Unable to update cib: " + error)]);
         }
 
+        // A file goes through states that the cluster never sees.
+        if (Store.KnowsNodes) FencingGuard.CheckChange(this, _original, Cib);
         if (Options.Has("dry-run"))
         {
             Out.Write(CibDifference.Describe(_original!, Cib));

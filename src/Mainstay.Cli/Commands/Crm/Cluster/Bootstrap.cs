@@ -111,11 +111,12 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
     {
         var conf = shell.Paths.ReadConf() ?? throw new CommandFailure("this host is in no cluster");
         var isForced = given.Has("force") || shell.IsForced;
+        string[] tool = isForced ? ["mainstay", "--force", "--"] : ["mainstay", "--"];
         if (given.Has("qdevice"))
         {
             if (conf.Device is null) throw new CommandFailure("No QDevice configuration in this cluster");
             if (!isForced) _questions.Insist("Removing QDevice service and configuration from cluster: Are you sure?");
-            shell.Call("mainstay", "quorum", "device", "remove");
+            shell.Call([.. tool, "quorum", "device", "remove"]);
             return;
         }
 
@@ -127,7 +128,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         if (!isForced) _questions.Insist($"Removing node \"{string.Join(' ', names)}\" from the cluster: Are you sure?");
         shell.Call(conf.NodeNames.All(names.Contains)
             ? ["mainstay", "cluster", "destroy", "--all", "--yes"]
-            : ["mainstay", "--", "cluster", "node", "remove", .. names]);
+            : [.. tool, "cluster", "node", "remove", .. names]);
     }
 
     // Guides name the user of ssh too.

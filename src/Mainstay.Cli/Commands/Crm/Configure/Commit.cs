@@ -69,6 +69,16 @@ internal static class Commit
             shell.Report.Remark($"{setting with { Line = 0 }}");
         }
 
+        if (source.KnowsNodes && FencingLoss.Of(draft.Original, draft.Cib, shell.Context.Now) is { } loss)
+        {
+            if (loss.NeedsForce && !isForced && !shell.IsForced)
+            {
+                throw new CommandFailure([loss.Message + ", use --force to override", "nothing was committed"]);
+            }
+
+            shell.Report.Remark(loss.Message);
+        }
+
         for (var tries = 1; draft.IsChanged; tries++)
         {
             var present = source.Read();

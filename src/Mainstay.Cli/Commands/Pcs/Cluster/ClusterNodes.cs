@@ -18,6 +18,7 @@ internal static class ClusterNodes
         var change = args.Count > 0 ? RingChange.OfCluster(session) : throw new UsageFailure();
         Enlist(session, change, change.Conf, args);
         change.SetTwoNode();
+        FencingGuard.WarnOfRing(session, change);
         if (QuorumReport.IsLostUnder(session.Peers, change.Members, change.Conf))
         {
             session.Overridable($"Until {args[0]} has joined, the nodes that run would be too few for the quorum, and stop their services: "
@@ -43,7 +44,10 @@ internal static class ClusterNodes
     }
 
     /// <summary><c>cluster node delete NODE...</c>.</summary>
-    public static int Remove(PcsSession session, IReadOnlyList<string> names)
+    public static int Remove(PcsSession session, IReadOnlyList<string> names) =>
+        Remove(session, names, isReplaced: false);
+
+    private static int Remove(PcsSession session, IReadOnlyList<string> names, bool isReplaced)
     {
         var (change, peers) = (names.Count > 0 ? RingChange.OfCluster(session) : throw new UsageFailure(), session.Peers);
         string[] tieBreakers = [change.Conf.Device?.Find("net")?["tie_breaker"]
@@ -60,6 +64,7 @@ internal static class ClusterNodes
 
         if (change.Conf.Nodes.Count == 0) throw new CommandFailure("No nodes would be left in the cluster: use 'cluster destroy --all'");
         change.SetTwoNode();
+        if (!isReplaced) FencingGuard.CheckRing(session, change);
         var leaving = change.Members.FindAll(names.Contains);
         RequireSafelyDown(session, names.Except(leaving, StringComparer.Ordinal));
         if (QuorumReport.IsLostWithout(peers, leaving)) session.Overridable("Removing the node(s) will cause a loss of the quorum");
@@ -93,7 +98,7 @@ internal static class ClusterNodes
         var settings = CibTree.Nodes(session.Cib).Where(node => node.Text("uname") == old).Elements().SelectMany(NvSetEditor.Pairs)
             .ToList();
         if (settings.Count > 0) session.Warn($"attributes and capacities go with the old node: {ShellScript.Pairs(settings)}");
-        Remove(session, [old]);
+        Remove(session, [old], isReplaced: true);
         session.Info($"{old} has been removed. If what follows fails, go on with 'cluster node rename-cib' and 'cluster node add'");
         if (old != name) NodeRenaming.InFreshCib(session, old, name);
         session.Warn($"fence devices keep their addresses and plugs: check that they switch {name}");

@@ -1,5 +1,6 @@
 using System.Text;
 using Mainstay.Cli.Commands.Pcs.Cluster;
+using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Quorum;
@@ -83,6 +84,7 @@ internal static class QuorumCommands
         // Nodes that count votes by different rules could both go on after a split.
         if (change.Conf.Nodes.Count > 1) change.RequireStopped("The quorum options");
         change.SetTwoNode();
+        FencingGuard.CheckRing(session, change);
         return change.Commit();
     }
 }

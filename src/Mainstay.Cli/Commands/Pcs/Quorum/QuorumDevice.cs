@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Text;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Quorum;
@@ -78,6 +79,7 @@ internal static class QuorumDevice
         RequireDispensable(session, change);
         change.Conf.Require("quorum").Sections.Remove(Device(change));
         change.SetTwoNode();
+        FencingGuard.CheckRing(session, change);
         Tell(session, change, "qdevice_client_stop");
         if (change.IsOneFile) return change.Commit();
         Peers.AllOrNothing(

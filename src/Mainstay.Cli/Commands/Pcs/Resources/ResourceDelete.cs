@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
-using Mainstay.Cli.Commands.Pcs.Properties;
+using Mainstay.Cli.Commands.Pcs.Stonith;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
@@ -38,7 +38,7 @@ internal static class ResourceDelete
             }
         }
 
-        RefuseLastFenceDevice(session, resources, isFence);
+        if (isFence || session.Store.KnowsNodes) FencingGuard.CheckRemoval(session, resources);
         Stop(session, resources);
         ResourceRemoval.Remove(session, Find(session, args));
         session.Push();
@@ -52,24 +52,6 @@ internal static class ResourceDelete
                 + $"{Suggestion.For(id, CibTree.Resources(session.Cib).Select(r => r.Id()))}")
             .ToList();
         return missing.Count > 0 ? throw new CommandFailure(missing) : [.. ids.Distinct(StringComparer.Ordinal).Select(session.Resource)];
-    }
-
-    /// <summary>Refuses to leave a cluster that wants to fence without a device.</summary>
-    public static void RefuseLastFenceDevice(PcsSession session, List<XElement> deleted, bool isFence)
-    {
-        if (!isFence)
-        {
-            return;
-        }
-
-        var left = CibTree.Resources(session.Cib).Where(r => CibTree.IsFenceDevice(r) && !deleted.Contains(r))
-            .Any(r => NvSetEditor.Value(r, "meta_attributes", "target-role") != "Stopped");
-        var isEnabled = ClusterProperties.Value(session.Cib, "stonith-enabled") is null or "true" or "1" or "yes" or "on";
-        if (!left && isEnabled && deleted.Exists(r => NvSetEditor.Value(r, "meta_attributes", "target-role") != "Stopped"))
-        {
-            session.Overridable("Requested action leaves the cluster with no enabled means to fence nodes, resulting in the cluster not "
-                + "being able to recover from certain failure conditions");
-        }
     }
 
     // A running resource is stopped first: once its definition is gone, nobody would know its parameters.

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Commands.Pcs.Stonith;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
@@ -28,7 +29,7 @@ internal static class ResourceState
     public static int Disable(PcsSession session, IReadOnlyList<string> args)
     {
         var resources = Expand(session, args);
-        if (session.IsPcs && session.Options.Words[0] == "stonith") ResourceDelete.RefuseLastFenceDevice(session, resources, isFence: true);
+        if (session.Options.Words[0] == "stonith") FencingGuard.CheckRemoval(session, resources);
         foreach (var resource in resources)
         {
             NvSetEditor.SetInFront(resource, "meta_attributes", [new("target-role", "Stopped")], session.Ids);

@@ -90,6 +90,8 @@ internal static class SbdCommands
 
     private static int Disable(PcsSession session, IReadOnlyList<string> args)
     {
+        FencingGuard.CheckWithoutWatchdogs(session);
+
         // First: nobody may count on a reset that will not come.
         var change = RingChange.OfCluster(session);
         SetTimeout(session, change, "set_stonith_watchdog_timeout_to_zero");
