@@ -19,7 +19,7 @@ labs=/srv/lab-acceptance-$$
 
 parts=(
     live agents
-    vm-watchdog vm-sbd vm-drbd vm-nfs
+    vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum
 )
