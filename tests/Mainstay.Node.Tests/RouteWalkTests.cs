@@ -27,6 +27,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
         (Readers, """
             check_auth, capabilities, check_host, status, pacemaker_node_status, get_quorum_info,
             cluster_status_plaintext, get_corosync_conf, get_sbd_config, check_sbd, qdevice_net_get_ca_certificate,
+            mainstay_get_watchdog,
             !/run_pcs, GET /ui/,
             GET /api/v1/session, !DELETE /api/v1/session, GET /api/v1/state, GET /api/v1/events, GET /api/v1/nodes,
             GET /api/v1/nodes/{name}, GET /api/v1/nodes/{name}/why, GET /api/v1/nodes/{name}/what-if,
@@ -56,6 +57,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
             !qdevice_net_sign_node_certificate, !qdevice_net_client_init_certificate_storage,
             !qdevice_net_client_import_certificate, !qdevice_net_client_destroy, !mainstay_run, !mainstay_put_path,
             mainstay_get_path, mainstay_get_report, mainstay_get_facts, mainstay_probe, !mainstay_set_metrics,
+            !mainstay_trust_watchdog, !mainstay_forget_watchdog, !mainstay_test_watchdog,
             mainstay_access, mainstay_get_audit, mainstay_claim, mainstay_release
             """),
     ];

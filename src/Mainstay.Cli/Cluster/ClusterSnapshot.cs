@@ -42,6 +42,9 @@ internal sealed class ClusterSnapshot
     /// <summary>Members that lack the vote of the quorum device; empty for a file.</summary>
     public IReadOnlyList<string> WithoutDeviceVote { get; set; } = [];
 
+    /// <summary>What each node can promise with its watchdog; empty without self-fencing.</summary>
+    public IReadOnlyList<NodeWatchdog> Watchdogs { get; init; } = [];
+
     /// <summary>Reads a state out of a CIB.</summary>
     /// <param name="cib">The CIB; upgraded in memory where it is of an older schema.</param>
     /// <param name="now">Seconds since 1970.</param>
@@ -59,8 +62,10 @@ internal sealed class ClusterSnapshot
     {
         var document = CibDocument.FromRoot(new XElement(cib.Root!));
         var upgraded = CibUpgrade.Upgrade(document).Document;
-        return new ClusterSnapshot(cib, Planner.ReadState(upgraded, new PlannerOptions { Now = now, ReadsConstraints = withConstraints }))
+        var state = Planner.ReadState(upgraded, new PlannerOptions { Now = now, ReadsConstraints = withConstraints });
+        return new ClusterSnapshot(cib, state)
         {
+            Watchdogs = NodeWatchdog.Read(upgraded, state, now),
             IsLive = isLive,
             Fencing = fencing ?? [],
             FencingProblems = status?.FencingProblems ?? [],

@@ -21,6 +21,7 @@ public sealed class CallTable
             .. new InspectionCalls(host, settings, clock).All(), .. new ServiceCalls(host).All(),
                 .. new FileCalls(host, clock).All(),
             .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(), .. new AdministrationCalls(host).All(),
+            .. new WatchdogCalls(host).All(),
             RelayedCommands.Kind(host),
             Changing("mainstay_set_metrics", Full, call =>
             {

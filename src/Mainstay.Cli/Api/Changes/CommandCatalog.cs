@@ -13,6 +13,7 @@ internal static class CommandCatalog
         "status*", "cluster status", "quorum status", "quorum device status", "resource", "resource status", "resource failcount",
         "resource list", "resource standards", "resource providers", "resource agents", "resource group list", "resource relations",
         "stonith", "stonith status", "stonith list", "stonith failcount", "stonith history", "stonith history show", "host fingerprint",
+        "stonith watchdog status",
     ];
 
     private static readonly string[] s_operateByEdit =
@@ -31,7 +32,10 @@ internal static class CommandCatalog
 
     // They run programs, or touch files, past the manager and its access control.
     private static readonly string[] s_hosts =
-        ["resource debug-*", "resource describe", "stonith describe", "stonith sbd*", "config backup", "config restore"];
+    [
+        "resource debug-*", "resource describe", "stonith describe", "stonith sbd*", "stonith watchdog*",
+        "config backup", "config restore",
+    ];
 
     private static readonly string[] s_configure =
         ["acl*", "alert*", "cib*", "config*", "constraint*", "node*", "property*", "resource*", "stonith*", "tag*", "cluster verify"];

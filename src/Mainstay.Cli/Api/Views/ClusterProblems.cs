@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
+using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Client;
@@ -13,7 +14,7 @@ internal static class ClusterProblems
     /// <summary>All of it, the gravest first.</summary>
     public static IEnumerable<ApiReport> Of(
         ClusterState state, ManagerStatus? status, List<ResourceView> resources, XElement? constraints,
-        IReadOnlyList<string> withoutDeviceVote)
+        IReadOnlyList<string> withoutDeviceVote, IReadOnlyList<NodeWatchdog> watchdogs)
     {
         if (!state.HasQuorum)
         {
@@ -41,6 +42,11 @@ internal static class ClusterProblems
         if (isFencing && !resources.Exists(resource => resource.Kind == "fence-device") && !state.Options.Values.Boolean("have-watchdog"))
         {
             yield return ApiReport.Error("no-fence-device", "Nothing starts, because fencing is on and has no device: add one.");
+        }
+
+        foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))
+        {
+            yield return ApiReport.Warning("node-unfenceable", WatchdogText.Problem(watchdog), ("node", watchdog.Node));
         }
 
         foreach (var blocked in resources.Where(resource => resource is { State: "blocked", Agent: not null }))

@@ -46,6 +46,7 @@ internal static class ClusterViews
         var nodes = state.Nodes.Where(node => !node.IsBundleNode).DistinctBy(node => node.Name, StringComparer.Ordinal);
         var constraints = cib.Upgraded.Section("constraints");
         var withoutVote = status is null ? [] : LiveVotes.WithoutDeviceVote(session.Context);
+        var watchdogs = NodeWatchdog.Read(cib.Upgraded, state, cib.Time / 1000);
         return new ClusterView
         {
             Name = status?.ClusterName is { Length: > 0 } name ? name : state.Options.Text("cluster-name", ""),
@@ -55,7 +56,7 @@ internal static class ClusterViews
             Time = cib.Time,
             HasQuorum = state.HasQuorum,
             IsBusy = status?.Transition.IsRunning ?? false,
-            Problems = [.. ClusterProblems.Of(state, status, resources, constraints, withoutVote)],
+            Problems = [.. ClusterProblems.Of(state, status, resources, constraints, withoutVote, watchdogs)],
             Nodes = [.. nodes.Select(Node)],
             Resources = resources,
             Fencing = cib.Fencing,

@@ -12,6 +12,11 @@ internal static class ManagerProblemText
         if (snapshot.PlanningProblem is { } planning) yield return Problem(planning);
         foreach (var fencing in snapshot.FencingProblems) yield return Problem(fencing);
         if (snapshot.WithoutDeviceVote.Count > 0) yield return MissingVote(snapshot.WithoutDeviceVote);
+
+        foreach (var watchdog in snapshot.Watchdogs.Where(watchdog => !watchdog.CanBeFenced))
+        {
+            yield return WatchdogText.Problem(watchdog);
+        }
     }
 
     /// <summary>Which members lack the vote of the quorum device.</summary>

@@ -32,6 +32,7 @@ internal static class ClusterNodes
             change.Members.Add(args[0]);
             change.Commit();
         });
+        SbdCommands.CheckNewNode(session, args[0]);
         return ClusterServices.EnableAndStart(session, [args[0]]);
     }
 

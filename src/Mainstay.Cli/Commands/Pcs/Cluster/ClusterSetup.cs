@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 
@@ -27,8 +28,9 @@ internal static class ClusterSetup
         checkup.CheckLinks();
         var holders = Holders(session, checkup, plan);
         checkup.StopIfAny();
-        plan.UsesWatchdog = !session.Options.Has("without-watchdog")
-            && checkup.Reports.TrueForAll(host => host.Facts.IsTrueAt("has_watchdog"));
+        var isTwoNode = plan.ToConf(null).Require("quorum")["two_node"] == "1";
+        var watchdogs = HostWatchdogs.Choose(session, names, hosts, isTwoNode);
+        plan.UsesWatchdog = watchdogs.IsOn;
         var text = plan.ToConf(NewUuid(session)).Print();
         if (session.Options.Has("dry-run")) return session.Print([text.TrimEnd()]);
 
@@ -43,6 +45,7 @@ internal static class ClusterSetup
 
         session.Info($"Cluster '{plan.ClusterName}' {(holders.Count == hosts.Count ? "is already" : "has been successfully")} set up on "
             + $"{string.Join(", ", hosts)}.");
+        foreach (var line in holders.Count == 0 ? watchdogs.Explanation : []) session.Info(line);
         if (isByHand) ExplainCopying(session, names.Except(hosts, StringComparer.Ordinal));
         return ClusterServices.EnableAndStart(session, hosts);
     }

@@ -1,6 +1,9 @@
 using System.Security.Cryptography;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Quorum;
+using Mainstay.Cli.Commands.Pcs.Status;
+using Mainstay.Cli.Commands.Pcs.Stonith;
+using Mainstay.Cli.Text.Status;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Hosts;
@@ -25,14 +28,24 @@ internal static class Doctor
 
         if (conf == own) CompareMembers(session, checkup, own);
         else checkup.Reports.FindAll(host => !host.IsFree && host.Conf != own?.Print()).ForEach(checkup.AddLeftOver);
+        var watchdogs = HostWatchdogs.Promises(session)
+            .Where(watchdog => conf == own && (args.Count == 0 || args.Contains(watchdog.Node)))
+            .ToList();
+        foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))
+        {
+            checkup.Add(watchdog.Node, "fencing", WatchdogText.Problem(watchdog));
+        }
+
         var problems = checkup.Problems.Distinct().ToList();
         var sound = checkup.Reports.Where(host => !problems.Exists(problem => problem.Host == host.Name));
         session.Print(session.WantsJson
             ? [Json.Print(
                 Json.Object(
+                    ("watchdogs", StatusJson.Watchdogs(watchdogs)),
                     ("problems", Json.Array(problems.Select(p => Json.Object(("host", p.Host), ("layer", p.Layer), ("text", p.Text)))))))]
             : sound.Select(
                 host => $"{host.Name}: ok ({host.Version}, {(host.IsRunning ? "running" : host.IsFree ? "in no cluster" : "stopped")})")
+                .Concat(watchdogs.Select(WatchdogText.Line))
                 .Concat(problems.Select(problem => $"{problem.Host}: [{problem.Layer}] {problem.Text}")));
         return problems.Count > 0 ? 1 : 0;
     }

@@ -53,6 +53,12 @@ internal static class StatusCommand
 
         session.Out.Write(head.ToString());
         session.Out.Write(StatusText.Print(snapshot, options, now));
+        if (snapshot.Watchdogs.Count > 0)
+        {
+            session.Print(["", "Self-Fencing:"]);
+            session.Print(snapshot.Watchdogs.Select(watchdog => "  * " + WatchdogText.Line(watchdog)));
+        }
+
         if (snapshot.IsLive)
         {
             if (session.Options.Has("full")) NodeAgentCommands.AppendStatus(session);
@@ -197,7 +203,7 @@ internal static class StatusCommand
                 isEnabled ? "enabled" : new Cell("disabled", Tone.Warning));
         }
 
-        return session.Show([daemons]);
+        return session.Show([WatchdogText.Table(snapshot.Watchdogs), daemons]);
     }
 
     private static IEnumerable<(string Name, bool IsActive, bool IsEnabled)> Daemons(PcsSession session) =>

@@ -27,6 +27,7 @@ internal static class StatusJson
                 ("attributes", Json.Object(
                     [.. NodeWords.Attributes(n).Select(a => (a.Key, (JsonNode?)a.Value))])))))),
             ("resources", Json.Array(state.Resources.Where(r => !r.IsImplicit).Select(Resource))),
+            ("watchdogs", Watchdogs(snapshot.Watchdogs)),
             ("unsupported", Json.Array(snapshot.Unsupported.Select(u => Json.Object(("resource", u.Id), ("reason", u.Message))))),
             ("failures", Json.Array(state.FailedOperations.Where(f => !f.IsMaskableProbe).Select(f => Json.Object(
                 ("resource", f.ResourceId),
@@ -49,6 +50,15 @@ internal static class StatusJson
                     ("node", planning.Node), ("failures", planning.Failures), ("since", planning.Since), ("reason", planning.Reason))
                 : null)));
     }
+
+    /// <summary>What each node can promise with its watchdog.</summary>
+    public static JsonNode Watchdogs(IEnumerable<NodeWatchdog> watchdogs) =>
+        Json.Array(watchdogs.Select(watchdog => Json.Object(
+        ("node", watchdog.Node),
+        ("status", watchdog.Status),
+        ("detail", watchdog.Detail),
+        ("wait_ms", watchdog.WaitMs),
+        ("can_be_fenced", watchdog.CanBeFenced))));
 
     private static JsonObject Resource(ClusterResource r) => Json.Object(
         ("id", r.Id),

@@ -50,6 +50,14 @@ internal static class SbdCommands
         if (usesDaemon) session.Peers.Call(node, "sbd_enable");
     }
 
+    /// <summary>Warns if a new node cannot reset itself in a cluster that relies on that.</summary>
+    public static void CheckNewNode(PcsSession session, string node)
+    {
+        var isRunning = session.Peers.Local.Manager.IsRunning;
+        var isUsed = isRunning ? HostWatchdogs.Promises(session).Count > 0 : IsOwnWatchdog(ClusterConfig.Read(session));
+        if (isUsed && !session.Peers.Local.Sbd.IsEnabled) HostWatchdogs.WarnUnlessCounting(session, [node]);
+    }
+
     private static bool IsOwnWatchdog(CorosyncConf conf) => conf.Find("mainstay")?["watchdog"] == "yes";
 
     private static int Enable(PcsSession session, IReadOnlyList<string> args)
@@ -84,6 +92,7 @@ internal static class SbdCommands
         if (isMainstay) change.Conf.Require("mainstay").Set("watchdog", usesDaemon ? "no" : "yes");
         change.Commit();
         peers.Tell(change.Members, HostCall.Of(usesDaemon ? "sbd_enable" : "sbd_disable"));
+        if (!usesDaemon) HostWatchdogs.WarnUnlessCounting(session, change.Members);
         session.Warn("Cluster restart is required in order to apply these changes.");
         return 0;
     }

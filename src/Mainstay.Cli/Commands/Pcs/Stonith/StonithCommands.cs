@@ -50,6 +50,7 @@ internal static class StonithCommands
         new("stonith history cleanup", "[NODE]", "", FenceActions.CleanUpHistory),
         new("stonith history update", "", "", FenceActions.UpdateHistory),
         .. SbdCommands.All(),
+        .. WatchdogCommands.All(),
         .. DefaultsCommands.For("stonith"),
     ];
 }

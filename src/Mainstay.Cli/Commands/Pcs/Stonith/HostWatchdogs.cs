@@ -1,0 +1,122 @@
+using System.Text.Json;
+using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Hosts;
+using Mainstay.Manager.Watchdog;
+
+namespace Mainstay.Cli.Commands.Pcs.Stonith;
+
+/// <summary>Asks hosts about their watchdogs, and tells the administrator what follows from the answers.</summary>
+internal static class HostWatchdogs
+{
+    private const string SwitchOn = "'mainstay property set stonith-watchdog-timeout=-1'";
+
+    /// <summary>Makes one of the watchdog calls.</summary>
+    /// <exception cref="HostException">The host does not answer, or refuses.</exception>
+    public static WatchdogReport Ask(PcsSession session, string host, string call = "mainstay_get_watchdog")
+    {
+        var answer = session.Peers.CallIfKnown(host, HostCall.Of(call)) ?? throw new HostException(
+            "it cannot report on its watchdog, because it does not run Mainstay 0.3.0 or later", HostLayer.Version);
+        try
+        {
+            return JsonSerializer.Deserialize(answer, WatchdogReportJson.Default.WatchdogReport)
+                ?? throw new HostException("its report on the watchdog is empty");
+        }
+        catch (JsonException problem)
+        {
+            throw new HostException($"its report on the watchdog is unreadable: {problem.Message}");
+        }
+    }
+
+    /// <summary>Asks several hosts at once.</summary>
+    public static List<PeerAnswer<WatchdogReport>> AskEach(PcsSession session, IEnumerable<string> hosts) =>
+        Peers.Each(hosts, host => Ask(session, host));
+
+    /// <summary>
+    /// What the nodes have promised. The list is empty without self-fencing, or if no manager runs here.
+    /// </summary>
+    public static IReadOnlyList<NodeWatchdog> Promises(PcsSession session)
+    {
+        if (session.Peers.Local.Status() is null) return [];
+        try
+        {
+            var context = session.Context;
+            return SnapshotSource.Read(context, file: null, context.Now, withConstraints: false).Watchdogs;
+        }
+        catch (CommandFailure failure)
+        {
+            session.Warn($"the state of self-fencing is unknown: {failure.Message}");
+            return [];
+        }
+    }
+
+    /// <summary>What to type so that a watchdog counts, or null if it counts or no command helps.</summary>
+    public static string? Advice(string host, WatchdogReport report) => report.Standing switch
+    {
+        WatchdogStanding.Unverified => $"Test it with 'mainstay stonith watchdog test {host}', which resets the host, "
+            + $"or vouch for it with 'mainstay stonith watchdog trust {host}'.",
+        WatchdogStanding.FailedTest => $"Repair or replace it, then run 'mainstay stonith watchdog test {host}'.",
+        _ => null,
+    };
+
+    /// <summary>Warns about each host whose watchdog does not count.</summary>
+    public static void WarnUnlessCounting(PcsSession session, IEnumerable<string> hosts)
+    {
+        foreach (var answer in AskEach(session, hosts).Where(answer => answer.Value?.Counts != true))
+        {
+            session.Warn($"{answer.Name} cannot be fenced by its watchdog: {Explain(answer)}");
+        }
+    }
+
+    /// <summary>Decides whether a new cluster uses its watchdogs.</summary>
+    /// <param name="session">The command.</param>
+    /// <param name="nodes">All nodes of the cluster.</param>
+    /// <param name="reached">Those that the command can ask.</param>
+    /// <param name="isTwoNode">Each of two nodes has quorum alone.</param>
+    public static WatchdogChoice Choose(
+        PcsSession session, IReadOnlyList<string> nodes, IReadOnlyList<string> reached, bool isTwoNode)
+    {
+        if (session.Options.Has("without-watchdog")) return new WatchdogChoice(IsOn: false, []);
+        if (isTwoNode)
+        {
+            return new WatchdogChoice(
+                IsOn: false,
+                [
+                    "Self-fencing is off, because each of two nodes goes on alone and cannot count on a reset.",
+                    $"Create fence devices, or add a quorum device and run {SwitchOn}.",
+                ]);
+        }
+
+        var answers = AskEach(session, reached);
+        var unasked = nodes.Except(reached, StringComparer.Ordinal).ToList();
+        List<string> details =
+        [
+            .. answers.Select(answer => $"  {answer.Name}: {Explain(answer)}"),
+            .. unasked.Select(node => $"  {node}: its watchdog is unknown, because this host cannot ask it."),
+        ];
+        if (unasked.Count == 0 && answers.TrueForAll(answer => answer.Value?.Counts == true))
+        {
+            return new WatchdogChoice(
+                IsOn: true, ["Self-fencing is on: a lost node is reset by its watchdog.", .. details]);
+        }
+
+        return new WatchdogChoice(
+            IsOn: false,
+            [
+                "Self-fencing is off, because not every host has a watchdog that is known to reset it.",
+                .. details,
+                $"Create fence devices, or give every host such a watchdog and run {SwitchOn}.",
+            ]);
+    }
+
+    private static string Explain(PeerAnswer<WatchdogReport> answer)
+    {
+        if (answer.Value is not { } report) return $"{answer.Failure?.Message}.";
+        return $"{report.Detail}. {Advice(answer.Name, report)}".TrimEnd();
+    }
+}
+
+/// <summary>Whether a new cluster uses its watchdogs.</summary>
+/// <param name="IsOn">It does.</param>
+/// <param name="Explanation">The lines that tell the administrator why.</param>
+internal sealed record WatchdogChoice(bool IsOn, IReadOnlyList<string> Explanation);
