@@ -49,7 +49,8 @@ public sealed class AgentCatalog
             AgentStandard.Service => Executables(_runtime.Options.InitDirectory)
                 .Concat(await _runtime.Systemd.ListUnitsAsync(cancellationToken)),
             AgentStandard.Stonith => _runtime.Options.FenceDirectories.SelectMany(Executables)
-                .Where(static name => name.StartsWith("fence_", StringComparison.Ordinal)).Concat(BuiltInAgents.FenceTypes)
+                .Where(static name => name.StartsWith("fence_", StringComparison.Ordinal))
+                .Concat(BuiltInAgents.FenceTypes)
                 .Concat(await ListGluePluginsAsync(cancellationToken)),
             _ => [],
         };
@@ -99,8 +100,8 @@ public sealed class AgentCatalog
     }
 
     /// <summary>
-    /// Whether a fence device's type is a plug-in of cluster-glue on this host. Only a name that cluster-glue lists counts,
-    /// so that a type cannot lead to another program by a path.
+    /// Whether a fence device's type is a plug-in of cluster-glue on this host. Only a name that cluster-glue lists
+    /// counts, so that a type cannot lead to another program by a path.
     /// </summary>
     public async Task<bool> IsGluePluginAsync(string type, CancellationToken cancellationToken)
     {

@@ -24,7 +24,10 @@ internal sealed class AgentEnvironment
     {
         _options = options;
         _base = BuildBase(options);
-        ForFencing = new Dictionary<string, string>(_base, StringComparer.Ordinal) { ["PCMK_service"] = "pacemaker-fenced" };
+        ForFencing = new Dictionary<string, string>(_base, StringComparer.Ordinal)
+        {
+            ["PCMK_service"] = "pacemaker-fenced",
+        };
     }
 
     /// <summary>What every child inherits: LSB scripts get nothing else.</summary>

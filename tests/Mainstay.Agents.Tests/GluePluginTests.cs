@@ -30,7 +30,7 @@ public sealed class GluePluginTests : IAsyncDisposable
     [InlineData("reboot", "reset")]
     [InlineData("off", "off")]
     [InlineData("on", "on")]
-    public async Task A_plugin_gets_the_name_of_the_node_and_its_parameters_in_the_environment(string action, string request)
+    public async Task A_plugin_gets_the_node_name_and_its_parameters(string action, string request)
     {
         Register(("passwd", "a \"b=c"), ("pcmk_host_map", "n2:outlet2"));
         var result = await RunAsync(action);
@@ -93,8 +93,8 @@ public sealed class GluePluginTests : IAsyncDisposable
     private void Register(params (string Name, string Value)[] parameters) => _shop.Fencer.Register(
         "d", Plugin, parameters.ToDictionary(p => p.Name, p => p.Value, StringComparer.Ordinal), FenceDeviceOrigin.Api);
 
-    private Task<FenceResult> RunAsync(string action) =>
-        _shop.Fencer.RunAsync(new DeviceCall { DeviceId = "d", Action = action, Target = "n2" }, CancellationToken.None);
+    private Task<FenceResult> RunAsync(string action) => _shop.Fencer.RunAsync(
+        new DeviceCall { DeviceId = "d", Action = action, Target = "n2" }, CancellationToken.None);
 
     private Task<IReadOnlyList<FenceOffer>> FindAsync(string target) =>
         _shop.Fencer.FindAsync(target, "reboot", 60_000, allowSelf: false, CancellationToken.None);

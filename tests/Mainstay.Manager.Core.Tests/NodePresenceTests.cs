@@ -63,7 +63,8 @@ public sealed class NodePresenceTests
 
         var graph = new RealPlanner().Plan(document, new CibDateTime(joined + seconds));
 
-        Assert.Equal(isFenced, graph.Synapses.SelectMany(synapse => synapse.Actions).Any(action => action.Task == "stonith"));
+        var actions = graph.Synapses.SelectMany(synapse => synapse.Actions);
+        Assert.Equal(isFenced, actions.Any(action => action.Task == "stonith"));
     }
 
     private static SimCluster Start(string options = "")
@@ -75,8 +76,8 @@ public sealed class NodePresenceTests
     }
 
     /// <summary>
-    /// What crm-fence-peer.sh of drbd-utils 9.22 concludes. It takes the peer's line of the CIB's text, splits the line at
-    /// blanks and compares whole words. While it is "waiting", DRBD suspends all writes, for up to 90 s.
+    /// What crm-fence-peer.sh of drbd-utils 9.22 concludes. It takes the peer's line of the CIB's text, splits the
+    /// line at blanks and compares whole words. While it is "waiting", DRBD suspends all writes, for up to 90 s.
     /// </summary>
     private static string AskDrbdHandler(SimCluster cluster, string peer)
     {

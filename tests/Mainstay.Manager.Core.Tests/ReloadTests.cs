@@ -2,7 +2,7 @@ using Mainstay.Simulator.Manager;
 
 namespace Mainstay.Manager.Core.Tests;
 
-/// <summary>A changed parameter reaches the agent by the action that the agent announces (spec/agents.md section 12).</summary>
+/// <summary>A changed parameter reaches the agent by an action that it announces (spec/agents.md section 12).</summary>
 public sealed class ReloadTests
 {
     [Theory]

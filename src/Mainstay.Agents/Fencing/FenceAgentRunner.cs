@@ -44,7 +44,8 @@ internal sealed class FenceAgentRunner(AgentRuntime runtime)
         }
 
         var isPlugin = await runtime.Catalog.IsGluePluginAsync(agent, cancellationToken);
-        if (runtime.Catalog.FindFence(isPlugin ? GluePlugin.Program : agent) is not { } path) return NotInstalled(agent);
+        var program = isPlugin ? GluePlugin.Program : agent;
+        if (runtime.Catalog.FindFence(program) is not { } path) return NotInstalled(agent);
         if ((isPlugin ? PluginProcess(path, agent, lines) : AgentProcess(path, lines)) is not { } process)
         {
             return new FenceResult

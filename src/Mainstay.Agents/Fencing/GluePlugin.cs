@@ -1,8 +1,8 @@
 namespace Mainstay.Agents.Fencing;
 
 /// <summary>
-/// How a fence plug-in of cluster-glue, such as <c>external/ipmi</c>, is called (spec/fencing.md section 1.5). A plug-in
-/// is no program of its own: cluster-glue's <c>stonith</c> loads it.
+/// How a fence plug-in of cluster-glue, such as <c>external/ipmi</c>, is called (spec/fencing.md section 1.5). A
+/// plug-in is no program of its own: cluster-glue's <c>stonith</c> loads it.
 /// </summary>
 internal static class GluePlugin
 {
@@ -11,8 +11,8 @@ internal static class GluePlugin
 
     /// <summary>
     /// What the fencer can ask of every plug-in; its own meta-data list the actions of a resource instead. There is no
-    /// <c>status</c>, because a plug-in says only whether its device works. There is no host argument either: a parameter
-    /// named <c>port</c> is a network port here.
+    /// <c>status</c>, because a plug-in says only whether its device works. There is no host argument either: a
+    /// parameter named <c>port</c> is a network port here.
     /// </summary>
     public static AgentMetadata Abilities { get; } = new()
     {
@@ -60,8 +60,8 @@ internal static class GluePlugin
     }
 
     /// <summary>
-    /// What the end of <c>stonith</c> means. Every exit status but 0 is a failure: its 2 does not mean "off", as that of a
-    /// fence agent does.
+    /// What the end of <c>stonith</c> means. Every exit status but 0 is a failure: its 2 does not mean "off", as that
+    /// of a fence agent does.
     /// </summary>
     public static FenceResult Judge(string plugin, int exitStatus, string output, string error)
     {

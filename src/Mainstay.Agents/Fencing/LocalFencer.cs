@@ -301,7 +301,7 @@ public sealed class LocalFencer
         var targets = await ListTargetsAsync(entry, timeoutMs).WaitAsync(cancellationToken);
         if (targets is not null) return IsIn(targets, device, target);
 
-        // A plug-in's status succeeds for any node, and external/ipmi would then reset its own host in the target's place.
+        // A plug-in's status succeeds for any node, and external/ipmi would then reset the wrong host.
         if (device.ConfiguredCheck is not null || metadata?.Supports("status") == false) return false;
         entry.HasListFailed = true;
         return await HasStatusAsync(device, target, timeoutMs, cancellationToken);

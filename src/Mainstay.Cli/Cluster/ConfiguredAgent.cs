@@ -25,8 +25,8 @@ internal static class ConfiguredAgent
         .Concat(agent.Standard == AgentStandard.Stonith ? FencerOptions : ["trace_ra", "trace_file"]).ToHashSet(StringComparer.Ordinal);
 
     /// <summary>
-    /// Whether the name could lead to any program. The slash of <c>stonith:external/ipmi</c> cannot: such a fence agent is
-    /// run only if cluster-glue lists it.
+    /// Whether the name could lead to any program. The slash of <c>stonith:external/ipmi</c> cannot: such a fence
+    /// agent is run only if cluster-glue lists it.
     /// </summary>
     public static bool IsPath(AgentId agent) => agent.Standard != AgentStandard.Stonith
         && ($"{agent.Provider}{agent.Type}".Contains('/', StringComparison.Ordinal) || agent.Provider == "..");

@@ -85,8 +85,8 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
     {
         (string Name, HostService Service, string? Version)[] all =
         [
-            ("pacemaker", host.Manager, PacemakerVersion), ("corosync", host.Ring, CorosyncVersion), ("pcsd", host.Agent, PcsVersion),
-            ("sbd", host.Sbd, null),
+            ("pacemaker", host.Manager, PacemakerVersion), ("corosync", host.Ring, CorosyncVersion),
+            ("pcsd", host.Agent, PcsVersion), ("sbd", host.Sbd, null),
             ("qdevice", host.Qdevice, null), ("pacemaker_remote", new(host.Paths, "pacemaker_remote"), null),
             ("booth", new(host.Paths, "booth@booth"), null),
         ];

@@ -147,8 +147,9 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     }
 
     /// <summary>
-    /// A plan always says <c>reload-agent</c>, but an OCF 1.0 agent knows only <c>reload</c> (spec/agents.md section 2).
-    /// The name is known by then: a reload is planned from a restart digest, which comes with the same result.
+    /// A plan always says <c>reload-agent</c>, but an OCF 1.0 agent knows only <c>reload</c>
+    /// (spec/agents.md section 2). The name is known by then: a reload is planned from a restart digest, which comes
+    /// with the same result.
     /// </summary>
     private string AgentActionOf(InFlightAction action) =>
         action.Task == "reload-agent" ? _reloadActions.GetValueOrDefault(action.ResourceId, action.Task) : action.Task;

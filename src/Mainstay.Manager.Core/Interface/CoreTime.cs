@@ -87,7 +87,7 @@ public sealed record ActionOutcome
     /// <summary>Names of the parameters whose change needs a restart; null where the agent cannot reload.</summary>
     public IReadOnlyList<string>? RestartParameters { get; init; }
 
-    /// <summary>The agent's name for a reload, <c>reload-agent</c> or <c>reload</c>; null where none is known.</summary>
+    /// <summary>What the agent announces, <c>reload-agent</c> or <c>reload</c>; null where none is known.</summary>
     public string? ReloadAction { get; init; }
 
     /// <summary>Names of private parameters; null where the meta-data are not known.</summary>

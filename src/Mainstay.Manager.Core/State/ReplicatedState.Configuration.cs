@@ -288,7 +288,8 @@ internal sealed partial class ReplicatedState
 
     private CibResult Evaluate(CibDocument document, CibVersion version, ConfigureCommand command)
     {
-        var full = StatusView.Compose(document, version, this, forScheduler: false, needsTimes: command.SeesWords != true);
+        var needsTimes = command.SeesWords != true;
+        var full = StatusView.Compose(document, version, this, forScheduler: false, needsTimes: needsTimes);
         var requests = new List<CibRequest>();
         foreach (var change in command.Changes)
         {

@@ -50,7 +50,8 @@ internal static class StatusView
         new XAttribute("id", node),
         new XElement("instance_attributes", new XAttribute("id", "status-" + node), pairs));
 
-    private static XElement Status(ReplicatedState state, bool forScheduler, bool showsPrivate, bool isBrief, bool showsTimes)
+    private static XElement Status(
+        ReplicatedState state, bool forScheduler, bool showsPrivate, bool isBrief, bool showsTimes)
     {
         var status = new XElement("status");
         var migrated = isBrief ? Migrated(state) : null;
@@ -74,7 +75,8 @@ internal static class StatusView
     }
 
     private static XElement Node(
-        NodeRecord node, ReplicatedState state, bool forScheduler, bool showsPrivate, bool showsTimes, HashSet<string>? migrated)
+        NodeRecord node, ReplicatedState state, bool forScheduler, bool showsPrivate, bool showsTimes,
+        HashSet<string>? migrated)
     {
         var id = Text(node.Id);
         var element = new XElement("node_state", new XAttribute("id", id), new XAttribute("uname", node.Name));

@@ -1,6 +1,6 @@
 namespace Mainstay.Simulator.Manager;
 
-/// <summary>What a simulated agent announces in its meta-data. Like a real agent, it refuses every other action.</summary>
+/// <summary>What a simulated agent announces in its meta-data. It refuses every other action.</summary>
 /// <param name="Name">The type of a primitive that uses the agent.</param>
 /// <param name="ReloadAction">Its name for a reload; null where it cannot reload.</param>
 internal sealed record SimAgentType(string Name, string? ReloadAction)
@@ -32,7 +32,7 @@ internal sealed record SimAgentType(string Name, string? ReloadAction)
         return type == Legacy.Name ? Legacy : WithoutReload;
     }
 
-    /// <summary>The agent that a resource of a generated cluster gets: about half of the names give each kind.</summary>
+    /// <summary>The agent of a generated cluster's resource: about half of the names give each kind.</summary>
     public static SimAgentType For(string resource) => resource.Sum(letter => letter) % 2 == 0 ? Legacy : Current;
 
     /// <summary>Whether the agent's meta-data list the action.</summary>

@@ -179,7 +179,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
         var duration = cluster.Random.Between((DurationMs / 2) + 1, DurationMs);
         if (!SimAgentType.Of(action.Type).Announces(action.Name))
         {
-            cluster.Violate("agent-actions", $"{node.Name} calls {action.Name} for {action.ResourceId}, whose agent has none");
+            cluster.Violate("agent-actions", $"{node.Name} calls the unannounced {action.Name} of {action.ResourceId}");
             return new AgentCourse(duration, SimAgentType.Unimplemented, Hangs: false);
         }
 

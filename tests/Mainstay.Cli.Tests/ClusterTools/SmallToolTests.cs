@@ -2,7 +2,7 @@ using Mainstay.Agents;
 
 namespace Mainstay.Cli.Tests.ClusterTools;
 
-/// <summary>The small commands of Pacemaker and Corosync. Expected answers are those of versions 2.1.5 and 3.1.7.</summary>
+/// <summary>The small commands of Pacemaker and Corosync. Versions 2.1.5 and 3.1.7 gave these answers.</summary>
 public sealed class SmallToolTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("mainstay-tools-");
@@ -16,7 +16,7 @@ public sealed class SmallToolTests : IDisposable
 
     [Theory]
     [InlineData("-- -62", "Timer expired\n")]
-    [InlineData("-n 22 203", "EINVAL - Invalid argument\npcmk_err_schema_validation - Update does not conform to the configured schema\n")]
+    [InlineData("-n 22 202", "EINVAL - Invalid argument\npcmk_err_no_quorum - Operation requires quorum\n")]
     [InlineData("-X -n 105", "CRM_EX_NOSUCH - No such object\n")]
     [InlineData("-r -- -1005", "Node not found\n")]
     [InlineData("-n 9999", "Unknown - Unknown error 9999\n")]

@@ -39,6 +39,14 @@ public sealed class PackageTests
     {
         using var hosts = Alone();
         var server = hosts.Run(WebServer);
+
+        // The agent needs a crm_mon that detaches, names itself in a file, and ends when it is told to.
+        hosts.Run("pcs resource create page ocf:pacemaker:ClusterMon pidfile=/run/page.pid htmlfile=/run/page.html");
+        await hosts.UntilAsync("crm_resource -W -r page | grep -q n1 && grep -q www /run/page.html");
+        hosts.Run("pcs resource disable page --wait=60");
+        await hosts.UntilAsync("! pgrep -f 'crm_mo[n] -p'");
+        hosts.Run("crm_report -S -d -f 1H /run/report; grep -q www /run/report/n1/cib.xml; corosync -v");
+
         hosts.Run("systemctl restart mainstay-ring");
         await hosts.UntilAsync(IsServed);
         Assert.NotEqual(server, hosts.Run(WebServer));

@@ -26,7 +26,8 @@ internal static class OptionHelp
         "startup-fencing" => "Nodes that were never seen are fenced. Unsafe to switch off.",
         "priority-fencing-delay" => "In a split, the node with the weightier resources is fenced this much later.",
         "node-pending-timeout" => "A node on the ring whose manager does not join in this time is fenced; 0 is never.",
-        "node-state-times" => "The CIB says since when each node is online. DRBD's handlers before 9.28 cannot read that.",
+        "node-state-times" =>
+            "The CIB says since when each node is online. DRBD's handlers before 9.28 cannot read that.",
         "cluster-delay" => "Added to an action's timeout before its answer counts as lost.",
         "node-action-limit" => "Actions at once on one node; 0 is no limit.",
         "batch-limit" => "Actions at once in the cluster; 0 is no limit.",

@@ -1,15 +1,16 @@
 namespace Mainstay.Cli.Commands.Agents;
 
 /// <summary>
-/// <c>fence_watchdog</c>: describes the device that names the nodes which may fence themselves (spec/fencing.md section 6).
-/// Only the manager knows when a watchdog has reset a node, so the program refuses every other action.
+/// <c>fence_watchdog</c>: describes the device that names the nodes which may fence themselves
+/// (spec/fencing.md section 6). Only the manager knows when a watchdog has reset a node, so the program refuses every
+/// other action.
 /// </summary>
 internal sealed class WatchdogFenceTool : ITool
 {
     private const string Metadata = """
         <?xml version="1.0"?>
         <resource-agent name="fence_watchdog" shortdesc="Self-fencing by the watchdogs of the nodes">
-          <longdesc>A device of this type with the id "watchdog" limits self-fencing to the nodes in its pcmk_host_list.</longdesc>
+          <longdesc>With the id "watchdog", this device limits self-fencing to its pcmk_host_list.</longdesc>
           <parameters>
             <parameter name="action">
               <content type="string"/>
@@ -57,7 +58,7 @@ internal sealed class WatchdogFenceTool : ITool
         action ??= "reboot";
         return action is "metadata"
             ? Print(context, Metadata)
-            : Refuse(context, $"only the cluster can do '{action}' with a watchdog; 'mainstay stonith fence NODE' asks it to fence");
+            : Refuse(context, $"only the cluster can do '{action}'; to fence, run 'mainstay stonith fence NODE'");
     }
 
     private static string? ReadAction(TextReader input)

@@ -54,7 +54,7 @@ internal sealed class CrmErrorTool : ClusterTool
 
     private static int Number(string text) => int.TryParse(text, CultureInfo.InvariantCulture, out var code)
         ? code
-        : throw new CommandFailure($"'{text}' is not a number; 'crm_error --list --name' lists the names", NativeExit.Usage);
+        : throw new CommandFailure($"'{text}' is not a number; 'crm_error -ln' lists the names", NativeExit.Usage);
 
     private static string Line(ResultCode result, bool showsName) =>
         showsName ? $"{result.Name} - {result.Description}" : result.Description;

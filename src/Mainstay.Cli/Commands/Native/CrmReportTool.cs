@@ -13,7 +13,8 @@ internal sealed class CrmReportTool(Toolbox toolbox) : ClusterTool
     protected override string Name => "crm_report";
 
     /// <inheritdoc/>
-    protected override string Summary => "Collect configurations, logs and status into one archive: crm_report --from TIME [DEST]";
+    protected override string Summary =>
+        "Collect configurations, logs and status into one archive: crm_report --from TIME [DEST]";
 
     /// <inheritdoc/>
     protected override IReadOnlyList<Option> Options { get; } =
@@ -41,8 +42,8 @@ internal sealed class CrmReportTool(Toolbox toolbox) : ClusterTool
     /// <inheritdoc/>
     protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
-        if (!options.Has("from")) return output.Usage("say when the problem began, such as --from '2026-03-01 13:05:00'");
-        if (options.Rest.Count > 1) return output.Usage($"unexpected argument '{options.Rest[1]}'; put quotes around a time");
+        if (!options.Has("from")) return output.Usage("say when the problem began: --from '2026-03-01 13:05:00'");
+        if (options.Rest is [_, var extra, ..]) return output.Usage($"unexpected '{extra}'; put quotes around a time");
         var name = options["dest"] ?? options.Rest.FirstOrDefault() ?? DefaultName(context);
         var isFolder = options.Has("as-directory");
         var result = Path.GetFullPath(isFolder ? name : name + Extension);
@@ -56,7 +57,8 @@ internal sealed class CrmReportTool(Toolbox toolbox) : ClusterTool
     }
 
     private static string DefaultName(ToolContext context) => Path.Combine(
-        context.Environment("HOME") ?? ".", string.Create(CultureInfo.InvariantCulture, $"pcmk-{context.Now:ddd-dd-MMM-yyyy}"));
+        context.Environment("HOME") ?? ".",
+        string.Create(CultureInfo.InvariantCulture, $"pcmk-{context.Now:ddd-dd-MMM-yyyy}"));
 
     private int Collect(ToolContext context, GivenOptions options, string archive)
     {
@@ -64,7 +66,7 @@ internal sealed class CrmReportTool(Toolbox toolbox) : ClusterTool
         if (options["to"] is { } end) words.Add($"--to={end}");
         if (options.Has("single-node")) words.Add("--local");
         words.AddRange(["--", "report", archive]);
-        words.AddRange(options.All("nodes").SelectMany(names => names.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+        words.AddRange(string.Join(' ', options.All("nodes")).Split(' ', StringSplitOptions.RemoveEmptyEntries));
         return toolbox.Run(context.WithName("mainstay"), words);
     }
 

@@ -5,7 +5,7 @@ namespace Mainstay.Cli.Commands.Native;
 /// <summary>A number that a tool or a log may show, with its name and its meaning.</summary>
 internal sealed record ResultCode(int Code, string Name, string Description);
 
-/// <summary>The three families of codes that <c>crm_error</c> explains, as that of Pacemaker 2.1.5 lists them.</summary>
+/// <summary>The three families of codes that <c>crm_error</c> explains, as of Pacemaker 2.1.5.</summary>
 internal static partial class ResultCodes
 {
     private const int LastSystemError = 133;
@@ -127,7 +127,8 @@ internal static partial class ResultCodes
         Enumerable.Range(0, LastSystemError + 1).Where(code => code == 0 || ErrorName(code) != 0).Select(SystemError);
 
     /// <summary>One of <see cref="Exits"/>.</summary>
-    public static ResultCode Exit(int code) => new(code, s_exitNames.GetValueOrDefault(code, "CRM_EX_UNKNOWN"), NativeExit.Text(code));
+    public static ResultCode Exit(int code) =>
+        new(code, s_exitNames.GetValueOrDefault(code, "CRM_EX_UNKNOWN"), NativeExit.Text(code));
 
     /// <summary>One of <see cref="Legacies"/>, with either sign.</summary>
     public static ResultCode Legacy(int code)
@@ -138,7 +139,8 @@ internal static partial class ResultCodes
     }
 
     /// <summary>One of <see cref="Standards"/>.</summary>
-    public static ResultCode Standard(int code) => Array.Find(s_standard, known => known.Code == code) ?? SystemError(code);
+    public static ResultCode Standard(int code) =>
+        Array.Find(s_standard, known => known.Code == code) ?? SystemError(code);
 
     private static ResultCode SystemError(int code)
     {

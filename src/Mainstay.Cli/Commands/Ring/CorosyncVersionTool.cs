@@ -11,7 +11,8 @@ internal sealed class CorosyncVersionTool : ITool
         if (args is not ["-v"])
         {
             context.Error.WriteLine("usage: corosync -v");
-            context.Error.WriteLine("'mainstay cluster start' starts the ring, and 'mainstay-ring --check' tests corosync.conf.");
+            context.Error.WriteLine("'mainstay cluster start' starts the ring.");
+            context.Error.WriteLine("'mainstay-ring --check' tests corosync.conf.");
             return NativeExit.Error;
         }
 

@@ -61,7 +61,7 @@ internal sealed class KeygenTool : ITool
     private static void WriteKey(ToolContext context, GivenOptions options)
     {
         // Who forgets -k must not lose the cluster's key by it.
-        if (options.Rest is [var word, ..]) throw new CommandFailure($"unexpected argument '{word}'; name the file with -k");
+        if (options.Rest is [var word, ..]) throw new CommandFailure($"unexpected '{word}'; name the file with -k");
         var size = SizeOf(options["size"]);
         var key = options["random-file"] is { } source ? ReadKey(source, size) : RandomNumberGenerator.GetBytes(size);
         var file = options["key-file"] ?? HostPaths.Of(context.Environment).RingKey;

@@ -4,8 +4,8 @@ using System.Globalization;
 namespace Mainstay.Cli.Commands.Native.Monitor;
 
 /// <summary>
-/// <c>crm_mon --daemonize</c> and <c>--pid-file</c>. The agent <c>ocf:pacemaker:ClusterMon</c> needs the command to return,
-/// and the file to name the daemon by then.
+/// <c>crm_mon --daemonize</c> and <c>--pid-file</c>. The agent <c>ocf:pacemaker:ClusterMon</c> needs the command to
+/// return, and the file to name the daemon by then.
 /// </summary>
 internal static class MonitorDaemon
 {
@@ -24,7 +24,7 @@ internal static class MonitorDaemon
             if (pidFile is not null) CheckWritable(pidFile);
             var isDetached = options.Has("daemonize");
             var pid = isDetached ? StartInBackground(args) : Environment.ProcessId;
-            if (pidFile is not null) File.WriteAllText(pidFile, string.Create(CultureInfo.InvariantCulture, $"{pid}\n"));
+            if (pidFile is not null) File.WriteAllText(pidFile, pid.ToString(CultureInfo.InvariantCulture) + "\n");
             if (isDetached) return NativeExit.Ok;
         }
 
@@ -43,7 +43,7 @@ internal static class MonitorDaemon
         // The number in an old file may belong to another program by now.
         if (PidIn(pidFile) is not { } pid || pid == Environment.ProcessId) return;
         if (!TextOf($"/proc/{pid}/cmdline").Contains("\0crm_mon\0", StringComparison.Ordinal)) return;
-        throw new CommandFailure($"crm_mon runs already as process {pid}, as {pidFile} says: end it, or name another file");
+        throw new CommandFailure($"{pidFile} belongs to process {pid}: end that crm_mon, or name another file");
     }
 
     private static int? PidIn(string pidFile) =>
@@ -77,7 +77,8 @@ internal static class MonitorDaemon
     private static int StartInBackground(IReadOnlyList<string> args)
     {
         const string Script = "setsid \"$0\" \"$@\" </dev/null >/dev/null 2>&1 & echo $!";
-        var start = new ProcessStartInfo("/bin/sh", ["-c", Script, Environment.ProcessPath ?? "mainstay", "crm_mon", .. args])
+        var program = Environment.ProcessPath ?? "mainstay";
+        var start = new ProcessStartInfo("/bin/sh", ["-c", Script, program, "crm_mon", .. args])
         {
             RedirectStandardOutput = true,
         };
