@@ -32,6 +32,20 @@ internal static class FenceDeviceCheck
                 $"{device.Id} names no hosts, and its agent cannot list them: {Reason(result)}; set pcmk_host_list", NativeExit.Error);
     }
 
+    /// <summary>
+    /// Whether a device is meant for a host. A plug-in of cluster-glue is asked, because it takes its hosts from its own
+    /// parameters. Any other device without a host list counts for every host.
+    /// </summary>
+    public static bool Covers(ToolContext context, FenceDevice device, string host, int timeoutMs)
+    {
+        if (device.StaticTargets.Count > 0) return device.IsStaticTarget(host);
+        var isAsked = device.ConfiguredCheck is null or FenceTargetCheck.DynamicList;
+        if (!isAsked || device.Agent.StartsWith("fence_", StringComparison.Ordinal)) return true;
+        var result = Ask(context, device, "list", timeoutMs);
+        var targets = result.IsSuccess ? FenceDevice.ParseTargets(result.Output) : [];
+        return targets.Contains(host, StringComparer.OrdinalIgnoreCase);
+    }
+
     /// <summary>Runs an action of the agent.</summary>
     public static FenceResult Ask(ToolContext context, FenceDevice device, string action, int timeoutMs) =>
         AgentCall.Run(

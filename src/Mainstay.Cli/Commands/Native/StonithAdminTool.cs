@@ -71,7 +71,9 @@ internal sealed class StonithAdminTool : ClusterTool
                 output,
                 "fence devices",
                 "fence device",
-                Devices(context).Where(device => CanFence(device, command.Value)).Select(device => device.Id)),
+                Devices(context)
+                    .Where(device => FenceDeviceCheck.Covers(context, device, command.Value, TimeLimit(options)))
+                    .Select(device => device.Id)),
             "list-targets" => Items(output, "fence targets", "fencing target",
                 FenceDeviceCheck.Targets(context, Device(context, command.Value), TimeLimit(options))),
             "query" => FenceDeviceCheck.Run(context, output, Device(context, command.Value), TimeLimit(options)),
@@ -200,9 +202,6 @@ internal sealed class StonithAdminTool : ClusterTool
 
         return FenceDevice.Parse(CibTree.Id(device), device.Text("type") ?? "", parameters, []);
     }
-
-    // A device that finds its targets by itself may know any of them: only its agent could tell, on the host that runs it.
-    private static bool CanFence(FenceDevice device, string host) => device.StaticTargets.Count == 0 || device.IsStaticTarget(host);
 
     private static int Fence(ToolContext context, GivenOptions options, NativeOutput output, string host, string action)
     {
