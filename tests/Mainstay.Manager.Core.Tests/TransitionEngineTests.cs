@@ -115,8 +115,7 @@ public sealed class TransitionEngineTests
     private static Synapse Action(int id, string resource, string task, int priority = 0, params int[] inputs) =>
         Action(id, resource, task, priority, inputs, []);
 
-    private static Synapse Action(
-        int id, string resource, string task, int priority, int[] inputs, KeyValuePair<string, string>[] attributes) => new()
+    private static Synapse Action(int id, string resource, string task, int priority, int[] inputs, KeyValuePair<string, string>[] attributes) => new()
     {
         Id = id - 1,
         Priority = priority,

@@ -48,6 +48,7 @@ public sealed class ServiceWatchdogTests
             ["--run-dir", folder.Path, "--state-dir", folder.Path, "--watchdog", Path.Combine(folder.Path, "none")];
         var start = new ProcessStartInfo(Path.Combine(AppContext.BaseDirectory, "mainstay-manager"), arguments)
         {
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             Environment = { ["NOTIFY_SOCKET"] = path, ["WATCHDOG_USEC"] = "300000", ["WATCHDOG_PID"] = null },
         };

@@ -55,7 +55,7 @@ internal sealed class FiringPolicy
         _pausing = pausing;
     }
 
-    /// <summary>Whether each plan sends its own notifications, as release 0.2.0 did. Only the replay of its recordings needs that.</summary>
+    /// <summary>Whether each plan sends its own notifications, as in release 0.2.0. Only replays of its recordings need that.</summary>
     public bool RepeatsNotifications { get; init; }
 
     /// <summary>Whether a node may be given one more action now; counts it, if so.</summary>

@@ -27,7 +27,9 @@ internal sealed class LinuxWatchdogHost(WatchdogFiles files) : IWatchdogHost
     public void StartFeeder(string device) => Detach("--watchdog-task=feed", "--watchdog", device);
 
     /// <inheritdoc/>
+#pragma warning disable RS0030 // Feeding a device at fixed times has no event to wait for, and must not need the thread pool.
     public void Sleep(int milliseconds) => Thread.Sleep(milliseconds);
+#pragma warning restore RS0030
 
     /// <summary>Runs this program again in a session of its own, so that it outlives this process.</summary>
     /// <exception cref="IOException">The shell cannot be started.</exception>

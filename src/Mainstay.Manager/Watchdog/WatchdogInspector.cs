@@ -114,6 +114,6 @@ internal sealed partial class WatchdogInspector(string root)
     [GeneratedRegex(@"(^|\s)softdog\.soft[_-]noboot=(?!0+(\s|$))")]
     private static partial Regex NoBootArgument();
 
-    [GeneratedRegex(@"^\s*options\s+softdog\s([^#\n]*\s)?soft[_-]noboot=(?!0+(\s|$))", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^\s*options\s+softdog\s(?:[^#\n]*\s)?soft[_-]noboot=(?!0+(?:\s|$))", RegexOptions.Multiline)]
     private static partial Regex NoBootOption();
 }

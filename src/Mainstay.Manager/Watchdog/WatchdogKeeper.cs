@@ -41,7 +41,7 @@ internal sealed partial class WatchdogKeeper(
     private long? _handOverBeganMs;
 
     /// <summary>Is raised when <see cref="Step"/> should run before its time.</summary>
-    public event Action? Ordered;
+    public event EventHandler? Ordered;
 
     private bool MayFeed =>
         _permit is { } permit && (permit.UntilMs > host.NowMs || (permit.IsIdle && _isPermitInherited));
@@ -82,7 +82,7 @@ internal sealed partial class WatchdogKeeper(
             Advance();
         }
 
-        Ordered?.Invoke();
+        Ordered?.Invoke(this, EventArgs.Empty);
     }
 
     /// <summary>
@@ -97,7 +97,7 @@ internal sealed partial class WatchdogKeeper(
             Advance();
         }
 
-        Ordered?.Invoke();
+        Ordered?.Invoke(this, EventArgs.Empty);
     }
 
     /// <summary>Stops feeding for good, because the host is about to be reset.</summary>

@@ -35,7 +35,7 @@ internal sealed class WatchdogThreads : IDisposable
         _ending.Dispose();
     }
 
-    private void Wake() => _ordered.Set();
+    private void Wake(object? sender, EventArgs e) => _ordered.Set();
 
     private void Feed()
     {

@@ -91,7 +91,8 @@ public sealed class ResilienceCheck
         var doubts = new List<string>();
         bool hasQuorum = HasQuorum(state, nodes, doubts);
         var toFence = nodes
-            .Where(n => IsFencingEnabled && !n.IsGuest && n.Online && knownDown?.Contains(n.Name) != true);
+            .Where(n => IsFencingEnabled && !n.IsGuest && n.Online)
+            .Where(n => knownDown?.Contains(n.Name, StringComparer.Ordinal) != true);
         var unfenced = toFence.Where(n => !_coverage.CanFence(state, n, nodes, doubts)).Select(n => n.Name).ToList();
         var marked = LostNodes.Mark(_before.Cib, state, nodes, hasQuorum, _options.Now);
         var after = SettledCluster.From(marked, _options, unfenced);

@@ -46,7 +46,8 @@ internal sealed record SettledCluster(CibDocument Cib, Plan LastPlan, Transition
             .ToLookup(edge => edge.Input, edge => edge.Synapse);
         var blocked = new HashSet<int>();
         var next = new Stack<Synapse>(graph.Synapses.Where(synapse =>
-            synapse.Actions.Any(action => action.Task == "stonith" && unfenced.Contains(action.NodeName))));
+            synapse.Actions.Any(action =>
+                action.Task == "stonith" && unfenced.Contains(action.NodeName, StringComparer.Ordinal))));
         while (next.TryPop(out var synapse))
         {
             if (!blocked.Add(synapse.Id)) continue;

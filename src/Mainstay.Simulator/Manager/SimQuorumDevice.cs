@@ -10,7 +10,9 @@ internal sealed class SimQuorumDevice(int nodes)
 
     public bool VotesFor(SimNode node) => _voted.Contains(node.Id);
 
-    /// <summary>The vote goes to the largest connected part with half of the nodes or more. Of two halves, the one that has it keeps it.</summary>
+    /// <summary>
+    /// The vote goes to the largest connected part with half of the nodes or more. Of two halves, the one that has it keeps it.
+    /// </summary>
     public void Decide(IEnumerable<List<SimNode>> parts)
     {
         var winner = parts

@@ -48,7 +48,9 @@ internal sealed class SimRingPauses(SimCluster cluster)
         foreach (var id in ids) _silences[id] = new Silence(sinceMs, untilMs);
     }
 
-    /// <summary>The manual promises that healthy nodes outlive a silence of this length. Longer chains of losses are not simulated.</summary>
+    /// <summary>
+    /// The manual promises that healthy nodes outlive a silence of this length. Longer chains of losses are not simulated.
+    /// </summary>
     private long LongestMs(RingTimings timings)
     {
         var lossMs = timings.TokenMs + timings.ConsensusMs + timings.DeviceSyncTimeoutMs;

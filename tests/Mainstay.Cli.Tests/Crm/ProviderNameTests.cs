@@ -50,7 +50,7 @@ public sealed class ProviderNameTests : IDisposable
         foreach (var provider in providers.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
             var path = _ocfRoot.Write($"resource.d/{provider}/drbd", Encoding.UTF8.GetBytes(Agent));
-            File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+            if (OperatingSystem.IsLinux()) File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         }
 
         return new AgentOptions { NodeName = "n1", OcfRoot = _ocfRoot.Path };

@@ -81,6 +81,7 @@ internal static class MonitorDaemon
         var start = new ProcessStartInfo("/bin/sh", ["-c", Script, program, "crm_mon", .. args])
         {
             RedirectStandardOutput = true,
+            UseShellExecute = false,
         };
         start.Environment[BackgroundVariable] = "1";
         using var shell = Process.Start(start);

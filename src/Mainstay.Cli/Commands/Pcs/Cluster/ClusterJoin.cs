@@ -64,7 +64,7 @@ internal sealed class ClusterJoin(PcsSession session, CorosyncConf conf, List<st
     private List<string> Unseen()
     {
         var views = Peers.Each(started, Ask).Select(state => state.Value.At("sees")).OfType<JsonNode>().ToList();
-        return [.. conf.NodeNames.Where(name => views.Exists(view => !view.TextsAt().Contains(name)))];
+        return [.. conf.NodeNames.Where(name => views.Exists(view => !view.TextsAt().Contains(name, StringComparer.Ordinal)))];
     }
 
     private bool SeesMajority() => 2 * Unseen().Count < conf.NodeNames.Count;

@@ -29,7 +29,7 @@ internal static class Doctor
         if (conf == own) CompareMembers(session, checkup, own);
         else checkup.Reports.FindAll(host => !host.IsFree && host.Conf != own?.Print()).ForEach(checkup.AddLeftOver);
         var watchdogs = HostWatchdogs.Promises(session)
-            .Where(watchdog => conf == own && (args.Count == 0 || args.Contains(watchdog.Node)))
+            .Where(watchdog => conf == own && (args.Count == 0 || args.Contains(watchdog.Node, StringComparer.Ordinal)))
             .ToList();
         foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))
         {
