@@ -119,7 +119,8 @@ public sealed partial class ManagerCore : IManagerViews
     {
         Advance(now);
         ObserveResult(outcome, outbox);
-        if (_executor.Finish(outcome, now.WallMs) is { } result && Mode != ReplicaMode.Disconnected) Send(result, outbox);
+        var result = _executor.Finish(outcome, now.WallMs, keepsOldDigests: Protocol > HelloCommand.RollCallProtocol);
+        if (result is not null && Mode != ReplicaMode.Disconnected) Send(result, outbox);
     }
 
     /// <summary>

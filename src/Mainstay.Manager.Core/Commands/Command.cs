@@ -169,6 +169,9 @@ internal sealed record DispatchCommand(List<InFlightAction> Actions) : Command;
 /// <summary>An action ended, or a recurring one changed its result.</summary>
 internal sealed record ResultCommand : Command
 {
+    /// <summary>True for a demote after which the service still runs with earlier parameters, whose digests the record has.</summary>
+    public bool? HasOldParameters { get; init; }
+
     public uint NodeId { get; init; }
 
     public string ResourceId { get; init; } = "";

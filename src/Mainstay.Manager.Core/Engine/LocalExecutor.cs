@@ -94,7 +94,10 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     }
 
     /// <summary>Turns an outcome into the ordered result; null where it is nobody's business any more.</summary>
-    public ResultCommand? Finish(ActionOutcome outcome, long wallMs)
+    /// <param name="outcome">What the agent has answered.</param>
+    /// <param name="wallMs">The time.</param>
+    /// <param name="keepsOldDigests">False only in the replay of a recording of release 0.2.0.</param>
+    public ResultCommand? Finish(ActionOutcome outcome, long wallMs, bool keepsOldDigests = true)
     {
         if (!_known.TryGetValue(outcome.TransitionKey, out var action)) return null;
         var isFirst = _unanswered.Remove(outcome.TransitionKey);
@@ -120,6 +123,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
             ShutdownLock = action.ShutdownLock,
             Record = Describe(action, outcome),
         };
+        if (keepsOldDigests) command = WithOldDigests(command);
         ReplicatedState.Record(_own, command, ReplicatedState.IsFailed(command.Record));
         if (action.IntervalMs == 0) Drop(outcome.TransitionKey);
         return command;
@@ -153,6 +157,30 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// </summary>
     private string AgentActionOf(InFlightAction action) =>
         action.Task == "reload-agent" ? _reloadActions.GetValueOrDefault(action.ResourceId, action.Task) : action.Task;
+
+    /// <summary>
+    /// A demote gets the new parameters, but the service goes on with the old ones. With the new digests in its history, a plan that is
+    /// made between the demote and the stop would see no change, and the restart would be lost.
+    /// </summary>
+    private ResultCommand WithOldDigests(ResultCommand command)
+    {
+        var record = command.Record;
+        if (record.Operation != "demote" || ReplicatedState.IsFailed(record)) return command;
+        var last = _own.History.GetValueOrDefault(command.ResourceId)?.Entries.GetValueOrDefault($"{command.ResourceId}_last_0");
+        if (last is not { Operation: "start" or "promote" or "monitor", Digest: not null } || last.Digest == record.Digest) return command;
+        return command with
+        {
+            HasOldParameters = true,
+            Record = record with
+            {
+                Digest = last.Digest,
+                ForceRestart = last.ForceRestart,
+                RestartDigest = last.RestartDigest,
+                SecureParameters = last.SecureParameters,
+                SecureDigest = last.SecureDigest,
+            },
+        };
+    }
 
     private void Know(InFlightAction action)
     {

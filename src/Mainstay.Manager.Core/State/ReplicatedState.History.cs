@@ -145,6 +145,9 @@ internal sealed partial class ReplicatedState
             record = record with { Operation = name, Key = $"{command.ResourceId}_{name}_0" };
         }
 
+        // The scheduler compares the digests of a start, but not those of a demote. Both leave the resource unpromoted.
+        if (command.HasOldParameters == true) record = record with { Operation = "start", Key = $"{command.ResourceId}_start_0" };
+
         var resource = command.ResourceId;
         if (isFailed) Put(history, $"{resource}_last_failure_0", record);
         if (record.Operation is "migrate_to" or "migrate_from")
