@@ -1,0 +1,18 @@
+#!/bin/sh
+# Takes the place of an agent. It records the call, runs the real agent unchanged, and records the exit status.
+call=/var/log/agent-calls/$(date +%s%N)-$$
+cat /proc/$$/environ >"$call.environment"
+# shellcheck disable=SC3045 # Debian's sh has ulimit -n.
+{ echo "$0"; echo "$*"; pwd -P; umask; ulimit -n; id -un; } >"$call.process"
+case $0 in
+*/fence_*)
+    if [ $# = 0 ]; then cat; fi >"$call.input"
+    "/usr/libexec/real-fence-agents/${0##*/}" "$@" <"$call.input"
+    ;;
+*)
+    "/usr/lib/ocf/real/${0#*/resource.d/}" "$@"
+    ;;
+esac
+status=$?
+echo $status >"$call.status"
+exit $status
