@@ -38,6 +38,7 @@ public sealed partial class ManagerCore
     public void HandleNodeList(CoreTime now, IReadOnlyList<ListedNode> nodes, CoreOutbox outbox)
     {
         Advance(now);
+        foreach (var removed in _directory.Keys.Except(nodes.Select(node => node.NodeId))) _promises.Forget(removed);
         _directory.Clear();
         foreach (var node in nodes) _directory[node.NodeId] = node;
         Settle(now, outbox);

@@ -213,6 +213,23 @@ public sealed class SelfFencingTests
         Assert.True(Owner(cluster).Watchdog.Device is { IsCounting: true, Resets: 0 }, cluster.Tail());
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void Switching_self_fencing_off_during_an_upgrade_resets_nobody(int upgraded)
+    {
+        const string Off = "<nvpair id=\"o-w\" name=\"stonith-watchdog-timeout\" value=\"0\"/>";
+        for (var seed = 1; seed <= 6; seed++)
+        {
+            var cluster = Start(seed, node => node.IsOlderRelease = (node.Id + seed) % 3 >= upgraded);
+            cluster.Nodes.ForEach(node => node.DiskDelayMs = 200);
+            var change = new CibChange { Operation = "modify", Scope = "crm_config", Xml = Off };
+            cluster[1].Request(id => new ChangeCib(id, change, IsDryRun: false));
+            cluster.RunFor(60_000);
+            Assert.True(cluster.Nodes.TrueForAll(node => node.Watchdog.Device is { IsCounting: false, Resets: 0 }), cluster.Tail());
+        }
+    }
+
     [Fact]
     public void The_status_shows_what_each_node_can_promise()
     {

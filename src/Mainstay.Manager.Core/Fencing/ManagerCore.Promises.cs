@@ -105,8 +105,16 @@ public sealed partial class ManagerCore
         if (before is null && status == WatchdogStatus.Off) return;
         outbox.Add(PromiseTrace(promise));
         if (_promises.BindingMs == downWithinMs || IsPartOfEveryQuorum(_group.Contains)) return;
-        const string text = "This node keeps its earlier watchdog promise until the absent nodes have learnt the new one";
-        outbox.Add(new Trace(TraceTopic.Fencing, text, _identity.NodeName) { Level = TraceLevel.Warning });
+        if (CanKeepBinding())
+        {
+            const string kept = "This node keeps its earlier watchdog promise until the absent nodes have learnt the new one";
+            outbox.Add(new Trace(TraceTopic.Fencing, kept, _identity.NodeName) { Level = TraceLevel.Warning });
+            return;
+        }
+
+        const string broken = "This node cannot keep the watchdog promise that the absent nodes have stored. "
+            + "Let them start only where they can reach this node";
+        outbox.Add(new Trace(TraceTopic.Fencing, broken, _identity.NodeName) { Level = TraceLevel.Error });
     }
 
     private Trace PromiseTrace(WatchdogPromise promise)
@@ -128,16 +136,19 @@ public sealed partial class ManagerCore
     /// <summary>Lets a weaker promise take effect once nobody can count on the stricter one, or where that cannot be kept anyway.</summary>
     private void RelaxBinding()
     {
-        var bindingMs = _promises.BindingMs;
-        if (_promise is null || bindingMs == (_promises.Own?.DownWithinMs ?? 0)) return;
-        var isUsable = _watchdog is { State: WatchdogState.Armed } or { State: WatchdogState.Available, IsUnverified: false };
-        var canKeep = isUsable && SelfFencingBounds.FeedingMs(_watchdog, bindingMs) >= SelfFencingBounds.LeastFeedingMs;
-        if (canKeep && SharesPromises && !IsPartOfEveryQuorum(_promises.IsStoredBy)) return;
+        if (_promise is null || _promises.BindingMs == (_promises.Own?.DownWithinMs ?? 0)) return;
+        if (CanKeepBinding() && SharesPromises && !IsPartOfEveryQuorum(_promises.IsStoredBy)) return;
         _promises.Relax();
 
         // Until a pulse with the new deadline is confirmed, a long pause of the ring would still reset this node.
         _needsAnswerSoon = true;
         _pulseAt = _now.MonotonicMs;
+    }
+
+    private bool CanKeepBinding()
+    {
+        var isUsable = _watchdog is { State: WatchdogState.Armed } or { State: WatchdogState.Available, IsUnverified: false };
+        return isUsable && SelfFencingBounds.FeedingMs(_watchdog, _promises.BindingMs) >= SelfFencingBounds.LeastFeedingMs;
     }
 
     /// <summary>Whether the other nodes cannot have quorum without one of these, even with the vote of a quorum device.</summary>

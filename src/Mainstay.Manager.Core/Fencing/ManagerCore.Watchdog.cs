@@ -61,7 +61,7 @@ public sealed partial class ManagerCore
     {
         if (_ringQuorum is { } quorum && !_pulses.IsConfirmed)
         {
-            _pulses.Confirm(quorum, _directory, [.. _group.Where(id => !_absent.Contains(id))]);
+            _pulses.Confirm(quorum, _directory, [.. _group.Where(AnswersPulses)]);
         }
 
         if (Mode == ReplicaMode.Member && !_isReceiving && _state is { } state)
@@ -76,6 +76,16 @@ public sealed partial class ManagerCore
         OrderFeeding(isStarting: false, outbox);
         RunHeldBack(outbox);
         EndSelfFencing(outbox);
+    }
+
+    /// <summary>
+    /// A manager of release 0.2.0 falls silent once it promises nothing. During an upgrade it counts like a node without a manager.
+    /// </summary>
+    private bool AnswersPulses(uint id)
+    {
+        if (_absent.Contains(id)) return false;
+        var isOlder = SharesPromises && _protocols.GetValueOrDefault(id, Protocol) < HelloCommand.SharedPromisesProtocol;
+        return !(isOlder && _state?.Data.Nodes.GetValueOrDefault(id)?.SelfResetMs <= 0);
     }
 
     private void SendPulse(CoreOutbox outbox)
@@ -117,7 +127,9 @@ public sealed partial class ManagerCore
         if (sender == _identity.NodeId) return;
 
         // A node that promises nothing itself answers all the same. Otherwise the sender would lose its majority and be reset.
-        if (pulse.IsBound || pulse.DownWithinMs > 0)
+        // Release 0.2.0 does not say whether it is bound.
+        var mayBeBound = SharesPromises && pulse.Stored is null;
+        if (pulse.IsBound || pulse.DownWithinMs > 0 || mayBeBound)
         {
             _owesAnswer = true;
             if (_pulseAt == long.MaxValue) _pulseAt = _now.MonotonicMs;

@@ -80,6 +80,9 @@ internal sealed class PromiseBook(uint self)
         return promise;
     }
 
+    /// <summary>The node has been removed. A host that is added under its name has promised nothing.</summary>
+    public void Forget(uint nodeId) => _isChanged |= nodeId != self && _promises.Remove(nodeId);
+
     /// <summary>A stricter promise of this node binds it at once.</summary>
     public void Tighten(int downWithinMs)
     {

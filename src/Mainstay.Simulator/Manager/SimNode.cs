@@ -87,6 +87,11 @@ internal sealed partial class SimNode
     /// <summary>The time by the host's clock.</summary>
     public CoreTime Time => _cluster.Time with { MonotonicMs = UptimeMs * ClockPercent / 100 };
 
+    /// <summary>Its manager speaks the protocol of release 0.2.0, as during a rolling upgrade.</summary>
+    public bool IsOlderRelease { get; set; }
+
+    private int Protocol => IsOlderRelease ? HelloCommand.RollCallProtocol : _cluster.Protocol;
+
     /// <summary>Its clocks and its watchdog stand still while it is paused.</summary>
     public bool IsVirtualMachine { get; set; }
 
@@ -181,13 +186,13 @@ internal sealed partial class SimNode
         _cluster.Note($"START {Name}");
         var incarnation = string.Create(CultureInfo.InvariantCulture, $"00000000-0000-0000-{Id:0000}-{Run:000000000000}");
         var identity = new ManagerIdentity(Id, Name, incarnation, "sim");
-        _core = new ManagerCore(identity, _cluster.Directory, Disk, _cluster.Planner) { Protocol = _cluster.Protocol };
+        _core = new ManagerCore(identity, _cluster.Directory, Disk, _cluster.Planner) { Protocol = Protocol };
         if (_cluster.Recording is { } open)
         {
             _flight = new FlightWriter(open(this), new FlightStart
             {
                 Version = FlightStart.PresentVersion,
-                Protocol = _cluster.Protocol,
+                Protocol = Protocol,
                 Identity = identity,
                 Nodes = _cluster.Directory,
                 Stored = Disk,
