@@ -35,7 +35,15 @@ internal sealed class LinuxWatchdogHost(WatchdogFiles files) : IWatchdogHost
     /// <exception cref="IOException">The shell cannot be started.</exception>
     public void Detach(params string[] options)
     {
-        const string Script = "exec </dev/null >/dev/null 2>&1; cd /; setsid \"$@\" &";
+        // Under systemd the program also needs a scope of its own: a restart of this unit would kill it otherwise.
+        const string Script = """
+            exec </dev/null >/dev/null 2>&1
+            cd /
+            if [ -n "$INVOCATION_ID" ] && [ -d /run/systemd/system ] && systemd-run --quiet --scope true; then
+                set -- systemd-run --quiet --scope "$@"
+            fi
+            setsid "$@" &
+            """;
         var program = Path.Combine(AppContext.BaseDirectory, "mainstay-manager");
         string[] folders = ["--run-dir", files.RunDirectory, "--state-dir", files.StateDirectory];
         try

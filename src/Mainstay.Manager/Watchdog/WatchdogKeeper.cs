@@ -193,6 +193,8 @@ internal sealed partial class WatchdogKeeper(
         if (description.Problem is not null)
         {
             // Version 0.2.0 wrote permits for /dev/null too. Nothing counts there.
+            if (_isPermitInherited) _permit = null;
+            _isPermitInherited = false;
             if (_countingDevice is not null) Forget();
             return;
         }

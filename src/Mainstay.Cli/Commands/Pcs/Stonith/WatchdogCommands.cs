@@ -88,8 +88,12 @@ internal static class WatchdogCommands
         }
 
         var warning = $"{node} will be reset by its watchdog, without a shutdown";
-        Confirmation.Require(session,
-            isRunning ? $"The cluster will be stopped on {node}, and then {warning}" : warning);
+        if (isRunning)
+        {
+            warning = $"The cluster will be stopped on {node}, which leaves unmanaged resources running. Then {warning}";
+        }
+
+        Confirmation.Require(session, warning);
         if (isRunning) Peers.Require(ClusterServices.StopInOrder(session, [node]));
         return isRunning;
     }
