@@ -93,7 +93,18 @@ internal sealed class FileCluster : HttpMessageHandler
     {
         using var output = new StringWriter();
         var context = new ToolContext("mainstay", output, output, new StringReader(input), Variable, TerminalFacts.Plain);
-        return (ToolRegistry.Run(context, words), output.ToString());
+
+        // The real tool is a process of its own. Here it would wait for tasks that need the renderer's one thread.
+        var renderer = SynchronizationContext.Current;
+        SynchronizationContext.SetSynchronizationContext(null);
+        try
+        {
+            return (ToolRegistry.Run(context, words), output.ToString());
+        }
+        finally
+        {
+            SynchronizationContext.SetSynchronizationContext(renderer);
+        }
     }
 
     private string? Variable(string name) => name switch
