@@ -210,9 +210,21 @@ internal sealed partial class ReplicatedState
     {
         if (!Data.Nodes.TryGetValue(command.NodeId, out var node)) return;
         ClearFailures(node, command.Resource, command.Operation, command.IntervalMs);
-        if (node.History.TryGetValue(command.Resource, out var history)) history.Entries.Remove($"{command.Resource}_last_failure_0");
+        if (node.History.TryGetValue(command.Resource, out var history)) ForgetLastFailure(history, command.Resource);
         StatusChanged();
         Trigger();
+    }
+
+    /// <summary>
+    /// A monitor reports only changes. If it still fails when its failure is forgotten, its last success would stand for ever, and a
+    /// dead service would count as running. Without that entry the scheduler starts the monitor again, and gets a fresh result.
+    /// </summary>
+    private static void ForgetLastFailure(ResourceHistory history, string resource)
+    {
+        if (!history.Entries.Remove($"{resource}_last_failure_0", out var failure) || failure.IntervalMs == 0) return;
+        var id = $"{resource}_{failure.Operation}_{failure.IntervalMs}";
+        if (!history.Entries.TryGetValue(id, out var success)) return;
+        if (success.TransitionKey == failure.TransitionKey && success.LastChange <= failure.LastChange) history.Entries.Remove(id);
     }
 
     private bool ClearFailures(NodeRecord node, string resource, string? operation, long? intervalMs)
