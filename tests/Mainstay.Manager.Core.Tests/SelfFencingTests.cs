@@ -231,6 +231,21 @@ public sealed class SelfFencingTests
     }
 
     [Fact]
+    public void A_manager_that_cannot_finish_joining_still_counts_for_the_majority()
+    {
+        var cluster = Start();
+        var owner = Owner(cluster);
+        var others = cluster.Nodes.FindAll(node => node != owner);
+        others[0].RestartsAfterFencing = false;
+        others[0].Watchdog.Device.RealTimeoutMs = 120_000;
+        others[0].HangManager();
+        others[1].KillManager();
+        others[1].StartManager();
+        cluster.RunFor(40_000);
+        Assert.True(owner.Watchdog.Device.Resets == 0, cluster.Tail());
+    }
+
+    [Fact]
     public void The_status_shows_what_each_node_can_promise()
     {
         SimDriver[] drivers = [SimDriver.Exact, SimDriver.DeadTco, SimDriver.Null];

@@ -91,7 +91,13 @@ public sealed partial class ManagerCore
     private void SendPulse(CoreOutbox outbox)
     {
         _pulseAt = _now.MonotonicMs + SelfFencingBounds.PulseMs;
-        if (_promise is not { } promise || Mode == ReplicaMode.Disconnected || _isCondemned) return;
+        if (Mode == ReplicaMode.Disconnected || _isCondemned) return;
+        if (_promise is not { } promise)
+        {
+            AnswerWhileJoining(outbox);
+            return;
+        }
+
         var isBound = IsBound;
 
         // Release 0.2.0, whose recordings are replayed here, repeated any pulse until it was confirmed.
@@ -118,6 +124,22 @@ public sealed partial class ManagerCore
         _owesAnswer = false;
         _isPromiseNew = false;
         _needsAnswerSoon = false;
+    }
+
+    /// <summary>
+    /// A hung manager can hold up the joining for longer than the others' leases last, and they may need this node for their
+    /// majority. The answer has no number, so it renews no lease of this node.
+    /// </summary>
+    private void AnswerWhileJoining(CoreOutbox outbox)
+    {
+        if (!_owesAnswer || !SharesPromises) return;
+        _owesAnswer = false;
+        var answer = new PulseCommand(Number: 0, _promises.Own?.DownWithinMs ?? 0, _pulses.Heards(), IsAsking: false)
+        {
+            Time = _now.WallMs,
+            Stored = _promises.OnDisk(),
+        };
+        Send(answer, outbox);
     }
 
     private void TakePulse(uint sender, PulseCommand pulse)
