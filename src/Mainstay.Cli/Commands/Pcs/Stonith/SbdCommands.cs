@@ -93,6 +93,11 @@ internal static class SbdCommands
         change.Commit();
         peers.Tell(change.Members, HostCall.Of(usesDaemon ? "sbd_enable" : "sbd_disable"));
         if (!usesDaemon) HostWatchdogs.WarnUnlessCounting(session, change.Members);
+        if (!usesDaemon)
+        {
+            session.Info("A cluster that has already run also needs 'property set stonith-watchdog-timeout=-1' to fence by watchdogs.");
+        }
+
         session.Warn("Cluster restart is required in order to apply these changes.");
         return 0;
     }

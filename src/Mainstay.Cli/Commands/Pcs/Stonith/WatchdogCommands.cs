@@ -87,6 +87,12 @@ internal static class WatchdogCommands
             session.Overridable($"The test stops the cluster on {node}, which will cause a loss of the quorum");
         }
 
+        if (!check.IsTrueAt("services", "pcsd", "enabled"))
+        {
+            session.Warn($"The node agent of {node} does not start at boot, so the result will not arrive until you start it. "
+                + "Run 'systemctl enable mainstay-node' there");
+        }
+
         var warning = $"{node} will be reset by its watchdog, without a shutdown";
         if (isRunning)
         {
