@@ -76,6 +76,9 @@ public sealed partial class ManagerCore
     {
         Advance(now);
         NoticeQuorum(_ringQuorum, quorum);
+
+        // The ring also forms again for a node without a manager, of which the group hears nothing.
+        RenewLease();
         _ringQuorum = quorum;
 
         // Every word of the ring is reported, also one that repeats the last: whether two are the same object must not matter.

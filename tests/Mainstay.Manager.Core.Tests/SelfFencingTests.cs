@@ -245,6 +245,30 @@ public sealed class SelfFencingTests
         Assert.True(owner.Watchdog.Device.Resets == 0, cluster.Tail());
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(300)]
+    [InlineData(600)]
+    public void The_lease_is_renewed_between_two_pauses_for_a_node_without_a_manager(int phaseMs)
+    {
+        var cluster = Start();
+        var owner = Owner(cluster);
+        var stopped = cluster.Nodes.First(node => node != owner);
+        stopped.Request(id => new ShutDown(id));
+        cluster.RunUntil(() => stopped.ExitCode == 0, "the manager has ended");
+        cluster.RunFor(5000 + phaseMs);
+        for (var pause = 0; pause < 2; pause++)
+        {
+            cluster.Nodes.ForEach(node => node.IsRingSilent = true);
+            cluster.RunFor(10_000);
+            cluster.Ring.Reconfigure(node => node == stopped && pause == 0 ? 1 : 0);
+            cluster.Nodes.ForEach(node => node.IsRingSilent = false);
+            cluster.RunFor(100);
+        }
+
+        Assert.True(owner.Watchdog.Device.Resets == 0, cluster.Tail());
+    }
+
     [Fact]
     public void The_status_shows_what_each_node_can_promise()
     {

@@ -167,9 +167,15 @@ public sealed partial class ManagerCore
 
         // Those who came may have heard nodes until now that this one has lost before.
         if (joined.Count > 0) _pulses.HeardUntilNow(id => !_group.Contains(id), _now.MonotonicMs);
+        RenewLease();
+        HurryPulse();
+    }
 
-        // The ring has been silent, and may fall silent again: the lease has to be renewed now.
-        _needsAnswerSoon |= IsBound;
+    /// <summary>The ring has been silent while it formed, and may fall silent again at once.</summary>
+    private void RenewLease()
+    {
+        if (!IsBound) return;
+        _needsAnswerSoon = true;
         HurryPulse();
     }
 
