@@ -259,7 +259,7 @@ public sealed partial class ManagerCore
             return false;
         }
 
-        _engine.Begin(state, graph, _identity.Incarnation, _now.MonotonicMs);
+        _engine.Begin(state, graph, _identity.Incarnation, _now.MonotonicMs, AwaitsProbes);
         ArmRecheck(options);
         var actions = graph.Synapses.Sum(synapse => synapse.Actions.Count);
         var isRunning = actions > 0 || _returned.IsWaiting;

@@ -171,6 +171,11 @@ public sealed partial class ManagerCore
         Send(new FenceConfirmCommand(key, key, request.Target, _identity.NodeName, request.Client) { Time = _now.WallMs }, outbox);
     }
 
+    /// <summary>The scheduler stops no resource that is unmanaged or blocked, so such a resource runs on after the shutdown.</summary>
+    private string ShutdownText() => AwaitsProbes && !LocalRest.IsAtRest(_executor)
+        ? "This node has been given leave to shut down. Resources that are unmanaged or cannot be stopped are left running."
+        : "This node has been given leave to shut down: its resources are stopped or have moved.";
+
     private void Request(ShutDown request, ReplicatedState state, CoreOutbox outbox)
     {
         if (!_timers.IsSet(CoreTimer.ShutdownEscalation))

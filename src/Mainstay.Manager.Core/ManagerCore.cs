@@ -73,6 +73,9 @@ public sealed partial class ManagerCore : IManagerViews
 
     private bool SharesPromises => Protocol >= HelloCommand.SharedPromisesProtocol;
 
+    /// <summary>Release 0.2.0 took a resource for stopped while its probe was open. Only a replay of its recordings still does.</summary>
+    private bool AwaitsProbes => Protocol > HelloCommand.RollCallProtocol;
+
     private bool IsCoordinator => Mode == ReplicaMode.Member && _state?.Coordinator == _identity.NodeId;
 
     /// <summary>The ring delivered a message.</summary>
@@ -260,7 +263,7 @@ public sealed partial class ManagerCore : IManagerViews
                 break;
             case ShutdownPermitted permitted when permitted.NodeId == _identity.NodeId:
                 LeaveWatchdog(outbox);
-                outbox.Add(new EndProcess(0, "This node has been given leave to shut down: its resources are stopped or have moved."));
+                outbox.Add(new EndProcess(0, ShutdownText()));
                 break;
             case FenceQueried queried when queried.Operation.Asked.Contains(_identity.NodeId):
                 Query(queried.Operation, outbox);

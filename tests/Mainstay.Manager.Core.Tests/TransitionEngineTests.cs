@@ -33,6 +33,22 @@ public sealed class TransitionEngineTests
     }
 
     [Fact]
+    public void A_promotion_waits_for_the_probes_of_its_own_resource_only()
+    {
+        Begin(Action(1, "db:0", "monitor"), Action(2, "db:1", "promote"), Action(3, "cache", "promote"));
+        Assert.Equal(["db:0_monitor_0", "cache_promote_0"], Fire());
+        End("db:0_monitor_0");
+        Assert.Equal(["db:1_promote_0"], Fire());
+    }
+
+    [Fact]
+    public void A_promotion_does_not_wait_for_a_probe_that_waits_for_it()
+    {
+        Begin(Action(1, "db:1", "promote"), Action(2, "web", "start", 0, 1), Action(3, "db:0", "monitor", 0, 2));
+        Assert.Equal(["db:1_promote_0"], Fire());
+    }
+
+    [Fact]
     public void What_another_plan_has_begun_to_complete_is_not_completed_twice()
     {
         // The notification waits for another family too, and by then the next plan has sent its own.
@@ -137,7 +153,7 @@ public sealed class TransitionEngineTests
     };
 
     private void Begin(params Synapse[] synapses) =>
-        _engine.Begin(_state, new TransitionGraph { Synapses = synapses }, "coordinator", nowMs: 0);
+        _engine.Begin(_state, new TransitionGraph { Synapses = synapses }, "coordinator", nowMs: 0, awaitsProbes: true);
 
     private List<string> Fire() => Deliver(_engine.Fire(_state, Policy(), wallMs: 0));
 

@@ -22,6 +22,8 @@ internal enum StepState
 /// <summary>One action of a plan in execution.</summary>
 internal sealed class Step(GraphAction action, Synapse synapse, long transition, string coordinator)
 {
+    private List<int>? _extendedInputs;
+
     public GraphAction Action { get; } = action;
 
     /// <summary>The action's identity in the cluster; made when it is fired, which most are not.</summary>
@@ -33,7 +35,7 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
     public int Missing { get; set; }
 
     /// <summary>Numbers of the actions it waits for, done or not.</summary>
-    public IReadOnlyList<int> Inputs => synapse.Inputs;
+    public IReadOnlyList<int> Inputs => _extendedInputs ?? synapse.Inputs;
 
     /// <summary>It finds out whether something runs. Told by its key: attributes are made only for what is fired.</summary>
     public bool IsProbe => Action.Task == "monitor" && Action.Key.EndsWith("_0", StringComparison.Ordinal);
@@ -57,6 +59,13 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
         _ => null,
     };
 
+    /// <summary>Makes it wait for one more action than the scheduler said.</summary>
+    public void AddInput(int number)
+    {
+        _extendedInputs ??= [.. synapse.Inputs];
+        _extendedInputs.Add(number);
+    }
+
     private string Without(string suffix) =>
         Action.Key.EndsWith(suffix, StringComparison.Ordinal) ? Action.Key[..^suffix.Length] : Action.Key;
 }
@@ -72,7 +81,7 @@ internal sealed class GraphRun
     private int _fired;
     private int _openProbes;
 
-    public GraphRun(TransitionGraph graph, long id, string coordinator)
+    public GraphRun(TransitionGraph graph, long id, string coordinator, bool awaitsProbes)
     {
         Graph = graph;
         Id = id;
@@ -81,6 +90,7 @@ internal sealed class GraphRun
             foreach (var action in synapse.Actions) _steps[action.Id] = new Step(action, synapse, id, coordinator);
         }
 
+        if (awaitsProbes) ProbeDependencies.Add(_steps);
         foreach (var synapse in graph.Synapses)
         {
             foreach (var action in synapse.Actions) Connect(_steps[action.Id]);

@@ -81,7 +81,12 @@ internal sealed class TransitionEngine
     }
 
     /// <summary>Takes a new plan in place of what was being executed.</summary>
-    public void Begin(ReplicatedState state, TransitionGraph graph, string coordinator, long nowMs)
+    /// <param name="state">The state that the plan was made from.</param>
+    /// <param name="graph">The plan.</param>
+    /// <param name="coordinator">The incarnation of this manager.</param>
+    /// <param name="nowMs">The monotonic time.</param>
+    /// <param name="awaitsProbes">Whether <see cref="ProbeDependencies"/> apply. In a replay of release 0.2.0 they do not.</param>
+    public void Begin(ReplicatedState state, TransitionGraph graph, string coordinator, long nowMs, bool awaitsProbes)
     {
         _plannedAt = nowMs;
         var isFollowUp = Base >= state.Data.LastTrigger && _mustPlan;
@@ -97,7 +102,7 @@ internal sealed class TransitionEngine
         Id = Math.Max(Id, state.Data.Transition.Id) + 1;
         Base = state.Data.Position;
         RecheckBy = graph.RecheckBy;
-        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator);
+        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, awaitsProbes);
         foreach (var step in _run?.Steps ?? []) AdoptFencing(step, state);
         _notified.KeepFor(_run, IsHeld);
     }

@@ -57,6 +57,10 @@ public sealed partial class ManagerCore
 
     private bool IsAtRest => !_isUnsure && LocalRest.IsAtRest(_executor);
 
+    /// <summary>An idle cluster has probed this node, unless the probes still wait for an unfencing that has failed.</summary>
+    private bool HasBeenProbed(ReplicatedState state) =>
+        state.IsIdle && !(AwaitsProbes && state.HasUnfencingFailed(_identity.NodeName));
+
     private void KeepWatchdog(CoreOutbox outbox)
     {
         if (_ringQuorum is { } quorum && !_pulses.IsConfirmed)
@@ -66,7 +70,7 @@ public sealed partial class ManagerCore
 
         if (Mode == ReplicaMode.Member && !_isReceiving && _state is { } state)
         {
-            if (state.IsIdle) _isUnsure = false;
+            if (_isUnsure && HasBeenProbed(state)) _isUnsure = false;
             if (state.Data.Quorum is { IsCurrent: true, IsQuorate: true }) RevisePromise(state, outbox);
         }
 

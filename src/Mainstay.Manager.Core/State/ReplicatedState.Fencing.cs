@@ -93,6 +93,14 @@ internal sealed partial class ReplicatedState
         return null;
     }
 
+    /// <summary>Whether the last attempt to unfence a node has failed.</summary>
+    public bool HasUnfencingFailed(string node)
+    {
+        var last = Data.FencingHistory.FindLast(entry =>
+            entry.Action == "on" && entry.Target.Equals(node, StringComparison.OrdinalIgnoreCase));
+        return last is { State: "failed" };
+    }
+
     private FencingEntry? RecentSuccess(FenceStartCommand command)
     {
         for (var i = Data.FencingHistory.Count - 1; i >= 0; i--)

@@ -1,0 +1,131 @@
+using Mainstay.Simulator;
+using Mainstay.Simulator.Manager;
+
+namespace Mainstay.Manager.Core.Tests;
+
+/// <summary>
+/// A node's services run on while the cluster has forgotten them: its manager was restarted, or an administrator
+/// refreshed its history. Until the probes have answered, the scheduler takes those services for stopped.
+/// </summary>
+public sealed class ForgottenServicesTests
+{
+    private const int SlowAgentMs = 2000;
+
+    public static MatrixTheoryData<string, int> Losses { get; } = new(["restart", "refresh"], [0, 5, 500, 1500, 3000]);
+
+    [Theory]
+    [MemberData(nameof(Losses))]
+    public void No_copy_is_promoted_before_the_old_promoted_copy_has_been_probed(string loss, int afterMs)
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing: false);
+        plans.AddPromotable("db", notifies: false, address: "ip");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        cluster.Shared.Add("db");
+        cluster.Scores = new PromotionScores(cluster, new Prng(1, stream: 4));
+        cluster.Scores.Resources.Add("db");
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.Where("ip").Count == 1, "the address is up");
+        cluster.RunUntilIdle();
+        var primary = cluster.Nodes.Single(node => node.Agents.IsPromoted("db"));
+        primary.Agents.DurationMs = SlowAgentMs;
+
+        // In standby the node gets no new copy, whose start would make the promotion wait for the probe anyway.
+        PutInStandby(cluster, primary);
+        cluster.RunFor(afterMs);
+        Forget(cluster, primary, loss);
+        cluster.RunFor(60_000);
+
+        Assert.Empty(cluster.Violations);
+        var successor = Assert.Single(cluster.Nodes, node => node.Agents.IsPromoted("db"));
+        Assert.NotSame(primary, successor);
+    }
+
+    [Theory]
+    [InlineData("restart", false)]
+    [InlineData("restart", true)]
+    [InlineData("refresh", false)]
+    public void A_node_shuts_down_only_after_it_has_found_and_stopped_its_services(string loss, bool isUnfencing)
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing);
+        plans.AddSingle("web");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.Where("web").Count == 1, "the service is up");
+        cluster.RunUntilIdle();
+        var host = cluster.Nodes.Single(node => node.Agents.IsActive("web"));
+        host.Agents.DurationMs = SlowAgentMs;
+
+        // While its unfencing is refused, the node is not probed at all.
+        if (isUnfencing) cluster.Devices.Mood = DeviceMood.Fails;
+        Forget(cluster, host, loss);
+        cluster.RunFor(100);
+        host.Request(id => new ShutDown(id));
+        cluster.RunUntil(() => !host.IsRunning, "the node has shut down");
+
+        Assert.False(host.Agents.IsActive("web"));
+        cluster.Devices.Mood = DeviceMood.Works;
+        cluster.RunFor(60_000);
+        Assert.Single(cluster.Where("web"));
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
+    public void A_node_that_could_not_be_probed_resets_itself_when_it_is_cut_off()
+    {
+        var plans = new ServicePlans();
+        plans.Options["stonith-watchdog-timeout"] = "-1";
+        plans.AddDevice(3, isUnfencing: true);
+        plans.AddSingle("web");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        cluster.Nodes.ForEach(node => node.Watchdog.Device.TimeoutMs = 5000);
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.Where("web").Count == 1, "the service is up");
+        cluster.RunUntilIdle();
+        var host = cluster.Nodes.Single(node => node.Agents.IsActive("web"));
+        cluster.Devices.Mood = DeviceMood.Fails;
+        Forget(cluster, host, "restart");
+        cluster.RunFor(60_000);
+        Assert.True(host.Agents.IsActive("web"));
+
+        cluster.Ring.Reconfigure(node => node == host ? 1 : 0);
+        cluster.RunFor(30_000);
+
+        Assert.False(host.Agents.IsActive("web"));
+        cluster.Devices.Mood = DeviceMood.Works;
+        cluster.RunFor(120_000);
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
+    public void The_storm_in_which_a_node_left_with_a_forgotten_service_breaks_no_rule()
+    {
+        const ulong Seed = 225;
+        var scenario = ManagerScenario.Draw(Seed, ManagerProfile.Storm, nodes: 0, TimeSpan.Zero);
+        Assert.Empty(ManagerSimulation.Run(Seed, scenario, trace: null, isLogging: false).Violations);
+    }
+
+    private static void Forget(SimCluster cluster, SimNode node, string loss)
+    {
+        if (loss == "refresh")
+        {
+            node.Request(id => new CleanUp(id, Resource: null, node.Name, Operation: null, IntervalMs: null, IsRefresh: true));
+            return;
+        }
+
+        node.KillManager();
+        cluster.RunFor(200);
+        node.StartManager();
+    }
+
+    private static void PutInStandby(SimCluster cluster, SimNode node)
+    {
+        var standby = $"""
+            <node id="{node.Id}"><instance_attributes id="standby-set">
+            <nvpair id="standby" name="standby" value="on"/></instance_attributes></node>
+            """;
+        var change = new CibChange { Operation = "modify", Scope = "nodes", AllowCreate = true, Xml = standby };
+        cluster[1].Request(id => new ChangeCib(id, change, IsDryRun: false));
+    }
+}
