@@ -73,6 +73,21 @@ public sealed class EmbeddedSecretTests : IDisposable
         Assert.DoesNotContain("hunter2", _api.Output);
     }
 
+    [Theory]
+    [InlineData("status")]
+    [InlineData("status status")]
+    [InlineData("status xml")]
+    public void The_status_hides_the_secrets_in_node_attributes(string command)
+    {
+        _api.Do("node", "attribute", "n1", "ipmi-password=hunter2", "backup=ftp://joe:hunter3@host", "rack=cellar");
+        _api.Scopes = ApiScopes.Of("viewer");
+
+        _api.Start(new() { Steps = [ChangeStep.Of(command).With("full")] });
+
+        Assert.Contains("cellar", _api.Output);
+        Assert.DoesNotContain("hunter", _api.Output);
+    }
+
     private TaskView Update(params string[] pairs) =>
         _api.Start(
             new() { Version = "*", Steps = [ChangeStep.Of("stonith update", ["power", .. pairs])], Force = true });
