@@ -107,6 +107,8 @@ public sealed partial class ManagerCore
             return;
         }
 
+        // An older manager would erase such a record all the same, and the replicas would differ.
+        var allCanKeep = _group.All(id => _protocols.GetValueOrDefault(id) > HelloCommand.RollCallProtocol);
         Send(
             new CleanupCommand(
                 Await(request.Id),
@@ -117,6 +119,7 @@ public sealed partial class ManagerCore
                 request.IsRefresh,
                 IsHistoryOnly: false)
             {
+                KeepsLeftRunning = request.Node is null && allCanKeep,
                 Time = _now.WallMs,
             },
             outbox);

@@ -31,7 +31,7 @@ public sealed class ForgottenServicesTests
         primary.Agents.DurationMs = SlowAgentMs;
 
         // In standby the node gets no new copy, whose start would make the promotion wait for the probe anyway.
-        PutInStandby(cluster, primary);
+        SwitchOn(cluster, primary, "standby");
         cluster.RunFor(afterMs);
         Forget(cluster, primary, loss);
         cluster.RunFor(60_000);
@@ -99,6 +99,33 @@ public sealed class ForgottenServicesTests
     }
 
     [Fact]
+    public void Only_a_refresh_that_names_an_absent_node_forgets_the_service_it_left_running()
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing: false);
+        plans.AddSingle("web");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.Where("web").Count == 1, "the service is up");
+        var host = cluster.Nodes.Single(node => node.Agents.IsActive("web"));
+        var other = cluster.Nodes.First(node => node != host);
+        SwitchOn(cluster, host, "maintenance");
+        cluster.RunFor(5000);
+        host.Request(id => new ShutDown(id));
+        cluster.RunUntil(() => !host.IsRunning, "the node has shut down");
+        Assert.Contains(cluster.Log, line => line.Contains("are left running", StringComparison.Ordinal));
+
+        Refresh(other, node: null);
+        cluster.RunFor(30_000);
+        Assert.Equal([host.Name], cluster.Where("web"));
+
+        host.PowerOff();
+        Refresh(other, host.Name);
+        cluster.RunFor(30_000);
+        Assert.Single(cluster.Where("web"));
+    }
+
+    [Fact]
     public void The_storm_in_which_a_node_left_with_a_forgotten_service_breaks_no_rule()
     {
         const ulong Seed = 225;
@@ -110,7 +137,7 @@ public sealed class ForgottenServicesTests
     {
         if (loss == "refresh")
         {
-            node.Request(id => new CleanUp(id, Resource: null, node.Name, Operation: null, IntervalMs: null, IsRefresh: true));
+            Refresh(node, node.Name);
             return;
         }
 
@@ -119,13 +146,16 @@ public sealed class ForgottenServicesTests
         node.StartManager();
     }
 
-    private static void PutInStandby(SimCluster cluster, SimNode node)
+    private static void Refresh(SimNode asked, string? node) =>
+        asked.Request(id => new CleanUp(id, Resource: null, node, Operation: null, IntervalMs: null, IsRefresh: true));
+
+    private static void SwitchOn(SimCluster cluster, SimNode node, string attribute)
     {
-        var standby = $"""
-            <node id="{node.Id}"><instance_attributes id="standby-set">
-            <nvpair id="standby" name="standby" value="on"/></instance_attributes></node>
+        var xml = $"""
+            <node id="{node.Id}"><instance_attributes id="switches">
+            <nvpair id="switch" name="{attribute}" value="on"/></instance_attributes></node>
             """;
-        var change = new CibChange { Operation = "modify", Scope = "nodes", AllowCreate = true, Xml = standby };
+        var change = new CibChange { Operation = "modify", Scope = "nodes", AllowCreate = true, Xml = xml };
         cluster[1].Request(id => new ChangeCib(id, change, IsDryRun: false));
     }
 }

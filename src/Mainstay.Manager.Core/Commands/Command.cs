@@ -205,7 +205,12 @@ internal sealed record WriteAttributesCommand(string Request, string? Name, long
 
 /// <summary>Forgets failures or histories.</summary>
 internal sealed record CleanupCommand(
-    string Request, string? Resource, string? Node, string? Operation, long? IntervalMs, bool IsRefresh, bool IsHistoryOnly) : Command;
+    string Request, string? Resource, string? Node, string? Operation, long? IntervalMs, bool IsRefresh, bool IsHistoryOnly) : Command
+{
+    /// <summary>The cluster keeps its record of a resource that a node has left running when it shut down.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool KeepsLeftRunning { get; init; }
+}
 
 /// <summary>Erases fail counts of a resource (cluster action <c>clear_failcount</c>).</summary>
 internal sealed record ClearFailureCommand(uint NodeId, string Resource, string? Operation, long? IntervalMs) : Command;

@@ -14,7 +14,8 @@ internal static class LocalRest
         !executor.Pending.Any(action => action.Class != "stonith" && Begins(action.Task))
         && executor.History.Values.All(history => history.Class == "stonith" || IsStopped(history));
 
-    private static bool IsStopped(ResourceHistory history)
+    /// <summary>The last action of a resource has stopped it, or has found it stopped.</summary>
+    public static bool IsStopped(ResourceHistory history)
     {
         OperationRecord? last = null;
         foreach (var record in history.Entries.Values)

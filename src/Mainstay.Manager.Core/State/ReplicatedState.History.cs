@@ -279,6 +279,7 @@ internal sealed partial class ReplicatedState
                 var hadFailure = !command.IsHistoryOnly && ClearFailures(node, resource, command.Operation, command.IntervalMs);
                 hadFailure |= HasFailure(node.History[resource], command.Operation, command.IntervalMs);
                 if (!command.IsRefresh && !hadFailure) continue;
+                if (command.KeepsLeftRunning && IsLeftRunning(node, node.History[resource])) continue;
                 node.History.Remove(resource);
                 cleaned.Add((resource, node.Name));
                 effects.Add(new HistoryErased(node.Id, resource));
@@ -292,6 +293,13 @@ internal sealed partial class ReplicatedState
         if (!command.IsHistoryOnly) Trigger();
         effects.Add(new RequestAnswered(command.Request, new CleanedUp(cleaned)));
     }
+
+    /// <summary>
+    /// A node in maintenance shuts down without stopping its resources. Nobody can probe it afterwards, so this record is
+    /// all that keeps a second copy from starting.
+    /// </summary>
+    private static bool IsLeftRunning(NodeRecord node, ResourceHistory history) =>
+        node is { IsMember: false, IsExpectedDown: true } && history.Class != "stonith" && !LocalRest.IsStopped(history);
 
     /// <summary>Whether a command for one node, or for all where it names none, is for this one.</summary>
     private static bool IsMeant(NodeRecord node, string? name) =>
