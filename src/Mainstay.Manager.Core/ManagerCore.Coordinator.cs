@@ -208,6 +208,9 @@ public sealed partial class ManagerCore
         if (_undelivered > 0) return;
         if (isPlanDue && !Plan(state, options, outbox)) return;
         foreach (var command in _engine.Fire(state, policy, _now.WallMs)) Send(command, outbox);
+
+        // A plan is complete only when its last commands are delivered. Their delivery brings the turn that announces the end.
+        if (_undelivered > 0 && !ReplaysOldRelease) return;
         var isComplete = _engine.TryComplete(state, out var outcome);
         if (isComplete) outbox.Add(new Trace(TraceTopic.Transition, outcome, Subject: _engine.Id.ToString(CultureInfo.InvariantCulture)));
         if (_returned.IsWaiting && _engine.IsAtRest) AdmitReturned();
@@ -259,7 +262,7 @@ public sealed partial class ManagerCore
             return false;
         }
 
-        _engine.Begin(state, graph, _identity.Incarnation, _now.MonotonicMs, AwaitsProbes);
+        _engine.Begin(state, graph, _identity.Incarnation, _now.MonotonicMs, awaitsProbes: !ReplaysOldRelease);
         ArmRecheck(options);
         var actions = graph.Synapses.Sum(synapse => synapse.Actions.Count);
         var isRunning = actions > 0 || _returned.IsWaiting;

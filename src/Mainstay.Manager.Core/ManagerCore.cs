@@ -73,8 +73,8 @@ public sealed partial class ManagerCore : IManagerViews
 
     private bool SharesPromises => Protocol >= HelloCommand.SharedPromisesProtocol;
 
-    /// <summary>Release 0.2.0 took a resource for stopped while its probe was open. Only a replay of its recordings still does.</summary>
-    private bool AwaitsProbes => Protocol > HelloCommand.RollCallProtocol;
+    /// <summary>This core replays a recording of release 0.2.0, and must decide as that release did, faults included.</summary>
+    private bool ReplaysOldRelease => Protocol <= HelloCommand.RollCallProtocol;
 
     private bool IsCoordinator => Mode == ReplicaMode.Member && _state?.Coordinator == _identity.NodeId;
 

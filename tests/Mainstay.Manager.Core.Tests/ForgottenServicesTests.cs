@@ -126,6 +126,28 @@ public sealed class ForgottenServicesTests
     }
 
     [Fact]
+    public void A_node_in_maintenance_shuts_down_only_after_a_running_start_has_been_recorded()
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing: false);
+        plans.AddSingle("web");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        cluster.Nodes.ForEach(node => node.Agents.DurationMs = SlowAgentMs);
+        cluster.StartAll();
+        static bool IsStarting(SimNode node) => node.Agents.Find("web") is { Life: ServiceLife.Half };
+        cluster.RunUntil(() => cluster.Nodes.Exists(IsStarting), "the service is starting");
+        var host = cluster.Nodes.Single(IsStarting);
+
+        SwitchOn(cluster, host, "maintenance");
+        cluster.RunFor(100);
+        host.Request(id => new ShutDown(id));
+        cluster.RunFor(60_000);
+
+        Assert.False(host.IsRunning);
+        Assert.Equal([host.Name], cluster.Where("web"));
+    }
+
+    [Fact]
     public void The_storm_in_which_a_node_left_with_a_forgotten_service_breaks_no_rule()
     {
         const ulong Seed = 225;

@@ -23,7 +23,19 @@ public sealed class TransitionTests
         Assert.Equal(plans, planner.Plans);
     }
 
-    private static Synapse Start(string resource, int id, params int[] inputs) => new()
+    [Fact]
+    public void The_cluster_becomes_idle_after_a_last_plan_that_only_erases_history()
+    {
+        var planner = new FixedPlanner(Operation("delete", "ip", id: 1, inputs: []));
+        var cluster = new SimCluster(1, Configurations.Standard(1), planner: planner);
+        cluster.StartAll();
+
+        Assert.True(cluster.TryRunUntil(cluster.IsIdle, limitMs: 60_000));
+    }
+
+    private static Synapse Start(string resource, int id, params int[] inputs) => Operation("start", resource, id, inputs);
+
+    private static Synapse Operation(string task, string resource, int id, int[] inputs) => new()
     {
         Id = id - 1,
         Inputs = inputs,
@@ -33,8 +45,8 @@ public sealed class TransitionTests
             {
                 Id = id,
                 Kind = GraphActionKind.ResourceOperation,
-                Task = "start",
-                Key = $"{resource}_start_0",
+                Task = task,
+                Key = $"{resource}_{task}_0",
                 NodeName = "node1",
                 NodeId = "1",
                 Resource = new GraphResource(resource, null, "ocf", "heartbeat", "Dummy"),

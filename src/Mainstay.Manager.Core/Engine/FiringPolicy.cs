@@ -58,6 +58,19 @@ internal sealed class FiringPolicy
     /// <summary>Whether each plan sends its own notifications, as in release 0.2.0. Only replays of its recordings need that.</summary>
     public bool RepeatsNotifications { get; init; }
 
+    /// <summary>Whether a node gets leave while its agents are at work, as in release 0.2.0. Only replays need that.</summary>
+    public bool ShutsBusyNodesDown { get; init; }
+
+    /// <summary>
+    /// Whether a node may get leave to shut down now. The plan stops nothing that is unmanaged, so it does not wait for a
+    /// start that began before the maintenance did. If the node left, the cluster would never learn that the service runs.
+    /// </summary>
+    public bool MayShutDown(ReplicatedState state, GraphAction shutdown)
+    {
+        if (ShutsBusyNodesDown || state.FindNode(shutdown.NodeName ?? "") is not { } node) return true;
+        return !state.Data.InFlight.Values.Any(action => action.NodeId == node.Id && action.IntervalMs == 0);
+    }
+
     /// <summary>Whether a node may be given one more action now; counts it, if so.</summary>
     public bool TryDispatch(ReplicatedState state, uint node, GraphAction action)
     {

@@ -284,6 +284,7 @@ internal sealed class TransitionEngine
         }
 
         if (action.Kind == GraphActionKind.CrmEvent && action.Task == "stonith") return FireFencing(run, step, firing);
+        if (action.Task == "do_shutdown" && !firing.Policy.MayShutDown(firing.State, action)) return false;
         if (action.Kind == GraphActionKind.CrmEvent || action.Task == "delete")
         {
             if (ClusterActions.For(step, firing.State, firing.WallMs) is { } command) firing.Commands.Add(command);

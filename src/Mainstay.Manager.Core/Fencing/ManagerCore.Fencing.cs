@@ -50,7 +50,8 @@ public sealed partial class ManagerCore
 
         return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing)
         {
-            RepeatsNotifications = Protocol <= HelloCommand.RollCallProtocol,
+            RepeatsNotifications = ReplaysOldRelease,
+            ShutsBusyNodesDown = ReplaysOldRelease,
         };
     }
 

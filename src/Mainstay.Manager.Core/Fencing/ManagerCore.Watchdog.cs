@@ -59,7 +59,7 @@ public sealed partial class ManagerCore
 
     /// <summary>An idle cluster has probed this node, unless the probes still wait for an unfencing that has failed.</summary>
     private bool HasBeenProbed(ReplicatedState state) =>
-        state.IsIdle && !(AwaitsProbes && state.HasUnfencingFailed(_identity.NodeName));
+        state.IsIdle && (ReplaysOldRelease || !state.HasUnfencingFailed(_identity.NodeName));
 
     private void KeepWatchdog(CoreOutbox outbox)
     {
