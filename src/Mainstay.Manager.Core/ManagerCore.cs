@@ -257,6 +257,7 @@ public sealed partial class ManagerCore : IManagerViews
             case ActionEnded ended:
                 _deadlines.Remove(ended.Action.TransitionKey);
                 _engine.OnActionEnded(ended.Action.TransitionKey, ended.IsSuccess);
+                if (ended is { IsSuccess: true, IsUnexpectedProbe: true } && !ReplaysOldRelease) _engine.RequestPlan();
                 break;
             case HistoryErased erased when erased.NodeId == _identity.NodeId:
                 _executor.Forget(erased.Resource, outbox);

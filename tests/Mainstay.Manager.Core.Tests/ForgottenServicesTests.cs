@@ -47,14 +47,8 @@ public sealed class ForgottenServicesTests
     [InlineData("refresh", false)]
     public void A_node_shuts_down_only_after_it_has_found_and_stopped_its_services(string loss, bool isUnfencing)
     {
-        var plans = new ServicePlans();
-        plans.AddDevice(3, isUnfencing);
-        plans.AddSingle("web");
-        var cluster = new SimCluster(3, plans.ToXml(3));
-        cluster.StartAll();
-        cluster.RunUntil(() => cluster.Where("web").Count == 1, "the service is up");
-        cluster.RunUntilIdle();
-        var host = cluster.Nodes.Single(node => node.Agents.IsActive("web"));
+        var cluster = new SimCluster(3, OneService(isUnfencing).ToXml(3));
+        var host = StartService(cluster);
         host.Agents.DurationMs = SlowAgentMs;
 
         // While its unfencing is refused, the node is not probed at all.
@@ -74,16 +68,11 @@ public sealed class ForgottenServicesTests
     [Fact]
     public void A_node_that_could_not_be_probed_resets_itself_when_it_is_cut_off()
     {
-        var plans = new ServicePlans();
+        var plans = OneService(isUnfencing: true);
         plans.Options["stonith-watchdog-timeout"] = "-1";
-        plans.AddDevice(3, isUnfencing: true);
-        plans.AddSingle("web");
         var cluster = new SimCluster(3, plans.ToXml(3));
         cluster.Nodes.ForEach(node => node.Watchdog.Device.TimeoutMs = 5000);
-        cluster.StartAll();
-        cluster.RunUntil(() => cluster.Where("web").Count == 1, "the service is up");
-        cluster.RunUntilIdle();
-        var host = cluster.Nodes.Single(node => node.Agents.IsActive("web"));
+        var host = StartService(cluster);
         cluster.Devices.Mood = DeviceMood.Fails;
         Forget(cluster, host, "restart");
         cluster.RunFor(60_000);
@@ -101,13 +90,8 @@ public sealed class ForgottenServicesTests
     [Fact]
     public void Only_a_refresh_that_names_an_absent_node_forgets_the_service_it_left_running()
     {
-        var plans = new ServicePlans();
-        plans.AddDevice(3, isUnfencing: false);
-        plans.AddSingle("web");
-        var cluster = new SimCluster(3, plans.ToXml(3));
-        cluster.StartAll();
-        cluster.RunUntil(() => cluster.Where("web").Count == 1, "the service is up");
-        var host = cluster.Nodes.Single(node => node.Agents.IsActive("web"));
+        var cluster = new SimCluster(3, OneService(isUnfencing: false).ToXml(3));
+        var host = StartService(cluster);
         var other = cluster.Nodes.First(node => node != host);
         SwitchOn(cluster, host, "maintenance");
         cluster.RunFor(5000);
@@ -128,13 +112,9 @@ public sealed class ForgottenServicesTests
     [Fact]
     public void A_node_in_maintenance_shuts_down_only_after_a_running_start_has_been_recorded()
     {
-        var plans = new ServicePlans();
-        plans.AddDevice(3, isUnfencing: false);
-        plans.AddSingle("web");
-        var cluster = new SimCluster(3, plans.ToXml(3));
+        var cluster = new SimCluster(3, OneService(isUnfencing: false).ToXml(3));
         cluster.Nodes.ForEach(node => node.Agents.DurationMs = SlowAgentMs);
         cluster.StartAll();
-        static bool IsStarting(SimNode node) => node.Agents.Find("web") is { Life: ServiceLife.Half };
         cluster.RunUntil(() => cluster.Nodes.Exists(IsStarting), "the service is starting");
         var host = cluster.Nodes.Single(IsStarting);
 
@@ -148,12 +128,94 @@ public sealed class ForgottenServicesTests
     }
 
     [Fact]
+    public void A_probe_that_finds_a_service_changes_the_plan_also_where_failures_are_ignored()
+    {
+        const string Defaults = """
+            <op_defaults><meta_attributes id="ops"><nvpair id="ignore" name="on-fail" value="ignore"/></meta_attributes></op_defaults>
+            """;
+        var xml = OneService(isUnfencing: true).ToXml(3).Replace("</constraints>", "</constraints>" + Defaults, StringComparison.Ordinal);
+        var cluster = new SimCluster(3, xml);
+        var host = StartService(cluster);
+
+        // Without unfencing, the probes are first fired by the very plan that shuts the node down.
+        cluster.Devices.Mood = DeviceMood.Fails;
+        Forget(cluster, host, "restart");
+        cluster.RunFor(100);
+        host.Request(id => new ShutDown(id));
+        cluster.RunFor(60_000);
+
+        Assert.False(host.Agents.IsActive("web"));
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
+    public void A_node_can_shut_down_while_a_changed_device_fails_to_unfence_it()
+    {
+        var cluster = new SimCluster(3, OneService(isUnfencing: true).ToXml(3));
+        var host = StartService(cluster);
+        var idle = cluster.Nodes.Last(node => node != host);
+        const string Parameter = """
+            <instance_attributes id="fence-p"><nvpair id="key" name="devices" value="wrong"/></instance_attributes>
+            """;
+        cluster.Devices.Mood = DeviceMood.Fails;
+        Modify(cluster, "resources", Parameter);
+        cluster.RunFor(30_000);
+        Refresh(idle, idle.Name);
+        cluster.RunFor(30_000);
+
+        idle.Request(id => new ShutDown(id));
+        cluster.RunFor(60_000);
+
+        Assert.Equal(0, idle.ExitCode);
+    }
+
+    [Fact]
+    public void A_long_start_elsewhere_does_not_delay_the_shutdown_of_a_node_that_has_just_joined()
+    {
+        var xml = OneService(isUnfencing: false).ToXml(3).Replace(
+            "<operations>", """<operations><op id="start" name="start" interval="0" timeout="1h"/>""", StringComparison.Ordinal);
+        var cluster = new SimCluster(3, xml);
+        cluster.Nodes.ForEach(node => node.Agents.DurationMs = 15_000);
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.Nodes.Exists(IsStarting), "the service is starting");
+        var host = cluster.Nodes.Single(IsStarting);
+        var newcomer = cluster.Nodes.Last(node => node != host);
+        newcomer.Agents.DurationMs = 20;
+
+        Forget(cluster, newcomer, "restart");
+        cluster.RunFor(100);
+        newcomer.Request(id => new ShutDown(id));
+        cluster.RunUntil(() => !newcomer.IsRunning, "the node has shut down");
+
+        Assert.True(IsStarting(host));
+    }
+
+    [Fact]
     public void The_storm_in_which_a_node_left_with_a_forgotten_service_breaks_no_rule()
     {
         const ulong Seed = 225;
         var scenario = ManagerScenario.Draw(Seed, ManagerProfile.Storm, nodes: 0, TimeSpan.Zero);
         Assert.Empty(ManagerSimulation.Run(Seed, scenario, trace: null, isLogging: false).Violations);
     }
+
+    private static ServicePlans OneService(bool isUnfencing)
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing);
+        plans.AddSingle("web");
+        return plans;
+    }
+
+    /// <returns>The node that runs the service.</returns>
+    private static SimNode StartService(SimCluster cluster)
+    {
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.Where("web").Count == 1, "the service is up");
+        cluster.RunUntilIdle();
+        return cluster.Nodes.Single(node => node.Agents.IsActive("web"));
+    }
+
+    private static bool IsStarting(SimNode node) => node.Agents.Find("web") is { Life: ServiceLife.Half };
 
     private static void Forget(SimCluster cluster, SimNode node, string loss)
     {
@@ -177,7 +239,12 @@ public sealed class ForgottenServicesTests
             <node id="{node.Id}"><instance_attributes id="switches">
             <nvpair id="switch" name="{attribute}" value="on"/></instance_attributes></node>
             """;
-        var change = new CibChange { Operation = "modify", Scope = "nodes", AllowCreate = true, Xml = xml };
+        Modify(cluster, "nodes", xml);
+    }
+
+    private static void Modify(SimCluster cluster, string scope, string xml)
+    {
+        var change = new CibChange { Operation = "modify", Scope = scope, AllowCreate = true, Xml = xml };
         cluster[1].Request(id => new ChangeCib(id, change, IsDryRun: false));
     }
 }

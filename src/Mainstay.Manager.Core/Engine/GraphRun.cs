@@ -22,8 +22,6 @@ internal enum StepState
 /// <summary>One action of a plan in execution.</summary>
 internal sealed class Step(GraphAction action, Synapse synapse, long transition, string coordinator)
 {
-    private List<int>? _extendedInputs;
-
     public GraphAction Action { get; } = action;
 
     /// <summary>The action's identity in the cluster; made when it is fired, which most are not.</summary>
@@ -35,13 +33,16 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
     public int Missing { get; set; }
 
     /// <summary>Numbers of the actions it waits for, done or not.</summary>
-    public IReadOnlyList<int> Inputs => _extendedInputs ?? synapse.Inputs;
+    public IReadOnlyList<int> Inputs { get; set; } = synapse.Inputs;
 
     /// <summary>It finds out whether something runs. Told by its key: attributes are made only for what is fired.</summary>
     public bool IsProbe => Action.Task == "monitor" && Action.Key.EndsWith("_0", StringComparison.Ordinal);
 
     /// <summary>The probe it was last held back for (<see cref="AwaitedProbes"/>).</summary>
     public Step? AwaitedProbe { get; set; }
+
+    /// <summary>It is a probe on a node that waits for the answer to shut down (<see cref="ProbeDependencies"/>).</summary>
+    public bool IsAwaitedByShutdown { get; set; }
 
     /// <summary>Steps that wait for this one.</summary>
     public List<Step> Dependents { get; } = [];
@@ -58,13 +59,6 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
         "lrm_delete" or "delete" => Without("_lrm_delete_0"),
         _ => null,
     };
-
-    /// <summary>Makes it wait for one more action than the scheduler said.</summary>
-    public void AddInput(int number)
-    {
-        _extendedInputs ??= [.. synapse.Inputs];
-        _extendedInputs.Add(number);
-    }
 
     private string Without(string suffix) =>
         Action.Key.EndsWith(suffix, StringComparison.Ordinal) ? Action.Key[..^suffix.Length] : Action.Key;

@@ -18,18 +18,24 @@ internal static class ProbeDependencies
         var byNode = probes.ToLookup(NodeOf, StringComparer.Ordinal);
         foreach (var step in steps.Values)
         {
-            var awaited = step.Action.Task switch
+            if (step.Action.Task == "promote") Await(step, byResource[ResourceOf(step)], steps);
+            if (step.Action.Task != "do_shutdown") continue;
+            foreach (var probe in byNode[NodeOf(step)])
             {
-                "promote" => byResource[ResourceOf(step)],
-                "do_shutdown" => byNode[NodeOf(step)],
-                _ => [],
-            };
-            foreach (var probe in awaited)
-            {
-                // An order that closes a circle would keep both actions from ever running.
-                if (!WaitsFor(probe, step, steps)) step.AddInput(probe.Action.Id);
+                // A device that cannot unfence the node must not keep it from leaving.
+                probe.Inputs = [.. probe.Inputs.Where(input => steps.GetValueOrDefault(input)?.Action.Task != "stonith")];
+                probe.IsAwaitedByShutdown = true;
             }
+
+            Await(step, byNode[NodeOf(step)], steps);
         }
+    }
+
+    private static void Await(Step step, IEnumerable<Step> probes, IReadOnlyDictionary<int, Step> steps)
+    {
+        // An order that closes a circle would keep both actions from ever running.
+        var awaited = probes.Where(probe => !WaitsFor(probe, step, steps)).Select(probe => probe.Action.Id);
+        step.Inputs = [.. step.Inputs, .. awaited];
     }
 
     private static string ResourceOf(Step step) => InstanceName.Base(step.Resource ?? "");

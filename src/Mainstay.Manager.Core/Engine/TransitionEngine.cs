@@ -126,7 +126,7 @@ internal sealed class TransitionEngine
     public List<Command> Fire(ReplicatedState state, FiringPolicy policy, long wallMs)
     {
         var firing = new Firing(state, policy, wallMs);
-        if (_run is { } run) FireReady(run, step => step.Resource is not { } resource || !IsHeld(resource), firing);
+        if (_run is { } run) FireReady(run, step => !MustWaitForFamily(step, state), firing);
         return firing.Finish();
     }
 
@@ -194,6 +194,19 @@ internal sealed class TransitionEngine
     private static string FenceAction(GraphAction action) => action.Attribute("CRM_meta_stonith_action") ?? "reboot";
 
     private bool IsHeld(string resource) => _held.Count > 0 && _held.Contains(_families.Find(resource));
+
+    private bool MustWaitForFamily(Step step, ReplicatedState state)
+    {
+        if (step.Resource is not { } resource || !IsHeld(resource)) return false;
+        if (!step.IsAwaitedByShutdown) return true;
+
+        // A long start on another node does not change what this probe finds, so it must not delay the shutdown.
+        var family = _families.Find(resource);
+        var node = state.FindNode(step.Action.NodeName ?? "");
+        return state.Data.InFlight.Values
+            .Where(action => action.NodeId == node?.Id || action.Task is "migrate_to" or "migrate_from")
+            .Any(action => _families.Find(action.ResourceId) == family);
+    }
 
     /// <summary>The work that a family was held for has ended: what it wants now is not known yet.</summary>
     private bool IsHeldInVain(ReplicatedState state)

@@ -58,8 +58,12 @@ public sealed partial class ManagerCore
     private bool IsAtRest => !_isUnsure && LocalRest.IsAtRest(_executor);
 
     /// <summary>An idle cluster has probed this node, unless the probes still wait for an unfencing that has failed.</summary>
-    private bool HasBeenProbed(ReplicatedState state) =>
-        state.IsIdle && (ReplaysOldRelease || !state.HasUnfencingFailed(_identity.NodeName));
+    private bool HasBeenProbed(ReplicatedState state)
+    {
+        if (!state.IsIdle) return false;
+        if (ReplaysOldRelease || !Options(state).Boolean("fencing-enabled")) return true;
+        return OwnRecord is { } node && !state.AwaitsUnfencing(node);
+    }
 
     private void KeepWatchdog(CoreOutbox outbox)
     {

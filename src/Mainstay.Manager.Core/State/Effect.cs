@@ -16,7 +16,11 @@ internal sealed record ConfigurationChanged : Effect;
 internal sealed record ActionDispatched(InFlightAction Action) : Effect;
 
 /// <summary>An action in flight has ended.</summary>
-internal sealed record ActionEnded(InFlightAction Action, bool IsSuccess, string Text) : Effect;
+internal sealed record ActionEnded(InFlightAction Action, bool IsSuccess, string Text) : Effect
+{
+    /// <summary>A probe has not found what the plan expected. That outdates the plan, also with <c>on-fail=ignore</c>.</summary>
+    public bool IsUnexpectedProbe { get; init; }
+}
 
 /// <summary>A history was erased: the node's executor forgets the resource.</summary>
 internal sealed record HistoryErased(uint NodeId, string Resource) : Effect;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
 
@@ -93,12 +94,12 @@ internal sealed partial class ReplicatedState
         return null;
     }
 
-    /// <summary>Whether the last attempt to unfence a node has failed.</summary>
-    public bool HasUnfencingFailed(string node)
+    /// <summary>Whether the configuration asks for unfencing, and the node has not been unfenced since its manager joined.</summary>
+    public bool AwaitsUnfencing(NodeRecord node)
     {
-        var last = Data.FencingHistory.FindLast(entry =>
-            entry.Action == "on" && entry.Target.Equals(node, StringComparison.OrdinalIgnoreCase));
-        return last is { State: "failed" };
+        if (node.Attributes.ContainsKey(UnfencedAttribute)) return false;
+        var pairs = _configuration.Configuration?.Descendants("nvpair") ?? [];
+        return pairs.Any(pair => pair.Value("name") is "provides" or "requires" && pair.Value("value") == "unfencing");
     }
 
     private FencingEntry? RecentSuccess(FenceStartCommand command)

@@ -59,7 +59,8 @@ internal sealed partial class ReplicatedState
         var text = $"Result of {record.Operation} operation for {command.ResourceId} on {node.Name}: {ResultText(record)}";
         var isAsWanted = !isFailed || IsIgnored(command);
         if (!isAsWanted || action is null) Trigger();
-        if (action is not null) effects.Add(new ActionEnded(action, isAsWanted, text));
+        var isUnexpectedProbe = isFailed && record is { Operation: "monitor", IntervalMs: 0 };
+        if (action is not null) effects.Add(new ActionEnded(action, isAsWanted, text) { IsUnexpectedProbe = isUnexpectedProbe });
         var isFound = record is { Operation: "monitor", IntervalMs: 0, Status: 0, ExitCode: 0 or 8 or 190 or 191 };
         var level = isFailed && !isFound ? TraceLevel.Warning : TraceLevel.Information;
         effects.Add(new Noted(TraceTopic.Resource, text, node.Name, command.ResourceId) { Level = level });
