@@ -70,7 +70,7 @@ internal sealed class ChangeScript
         var run = instead ?? step;
         var before = draft?.Cib;
         var (code, output, error) = _session.Call((draft is null ? run : run.With("wait", isGiven: false)).Line, draft);
-        _output.Append(code == 0 && ShowsNodeAttributes(run) ? WithoutAttributeSecrets(output) : output);
+        _output.Append(output);
         Take(ToolReports.Read(error, code), code, ("step", $"{Steps.Index().First(one => ReferenceEquals(one.Item, step)).Index}"),
             ("command", step.Name), (ToolReports.ExitCode, $"{code}"));
         if (before is not null && run.Arguments.Any(word => word.Contains(SecretMask.Mask, StringComparison.Ordinal)))
@@ -91,18 +91,6 @@ internal sealed class ChangeScript
             .Replace("standard input:", "line ", StringComparison.Ordinal);
         Take(ToolReports.Read(told, code), code);
         MaskedValues.Restore(before, draft.Cib);
-    }
-
-    private static bool ShowsNodeAttributes(CheckedStep step) => step.Name is "status" or "status status" or "status xml";
-
-    /// <summary>Every role may run these commands, and a node attribute may hold a password.</summary>
-    private string WithoutAttributeSecrets(string output)
-    {
-        var cib = _session.Source.Read();
-        var attributes = cib.Descendants("nodes").Concat(cib.Descendants("transient_attributes"));
-        var mask = new SecretMask();
-        mask.Apply(new XDocument(new XElement("attributes", attributes)));
-        return mask.Apply(output);
     }
 
     private void Take(List<ApiReport> reports, int code, params (string Name, string Value)[] place)

@@ -1,3 +1,4 @@
+using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
 using Mainstay.Cli.Cluster;
 using Mainstay.Scheduler;
@@ -8,7 +9,6 @@ namespace Mainstay.Cli.Commands.Explain.Resilience;
 internal static class DeviceQuestions
 {
     private const int TimeoutMs = 20_000;
-    private const int PoweredOff = 2;
 
     /// <summary>The answers by device id. Nothing is switched.</summary>
     public static Dictionary<string, DeviceTargets> Ask(
@@ -31,33 +31,27 @@ internal static class DeviceQuestions
                 [], $"it has no pcmk_host_list, and its secrets cannot be read: {failure.Message}");
         }
 
+        return AskAsync(context, device, parameters, nodes).GetAwaiter().GetResult();
+    }
+
+    /// <summary>The code that fences decides what is covered, so the check cannot be more hopeful than a real fencing.</summary>
+    private static async Task<DeviceTargets> AskAsync(
+        ToolContext context, EnabledFenceDevice device, Dictionary<string, string> parameters, IReadOnlyList<string> nodes)
+    {
+        await using var runtime = new AgentRuntime(InstalledAgents.Options(context));
+        var fencer = new LocalFencer(runtime);
+        fencer.Register(device.Id, device.Agent, parameters, FenceDeviceOrigin.Api);
+        var questions = nodes.Select(node => fencer.FindAsync(node, "reboot", TimeoutMs, allowSelf: true, context.Cancellation));
+        var offers = await Task.WhenAll(questions);
+        var covered = nodes.Where((_, index) => offers[index].Count > 0).ToList();
+        if (covered.Count == nodes.Count) return new DeviceTargets(covered, Problem: null);
+
+        // Only a device that gives its list has said that it does not cover the other nodes.
         var call = new DeviceCall { DeviceId = device.Id, Action = "list", TimeoutMs = TimeoutMs };
-        if (parameters.GetValueOrDefault("pcmk_host_check") != "status"
-            && AgentCall.Run(context, device.Agent, parameters, call) is { IsSuccess: true } list)
-        {
-            var names = FenceDevice.Parse(device.Id, device.Agent, parameters, []);
-            var plugs = FenceDevice.ParseTargets(list.Output);
-            var listed = nodes.Where(node => plugs.Contains(names.AliasOf(node), StringComparer.OrdinalIgnoreCase));
-            return new DeviceTargets([.. listed], Problem: null);
-        }
-
-        var covered = new List<string>();
-        foreach (var node in nodes)
-        {
-            var question = call with { Action = "status", Target = node };
-            var status = AgentCall.Run(context, device.Agent, parameters, question);
-            if (!status.IsSuccess && status.ExitStatus != PoweredOff)
-            {
-                // One failure is enough: a device that does not answer would take its whole time for each node.
-                var remedy = $"'mainstay stonith test {device.Id}' says why";
-                return new DeviceTargets(
-                    covered, $"it has no pcmk_host_list, and does not say which nodes it covers; {remedy}");
-            }
-
-            covered.Add(node);
-        }
-
-        return new DeviceTargets(covered, Problem: null);
+        var list = await fencer.RunAsync(call, context.Cancellation);
+        if (list.IsSuccess) return new DeviceTargets(covered, Problem: null);
+        var remedy = $"'mainstay stonith test {device.Id}' says why";
+        return new DeviceTargets(covered, $"it has no pcmk_host_list, and does not say which nodes it covers; {remedy}");
     }
 
     private static string Reveal(ToolContext context, string device, string name, string value) => value == "lrm://"
