@@ -42,6 +42,24 @@ public sealed class FencingGuardTests
         Assert.Equal(0, Run(new DraftCib(Cib("", "armed", "armed", "armed")), line).Code);
 
     [Fact]
+    public void The_last_device_of_a_file_can_be_disabled_without_force()
+    {
+        var file = Path.GetTempFileName();
+        try
+        {
+            Cib(Power, watchdog: null).Save(file);
+            var context = new ToolContext("mainstay", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.Plain);
+
+            Assert.Equal(0, ToolRegistry.Toolbox.Run(context, ["-f", file, "stonith", "disable", "power"]));
+            Assert.Contains("Stopped", File.ReadAllText(file), StringComparison.Ordinal);
+        }
+        finally
+        {
+            File.Delete(file);
+        }
+    }
+
+    [Fact]
     public void A_node_that_loses_its_device_while_others_remain_is_named()
     {
         var draft = new DraftCib(Cib(Device("a", "n1 n2") + Device("b", "n3"), watchdog: null));

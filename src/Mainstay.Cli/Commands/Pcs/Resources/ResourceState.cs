@@ -29,7 +29,10 @@ internal static class ResourceState
     public static int Disable(PcsSession session, IReadOnlyList<string> args)
     {
         var resources = Expand(session, args);
-        if (session.Options.Words[0] == "stonith") FencingGuard.CheckRemoval(session, resources);
+
+        // A file goes through states that the cluster never sees. Only pcs refuses them all the same.
+        var isGuarded = session.IsPcs || session.Store.KnowsNodes;
+        if (isGuarded && session.Options.Words[0] == "stonith") FencingGuard.CheckRemoval(session, resources);
         foreach (var resource in resources)
         {
             NvSetEditor.SetInFront(resource, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
