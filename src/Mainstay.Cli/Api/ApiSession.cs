@@ -94,6 +94,7 @@ internal sealed class ApiSession
         {
             StandIns = Context.StandIns,
             Clock = Context.Clock,
+            HidesSecrets = !Scopes.Contains(ApiScopes.Configure, StringComparer.Ordinal),
         };
         return (_toolbox.Run(draft?.For(context) ?? context, words), output.ToString(), error.ToString());
     }

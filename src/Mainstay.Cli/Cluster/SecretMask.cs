@@ -14,6 +14,9 @@ internal sealed partial class SecretMask
 
     private const int ValueLengthMin = 4;
     private static readonly string[] s_names = ["pass", "secret", "token", "key", "community", "credential", "pwd"];
+
+    // The cluster names these attributes after resources, which may be called keydb or keycloak.
+    private static readonly string[] s_ownAttributes = ["master-", "fail-count-", "last-failure-"];
     private readonly HashSet<string> _values = new(StringComparer.Ordinal);
 
     /// <summary>Whether a pair is named like a secret, and is no switch.</summary>
@@ -22,6 +25,21 @@ internal sealed partial class SecretMask
 
     /// <summary>A value as it may be shown: a mask for a secret, else without the secrets inside it.</summary>
     public static string Hide(string name, string value) => IsSecret(name, value) ? Mask : EmbeddedSecrets.Hide(value);
+
+    /// <summary>A copy of a CIB whose node attributes show no secrets.</summary>
+    public static XDocument WithoutSecretAttributes(XDocument cib)
+    {
+        var copy = new XDocument(cib);
+        var owners = copy.Descendants("nodes").Concat(copy.Descendants("transient_attributes"));
+        foreach (var pair in owners.Descendants("nvpair"))
+        {
+            var name = pair.Text("name") ?? "";
+            if (Array.Exists(s_ownAttributes, prefix => name.StartsWith(prefix, StringComparison.Ordinal))) continue;
+            if (pair.Text("value") is { } value) pair.SetAttributeValue("value", Hide(name, value));
+        }
+
+        return copy;
+    }
 
     /// <summary>The attributes that may have a secret inside: of pairs, alert recipients and containers.</summary>
     public static IEnumerable<XAttribute> FreeTexts(XContainer part) => part.Descendants().Attributes()

@@ -8,6 +8,7 @@ internal static class SnapshotSource
     {
         var store = CibSource.Of(context, file);
         var cib = store.Read();
+        if (context.HidesSecrets) cib = SecretMask.WithoutSecretAttributes(cib);
         if (!store.IsLive)
         {
             return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), withConstraints: withConstraints);

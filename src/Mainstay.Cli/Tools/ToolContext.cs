@@ -82,6 +82,9 @@ internal sealed class ToolContext
     /// <summary>The clock that every tool tells the time by. Tests stop it at a moment of their own.</summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 
+    /// <summary>The command runs for a caller of the API who may not read secrets.</summary>
+    public bool HidesSecrets { get; init; }
+
     /// <summary>The time by <see cref="Clock"/>, in the local zone.</summary>
     public DateTimeOffset Now => Clock.GetLocalNow();
 
@@ -101,6 +104,7 @@ internal sealed class ToolContext
         {
             StandIns = StandIns,
             Clock = Clock,
+            HidesSecrets = HidesSecrets,
             DeferCollections = DeferCollections,
         };
 

@@ -74,17 +74,20 @@ public sealed class EmbeddedSecretTests : IDisposable
     }
 
     [Theory]
-    [InlineData("status")]
-    [InlineData("status status")]
-    [InlineData("status xml")]
-    public void The_status_hides_the_secrets_in_node_attributes(string command)
+    [InlineData("status", "text")]
+    [InlineData("status", "json")]
+    [InlineData("status xml", null)]
+    public void The_status_hides_the_secrets_in_node_attributes_from_a_viewer(string command, string? format)
     {
-        _api.Do("node", "attribute", "n1", "ipmi-password=hunter2", "backup=ftp://joe:hunter3@host", "rack=cellar");
+        _api.Do("node", "attribute", "n1", "ipmi-password=hunter\"2", "backup=ftp://joe:hunter3@host", "master-keydb=4711");
+        var step = format is null ? ChangeStep.Of(command) : ChangeStep.Of(command).With("full").With("output-format", format);
+        _api.Start(new() { Steps = [step] });
+        Assert.Contains("hunter3", _api.Output);
+
         _api.Scopes = ApiScopes.Of("viewer");
+        _api.Start(new() { Steps = [step] });
 
-        _api.Start(new() { Steps = [ChangeStep.Of(command).With("full")] });
-
-        Assert.Contains("cellar", _api.Output);
+        Assert.Contains("4711", _api.Output);
         Assert.DoesNotContain("hunter", _api.Output);
     }
 
