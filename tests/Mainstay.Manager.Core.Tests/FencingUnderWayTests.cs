@@ -24,6 +24,27 @@ public sealed class FencingUnderWayTests
     }
 
     [Fact]
+    public void A_host_that_is_lost_twice_before_the_device_answers_is_not_hit_by_a_queued_request()
+    {
+        var cluster = Start(ManagerMutation.None, isUnfencing: false);
+        cluster.Devices.BootMs = (10_000, 10_000);
+        cluster.Nodes.ForEach(node => node.FencingReplyMs = 30_000);
+        var victim = cluster.Nodes.Single(node => node.Agents.IsActive("db"));
+        victim.PowerOff();
+        cluster.RunFor(12_000);
+        Assert.True(victim.IsRunning);
+
+        // The host is lost and comes back once more before the device has answered, as with a pill of sbd.
+        victim.PowerOff();
+        cluster.At(10_000, victim.PowerOn);
+        cluster.RunFor(300_000);
+
+        Assert.Equal(1, Count(cluster, "DEVICE fence reboot"));
+        Assert.Single(cluster.Where("db"));
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
     public void A_host_is_not_unfenced_before_its_fencing_has_ended()
     {
         var cluster = Start(ManagerMutation.None, isUnfencing: true);

@@ -9,7 +9,7 @@ internal enum FencingVerdict
     /// <summary>Yes.</summary>
     Go,
 
-    /// <summary>Not before a grace period is over.</summary>
+    /// <summary>Not before a grace period, or an earlier fencing of the node, is over.</summary>
     Hold,
 
     /// <summary>
@@ -61,6 +61,9 @@ internal sealed class FiringPolicy
     /// <summary>Whether a node gets leave while its agents are at work, as in release 0.2.0. Only replays need that.</summary>
     public bool ShutsBusyNodesDown { get; init; }
 
+    /// <summary>Whether a node is fenced again before the device has answered, as in release 0.2.0. Only replays need that.</summary>
+    public bool QueuesFencing { get; init; }
+
     /// <summary>
     /// Whether a node may get leave to shut down now. The plan stops nothing that is unmanaged, so it does not wait for a
     /// start that began before the maintenance did. If the node left, the cluster would never learn that the service runs.
@@ -111,6 +114,9 @@ internal sealed class FiringPolicy
             return state.IsBeingFenced(target) ? FencingVerdict.Hold : FencingVerdict.Go;
         }
 
+        // A second request would queue behind the first, and could hit the node when it has joined again. If the node boots
+        // faster than the device answers, each such hit causes the next request.
+        if (!QueuesFencing && state.IsBeingFenced(target)) return FencingVerdict.Hold;
         if (node is null) return _isStartGrace ? FencingVerdict.Hold : FencingVerdict.Go;
         return node is { IsManagerLost: true, RingSince: > 0 } && _recentlyLostManagers.Contains(node.Id)
             ? FencingVerdict.Hold

@@ -52,6 +52,7 @@ public sealed partial class ManagerCore
         {
             RepeatsNotifications = ReplaysOldRelease,
             ShutsBusyNodesDown = ReplaysOldRelease,
+            QueuesFencing = ReplaysOldRelease,
         };
     }
 

@@ -39,6 +39,7 @@ internal sealed class SimDevices(SimCluster cluster)
     /// <summary>Time from the ring daemon to the manager on a host that a device has started.</summary>
     public int ManagerStartMs { get; set; }
 
+    private readonly Dictionary<(uint Node, int Run, string Device), long> _busyUntil = [];
     private int _failures;
 
     /// <summary>Devices at work.</summary>
@@ -84,8 +85,20 @@ internal sealed class SimDevices(SimCluster cluster)
             return;
         }
 
+        // A manager runs one action of a device at a time (pcmk_action_limit), so a request can be stale when its turn comes.
+        var queue = (node.Id, run, fence.Device);
+        if (_busyUntil.GetValueOrDefault(queue) > cluster.Now)
+        {
+            cluster.At(_busyUntil[queue] - cluster.Now, () =>
+            {
+                if (node.IsRunning && node.Run == run) Fence(node, fence);
+            });
+            return;
+        }
+
         var isLate = mood == DeviceMood.AnswersLate;
         var replyMs = isLate ? cluster.Random.Between(timeout / 4, timeout / 2) : node.FencingReplyMs;
+        _busyUntil[queue] = cluster.Now + duration + replyMs;
         Running++;
         cluster.Tell(checker => checker.FencingBegun(node, fence));
         cluster.At(duration, () =>
