@@ -16,24 +16,51 @@ compiler=$(command -v clang || command -v gcc) || { echo 'eng/native.sh: install
 # A copy, because a restore for native code rewrites the lock files.
 tree=$PWD/artifacts/native
 sources=(src eng/BannedSymbols.* global.json .editorconfig Directory.*)
+options=(-c Release -r "$rid" -v quiet -nologo --self-contained -clp:NoSummary
+    -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false)
+
+# Usage: native build|publish PROJECT [OPTION...]
+native() {
+    local verb=$1 project=$2 fixed=()
+    shift 2
+    # Half of a tool's time went into placing its type tables. At a fixed address the linker does that; daemons keep a random one.
+    [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
+    dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" "${fixed[@]}" "$@" \
+        -p:PublishAot=true -p:CppCompilerAndLinker="${compiler##*/}" -p:OptimizationPreference=Speed
+}
+
+publish() {
+    local project
+    for project in "$@"; do native publish "$project" --no-build -o "$tree/out" || return 1; done
+}
+
+# The web interface cannot be machine code: it takes its runtime along, without the parts that it never loads.
+web() {
+    local verb=$1
+    shift
+    dotnet "$verb" "$tree/src/Mainstay.Web" "${options[@]}" -p:PublishReadyToRun=true "$@"
+}
+
 if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -print -quit)" ]; then
     rm -rf "$tree/src"
     mkdir -p "$tree"
     touch "$tree/begun"
     cp -a --parents "${sources[@]}" "$tree/"
-    for project in Ring Manager Node Qdevice Cli Simulator; do
-        # Half of a tool's time went into placing its type tables. At a fixed address the linker does that; daemons keep a random one.
-        fixed=()
-        [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
-        dotnet publish "$tree/src/Mainstay.$project" -c Release -r "$rid" -o "$tree/out" -v quiet -nologo "${fixed[@]}" \
-            -p:PublishAot=true -p:CppCompilerAndLinker="${compiler##*/}" -p:OptimizationPreference=Speed \
-            -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false
-    done
-    # The web interface cannot be machine code: it takes its runtime along, without the parts that it never loads.
     rm -rf "$tree/out/web"
-    dotnet publish "$tree/src/Mainstay.Web" -c Release -r "$rid" -o "$tree/out/web" -v quiet -nologo --self-contained \
-        -p:PublishReadyToRun=true -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false \
-        -p:RestoreLockedMode=false
+
+    # The projects share their libraries, so they are built one after the other. Compiling a program to machine code leaves
+    # a processor idle for much of its time, so that step runs in two lanes of about equal length.
+    for project in Cli Manager Node Simulator Ring Qdevice; do native build "$project"; done
+    web build
+    publish Cli Simulator Qdevice &
+    first_lane=$!
+    { publish Manager Node Ring && web publish --no-build -o "$tree/out/web"; } &
+    second_lane=$!
+    failed=0
+    wait "$first_lane" || failed=1
+    wait "$second_lane" || failed=1
+    [ "$failed" = 0 ] || exit 1
+
     (cd "$tree/out/web" && rm -f createdump libclrgc*.so libcoreclrtraceptprovider.so libmscord*.so Microsoft.VisualBasic*.dll \
         Microsoft.AspNetCore.{Identity,Server.IIS,Server.HttpSys,Mvc}*.dll Microsoft.Extensions.Identity.*.dll \
         System.{Data,Transactions,Net.Mail,Net.HttpListener,Private.DataContract,Threading.Tasks.Dataflow}*.dll)
