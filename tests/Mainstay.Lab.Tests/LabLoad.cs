@@ -19,7 +19,7 @@ namespace Mainstay.Lab.Tests;
 public sealed class LabLoadAttribute(bool isBusy) : BeforeAfterTestAttribute
 {
     private const int MostBusyLabs = 3;
-    private const int MostQuietLabs = 4;
+    private const int MostQuietLabs = 5;
     private const int MostHeavyLabs = 2;
 
     // Programs that are not native binaries spend seconds in the just-in-time compiler at each start.
