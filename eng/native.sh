@@ -16,7 +16,7 @@ compiler=$(command -v clang || command -v gcc) || { echo 'eng/native.sh: install
 # A copy, because a restore for native code rewrites the lock files.
 tree=$PWD/artifacts/native
 sources=(src eng/BannedSymbols.* global.json .editorconfig Directory.*)
-options=(-c Release -r "$rid" -v quiet -nologo --self-contained -clp:NoSummary
+options=(-c Release -r "$rid" -v quiet -nologo --self-contained
     -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false)
 
 # Usage: native build|publish PROJECT [OPTION...]
@@ -27,6 +27,11 @@ native() {
     [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
     dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" "${fixed[@]}" "$@" \
         -p:PublishAot=true -p:CppCompilerAndLinker="${compiler##*/}" -p:OptimizationPreference=Speed
+}
+
+# A build prints a summary even when all is well.
+quietly() {
+    "$@" >"$tree/build.log" 2>&1 || { cat "$tree/build.log" >&2; return 1; }
 }
 
 publish() {
@@ -50,8 +55,8 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
 
     # The projects share their libraries, so they are built one after the other. Compiling a program to machine code leaves
     # a processor idle for much of its time, so that step runs in two lanes of about equal length.
-    for project in Cli Manager Node Simulator Ring Qdevice; do native build "$project"; done
-    web build
+    for project in Cli Manager Node Simulator Ring Qdevice; do quietly native build "$project"; done
+    quietly web build
     publish Cli Simulator Qdevice &
     first_lane=$!
     { publish Manager Node Ring && web publish --no-build -o "$tree/out/web"; } &
