@@ -13,9 +13,10 @@ return status;
 
 static int Run(string[] args)
 {
+    ToolContext? context = null;
     try
     {
-        var context = ToolContext.OfProcess(InvokedName());
+        context = ToolContext.OfProcess(InvokedName());
         return context.Environment(ApiClient.AddressVariable) is { Length: > 0 } address
             ? RunRemotely(context, address, args)
             : ToolRegistry.Run(context, args);
@@ -24,6 +25,11 @@ static int Run(string[] args)
     {
         // The reader of a pipe went away (`mainstay status | head -1`): nobody is left to tell.
         return 141;
+    }
+    catch (OperationCanceledException) when (context is { Cancellation.IsCancellationRequested: true })
+    {
+        context.Error.WriteLine("Error: a signal interrupted the command");
+        return 130;
     }
 }
 
