@@ -87,7 +87,7 @@ REASONS = [
            [Pattern(Kind.ENVIRONMENT, META + "clone", "[01]", "[01]"),
             Pattern(Kind.ENVIRONMENT, META + "notify_.*_(uname|resource)", reduce=without_order_and_numbers)]),
     Reason("Pacemaker sends the same `pre` notification several times.",
-           "Pacemaker repeats it after each aborted transition. Mainstay sends it once.",
+           "Pacemaker repeats it after each aborted transition. Mainstay repeats it at most once.",
            [Pattern(Kind.CALLS, "n.", reduce=without_repeated_announcements)]),
     Reason("The same actions of a clone are spread over other plans, and so its notifications differ.",
            "Notifications describe the plan that runs, and on both stacks other events interrupt plans at "

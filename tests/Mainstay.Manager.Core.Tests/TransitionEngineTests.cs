@@ -83,12 +83,17 @@ public sealed class TransitionEngineTests
         Assert.Equal(["cache_notify_0"], Fire());
 
         // Each clone is released while the other is busy, and each release makes a new plan.
-        End("db_notify_0");
-        Begin([.. db, .. cache]);
-        Assert.Equal(["db_promote_0"], Fire());
-        End("cache_notify_0");
-        Begin([.. db, .. cache]);
-        Assert.Equal(["cache_promote_0"], Fire());
+        Assert.Equal(["db_notify_0"], EndAndPlan("db_notify_0"));
+        Assert.Equal(["cache_notify_0"], EndAndPlan("cache_notify_0"));
+        Assert.Equal(["db_promote_0"], EndAndPlan("db_notify_0"));
+        Assert.Equal(["cache_promote_0"], EndAndPlan("cache_notify_0"));
+
+        List<string> EndAndPlan(string key)
+        {
+            End(key);
+            Begin([.. db, .. cache]);
+            return Fire();
+        }
     }
 
     [Fact]
@@ -118,11 +123,15 @@ public sealed class TransitionEngineTests
         Assert.Equal(["db_notify_0"], Fire());
     }
 
+    /// <summary>Two plans send the same announcement, after which no further plan repeats it.</summary>
     private void Announce()
     {
-        Begin(Announcement(1, "db", "node1"), Action(2, "db", "promote", 0, 1));
-        Assert.Equal(["db_notify_0"], Fire());
-        End("db_notify_0");
+        for (var plan = 0; plan < 2; plan++)
+        {
+            Begin(Announcement(1, "db", "node1"), Action(2, "db", "promote", 0, 1));
+            Assert.Equal(["db_notify_0"], Fire());
+            End("db_notify_0");
+        }
     }
 
     private static Synapse Announcement(int id, string resource, string promotedNode) => Action(

@@ -3,11 +3,14 @@ using Mainstay.Scheduler;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// The notifications that agents have received before an action that has not begun yet. A new plan contains them again. If it sent them
-/// again, the next plan could interrupt it at the same point, and two clones would keep each other from being promoted for ever.
+/// The notifications that agents have received before an action that has not begun yet. A new plan contains them again, and Pacemaker
+/// sends them each time. Mainstay repeats them only once. Otherwise each plan could be interrupted at the same point, and two clones would
+/// keep each other from being promoted for ever.
 /// </summary>
 internal sealed class DeliveredNotifications
 {
+    private const int MostDeliveries = 2;
+
     private readonly List<Step> _steps = [];
 
     /// <summary>Whether a step announces an action to a copy of a clone.</summary>
@@ -17,8 +20,8 @@ internal sealed class DeliveredNotifications
     /// <summary>Notes that the agent has received the notification of a step.</summary>
     public void Add(Step step) => _steps.Add(step);
 
-    /// <summary>Whether the agent has received exactly this notification.</summary>
-    public bool Contains(Step step) => _steps.Exists(delivered => IsSame(delivered.Action, step.Action));
+    /// <summary>Whether the agent has received exactly this notification as often as it is sent.</summary>
+    public bool IsExhausted(Step step) => _steps.Count(delivered => IsSame(delivered.Action, step.Action)) >= MostDeliveries;
 
     /// <summary>Forgets the notifications that a new plan does not repeat, except those of resources that it has to leave alone.</summary>
     public void KeepFor(GraphRun? run, Func<string, bool> isHeld)
