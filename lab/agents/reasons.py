@@ -51,6 +51,10 @@ def without_notifications(calls: str) -> list[str]:
     return [call for call in calls.split(", ") if not call.startswith("notify")]
 
 
+def without_restart(calls: str) -> list[str]:
+    return [call for call in without_notifications(calls) if call not in ("stop=0", "start=0")]
+
+
 def without_promotion(calls: str) -> list[str]:
     return [call for call in calls.split(", ") if "promote" not in call]
 
@@ -149,6 +153,13 @@ REASONS = [
            [Pattern(Kind.OUTCOME, "op-secure-(params|digest) of .*", mainstay=NONE),
             Pattern(Kind.OUTCOME, "op-secure-params of .*", "  password passwd  ", "  passwd password  "),
             Pattern(Kind.OUTCOME, "op-secure-params of .*", "  password user  ", "  user password  ")]),
+    Reason("After a change of a fixed parameter, Pacemaker demotes and promotes a copy without restarting it.",
+           "The agent changes its promotion score while it demotes, which aborts the transition. Pacemaker's next plan "
+           "no longer has the restart, so the copy keeps the old parameter. Mainstay restarts it.",
+           [Pattern(Kind.CALLS, "n.", pacemaker=ANY + "demote=0" + ANY, mainstay=ANY + "stop=0, start=0" + ANY,
+                    agent=".*:Stateful", phase="reloadable|fixed", reduce=without_restart),
+            Pattern(Kind.ENVIRONMENT, "OCF_RESKEY_state", pacemaker=NONE, agent=".*:Stateful", phase="fail",
+                    call="stop=0")]),
 ]
 
 
