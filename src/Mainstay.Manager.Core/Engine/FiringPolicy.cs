@@ -55,14 +55,8 @@ internal sealed class FiringPolicy
         _pausing = pausing;
     }
 
-    /// <summary>Whether each plan sends its own notifications, as in release 0.2.0. Only replays of its recordings need that.</summary>
-    public bool RepeatsNotifications { get; init; }
-
-    /// <summary>Whether a node gets leave while its agents are at work, as in release 0.2.0. Only replays need that.</summary>
-    public bool ShutsBusyNodesDown { get; init; }
-
-    /// <summary>Whether a node is fenced again before the device has answered, as in release 0.2.0. Only replays need that.</summary>
-    public bool QueuesFencing { get; init; }
+    /// <summary>Whether the core replays a recording of release 0.2.0, which lacked some of these limits.</summary>
+    public bool ReplaysOldRelease { get; init; }
 
     /// <summary>
     /// Whether a node may get leave to shut down now. The plan stops nothing that is unmanaged, so it does not wait for a
@@ -70,7 +64,7 @@ internal sealed class FiringPolicy
     /// </summary>
     public bool MayShutDown(ReplicatedState state, GraphAction shutdown)
     {
-        if (ShutsBusyNodesDown || state.FindNode(shutdown.NodeName ?? "") is not { } node) return true;
+        if (ReplaysOldRelease || state.FindNode(shutdown.NodeName ?? "") is not { } node) return true;
         return !state.Data.InFlight.Values.Any(action => action.NodeId == node.Id && action.IntervalMs == 0);
     }
 
@@ -116,7 +110,7 @@ internal sealed class FiringPolicy
 
         // A second request would queue behind the first, and could hit the node when it has joined again. If the node boots
         // faster than the device answers, each such hit causes the next request.
-        if (!QueuesFencing && state.IsBeingFenced(target)) return FencingVerdict.Hold;
+        if (!ReplaysOldRelease && state.IsBeingFenced(target)) return FencingVerdict.Hold;
         if (node is null) return _isStartGrace ? FencingVerdict.Hold : FencingVerdict.Go;
         return node is { IsManagerLost: true, RingSince: > 0 } && _recentlyLostManagers.Contains(node.Id)
             ? FencingVerdict.Hold

@@ -320,7 +320,7 @@ internal sealed class TransitionEngine
         }
 
         if (AwaitedProbes.Delay(run, step, nodeId, firing.State)) return false;
-        if (!firing.Policy.RepeatsNotifications && _notified.IsExhausted(step))
+        if (!firing.Policy.ReplaysOldRelease && _notified.IsExhausted(step))
         {
             run.Move(step, StepState.Confirmed);
             return true;

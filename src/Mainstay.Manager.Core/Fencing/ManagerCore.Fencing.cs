@@ -50,9 +50,7 @@ public sealed partial class ManagerCore
 
         return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing)
         {
-            RepeatsNotifications = ReplaysOldRelease,
-            ShutsBusyNodesDown = ReplaysOldRelease,
-            QueuesFencing = ReplaysOldRelease,
+            ReplaysOldRelease = ReplaysOldRelease,
         };
     }
 
