@@ -59,6 +59,29 @@ public sealed class FencingUnderWayTests
     }
 
     [Fact]
+    public void An_unfencing_that_waited_for_a_fencing_does_not_undo_it()
+    {
+        var cluster = Start(ManagerMutation.None, isUnfencing: true, agent: "fence_fabric");
+        var victim = cluster.Nodes[2];
+        cluster.Nodes.ForEach(node => node.FencingReplyMs = 10_000);
+        cluster.Log.Clear();
+        victim.StopRing();
+        cluster.RunFor(1000);
+        victim.StartRing();
+        cluster.RunFor(1000);
+
+        // The node is back before the device has answered. A changed device makes the next plan unfence all nodes.
+        var hosts = """<nvpair id="fence-l" name="pcmk_host_list" value="node3,node2,node1"/>""";
+        var change = new CibChange { Operation = "modify", Scope = "resources", Xml = hosts };
+        cluster.Nodes[0].Request(id => new ChangeCib(id, change, IsDryRun: false));
+        cluster.RunFor(60_000);
+
+        Assert.Equal(1, Count(cluster, $"DEVICE fence reboot {victim.Name}"));
+        Assert.Equal(1, Count(cluster, "DEVICE fence on node1"));
+        Assert.Equal(0, Count(cluster, $"DEVICE fence on {victim.Name}"));
+    }
+
+    [Fact]
     public void Nothing_moves_to_a_member_that_an_administrator_is_fencing()
     {
         var cluster = Start(ManagerMutation.None, isUnfencing: false);
@@ -138,12 +161,13 @@ public sealed class FencingUnderWayTests
         }
     }
 
-    private static SimCluster Start(ManagerMutation mutation, bool isUnfencing)
+    private static SimCluster Start(ManagerMutation mutation, bool isUnfencing, string agent = "fence_sim")
     {
         var plans = new ServicePlans();
         plans.AddDevice(3, isUnfencing);
         plans.AddSingle("db");
-        var cluster = new SimCluster(3, plans.ToXml(3)) { Mutation = mutation };
+        var configuration = plans.ToXml(3).Replace("fence_sim", agent, StringComparison.Ordinal);
+        var cluster = new SimCluster(3, configuration) { Mutation = mutation };
         cluster.StartAll();
         cluster.RunUntilIdle();
 

@@ -24,6 +24,7 @@ public sealed class ManagerSimulationTests
     [InlineData(ManagerProfile.Storm, 169)]
     [InlineData(ManagerProfile.Storm, 301)]
     [InlineData(ManagerProfile.Storm, 1002)]
+    [InlineData(ManagerProfile.Storm, 1087)]
     [InlineData(ManagerProfile.Storm, 2043)]
     [InlineData(ManagerProfile.Storm, 3072)]
     [InlineData(ManagerProfile.Storm, 3557)]

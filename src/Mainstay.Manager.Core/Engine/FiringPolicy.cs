@@ -104,6 +104,9 @@ internal sealed class FiringPolicy
             // a member has, so the node would be unfenced again when its manager joins.
             if (node is not { IsMember: true }) return FencingVerdict.GivenUp;
 
+            // A fenced node stays a member until the ring misses it. A plan from before its fencing must not let it in again.
+            if (node.IsFenced && !ReplaysOldRelease) return FencingVerdict.GivenUp;
+
             // An "off" that the device carries out after the "on" would leave the node without its storage.
             return state.IsBeingFenced(target) ? FencingVerdict.Hold : FencingVerdict.Go;
         }
