@@ -14,6 +14,7 @@ public sealed partial class HostService(HostPaths paths, string name)
     private static readonly string[] s_unitFolders =
         ["/etc/systemd/system", "/run/systemd/system", "/lib/systemd/system", "/usr/lib/systemd/system"];
     private static readonly TimeSpan s_startLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_restartLimit = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_stopLimit = TimeSpan.FromMinutes(30);
 
     /// <summary>The unit.</summary>
@@ -29,6 +30,9 @@ public sealed partial class HostService(HostPaths paths, string name)
     /// <summary>Whether it runs, whoever has started it.</summary>
     public bool IsRunning => ProcessId is not null || (IsUnit && HostProgram.Run("systemctl", ["is-active", name]).Code == 0);
 
+    /// <summary>Whether one of Mainstay's daemons is ready for clients.</summary>
+    public bool IsAnswering => Listener() is not null;
+
     /// <summary>Whether it starts at boot; without systemd, when the node agent starts.</summary>
     public bool IsEnabled => IsUnit ? HostProgram.Run("systemctl", ["is-enabled", name]).Code == 0 : File.Exists(EnabledMark);
 
@@ -36,6 +40,8 @@ public sealed partial class HostService(HostPaths paths, string name)
     public string SocketPath => Path.Combine(paths.RunDir, name.Replace(Own, "", StringComparison.Ordinal) + ".sock");
 
     private bool IsOwn => name.StartsWith(Own, StringComparison.Ordinal);
+
+    private string UnitState => HostProgram.Run("systemctl", ["is-active", name]).Output.Trim();
 
     private string EnabledMark => paths.OfAgent(name + ".enabled");
 
@@ -54,6 +60,12 @@ public sealed partial class HostService(HostPaths paths, string name)
         if (!IsOwn || (Waiting.Until(s_startLimit, () => Listener() is not null || !IsRunning) && IsRunning)) return;
         throw new HostException($"{name} {(IsRunning ? "does not answer" : "has ended")}: {Log(2).Trim()} "
             + $"(whole log: {(IsUnit ? "journalctl -u " + name : LogFile)})");
+    }
+
+    /// <summary>Waits a while for a daemon that systemd is starting again after a crash.</summary>
+    public void AwaitRestart()
+    {
+        if (IsUnit) Waiting.Until(s_restartLimit, () => IsAnswering || UnitState is not ("activating" or "active"));
     }
 
     /// <summary>Ends it in order, and waits for that.</summary>

@@ -55,9 +55,17 @@ public sealed class LocalHost(HostPaths paths)
     /// <summary>Resources move away, then the manager ends, then the ring.</summary>
     public void Stop()
     {
-        Manager.Stop();
+        StopManager();
         Qdevice.Stop();
         Ring.Stop();
+    }
+
+    /// <summary>Resources move away, then the manager ends.</summary>
+    public void StopManager()
+    {
+        // Stopping the unit of a manager that has just crashed would cancel its restart, and nobody would stop the resources.
+        if (Ring.IsAnswering) Manager.AwaitRestart();
+        Manager.Stop();
     }
 
     /// <summary>Says whether the cluster starts at boot.</summary>

@@ -36,6 +36,10 @@ internal static partial class LogMessages
     [LoggerMessage(3008, LogLevel.Information, "mainstay-manager ends with {ExitCode}: {Reason}")]
     public static partial void Ending(this ILogger logger, int exitCode, string reason);
 
+    [LoggerMessage(3071, LogLevel.Warning, "This node has not joined the cluster within {Seconds} s, so the manager ends "
+        + "without stopping any resource. Start the cluster here again, or stop the services by hand")]
+    public static partial void EndingOutsideCluster(this ILogger logger, double seconds);
+
     [LoggerMessage(3009, LogLevel.Warning, "An API connection is refused ({Untold} more since the last such line): {Reason}")]
     public static partial void ConnectionRefused(this ILogger logger, string reason, int untold);
 

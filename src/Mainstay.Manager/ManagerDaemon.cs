@@ -13,6 +13,7 @@ using Mainstay.Manager.Watchdog;
 using Mainstay.Ring.Client;
 using Microsoft.Extensions.Logging;
 using CoreCancel = Mainstay.Manager.Core.CancelAction;
+using Stopwatch = System.Diagnostics.Stopwatch;
 
 namespace Mainstay.Manager;
 
@@ -25,6 +26,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     /// <summary>How long a starting node waits for the others' secrets: a resource that lacks its own fails for good.</summary>
     private static readonly TimeSpan SecretsWait = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RingWait = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MembershipWait = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MembershipPoll = TimeSpan.FromMilliseconds(50);
 
     private readonly ILogger _logger;
     private readonly ConfigurationStore _store;
@@ -158,7 +161,26 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             return;
         }
 
-        Loop.Post(new RequestInput(new ShutDown(0)));
+        Supervise(ShutDownAsync());
+    }
+
+    /// <summary>
+    /// Only a member of the cluster can move its resources away. A manager that has just restarted, or whose ring daemon has,
+    /// is about to be one, so a shutdown waits a while for that.
+    /// </summary>
+    public async Task AwaitMembershipAsync(CancellationToken cancellationToken)
+    {
+        var started = Stopwatch.GetTimestamp();
+        while (await Loop.QueryAsync(static views => views.Mode).ConfigureAwait(false) != ReplicaMode.Member)
+        {
+            if (Stopwatch.GetElapsedTime(started) >= MembershipWait)
+            {
+                _logger.EndingOutsideCluster(MembershipWait.TotalSeconds);
+                return;
+            }
+
+            await Task.Delay(MembershipPoll, cancellationToken).ConfigureAwait(false);
+        }
     }
 
     /// <inheritdoc/>
@@ -242,6 +264,12 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         await following.ConfigureAwait(false);
     }
 
+    private async Task ShutDownAsync()
+    {
+        await AwaitMembershipAsync(CancellationToken.None).ConfigureAwait(false);
+        Loop.Post(new RequestInput(new ShutDown(0)));
+    }
+
     private void TakeTimings(RingTimings timings) => Loop.Post(new RingTimingsInput(timings));
 
     private void Reset(ResetHost reset)
@@ -275,7 +303,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 
     private void Supervise(Task task) => _ = task.ContinueWith(
         failed =>
-            _end.TrySetResult(new EndProcess(ExitCodes.Failed, failed.Exception?.GetBaseException().ToString() ?? "a fencing task failed")),
+            _end.TrySetResult(new EndProcess(ExitCodes.Failed, failed.Exception?.GetBaseException().ToString() ?? "a background task failed")),
         CancellationToken.None,
         TaskContinuationOptions.OnlyOnFaulted,
         TaskScheduler.Default);

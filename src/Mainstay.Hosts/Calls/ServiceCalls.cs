@@ -55,7 +55,7 @@ internal sealed class ServiceCalls(LocalHost host)
 
     private void Stop(HostCall call)
     {
-        if (call["component"] == "pacemaker") host.Manager.Stop();
+        if (call["component"] == "pacemaker") host.StopManager();
         else host.Stop();
     }
 

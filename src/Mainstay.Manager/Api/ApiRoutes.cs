@@ -294,8 +294,11 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
         await WriteXmlAsync(context, Readable(view.Read(revision), context).ToXml()).ConfigureAwait(false);
     }
 
-    private async Task ShutDownAsync(HttpContext context) =>
+    private async Task ShutDownAsync(HttpContext context)
+    {
+        await daemon.AwaitMembershipAsync(context.RequestAborted).ConfigureAwait(false);
         _ = await AskAsync<Accepted>(context, id => new ShutDown(id)).ConfigureAwait(false);
+    }
 
     private async Task StreamEventsAsync(HttpContext context)
     {

@@ -59,6 +59,18 @@ public sealed class PackageTests
         Assert.Equal("", hosts.Run("dpkg-divert --list 'mainstay*'"));
     }
 
+    [Theory]
+    [InlineData("manager", "pcs cluster stop --force")]
+    [InlineData("ring", "systemctl stop mainstay-manager")]
+    public void A_stop_right_after_a_crash_still_stops_the_services(string daemon, string stop)
+    {
+        using var hosts = Alone();
+        hosts.Run($"kill -9 {hosts.ProcessOf(daemon)}; {stop}");
+
+        Assert.Equal("0", hosts.ProcessOf("manager"));
+        Assert.Equal("", hosts.Lab.Try("n1", "pgrep", "nginx").Output);
+    }
+
     [Fact]
     public async Task A_new_cluster_starts_empty_and_waits_for_a_name_and_an_address_that_come_late()
     {
