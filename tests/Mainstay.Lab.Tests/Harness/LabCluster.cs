@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Mainstay.Testing;
 
 namespace Mainstay.Lab.Tests.Harness;
@@ -8,7 +9,7 @@ namespace Mainstay.Lab.Tests.Harness;
 /// Several hosts on this machine, in their own namespaces (lab/README.md). Every instance has its own state directory, so
 /// several may live side by side; it is always taken down, at the latest with the test process.
 /// </summary>
-internal sealed class LabCluster : IDisposable
+internal sealed partial class LabCluster : IDisposable
 {
     private static readonly string[] Tools = ["ip", "nft", "nsenter", "unshare", "python3"];
     private static int s_number;
@@ -153,6 +154,9 @@ internal sealed class LabCluster : IDisposable
         Down();
     }
 
+    [GeneratedRegex("^(n[0-9]+|sw)$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex SingleHost();
+
     private CommandResult Run(IReadOnlyList<string> arguments)
     {
         using var process = new LabProcess(StartInfo(arguments), string.Join(' ', arguments));
@@ -161,12 +165,13 @@ internal sealed class LabCluster : IDisposable
 
     private ProcessStartInfo StartInfo(IReadOnlyList<string> arguments)
     {
-        var info = new ProcessStartInfo(Tool, arguments)
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            UseShellExecute = false,
-        };
+        // The lab tool needs 60 ms of processor time to start. For a command in a single host, its script does the same.
+        var info = arguments is ["exec", var node, ..] && SingleHost().IsMatch(node)
+            ? new ProcessStartInfo("/bin/sh", [Path.Combine(_directory, "exec"), .. arguments.Skip(1)])
+            : new ProcessStartInfo(Tool, arguments);
+        info.RedirectStandardOutput = true;
+        info.RedirectStandardError = true;
+        info.UseShellExecute = false;
         info.Environment["LAB_DIR"] = _directory;
         info.Environment["LC_ALL"] = "C";
         return info;
