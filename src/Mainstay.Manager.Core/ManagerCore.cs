@@ -122,7 +122,7 @@ public sealed partial class ManagerCore : IManagerViews
     {
         Advance(now);
         ObserveResult(outcome, outbox);
-        var result = _executor.Finish(outcome, now.WallMs, keepsOldDigests: Protocol > HelloCommand.RollCallProtocol);
+        var result = _executor.Finish(outcome, now.WallMs, ReplaysOldRelease);
         if (result is not null && Mode != ReplicaMode.Disconnected) Send(result, outbox);
     }
 

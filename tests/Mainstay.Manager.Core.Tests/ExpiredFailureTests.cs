@@ -2,26 +2,21 @@ using Mainstay.Simulator.Manager;
 
 namespace Mainstay.Manager.Core.Tests;
 
-/// <summary>A failure that the ring delivers later than its <c>failure-timeout</c> has expired before anything was done about it.</summary>
+/// <summary>A failure can outlast its <c>failure-timeout</c> before the cluster is able to do anything about it.</summary>
 public sealed class ExpiredFailureTests
 {
+    private const string Defaults = """
+        <rsc_defaults><meta_attributes id="d">
+          <nvpair id="d-t" name="failure-timeout" value="20s"/>
+        </meta_attributes></rsc_defaults>
+        """;
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void A_service_that_died_while_the_ring_was_silent_is_recovered(bool isNodeLost)
     {
-        const string Defaults = """
-            <rsc_defaults><meta_attributes id="d"><nvpair id="d-t" name="failure-timeout" value="20s"/></meta_attributes></rsc_defaults>
-            """;
-        var plans = new ServicePlans();
-        plans.AddDevice(3, isUnfencing: false);
-        plans.AddSingle("db");
-        var cluster = new SimCluster(3, plans.ToXml(3).Replace("</configuration>", Defaults + "</configuration>", StringComparison.Ordinal));
-        cluster.StartAll();
-        cluster.RunUntil(() => cluster.Where("db").Count == 1, "db runs");
-        cluster.RunUntilIdle();
-        var owner = cluster.Nodes.Single(node => node.Agents.IsActive("db"));
-
+        var (cluster, owner) = Start();
         cluster.Nodes.ForEach(node => node.IsRingSilent = true);
         owner.Agents.Crash("db");
         cluster.RunFor(45_000);
@@ -29,5 +24,34 @@ public sealed class ExpiredFailureTests
         cluster.Nodes.ForEach(node => node.IsRingSilent = false);
 
         Assert.True(cluster.TryRunUntil(() => cluster.Where("db").Count == 1, 60_000), cluster.Tail());
+    }
+
+    [Fact]
+    public void A_service_that_died_while_its_node_was_outside_the_cluster_is_recovered()
+    {
+        var (cluster, owner) = Start();
+
+        // The others cannot fence the node, so it joins again with the history that it has kept for itself.
+        cluster.Devices.Mood = DeviceMood.Fails;
+        owner.StopRing();
+        owner.Agents.Crash("db");
+        cluster.RunFor(45_000);
+        owner.StartRing();
+
+        Assert.True(cluster.TryRunUntil(() => cluster.Where("db").Count == 1, 60_000), cluster.Tail());
+        cluster.RunUntilIdle();
+    }
+
+    private static (SimCluster Cluster, SimNode Owner) Start()
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing: false);
+        plans.AddSingle("db");
+        var xml = plans.ToXml(3).Replace("</configuration>", Defaults + "</configuration>", StringComparison.Ordinal);
+        var cluster = new SimCluster(3, xml);
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.Where("db").Count == 1, "db runs");
+        cluster.RunUntilIdle();
+        return (cluster, cluster.Nodes.Single(node => node.Agents.IsActive("db")));
     }
 }

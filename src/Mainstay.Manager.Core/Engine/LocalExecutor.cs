@@ -96,8 +96,8 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// <summary>Turns an outcome into the ordered result; null where it is nobody's business any more.</summary>
     /// <param name="outcome">What the agent has answered.</param>
     /// <param name="wallMs">The time.</param>
-    /// <param name="keepsOldDigests">False only in the replay of a recording of release 0.2.0.</param>
-    public ResultCommand? Finish(ActionOutcome outcome, long wallMs, bool keepsOldDigests = true)
+    /// <param name="replaysOldRelease">Whether the core replays a recording of release 0.2.0.</param>
+    public ResultCommand? Finish(ActionOutcome outcome, long wallMs, bool replaysOldRelease = false)
     {
         if (!_known.TryGetValue(outcome.TransitionKey, out var action)) return null;
         var isFirst = _unanswered.Remove(outcome.TransitionKey);
@@ -123,8 +123,16 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
             ShutdownLock = action.ShutdownLock,
             Record = Describe(action, outcome),
         };
-        if (keepsOldDigests) command = WithOldDigests(command);
-        ReplicatedState.Record(_own, command, ReplicatedState.IsFailed(command.Record));
+        if (!replaysOldRelease) command = WithOldDigests(command);
+        var isFailed = ReplicatedState.IsFailed(command.Record);
+        ReplicatedState.Record(_own, command, isFailed);
+        if (isFailed && action.IntervalMs > 0 && !replaysOldRelease)
+        {
+            // The node may join with this history when the failure has expired. The monitor reports only changes, so its
+            // last success would stand for ever. Without that entry the scheduler asks for a fresh result.
+            ReplicatedState.RemoveRecurring(_own, action.ResourceId, action.Task, action.IntervalMs);
+        }
+
         if (action.IntervalMs == 0) Drop(outcome.TransitionKey);
         return command;
     }
