@@ -5,12 +5,6 @@ namespace Mainstay.Manager.Core.Tests;
 /// <summary>A failure can outlast its <c>failure-timeout</c> before the cluster is able to do anything about it.</summary>
 public sealed class ExpiredFailureTests
 {
-    private const string Defaults = """
-        <rsc_defaults><meta_attributes id="d">
-          <nvpair id="d-t" name="failure-timeout" value="20s"/>
-        </meta_attributes></rsc_defaults>
-        """;
-
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -44,11 +38,10 @@ public sealed class ExpiredFailureTests
 
     private static (SimCluster Cluster, SimNode Owner) Start()
     {
-        var plans = new ServicePlans();
+        var plans = new ServicePlans { FailureTimeoutSeconds = 20 };
         plans.AddDevice(3, isUnfencing: false);
         plans.AddSingle("db");
-        var xml = plans.ToXml(3).Replace("</configuration>", Defaults + "</configuration>", StringComparison.Ordinal);
-        var cluster = new SimCluster(3, xml);
+        var cluster = new SimCluster(3, plans.ToXml(3));
         cluster.StartAll();
         cluster.RunUntil(() => cluster.Where("db").Count == 1, "db runs");
         cluster.RunUntilIdle();

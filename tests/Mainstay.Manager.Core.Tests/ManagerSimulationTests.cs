@@ -31,8 +31,10 @@ public sealed class ManagerSimulationTests
     [InlineData(ManagerProfile.Storm, 4529)]
     public void Seeds_that_failed_once_pass(ManagerProfile profile, int seed)
     {
+        // These seeds failed in clusters whose failures never expire.
+        var scenario = ManagerScenario.Draw((ulong)seed, profile, nodes: 0, TimeSpan.Zero) with { FailureTimeoutSeconds = 0 };
         var campaign = ManagerCampaign.Run(
-            (ulong)seed, 1, jobs: 1, _ => ManagerScenario.Draw((ulong)seed, profile, nodes: 0, TimeSpan.Zero), finished: null, CancellationToken.None);
+            (ulong)seed, 1, jobs: 1, _ => scenario, finished: null, CancellationToken.None);
 
         Assert.Empty(campaign.Failures.Select(failure => failure.Violations[0]));
     }

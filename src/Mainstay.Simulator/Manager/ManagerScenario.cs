@@ -113,6 +113,9 @@ public sealed record ManagerScenario
     /// <summary>Longest calm between two episodes.</summary>
     internal int CalmMs { get; init; } = 60_000;
 
+    /// <summary>The <c>failure-timeout</c> of all resources; 0 if failures never expire.</summary>
+    internal int FailureTimeoutSeconds { get; init; }
+
     /// <summary>What the product would do with one of its rules as it once was; for the tests of the checkers.</summary>
     internal ManagerMutation Mutation { get; init; }
 
@@ -130,7 +133,7 @@ public sealed record ManagerScenario
         if (profile == ManagerProfile.SelfFencing) return DrawSelfFencing(random, nodes, length);
         var count = nodes > 0 ? nodes : DrawNodes(random, profile);
         var isStorm = profile == ManagerProfile.Storm;
-        return new ManagerScenario
+        var scenario = new ManagerScenario
         {
             Nodes = count,
             Profile = profile,
@@ -146,6 +149,11 @@ public sealed record ManagerScenario
                 _ => 1_800_000,
             },
         };
+
+        // A service that can never start would be tried again after each timeout, so its cluster would never rest.
+        var mayExpire = isStorm && !scenario.Services.Contains('H', StringComparison.Ordinal);
+        if (!mayExpire || random.Below(3) != 0) return scenario;
+        return scenario with { FailureTimeoutSeconds = (int)random.Between(5, 60) };
     }
 
     /// <summary>An episode has only a few faults, so that most nodes stay healthy, and it lasts until a takeover is complete.</summary>

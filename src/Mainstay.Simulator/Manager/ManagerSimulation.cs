@@ -105,7 +105,7 @@ public sealed class ManagerSimulation
     /// </summary>
     private static ServicePlans Compose(ManagerScenario scenario)
     {
-        var plans = new ServicePlans();
+        var plans = new ServicePlans { FailureTimeoutSeconds = scenario.FailureTimeoutSeconds };
         if (scenario.SelfFencing is not { HasFenceDevice: false })
         {
             plans.AddDevice(scenario.Nodes, isUnfencing: scenario.Services.Contains('U', StringComparison.Ordinal));

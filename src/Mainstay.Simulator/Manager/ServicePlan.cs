@@ -42,6 +42,9 @@ internal sealed class ServicePlans
     /// <summary>Options besides those that every cluster has: name and value.</summary>
     public Dictionary<string, string> Options { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The <c>failure-timeout</c> of all resources; 0 if failures never expire.</summary>
+    public int FailureTimeoutSeconds { get; init; }
+
     /// <summary>Length of a monitor's interval in seconds.</summary>
     public int MonitorSeconds { get; init; } = 10;
 
@@ -158,7 +161,17 @@ internal sealed class ServicePlans
         text.Append("</cluster_property_set></crm_config><nodes>");
         for (var id = 1; id <= nodes; id++) text.Append(CultureInfo.InvariantCulture, $"<node id=\"{id}\" uname=\"node{id}\"/>");
         text.Append("</nodes><resources>").Append(_resources).Append("</resources><constraints>").Append(_constraints);
-        return text.Append("</constraints></configuration><status/></cib>").ToString();
+        text.Append("</constraints>");
+        if (FailureTimeoutSeconds > 0)
+        {
+            text.Append(CultureInfo.InvariantCulture, $"""
+                <rsc_defaults><meta_attributes id="expiry">
+                <nvpair id="expiry-timeout" name="failure-timeout" value="{FailureTimeoutSeconds}s"/>
+                </meta_attributes></rsc_defaults>
+                """);
+        }
+
+        return text.Append("</configuration><status/></cib>").ToString();
     }
 
     /// <summary>A primitive as XML, for configurations and for changes.</summary>
