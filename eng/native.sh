@@ -19,6 +19,9 @@ sources=(src eng/BannedSymbols.* global.json .editorconfig Directory.*)
 options=(-c Release -r "$rid" -v quiet -nologo --self-contained
     -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false)
 
+# The compilers run briefly and allocate much. On a small machine, the runtime's tuning and its server collector only cost time.
+export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=2000 DOTNET_gcServer=0 DOTNET_GCgen0size=0x10000000
+
 # Usage: native build|publish PROJECT [OPTION...]
 native() {
     local verb=$1 project=$2 fixed=()

@@ -18,9 +18,9 @@ namespace Mainstay.Lab.Tests;
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class LabLoadAttribute(bool isBusy) : BeforeAfterTestAttribute
 {
-    private const int MostBusyLabs = 3;
-    private const int MostQuietLabs = 5;
-    private const int MostHeavyLabs = 2;
+    private const int MostBusyLabs = 4;
+    private const int MostQuietLabs = 6;
+    private const int MostHeavyLabs = 3;
 
     // Programs that are not native binaries spend seconds in the just-in-time compiler at each start.
     private const int MostLabsWithoutNativeBinaries = 2;
