@@ -1,5 +1,6 @@
 using System.Globalization;
 using Mainstay.Cib;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Core;
 
@@ -95,12 +96,8 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>Whether the configuration asks for unfencing, and the node has not been unfenced since its manager joined.</summary>
-    public bool AwaitsUnfencing(NodeRecord node)
-    {
-        if (node.Attributes.ContainsKey(UnfencedAttribute)) return false;
-        var pairs = _configuration.Configuration?.Descendants("nvpair") ?? [];
-        return pairs.Any(pair => pair.Value("name") is "provides" or "requires" && pair.Value("value") == "unfencing");
-    }
+    public bool AwaitsUnfencing(NodeRecord node) =>
+        !node.Attributes.ContainsKey(UnfencedAttribute) && UnfencingSetting.IsPresent(_configuration);
 
     private FencingEntry? RecentSuccess(FenceStartCommand command)
     {

@@ -13,7 +13,7 @@ internal static class OptionsPass
         var options = Read(values);
         options.QuorumPolicy = EffectivePolicy(values, options, state, config.Cib.PackedRoot);
         state.Options = options;
-        state.IsUnfencingUsed = UsesUnfencing(config.Cib);
+        state.IsUnfencingUsed = UnfencingSetting.IsPresent(config.Cib);
     }
 
     private static SchedulerOptions Read(ClusterOptionValues values)
@@ -91,14 +91,5 @@ internal static class OptionsPass
             default:
                 return QuorumPolicy.Stop;
         }
-    }
-
-    /// <summary>A literal scan, as the reference does: rules, references and templates are not looked at.</summary>
-    private static bool UsesUnfencing(CibDocument cib)
-    {
-        var parents = (cib.Section("resources")?.Descendants("meta_attributes") ?? [])
-            .Concat(cib.Section("rsc_defaults")?.Elements("meta_attributes") ?? []);
-        return parents.Elements("nvpair").Any(pair => pair.Value("name") is "provides" or "requires"
-            && string.Equals(pair.Value("value"), "unfencing", StringComparison.OrdinalIgnoreCase));
     }
 }
