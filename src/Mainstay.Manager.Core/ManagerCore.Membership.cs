@@ -102,6 +102,7 @@ public sealed partial class ManagerCore
             Level = TraceLevel.Error,
         });
         KeepOwnAttributes();
+        KeepShutdownRequest();
         if (Mode == ReplicaMode.Member && _state is { } state)
         {
             List<Departure> all = [.. state.Data.MemberOrder.Select(id => new Departure(id, DepartureReason.NodeDown))];
@@ -281,6 +282,14 @@ public sealed partial class ManagerCore
         if (_state is null || !_state.Data.Nodes.TryGetValue(_identity.NodeId, out var own) || !own.IsMember) return;
         _ownAttributes = [];
         foreach (var (name, value) in own.Attributes) _ownAttributes[name] = value;
+    }
+
+    /// <summary>The ring may have ended before it delivered this node's request to shut down. The next join repeats it.</summary>
+    private void KeepShutdownRequest()
+    {
+        if (ReplaysOldRelease || !_timers.IsSet(CoreTimer.ShutdownEscalation)) return;
+        var since = _now.EpochSeconds.ToString(CultureInfo.InvariantCulture);
+        _ownAttributes.TryAdd("shutdown", new NodeAttribute(since, IsPrivate: false));
     }
 
     private void TakeHello(HelloCommand hello, CoreOutbox outbox)

@@ -65,12 +65,14 @@ public sealed class ForgottenServicesTests
         Assert.Empty(cluster.Violations);
     }
 
-    [Fact]
-    public void A_node_that_could_not_be_probed_resets_itself_when_it_is_cut_off()
+    [Theory]
+    [InlineData("unfencing")]
+    [InlineData("Unfencing")]
+    public void A_node_that_could_not_be_probed_resets_itself_when_it_is_cut_off(string provides)
     {
         var plans = OneService(isUnfencing: true);
         plans.Options["stonith-watchdog-timeout"] = "-1";
-        var cluster = new SimCluster(3, plans.ToXml(3));
+        var cluster = new SimCluster(3, plans.ToXml(3).Replace("unfencing", provides, StringComparison.Ordinal));
         cluster.Nodes.ForEach(node => node.Watchdog.Device.TimeoutMs = 5000);
         var host = StartService(cluster);
         cluster.Devices.Mood = DeviceMood.Fails;
@@ -191,10 +193,35 @@ public sealed class ForgottenServicesTests
     }
 
     [Fact]
+    public void A_shutdown_that_a_dying_ring_has_lost_goes_on_after_the_next_join()
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(1, isUnfencing: false);
+        plans.AddSingle("db");
+        var cluster = new SimCluster(1, plans.ToXml(1));
+        cluster.StartAll();
+        cluster.RunUntilIdle();
+        var node = cluster.Nodes[0];
+        Assert.True(node.Agents.IsActive("db"));
+
+        node.IsRingSilent = true;
+        node.Ask(id => new ShutDown(id), _ => { });
+        cluster.RunFor(100);
+        node.StopRing();
+        node.IsRingSilent = false;
+        cluster.At(1000, node.StartRing);
+        cluster.RunFor(60_000);
+
+        Assert.False(node.IsRunning);
+        Assert.False(node.Agents.IsActive("db"));
+    }
+
+    [Fact]
     public void The_storm_in_which_a_node_left_with_a_forgotten_service_breaks_no_rule()
     {
         const ulong Seed = 225;
         var scenario = ManagerScenario.Draw(Seed, ManagerProfile.Storm, nodes: 0, TimeSpan.Zero);
+        scenario = scenario with { FailureTimeoutSeconds = 0 };
         Assert.Empty(ManagerSimulation.Run(Seed, scenario, trace: null, isLogging: false).Violations);
     }
 

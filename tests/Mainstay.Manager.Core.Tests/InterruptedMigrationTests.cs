@@ -73,7 +73,8 @@ public sealed class InterruptedMigrationTests
     [InlineData(1617ul, 300)]
     public void Dense_storms_around_one_migratable_service_break_no_rule(ulong seed, int periodMs)
     {
-        var scenario = ManagerScenario.Draw(seed, ManagerProfile.Storm, nodes: 3, TimeSpan.Zero) with { Services = "M", FaultPeriodMs = periodMs };
+        var scenario = ManagerScenario.Draw(seed, ManagerProfile.Storm, nodes: 3, TimeSpan.Zero);
+        scenario = scenario with { Services = "M", FaultPeriodMs = periodMs, FailureTimeoutSeconds = 0 };
         Assert.Empty(ManagerSimulation.Run(seed, scenario, trace: null, isLogging: false).Violations);
     }
 
