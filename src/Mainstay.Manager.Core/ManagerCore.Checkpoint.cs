@@ -124,6 +124,7 @@ public sealed partial class ManagerCore
         checkpoint.Keep(ref _owesAnswer);
         checkpoint.Keep(ref _quorumSinceMs);
         checkpoint.Keep(_declaredFenced);
+        checkpoint.Keep(_silentSinceHit);
         _promises.Keep(checkpoint.Of(nameof(_promises)));
         checkpoint.Keep(ref _timings);
         checkpoint.Keep(ref _isPromiseNew);

@@ -63,6 +63,7 @@ public sealed partial class ManagerCore
     private void HearOf(uint sender)
     {
         _heard[sender] = _now.MonotonicMs;
+        _silentSinceHit.Remove(sender);
         _rollCall?.Missing.Remove(sender);
         if (_rollCall is { Missing.Count: 0 }) _rollCall = null;
     }

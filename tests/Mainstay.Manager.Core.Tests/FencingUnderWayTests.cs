@@ -45,6 +45,49 @@ public sealed class FencingUnderWayTests
     }
 
     [Fact]
+    public void A_host_that_boots_faster_than_the_fencing_delay_is_not_fenced_without_end()
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(2, isUnfencing: false);
+        plans.AddSingle("db");
+        var cluster = new SimCluster(2, plans.ToXml(2)) { IsTwoNode = true };
+        cluster.StartAll();
+        cluster.RunUntilIdle();
+
+        // By default, node2 waits 5 s before it fences node1.
+        var victim = cluster.Nodes[0];
+        cluster.Devices.BootMs = (4000, 4000);
+        victim.PowerOff();
+        cluster.At(4000, victim.PowerOn);
+        cluster.RunFor(120_000);
+
+        Assert.Equal(2, Count(cluster, "DEVICE fence reboot node1"));
+        Assert.Single(cluster.Where("db"));
+        Assert.True(cluster.IsIdle(), cluster.Tail());
+    }
+
+    [Fact]
+    public void A_failed_unfencing_is_not_tried_on_another_node_after_a_fencing()
+    {
+        var cluster = Start(ManagerMutation.None, isUnfencing: true, agent: "fence_fabric");
+        var victim = cluster.Nodes[2];
+        cluster.Log.Clear();
+        cluster.Devices.Mood = DeviceMood.Hangs;
+        victim.KillManager();
+        victim.StartManager();
+        cluster.RunFor(2000);
+
+        // The unfencing still hangs on the first node when the victim is lost.
+        cluster.Devices.Mood = DeviceMood.Works;
+        victim.PowerOff();
+        cluster.RunFor(300_000);
+
+        Assert.Equal(1, Count(cluster, $"DEVICE fence reboot {victim.Name}: Works"));
+        Assert.Equal(1, Count(cluster, $"DEVICE fence on {victim.Name}: Hangs"));
+        Assert.Equal(0, Count(cluster, $"DEVICE fence on {victim.Name}: Works"));
+    }
+
+    [Fact]
     public void A_host_is_not_unfenced_before_its_fencing_has_ended()
     {
         var cluster = Start(ManagerMutation.None, isUnfencing: true);

@@ -50,6 +50,17 @@ internal static class FencingDirector
         return step is FencingFinish ordinary && operation.Action == "on" ? NextUnfencing(state, operation, ordinary) : step;
     }
 
+    /// <summary>Whether the cluster wanted this unfencing before a fencing of the same node, which it would now undo.</summary>
+    public static bool WouldUndoFencing(ReplicatedState state, FencingOperation operation)
+    {
+        if (operation is not { Action: "on", Waiting.Count: 0 }) return false;
+        if (state.IsBeingFenced(operation.Target) || state.FindNode(operation.Target) is { IsFenced: true }) return true;
+        return state.Data.FencingHistory.Exists(entry =>
+            entry is { State: "success", Action: not "on" }
+            && entry.Target == operation.Target
+            && entry.Completed > operation.Requested);
+    }
+
     /// <summary>The target has restarted and joined while a device worked on it in vain, and no user waits.</summary>
     private static bool IsOvertaken(ReplicatedState state, FencingOperation operation) =>
         operation is { Action: not "on", Waiting.Count: 0, Attempts.Count: > 0 }

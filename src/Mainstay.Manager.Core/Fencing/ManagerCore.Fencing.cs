@@ -5,6 +5,9 @@ namespace Mainstay.Manager.Core;
 /// <content>Fencing: what the coordinator directs, and what every member does about it (spec/fencing.md section 5).</content>
 public sealed partial class ManagerCore
 {
+    /// <summary>A negative delay also switches off the delays that are configured on the device.</summary>
+    private const int NoDelayAtAll = -1;
+
     private const long FenceGuardPercent = 120;
 
     /// <summary>How long after its pause a failure is shown: by then the next attempt is under way, or nobody wants it any more.</summary>
@@ -15,6 +18,9 @@ public sealed partial class ManagerCore
 
     private readonly OrdinalMap<long> _fenceDeadlines = [];
     private readonly OrdinalMap<FencingPause> _fencePauses = [];
+
+    /// <summary>Nodes that had joined again when a device reported their fencing, and that have sent nothing since.</summary>
+    private readonly SortedSet<uint> _silentSinceHit = [];
 
     /// <summary>When the coordinator has to look after fencing again, whatever happens until then.</summary>
     private long NextFencingDeadlineMs
@@ -92,7 +98,7 @@ public sealed partial class ManagerCore
         if (_undelivered > 0) return;
         foreach (var operation in state.Data.Fencing.Values)
         {
-            switch (FencingDirector.Next(state, operation, SelfFencing.WaitFor(state, _promises, operation.Target)))
+            switch (NextFencingStep(state, operation))
             {
                 case FencingRun run:
                     Send(new FenceRunCommand(operation.Id, run.Attempt) { Time = _now.WallMs, Lineage = state.Data.Lineage }, outbox);
@@ -113,6 +119,21 @@ public sealed partial class ManagerCore
                     break;
             }
         }
+    }
+
+    private FencingStep NextFencingStep(ReplicatedState state, FencingOperation operation)
+    {
+        var step = FencingDirector.Next(state, operation, SelfFencing.WaitFor(state, _promises, operation.Target));
+        if (step is not FencingRun run || ReplaysOldRelease) return step;
+        if (FencingDirector.WouldUndoFencing(state, operation))
+        {
+            const string Reason = "A fencing of the node has come in between";
+            return new FencingFinish(IsSuccess: false, Delegate: null, Device: null, Reason, IsNoDevice: false);
+        }
+
+        // A delay only decides which of two live nodes wins. Here it would give the host the time to join and be hit again.
+        var isHit = state.FindNode(operation.Target) is { } target && _silentSinceHit.Contains(target.Id);
+        return isHit && operation.IsWanted ? new FencingRun(run.Attempt with { DelayMs = NoDelayAtAll }) : step;
     }
 
     /// <summary>A query, or an attempt taken over from another coordinator, has its guard too.</summary>
@@ -165,6 +186,10 @@ public sealed partial class ManagerCore
         {
             _engine.OnFenceEnded(entry.Target, entry.Action, entry.State == "success");
             if (isDown) _returned.Fenced(entry.Target);
+        }
+        else if (isDown && !ReplaysOldRelease && _state?.FindNode(entry.Target) is { } returned)
+        {
+            _silentSinceHit.Add(returned.Id);
         }
 
         if (isDown) NoteFenced(finished, outbox);
