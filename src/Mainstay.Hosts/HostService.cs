@@ -65,7 +65,7 @@ public sealed partial class HostService(HostPaths paths, string name)
     /// <summary>Waits a while for a daemon that systemd is starting again after a crash.</summary>
     public void AwaitRestart()
     {
-        if (IsUnit) Waiting.Until(s_restartLimit, () => IsAnswering || UnitState is not ("activating" or "active"));
+        if (IsUnit) Waiting.Until(s_restartLimit, () => IsAnswering || UnitState is "inactive" or "failed");
     }
 
     /// <summary>Ends it in order, and waits for that.</summary>

@@ -63,7 +63,8 @@ public sealed class LocalHost(HostPaths paths)
     /// <summary>Resources move away, then the manager ends.</summary>
     public void StopManager()
     {
-        // Stopping the unit of a manager that has just crashed would cancel its restart, and nobody would stop the resources.
+        // While it stops the manager's unit, systemd restarts neither daemon. After a crash, nobody would stop the resources.
+        Ring.AwaitRestart();
         if (Ring.IsAnswering) Manager.AwaitRestart();
         Manager.Stop();
     }

@@ -302,8 +302,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     }
 
     private void Supervise(Task task) => _ = task.ContinueWith(
-        failed =>
-            _end.TrySetResult(new EndProcess(ExitCodes.Failed, failed.Exception?.GetBaseException().ToString() ?? "a background task failed")),
+        failed => _end.TrySetResult(
+            new EndProcess(ExitCodes.Failed, failed.Exception?.GetBaseException().ToString() ?? "a background task failed")),
         CancellationToken.None,
         TaskContinuationOptions.OnlyOnFaulted,
         TaskScheduler.Default);

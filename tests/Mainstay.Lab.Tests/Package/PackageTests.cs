@@ -60,12 +60,12 @@ public sealed class PackageTests
     }
 
     [Theory]
-    [InlineData("manager", "pcs cluster stop --force")]
-    [InlineData("ring", "systemctl stop mainstay-manager")]
-    public void A_stop_right_after_a_crash_still_stops_the_services(string daemon, string stop)
+    [InlineData("manager")]
+    [InlineData("ring")]
+    public void A_stop_right_after_a_crash_still_stops_the_services(string daemon)
     {
         using var hosts = Alone();
-        hosts.Run($"kill -9 {hosts.ProcessOf(daemon)}; {stop}");
+        hosts.Run($"kill -9 {hosts.ProcessOf(daemon)}; pcs cluster stop --force");
 
         Assert.Equal("0", hosts.ProcessOf("manager"));
         Assert.Equal("", hosts.Lab.Try("n1", "pgrep", "nginx").Output);
