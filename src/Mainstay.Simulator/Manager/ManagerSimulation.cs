@@ -257,6 +257,9 @@ public sealed class ManagerSimulation
 
     private void Rest()
     {
+        // Each failure that expires causes a plan, and may start its monitor again. The calm begins after the last one.
+        if (_scenario.FailureTimeoutSeconds > 0) _cluster.RunFor((_scenario.FailureTimeoutSeconds * 1000) + SettleMs);
+
         var length = _random.Between(Math.Min(60_000, _scenario.CalmMs / 2), _scenario.CalmMs);
         _rest.Begin();
         _cluster.RunFor(length);
