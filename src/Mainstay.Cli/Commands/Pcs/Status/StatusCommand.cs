@@ -214,6 +214,6 @@ internal static class StatusCommand
             ("mainstay-node", new LocalHost(session.Paths).Agent.SocketPath),
             ("mainstay-qdevice", new LocalHost(session.Paths).Qdevice.SocketPath),
         }.Where(d => d.Item1 != "mainstay-qdevice" || LiveVotes.IsDeviceConfigured(session.Context)).Select(d => (
-            Name: d.Item1, IsActive: File.Exists(d.Item2),
+            Name: d.Item1, IsActive: DaemonSocket.IsOpen(d.Item2),
             IsEnabled: File.Exists($"/etc/systemd/system/multi-user.target.wants/{d.Item1}.service")));
 }
