@@ -17,7 +17,7 @@ internal static partial class LogMessages
     [LoggerMessage(3017, LogLevel.Error, "{Kind}: {Text}")]
     public static partial void Broken(this ILogger logger, string kind, string text);
 
-    [LoggerMessage(3003, LogLevel.Warning, "The ring daemon cannot be reached: {Reason}. Trying again")]
+    [LoggerMessage(3003, LogLevel.Warning, "The ring daemon cannot be reached, and the manager keeps trying: {Reason}")]
     public static partial void RingUnreachable(this ILogger logger, string reason);
 
     [LoggerMessage(3004, LogLevel.Information, "Connected to the ring daemon at {Socket}, joined the group {Group}")]
