@@ -38,6 +38,27 @@ public sealed class LocalFencerTests : IAsyncDisposable
         Assert.Equal("pacemaker-fenced\n", (await RunAsync("reboot", "n2")).Output);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_agent_runs_only_if_the_order_still_stands(bool isWanted)
+    {
+        var mark = _shop.PathOf("fenced");
+        Agent($"touch {mark}");
+        Register();
+        var call = new DeviceCall
+        {
+            DeviceId = "d",
+            Action = "reboot",
+            Target = "n2",
+            IsStillWanted = () => Task.FromResult(isWanted),
+        };
+        var result = await _shop.Fencer.RunAsync(call, CancellationToken.None);
+
+        Assert.Equal(isWanted, result.IsSuccess);
+        Assert.Equal(isWanted, File.Exists(mark));
+    }
+
     [Fact]
     public async Task A_failed_attempt_is_repeated_and_the_second_may_succeed()
     {

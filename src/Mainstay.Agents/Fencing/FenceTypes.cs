@@ -47,6 +47,9 @@ public sealed record DeviceCall
 
     /// <summary>Milliseconds to wait before acting, added to the device's own delay; -1 switches that off as well.</summary>
     public int DelayMs { get; init; }
+
+    /// <summary>Says, after the delay and the wait for the device, whether the order still stands. By default it does.</summary>
+    public Func<Task<bool>>? IsStillWanted { get; init; }
 }
 
 /// <summary>What came of a <see cref="DeviceCall"/>.</summary>

@@ -146,6 +146,13 @@ public sealed class LocalFencer
         await entry.EnterAsync(cancellationToken);
         try
         {
+            if (request.IsStillWanted is { } isStillWanted && !await isStillWanted())
+            {
+                var reason = $"The {request.Action} of {request.Target} is not wanted any more";
+                _runtime.Log(AgentLogLevel.Information, device.Id, reason);
+                return new FenceResult { Status = ExecutionStatus.Cancelled, ExitStatus = 1, Reason = reason };
+            }
+
             var result = await RunAttemptsAsync(device, request, command, metadata, timeout, cancellationToken);
             if (request.Action is "monitor" or "list" or "status" && result.Status == ExecutionStatus.Done) entry.IsVerified = true;
             return result;

@@ -90,11 +90,24 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
                 Target = fence.Target,
                 TimeoutMs = fence.TimeoutMs,
                 DelayMs = fence.DelayMs,
+                IsStillWanted = () => IsPendingAsync(fence.FenceId, stopping),
             },
             stopping).ConfigureAwait(false);
         var reason = result.Reason.Length > 0 ? result.Reason : $"exit status {result.ExitStatus.ToString(CultureInfo.InvariantCulture)}";
         var outcome = new DeviceOutcome(result.IsSuccess, result.IsSuccess ? "" : reason);
         loop.Post(new FenceResultInput(fence.FenceId, fence.Attempt, outcome));
+    }
+
+    /// <summary>
+    /// Partitions can merge while a fencing waits for its delay, and then only one side's operations are kept. The cluster
+    /// would start resources on the target of a forgotten operation, so the device must not act any more.
+    /// </summary>
+    private Task<bool> IsPendingAsync(string fenceId, CancellationToken stopping)
+    {
+        var answer = loop.QueryAsync(views => views.GetFencingHistory().Any(IsMeant));
+        return answer.WaitAsync(stopping);
+
+        bool IsMeant(FencingEntry entry) => entry.Id == fenceId && entry.State == "pending";
     }
 
     private static RunAction Describe(ResourceAction action) => new()

@@ -1,3 +1,5 @@
+using Mainstay.Lab.Tests.Harness;
+
 namespace Mainstay.Lab.Tests.Package;
 
 /// <summary>The package and its units, as an administrator meets them.</summary>
@@ -104,6 +106,34 @@ public sealed class PackageTests
 
         await hosts.UntilAsync("systemctl is-failed mainstay-manager");
         Assert.Equal("100 0", hosts.Run("for fact in ExecMainStatus NRestarts; do systemctl show -P $fact mainstay-manager; done | xargs"));
+    }
+
+    [Fact]
+    public async Task A_delayed_fencing_that_a_merge_has_dropped_is_not_carried_out()
+    {
+        using var hosts = new PackagedHosts(2);
+        hosts.Run("""
+            pcs cluster setup lab n1 n2
+            sed -i -e /watchdog/d -e /crypto/d /etc/corosync/corosync.conf
+            pcs cluster start
+            """, "all");
+        await hosts.UntilAsync("crm_mon -1 | grep -q 'Online: . n1 n2'");
+        hosts.Run("pcs stonith create fence fence_lab pcmk_host_list=n1,n2 'pcmk_delay_base=n1:20s;n2:28s' --wait");
+
+        hosts.Lab.Cut("n1");
+        await hosts.UntilAsync("journalctl | grep -q 'Requesting fencing (reboot) of n2'", "n1");
+        await hosts.UntilAsync("journalctl | grep -q 'Requesting fencing (reboot) of n1'", "n2");
+
+        // The newer configuration makes the merged cluster keep the state of n1, which knows only the later request.
+        hosts.Run("pcs property set batch-limit=5");
+        hosts.Lab.Heal();
+        await LabCluster.UntilAsync("a node is fenced", TimeSpan.FromSeconds(90), () =>
+        {
+            var events = hosts.Lab.Lab("events");
+            return (events.Contains("fence reboot", StringComparison.Ordinal), events);
+        });
+
+        Assert.DoesNotContain("fence reboot n1", hosts.Lab.Lab("events"));
     }
 
     [Fact]
