@@ -1,5 +1,4 @@
 using System.Globalization;
-using Mainstay.Cib;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Core;
