@@ -67,7 +67,10 @@ public sealed class PackageTests
     public void A_stop_right_after_a_crash_still_stops_the_services(string daemon)
     {
         using var hosts = Alone();
-        hosts.Run($"kill -9 {hosts.ProcessOf(daemon)}; pcs cluster stop --force");
+        var pid = hosts.ProcessOf(daemon);
+
+        // On a busy machine a killed process keeps its socket for a moment. The stop has to come after the crash.
+        hosts.Run($"kill -9 {pid}; while [ -e /proc/{pid} ]; do sleep 0.01; done; pcs cluster stop --force");
 
         Assert.Equal("0", hosts.ProcessOf("manager"));
         Assert.Equal("", hosts.Lab.Try("n1", "pgrep", "nginx").Output);
