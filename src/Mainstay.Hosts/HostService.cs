@@ -41,8 +41,6 @@ public sealed partial class HostService(HostPaths paths, string name)
 
     private bool IsOwn => name.StartsWith(Own, StringComparison.Ordinal);
 
-    private string UnitState => HostProgram.Run("systemctl", ["is-active", name]).Output.Trim();
-
     private string EnabledMark => paths.OfAgent(name + ".enabled");
 
     private string PidFile => Path.Combine(paths.RunDir, name + ".pid");
@@ -65,7 +63,7 @@ public sealed partial class HostService(HostPaths paths, string name)
     /// <summary>Waits a while for a daemon that systemd is starting again after a crash.</summary>
     public void AwaitRestart()
     {
-        if (IsUnit) Waiting.Until(s_restartLimit, () => IsAnswering || UnitState is "inactive" or "failed");
+        if (IsUnit) Waiting.Until(s_restartLimit, () => IsAnswering || IsUnitDown());
     }
 
     /// <summary>Ends it in order, and waits for that.</summary>
@@ -98,6 +96,15 @@ public sealed partial class HostService(HostPaths paths, string name)
     public string Log(int lines) => IsUnit
         ? HostProgram.Run("journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name]).Output
         : string.Join('\n', File.Exists(LogFile) ? File.ReadLines(LogFile).TakeLast(lines) : []);
+
+    /// <summary>In the middle of a restart, a unit is inactive for a moment. It then has a job.</summary>
+    private bool IsUnitDown()
+    {
+        var facts = HostProgram.Run("systemctl", ["show", "--property=ActiveState,Job", name]).Output.Split('\n');
+        var isInactive = facts.Any(fact => fact is "ActiveState=inactive" or "ActiveState=failed");
+        var hasJob = facts.Any(fact => fact.StartsWith("Job=", StringComparison.Ordinal) && fact != "Job=");
+        return isInactive && !hasJob;
+    }
 
     private void Detach()
     {
