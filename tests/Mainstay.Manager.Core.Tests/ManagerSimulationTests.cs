@@ -19,6 +19,7 @@ public sealed class ManagerSimulationTests
 
     [Theory]
     [InlineData(ManagerProfile.Failover, 27)]
+    [InlineData(ManagerProfile.Failover, 1499)]
     [InlineData(ManagerProfile.Storm, 149)]
     [InlineData(ManagerProfile.Storm, 154)]
     [InlineData(ManagerProfile.Storm, 169)]

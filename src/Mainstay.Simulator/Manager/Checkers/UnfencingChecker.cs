@@ -25,7 +25,9 @@ internal sealed class UnfencingChecker : ManagerChecker
             Report("UNF-1", $"{target.Name} is unfenced a second time, although nothing has changed");
         }
 
-        var ownJoin = state.IsMember(target.Id) ? 0 : 1;
+        // A manager can crash between the order and the device's work. The next manager needs an unfencing of its own.
+        var hadJoined = state.IsMember(target.Id) || state.FindNode(target.Name) is { IsManagerLost: true };
+        var ownJoin = hadJoined ? 0 : 1;
         _last[target.Name] = new Unfencing(fence.FenceId, target.Boot, operation.DigestsAll, memberships + ownJoin);
     }
 
