@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Api;
 
 /// <summary>A message for people with the same for programs. The severity is <c>error</c>, <c>warning</c> or <c>info</c>.</summary>
@@ -5,6 +7,17 @@ public sealed record ApiReport(string Severity, string Code, string Message, IRe
 {
     /// <summary>Whether <see cref="ChangeRequest.Force"/> makes a warning of it.</summary>
     public bool CanForce { get; init; }
+
+    /// <summary>The exact message with its own code and arguments. <see cref="Code"/> is only its broad class.</summary>
+    public Message? Detail { get; init; }
+
+    /// <summary>A report whose parameters are the arguments of a message.</summary>
+    public static ApiReport Of(string severity, string code, Message message)
+    {
+        var parameters = message.Arguments.DistinctBy(argument => argument.Name, StringComparer.Ordinal)
+            .ToDictionary(argument => argument.Name, argument => argument.Value, StringComparer.Ordinal);
+        return new ApiReport(severity, code, message.Text, parameters) { Detail = message };
+    }
 
     /// <summary>An error.</summary>
     public static ApiReport Error(string code, string message, params (string Name, string Value)[] parameters) =>
@@ -24,6 +37,12 @@ public sealed class ApiException(ApiProblem problem) : Exception(problem.Message
     /// <summary>For one reason.</summary>
     public ApiException(string code, string message, params (string Name, string Value)[] parameters)
         : this([ApiReport.Error(code, message, parameters)])
+    {
+    }
+
+    /// <summary>For one reason that has a code of its own.</summary>
+    public ApiException(string code, Message message)
+        : this([ApiReport.Of("error", code, message)])
     {
     }
 

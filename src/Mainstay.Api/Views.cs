@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Api;
 
 /// <summary>The cluster as one node sees it. Times are milliseconds since 1970.</summary>
@@ -91,7 +93,11 @@ public sealed record LinkView(
     string Peer, int Link, string Address, bool IsConnected, int Mtu, long? LatencyMicroseconds, long? Pings, long? PingsLost, long? Downs);
 
 /// <summary>Something that has happened. The severity is <c>info</c>, <c>warning</c> or <c>error</c>.</summary>
-public sealed record EventView(long Time, string Kind, string Severity, string Text, string? Node, string? Subject);
+public sealed record EventView(long Time, string Kind, string Severity, string Text, string? Node, string? Subject)
+{
+    /// <summary>The text with its code and arguments.</summary>
+    public Message? Detail { get; init; }
+}
 
 /// <summary>The newest events of a span, oldest first, and since when anything is recorded.</summary>
 public sealed record HistoryView(long RecordedSince, bool IsCut, IReadOnlyList<EventView> Events);

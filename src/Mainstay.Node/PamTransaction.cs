@@ -93,7 +93,7 @@ internal sealed unsafe partial class PamTransaction : IDisposable
 
     // PAM frees the replies.
     [UnmanagedCallersOnly]
-    private static int Answer(int count, Message** messages, Reply** replies, nint data)
+    private static int Answer(int count, PamMessage** messages, Reply** replies, nint data)
     {
         var self = (PamTransaction)GCHandle.FromIntPtr(data).Target!;
         *replies = (Reply*)NativeMemory.AllocZeroed((nuint)count, (nuint)sizeof(Reply));
@@ -145,12 +145,12 @@ internal sealed unsafe partial class PamTransaction : IDisposable
     [StructLayout(LayoutKind.Sequential)]
     private struct Conversation
     {
-        public delegate* unmanaged<int, Message**, Reply**, nint, int> Answer;
+        public delegate* unmanaged<int, PamMessage**, Reply**, nint, int> Answer;
         public nint Data;
     }
 
     [StructLayout(LayoutKind.Sequential)]
-    private struct Message
+    private struct PamMessage
     {
         public int Style;
         public nint Text;

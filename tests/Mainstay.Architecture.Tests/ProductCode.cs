@@ -8,7 +8,10 @@ namespace Mainstay.Architecture.Tests;
 internal static class ProductCode
 {
     private static readonly string[] s_implicitUsings =
-        ["System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Threading", "System.Threading.Tasks", "Mainstay.Cli.Tools"];
+    [
+        "System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Threading", "System.Threading.Tasks",
+        "Mainstay.Cli.Tools", "Mainstay.Reports",
+    ];
 
     public static CSharpCompilation Compilation { get; } = CSharpCompilation.Create(
         "product",

@@ -8,21 +8,22 @@ public sealed class ProjectReferenceTests
 {
     private static readonly SortedDictionary<string, string[]> Allowed = new(StringComparer.Ordinal)
     {
+        ["Mainstay.Reports"] = [],
         ["Mainstay.Totem"] = [],
         ["Mainstay.Knet"] = ["Mainstay.Totem"],
         ["Mainstay.Ring.Core"] = ["Mainstay.Totem", "Mainstay.Knet"],
         ["Mainstay.Ring.Client"] = [],
         ["Mainstay.Ring"] = ["Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Ring.Client"],
-        ["Mainstay.Cib"] = [],
+        ["Mainstay.Cib"] = ["Mainstay.Reports"],
         ["Mainstay.Scheduler"] = ["Mainstay.Cib"],
-        ["Mainstay.Agents"] = [],
-        ["Mainstay.Client"] = [],
+        ["Mainstay.Agents"] = ["Mainstay.Reports"],
+        ["Mainstay.Client"] = ["Mainstay.Reports"],
         ["Mainstay.Manager.Core"] = ["Mainstay.Cib", "Mainstay.Scheduler"],
         ["Mainstay.Manager"] =
         [
             "Mainstay.Manager.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Client",
         ],
-        ["Mainstay.Api"] = [],
+        ["Mainstay.Api"] = ["Mainstay.Reports"],
         ["Mainstay.Web"] = ["Mainstay.Api"],
         ["Mainstay.Hosts"] = ["Mainstay.Api", "Mainstay.Client", "Mainstay.Ring.Core"],
         ["Mainstay.Node"] = ["Mainstay.Hosts"],
@@ -42,7 +43,7 @@ public sealed class ProjectReferenceTests
 
     private static readonly string[] Cores =
     [
-        "Mainstay.Qnetd",
+        "Mainstay.Qnetd", "Mainstay.Reports",
         "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
     ];
 

@@ -86,16 +86,19 @@ internal sealed class ApiSession
     public CibMoment CibAt(string? moment) => moment is null ? new CibMoment(Source.ReadForPlanning(), Now, []) : Recording.At(moment);
 
     /// <summary>Runs a command line of the executable, on a draft or on the cluster.</summary>
-    public (int Code, string Output, string Error) Call(IReadOnlyList<string> words, DraftCib? draft = null, string input = "")
+    public ToolResult Call(IReadOnlyList<string> words, DraftCib? draft = null, string input = "")
     {
         using StringWriter output = new(), error = new();
         using var reader = new StringReader(input);
+        var reports = new List<Report>();
         var context = new ToolContext("mainstay", output, error, reader, Context.Environment, TerminalFacts.Plain)
         {
             StandIns = Context.StandIns,
             Clock = Context.Clock,
+            ReportSink = reports,
             HidesSecrets = !Scopes.Contains(ApiScopes.Configure, StringComparer.Ordinal),
         };
-        return (_toolbox.Run(draft?.For(context) ?? context, words), output.ToString(), error.ToString());
+        var exitCode = _toolbox.Run(draft?.For(context) ?? context, words);
+        return new ToolResult(exitCode, output.ToString(), error.ToString()) { Reports = reports };
     }
 }

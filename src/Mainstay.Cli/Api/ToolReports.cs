@@ -27,15 +27,32 @@ internal static partial class ToolReports
     public static ApiException Of(Exception error) => error switch
     {
         ApiException own => own,
-        CommandFailure failure => new([.. failure.Messages.Select(message => Report("error", message, failure.ExitCode))]),
+        CommandFailure failure => new([.. failure.Reports.Select(report => Of(report, failure.ExitCode))]),
         _ => new("host-failed", error.Message),
     };
 
-    /// <summary>What a command has written to its standard error. One that has failed has at least one error.</summary>
-    public static List<ApiReport> Read(string text, int exitCode)
+    /// <summary>A report of a command that has ended with an exit code.</summary>
+    public static ApiReport Of(Report report, int exitCode)
     {
-        var parts = text.Split("Usage:", 2);
-        var reports = new List<ApiReport>();
+        var severity = report.Severity switch
+        {
+            ReportSeverity.Error => "error",
+            ReportSeverity.Warning => "warning",
+            _ => "info",
+        };
+        if (report.Code == Message.VerbatimCode) return Report(severity, report.Text, exitCode);
+        var code = report.Severity == ReportSeverity.Error
+            ? CodeOfExit(exitCode) ?? CodeOf(report.Category) ?? "command-failed"
+            : CodeOf(report.Category) ?? "remark";
+        return ApiReport.Of(severity, code, report.Message) with { Message = report.Text, CanForce = report.CanForce };
+    }
+
+    /// <summary>What a command has written to its standard error. One that has failed has at least one error.</summary>
+    public static List<ApiReport> Read(ToolResult result)
+    {
+        var exitCode = result.ExitCode;
+        var parts = result.Error.Split("Usage:", 2);
+        var reports = result.Reports.Select(report => Of(report, exitCode)).ToList();
         foreach (var line in parts[0].Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => !Noise().IsMatch(line)))
         {
             var (prefix, severity) = Array.Find(s_severities, one => line.StartsWith(one.Prefix, StringComparison.Ordinal));
@@ -64,6 +81,29 @@ internal static partial class ToolReports
 
     /// <summary>The message for a command that has failed without one.</summary>
     public static string Silent(int exitCode) => $"exit code {exitCode}";
+
+    private static string? CodeOfExit(int exitCode) => exitCode switch
+    {
+        NativeExit.Disconnected => ApiCodes.ClusterDown,
+        103 => ApiCodes.VersionConflict,
+        4 => ApiCodes.AclDenied,
+        NativeExit.NoSuchObject => ApiCodes.NotFound,
+        NativeExit.Configuration => "configuration-invalid",
+        _ => null,
+    };
+
+    private static string? CodeOf(ReportCategory category) => category switch
+    {
+        ReportCategory.NotFound => ApiCodes.NotFound,
+        ReportCategory.AlreadyExists => ApiCodes.AlreadyExists,
+        ReportCategory.OptionMissing => "option-missing",
+        ReportCategory.OptionUnknown => "option-unknown",
+        ReportCategory.ValueInvalid => "value-invalid",
+        ReportCategory.RuleInvalid => "rule-invalid",
+        ReportCategory.AgentMissing => "agent-missing",
+        ReportCategory.Usage => "usage",
+        _ => null,
+    };
 
     private static ApiReport Report(string severity, string message, int exitCode)
     {

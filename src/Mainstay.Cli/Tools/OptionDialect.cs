@@ -35,6 +35,6 @@ internal class OptionDialect
 
     /// <summary>A hint at the long option that may have been meant, or nothing.</summary>
     protected static string Nearest(string typed, IReadOnlyList<Option> known) => typed is ['-', '-', ..]
-        ? Suggestion.For(typed, known.Where(option => option.Long.Length > 0).Select(option => "--" + option.Long))
+        ? Suggestion.For(typed, known.Where(option => option.Long.Length > 0).Select(option => "--" + option.Long))?.Text ?? ""
         : "";
 }

@@ -6,19 +6,16 @@ internal static class Suggestion
     /// <summary>A sentence that names the nearest known word, with a leading blank, or nothing where none is near.</summary>
     /// <param name="word">What the user typed.</param>
     /// <param name="known">The words that exist.</param>
-    public static string For(string word, IEnumerable<string> known)
-    {
-        var nearest = Nearest(word, known);
-        return nearest is null ? "" : $" (did you mean '{nearest}'?)";
-    }
+    public static Message? For(string word, IEnumerable<string> known) =>
+        Nearest(word, known) is { } nearest ? Hint(nearest) : null;
 
     /// <summary>
     /// The same for a node, but only for another spelling of its own name (capitals, domain, hyphens, a doubled letter). Names of nodes
     /// differ by one character, and who follows a hint to the neighbour switches off the wrong host.
     /// </summary>
-    public static string ForNode(string name, IEnumerable<string> nodes)
+    public static Message? ForNode(string name, IEnumerable<string> nodes)
     {
-        return nodes.Where(node => node != name && Bare(node) == Bare(name)).ToList() is [var only] ? $" (did you mean '{only}'?)" : "";
+        return nodes.Where(node => node != name && Bare(node) == Bare(name)).ToList() is [var only] ? Hint(only) : null;
 
         static string Bare(string host) => System.Net.IPAddress.TryParse(host, out _)
             ? host
@@ -49,6 +46,8 @@ internal static class Suggestion
 
         return best;
     }
+
+    private static Message Hint(string word) => Message.Of("did-you-mean", $" (did you mean '{word:word}'?)");
 
     // Optimal string alignment: insertions, deletions, substitutions and swaps of neighbours, case-insensitively.
     private static int Distance(string left, string right)

@@ -85,6 +85,9 @@ internal sealed class ToolContext
     /// <summary>The command runs for a caller of the API who may not read secrets.</summary>
     public bool HidesSecrets { get; init; }
 
+    /// <summary>Collects the reports for a caller that is a program. Without it, reports are printed.</summary>
+    public ICollection<Report>? ReportSink { get; init; }
+
     /// <summary>The time by <see cref="Clock"/>, in the local zone.</summary>
     public DateTimeOffset Now => Clock.GetLocalNow();
 
@@ -93,6 +96,25 @@ internal sealed class ToolContext
     /// goes on, and tests, which share their process, leave it alone.
     /// </summary>
     public Action DeferCollections { get; private init; } = static () => { };
+
+    /// <summary>Passes a report to the caller. A person reads it on standard error, after its severity.</summary>
+    public void Emit(Report report)
+    {
+        var prefix = report.Severity switch
+        {
+            ReportSeverity.Error => "Error: ",
+            ReportSeverity.Warning => "Warning: ",
+            _ => "",
+        };
+        Emit(report, prefix + report.Text, Error);
+    }
+
+    /// <summary>Passes a report to the caller. A person reads <paramref name="line"/>, the tool's own wording.</summary>
+    public void Emit(Report report, string line, TextWriter stream)
+    {
+        if (ReportSink is null) stream.WriteLine(line);
+        else ReportSink.Add(report);
+    }
 
     /// <summary>The one of <see cref="StandIns"/> that is of a kind, or null.</summary>
     public T? StandIn<T>()
@@ -104,6 +126,7 @@ internal sealed class ToolContext
         {
             StandIns = StandIns,
             Clock = Clock,
+            ReportSink = ReportSink,
             HidesSecrets = HidesSecrets,
             DeferCollections = DeferCollections,
         };
@@ -114,6 +137,7 @@ internal sealed class ToolContext
         {
             StandIns = [.. standIns, .. StandIns],
             Clock = Clock,
+            ReportSink = ReportSink,
             DeferCollections = DeferCollections,
         };
 
@@ -122,7 +146,8 @@ internal sealed class ToolContext
         new(InvokedName, Out, () => Error, () => In, Environment, () => Terminal, () => Cancellation)
         {
             StandIns = StandIns,
-            Clock = Clock
+            Clock = Clock,
+            ReportSink = ReportSink,
         };
 
     /// <summary>The context of this process.</summary>

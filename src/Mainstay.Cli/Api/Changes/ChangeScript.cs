@@ -69,9 +69,10 @@ internal sealed class ChangeScript
     {
         var run = instead ?? step;
         var before = draft?.Cib;
-        var (code, output, error) = _session.Call((draft is null ? run : run.With("wait", isGiven: false)).Line, draft);
-        _output.Append(output);
-        Take(ToolReports.Read(error, code), code, ("step", $"{Steps.Index().First(one => ReferenceEquals(one.Item, step)).Index}"),
+        var result = _session.Call((draft is null ? run : run.With("wait", isGiven: false)).Line, draft);
+        var code = result.ExitCode;
+        _output.Append(result.Output);
+        Take(ToolReports.Read(result), code, ("step", $"{Steps.Index().First(one => ReferenceEquals(one.Item, step)).Index}"),
             ("command", step.Name), (ToolReports.ExitCode, $"{code}"));
         if (before is not null && run.Arguments.Any(word => word.Contains(SecretMask.Mask, StringComparison.Ordinal)))
         {
@@ -86,10 +87,10 @@ internal sealed class ChangeScript
         ApiScopes.Demand(_session.Scopes, ApiScopes.Configure, "a change by text");
         var before = draft.Cib;
         string[] force = _request.Force ? ["--force"] : [], format = Text.TrimStart().StartsWith('<') ? ["xml"] : [];
-        var (code, output, error) = _session.Call(["crm", .. force, "configure", "load", .. format, "update", "-"], draft, Text);
-        var told = (output + error).Replace("standard input, ", "", StringComparison.Ordinal)
+        var result = _session.Call(["crm", .. force, "configure", "load", .. format, "update", "-"], draft, Text);
+        var told = (result.Output + result.Error).Replace("standard input, ", "", StringComparison.Ordinal)
             .Replace("standard input:", "line ", StringComparison.Ordinal);
-        Take(ToolReports.Read(told, code), code);
+        Take(ToolReports.Read(result with { Error = told }), result.ExitCode);
         MaskedValues.Restore(before, draft.Cib);
     }
 

@@ -23,7 +23,7 @@ internal sealed class CrmShell(ToolContext context, Toolbox toolbox, GivenOption
     public CrmSettings Settings { get; } = new(context);
 
     /// <summary>Messages.</summary>
-    public Reporter Report => field ??= new Reporter(Context, Screen);
+    public Reporter Reporter => field ??= new Reporter(Context, Screen);
 
     /// <summary>Long and coloured output.</summary>
     public Screen Screen => field ??= new Screen(Context, Settings, options["display"]);
@@ -93,7 +93,7 @@ internal sealed class CrmShell(ToolContext context, Toolbox toolbox, GivenOption
     /// <summary>A question that <c>--force</c> answers with yes.</summary>
     public bool Confirm(string question)
     {
-        if (IsForced) Report.Info(question + " [YES]");
+        if (IsForced) Reporter.Info(question + " [YES]");
         return IsForced || Ask(question);
     }
 

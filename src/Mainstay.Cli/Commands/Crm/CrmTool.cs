@@ -53,7 +53,7 @@ internal sealed class CrmTool(Toolbox toolbox) : ITool
             if (given["cib"] is { } shadow) CibLevel.Use(shell, shadow);
         });
         if (isReady) Start(shell, interpreter, given);
-        return shell.Report.HasFailed ? 1 : 0;
+        return shell.Reporter.HasFailed ? 1 : 0;
     }
 
     private static void Start(CrmShell shell, Interpreter interpreter, GivenOptions given)

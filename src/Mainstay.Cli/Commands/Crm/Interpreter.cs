@@ -54,12 +54,12 @@ internal sealed class Interpreter(CrmShell shell)
         shell.IsScript = true;
         foreach (var line in ScriptText.Lines(reader))
         {
-            shell.Report.Line = line.Number;
+            shell.Reporter.Line = line.Number;
             if (!Execute(line.Text) && (isFile || shell.IsStrict)) shell.IsSpoilt = IsConfiguring;
-            if (HasEnded || (shell.IsStrict && shell.Report.HasFailed)) break;
+            if (HasEnded || (shell.IsStrict && shell.Reporter.HasFailed)) break;
         }
 
-        shell.Report.Line = null;
+        shell.Reporter.Line = null;
         Guard(() => LeaveTo(1));
     }
 
@@ -80,7 +80,7 @@ internal sealed class Interpreter(CrmShell shell)
         catch (Exception error) when (error is CommandFailure or HostException or UnauthorizedAccessException or FileNotFoundException
             or DirectoryNotFoundException or ReportedFailure)
         {
-            shell.Report.Fail(error is ReportedFailure ? [] : (error as CommandFailure)?.Messages ?? [error.Message]);
+            shell.Reporter.Fail(error is ReportedFailure ? [] : (error as CommandFailure)?.Messages ?? [error.Message]);
             return false;
         }
     }
@@ -126,10 +126,10 @@ internal sealed class Interpreter(CrmShell shell)
         if (word == command.Name || word is "?" or ".." or ['-', ..]) return command;
         if (command.Aliases.Split(' ').Contains(word))
         {
-            shell.Report.Warning($"This command '{word}' is deprecated, please use '{command.Name}'");
+            shell.Reporter.Warning($"This command '{word}' is deprecated, please use '{command.Name}'");
         }
 
-        shell.Report.Info($"\"{word}\" is accepted as \"{command.Name}\"");
+        shell.Reporter.Info($"\"{word}\" is accepted as \"{command.Name}\"");
         return command;
     }
 
@@ -203,7 +203,7 @@ internal sealed class Interpreter(CrmShell shell)
     // At the prompt a commit that fails keeps the level, and so the changes.
     private void Conclude()
     {
-        if (shell.IsSpoilt || (shell.IsStrict && shell.Report.HasFailed && !IsPrompting))
+        if (shell.IsSpoilt || (shell.IsStrict && shell.Reporter.HasFailed && !IsPrompting))
         {
             throw new CommandFailure("the script had errors: what it has not committed itself is dropped");
         }

@@ -44,8 +44,8 @@ internal sealed class KnownAgents(IAgentCatalog catalog)
     public string Hint(AgentId agent) => agent.Standard switch
     {
         AgentStandard.Ocf when agent.Type.StartsWith("fence_", StringComparison.Ordinal) => $" (did you mean 'stonith:{agent.Type}'?)",
-        AgentStandard.Ocf => Suggestion.For(agent.Type, ProvidersByType.Select(type => type.Key)),
+        AgentStandard.Ocf => Suggestion.For(agent.Type, ProvidersByType.Select(type => type.Key))?.Text ?? "",
         AgentStandard.Unknown => $" (the classes are {string.Join(", ", catalog.Standards())})",
-        _ => Suggestion.For(agent.Type, catalog.Types(agent.Standard, "")),
+        _ => Suggestion.For(agent.Type, catalog.Types(agent.Standard, ""))?.Text ?? "",
     };
 }

@@ -17,7 +17,7 @@ internal sealed class ActionAnswers(PlannedCluster cluster)
         var found = Find(all, question);
         if (found.Count == 0)
         {
-            string hint = Suggestion.For(question, all.Select(a => a.Key));
+            string hint = Suggestion.For(question, all.Select(a => a.Key))?.Text ?? "";
             throw new CommandFailure($"no action is known as '{question}'{hint}: nothing of the kind is planned or was considered",
                 NativeExit.NoSuchObject);
         }

@@ -3,14 +3,18 @@ namespace Mainstay.Cli.Commands.Pcs;
 /// <summary>What is wrong with a command, collected so that the user learns all of it at once.</summary>
 internal sealed class Findings(PcsSession session)
 {
-    private readonly List<string> _errors = [];
+    private readonly List<Report> _errors = [];
 
     /// <summary>Notes a problem; <c>--force</c> makes a warning of one that may be overridden.</summary>
-    public void Add(string message, bool isOverridable = false)
+    public void Add(Report error, bool isOverridable = false)
     {
-        if (isOverridable && session.Options.Force) session.Warn(message);
-        else _errors.Add(isOverridable ? message + ", use --force to override" : message);
+        if (isOverridable && session.Options.Force) session.Emit(error.AsWarning());
+        else _errors.Add(isOverridable ? error.AsForceable() : error);
     }
+
+    /// <summary>Notes a problem that has no code yet.</summary>
+    public void Add(string message, bool isOverridable = false) =>
+        Add(new Report(ReportSeverity.Error, Message.Verbatim(message)), isOverridable);
 
     /// <summary>Checks names and values. An empty value removes its option, so it is never wrong.</summary>
     public void Check(

@@ -168,6 +168,27 @@ internal sealed class PcsSession : IDisposable
         }
     }
 
+    /// <summary>Passes a warning or information to the caller.</summary>
+    public void Emit(Report report) => Context.Emit(report);
+
+    /// <summary>A warning about syntax that will go.</summary>
+    public void Deprecated(Message message) =>
+        Context.Emit(new Report(ReportSeverity.Warning, message), "Deprecation Warning: " + message.Text, Context.Error);
+
+    /// <summary>An error that <c>--force</c> turns into a warning.</summary>
+    public void Overridable(Report error)
+    {
+        if (!Options.Force) throw new CommandFailure(error.AsForceable());
+        Emit(error.AsWarning());
+    }
+
+    /// <summary>An error for <c>pcs</c>, a warning for <c>mainstay</c> (<see cref="IsPcs"/>).</summary>
+    public void RefuseAsPcs(Report error, int exitCode = 1)
+    {
+        if (IsPcs) throw new CommandFailure(error, exitCode);
+        Emit(error.AsWarning());
+    }
+
     /// <summary>Progress and other information: standard error, so that output can be piped.</summary>
     public void Info(string message) => Context.Error.WriteLine(message);
 

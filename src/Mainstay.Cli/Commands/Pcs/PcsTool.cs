@@ -17,12 +17,8 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         }
         catch (CommandFailure failure)
         {
-            foreach (var message in failure.Messages)
-            {
-                context.Error.WriteLine("Error: " + message);
-            }
-
-            if (failure.Messages.Count > 1)
+            foreach (var report in failure.Reports) context.Emit(report);
+            if (failure.Reports.Count > 1 && context.ReportSink is null)
             {
                 context.Error.WriteLine("Error: Errors have occurred, therefore pcs is unable to continue");
             }

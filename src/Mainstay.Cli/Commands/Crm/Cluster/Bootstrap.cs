@@ -52,21 +52,21 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         };
         if (stage is "ssh" or "csync2" or "firewalld")
         {
-            shell.Report.Info($"Nothing to do for {stage}: the node agents on port 2224 carry commands and files");
+            shell.Reporter.Info($"Nothing to do for {stage}: the node agents on port 2224 carry commands and files");
         }
 
         if (stage is null or "corosync") SetUp();
         var fencing = stage is null or "sbd" ? SbdLevel.Prepare(shell, given, _questions, isWanted: stage == "sbd") : [];
         if (stage is null or "cluster")
         {
-            shell.Report.Info("Starting the cluster");
+            shell.Reporter.Info("Starting the cluster");
             shell.Call("mainstay", "cluster", "enable", "--all");
             shell.Call("mainstay", "cluster", "start", "--all", "--wait=120");
             Configure(["op_defaults", "timeout=600", "record-pending=true"],
                 ["rsc_defaults", "build-resource-defaults:", "resource-stickiness=1", "migration-threshold=3"]);
             if (fencing.Length == 0)
             {
-                shell.Report.Warning(
+                shell.Reporter.Warning(
                     "Not configuring SBD - STONITH will be disabled. Data is not safe until a fence device is configured.");
             }
 
@@ -79,7 +79,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
 
         if (stage is null or "admin") AddAddress(isWanted: stage == "admin");
         if (stage is null or "qdevice") AddQuorumDevice(isWanted: stage == "qdevice");
-        shell.Report.Info("Done");
+        shell.Reporter.Info("Done");
     }
 
     /// <summary><c>cluster join</c>.</summary>
@@ -103,7 +103,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
             "mainstay", "--enable", "--start", "--wait=120", "--", "cluster", "node", "add-outside", member, shell.Paths.Name,
             .. addresses.Select(address => "addr=" + address), .. given.All("watchdog").Select(path => "watchdog=" + path),
         ]);
-        shell.Report.Info("Done");
+        shell.Reporter.Info("Done");
     }
 
     /// <summary><c>cluster remove</c>.</summary>
@@ -168,7 +168,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
             .ToList();
         var port = _questions.Text("Port for ring0", "5405", "");
         var transport = given["transport"] ?? (given.Has("unicast") ? "udpu" : given.Has("multicast") ? "udp" : "knet");
-        shell.Report.Info("Configuring corosync");
+        shell.Reporter.Info("Configuring corosync");
 
         // Whether hosts reset themselves is the question of the stage sbd.
         shell.Call(
@@ -190,7 +190,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
             throw new CommandFailure($"'{address}' is no IP address: 'cluster init admin -A ADDRESS' tries again");
         }
 
-        shell.Report.Info($"Configuring virtual IP ({address})");
+        shell.Reporter.Info($"Configuring virtual IP ({address})");
         Configure(["primitive", "admin-ip", "IPaddr2", "ip=" + address, "op", "monitor", "interval=10", "timeout=20"]);
         shell.Call("crm_resource", "--wait");
     }
@@ -200,7 +200,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         if (!given.Has("qnetd-hostname") && !isWanted && !_questions.Wish("Do you want to configure QDevice?")) return;
         var arbiter = Host(
             given["qnetd-hostname"] ?? _questions.Text("HOST or IP of the QNetd server to be used", null, "--qnetd-hostname"));
-        shell.Report.Info($"Configuring the quorum device with the arbiter {arbiter}");
+        shell.Reporter.Info($"Configuring the quorum device with the arbiter {arbiter}");
         _links.Introduce([arbiter]);
         _links.StartArbiter(arbiter);
         var checks = (given["qdevice-heuristics"] ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

@@ -86,7 +86,7 @@ internal static class ClusterLevel
     {
         // As with crmsh, stopping asks nobody about the quorum.
         shell.Call(["mainstay", "cluster", verb, .. args, .. verb == "stop" ? ["--force"] : Array.Empty<string>()]);
-        shell.Report.Info($"Cluster services {done}");
+        shell.Reporter.Info($"Cluster services {done}");
     }
 
     private static void Status(CrmShell shell, string[] args)

@@ -44,7 +44,7 @@ internal static class CorosyncLevel
 
     private static byte[] Content(CrmShell shell) => shell.ReadFile(shell.Paths.CorosyncConf);
 
-    private static CorosyncConf Read(CrmShell shell) => CorosyncConf.Parse(Content(shell), shell.Paths.CorosyncConf, shell.Report.Remark);
+    private static CorosyncConf Read(CrmShell shell) => CorosyncConf.Parse(Content(shell), shell.Paths.CorosyncConf, shell.Reporter.Remark);
 
     private static List<CorosyncConf> Sections(CorosyncConf conf, string path, bool makes) => path.Split('.')[..^1].Aggregate(
         (List<CorosyncConf>)[conf],
@@ -69,7 +69,7 @@ internal static class CorosyncLevel
     private static void Write(CrmShell shell, byte[] content)
     {
         var file = shell.Paths.CorosyncConf;
-        CorosyncConf.Parse(content, file, shell.Report.Remark);
+        CorosyncConf.Parse(content, file, shell.Reporter.Remark);
         HostFile.Write(file, content, File.Exists(file) ? new FileInfo(file).UnixFileMode : HostFile.Open);
     }
 

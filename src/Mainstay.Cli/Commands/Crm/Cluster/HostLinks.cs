@@ -37,7 +37,7 @@ internal sealed class HostLinks(CrmShell shell, bool isIpv6)
     public void Introduce(IEnumerable<string> hosts)
     {
         if (hosts.Where(name => _known.Find(name) is null).ToList() is not { Count: > 0 } strangers) return;
-        shell.Report.Info(
+        shell.Reporter.Info(
             $"Logging in as hacluster at {string.Join(", ", strangers)}; 'mainstay host invite' there does without a password");
         shell.Call(["mainstay", "-u", "hacluster", "--", "host", "auth", .. strangers]);
     }
@@ -61,7 +61,7 @@ internal sealed class HostLinks(CrmShell shell, bool isIpv6)
         }
         catch (HostException error) when (error.Layer == HostLayer.Version)
         {
-            shell.Report.Info($"{host} runs pcsd: its corosync-qnetd is taken as it is");
+            shell.Reporter.Info($"{host} runs pcsd: its corosync-qnetd is taken as it is");
         }
     }
 

@@ -21,15 +21,15 @@ internal static class Commit
 
         if (!shell.Draft.IsChanged)
         {
-            shell.Report.Info("apparently there is nothing to commit");
-            shell.Report.Info("try changing something first");
+            shell.Reporter.Info("apparently there is nothing to commit");
+            shell.Reporter.Info("try changing something first");
             return;
         }
 
         var isForced = args.Contains("force") || shell.IsForced;
         if (shell.Settings["check_frequency"] != "never" && !Verify(shell, shell.Draft.Changed()))
         {
-            if (isForced) shell.Report.Info("commit forced");
+            if (isForced) shell.Reporter.Info("commit forced");
             else if (shell.Settings["check_mode"] != "relaxed" && !shell.Ask("Do you still want to commit"))
             {
                 throw new CommandFailure("nothing was committed: correct the errors, or use 'commit force' or --force");
@@ -54,8 +54,8 @@ internal static class Commit
         // crmsh commits operations and dates that are void, and its scripts have some.
         var isLenient = errors.Count > 0 && !shell.IsStrict && CibValidator.Conforms(document);
         var voids = errors.FindAll(problem => isLenient && problem.Element is "op" or "date_expression");
-        voids.ForEach(problem => shell.Report.Remark(problem.ToString()));
-        shell.Report.Error(errors.Except(voids).Select(problem => problem.ToString()));
+        voids.ForEach(problem => shell.Reporter.Remark(problem.ToString()));
+        shell.Reporter.Error(errors.Except(voids).Select(problem => problem.ToString()));
         return new ObjectChecks(shell, draft).Check(objects) && errors.Count == voids.Count;
     }
 
@@ -66,7 +66,7 @@ internal static class Commit
         if (CibXml.FindUnprintable(draft.Configuration) is { } problem) throw new CommandFailure(problem);
         foreach (var setting in IneffectiveSettings.Added(draft.Original.Root, draft.Cib.Root))
         {
-            shell.Report.Remark($"{setting with { Line = 0 }}");
+            shell.Reporter.Remark($"{setting with { Line = 0 }}");
         }
 
         if (source.KnowsNodes && FencingLoss.Of(draft.Original, draft.Cib, shell.Context.Now) is { } loss)
@@ -76,7 +76,7 @@ internal static class Commit
                 throw new CommandFailure([loss.Message + ", use --force to override", "nothing was committed"]);
             }
 
-            shell.Report.Remark(loss.Message);
+            shell.Reporter.Remark(loss.Message);
         }
 
         for (var tries = 1; draft.IsChanged; tries++)

@@ -132,7 +132,7 @@ internal static class ConfigureLevel
         }
         else if (!shell.Draft.HasNewSchema)
         {
-            shell.Report.Remark($"'upgrade force' takes the configuration to {CibSchema.Newest.Name}, which Pacemaker 2 cannot read");
+            shell.Reporter.Remark($"'upgrade force' takes the configuration to {CibSchema.Newest.Name}, which Pacemaker 2 cannot read");
         }
     }
 }

@@ -29,7 +29,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
                     throw new CommandFailure(problem);
                 }
 
-                shell.Report.Error([problem + ": it is left out"]);
+                shell.Reporter.Error([problem + ": it is left out"]);
             }
 
             Put(element, isAdding: true);

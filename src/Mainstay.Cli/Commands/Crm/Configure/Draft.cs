@@ -77,7 +77,8 @@ internal sealed class Draft
         : throw new CommandFailure($"Resource not found: {id}{Suggestion.For(id, CibTree.Resources(Cib).Select(one => one.Id()))}");
 
     /// <summary>The nearest name of an object, in brackets, or nothing.</summary>
-    public string Hint(string name) => Suggestion.For(name, Objects.Select(element => element.Text("uname") ?? CrmObject.Name(element)));
+    public string Hint(string name) =>
+        Suggestion.For(name, Objects.Select(element => element.Text("uname") ?? CrmObject.Name(element)))?.Text ?? "";
 
     /// <summary>Whether an object or a part has the id.</summary>
     public bool HasId(string id) => _ids.Contains(id);

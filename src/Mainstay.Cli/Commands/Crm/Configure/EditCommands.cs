@@ -18,7 +18,7 @@ internal static class EditCommands
         if (word == "ms")
         {
             var meta = args.Contains("meta") ? "" : " meta";
-            shell.Report.Warning($"\"ms\" is deprecated. Please use \"clone {string.Join(' ', args)}{meta} promotable=true\"");
+            shell.Reporter.Warning($"\"ms\" is deprecated. Please use \"clone {string.Join(' ', args)}{meta} promotable=true\"");
         }
 
         if (word == "property"
@@ -30,7 +30,7 @@ internal static class EditCommands
         new Definitions(shell, shell.Draft).Create(element);
         if (word == CrmObject.Topology && shell.Source.IsLive && !args[0].Contains(':'))
         {
-            shell.Report.Remark("the levels are for today's nodes: one that joins later has none, unless the target is 'pattern:.*'");
+            shell.Reporter.Remark("the levels are for today's nodes: one that joins later has none, unless the target is 'pattern:.*'");
         }
     }
 
@@ -197,7 +197,7 @@ internal static class EditCommands
         shell.Draft.Add(new XElement("template", new XAttribute("id", id), users[0].Attributes().Where(IsOfAgent)));
         users.Attributes().Where(IsOfAgent).Remove();
         users.ForEach(user => user.SetAttributeValue("template", id));
-        shell.Report.Info($"{shell.CommandPath}: Template created: {id}");
+        shell.Reporter.Info($"{shell.CommandPath}: Template created: {id}");
 
         static bool IsOfAgent(XAttribute attribute) => attribute.Name.LocalName is "class" or "provider" or "type";
     }

@@ -54,7 +54,7 @@ internal sealed class ObjectChecks(CrmShell shell, Draft draft)
     private void Error(string message)
     {
         _hasErrors = true;
-        shell.Report.Error([message]);
+        shell.Reporter.Error([message]);
     }
 
     /// <summary>The parameters of a primitive, with those that it refers to and those of its template.</summary>
@@ -77,7 +77,7 @@ internal sealed class ObjectChecks(CrmShell shell, Draft draft)
         foreach (var name in resource.Elements(PairSyntax.Meta).Elements("nvpair").Attributes("name").Select(one => one.Value)
             .Except(known, StringComparer.Ordinal))
         {
-            shell.Report.Warning($"{resource.Id()}: unknown attribute '{name}'", Suggestion.For(name, known));
+            shell.Reporter.Warning($"{resource.Id()}: unknown attribute '{name}'", Suggestion.For(name, known)?.Text ?? "");
         }
     }
 
@@ -132,9 +132,9 @@ internal sealed class ObjectChecks(CrmShell shell, Draft draft)
                     ($"interval in monitor should be larger than 0{advised}", ""),
                 "monitor" => (isTime && !intervals.Add(ms) ? $"interval in monitor must be unique{advised}" : null, ""),
                 _ => (advice is null || isFence ? $"action '{name}' not found in Resource Agent meta-data" : null,
-                    Suggestion.For(name, metadata.Actions.Select(action => action.Name))),
+                    Suggestion.For(name, metadata.Actions.Select(action => action.Name))?.Text ?? ""),
             };
-            if (problem is not null) shell.Report.Warning($"{id}: {problem}", hint);
+            if (problem is not null) shell.Reporter.Warning($"{id}: {problem}", hint);
         }
 
         if (isFence) return;
@@ -151,22 +151,22 @@ internal sealed class ObjectChecks(CrmShell shell, Draft draft)
             where (one.Timeout ?? usual) is { } timeout && Interval.Parse(timeout) < Interval.Parse(advised)
             select $"{id}: {(one.Timeout is null ? "default" : "specified")} timeout {one.Timeout ?? usual} for {one.Name} is smaller than "
                 + $"the advised {advised}";
-        foreach (var warning in warnings.Distinct(StringComparer.Ordinal)) shell.Report.Warning(warning);
+        foreach (var warning in warnings.Distinct(StringComparer.Ordinal)) shell.Reporter.Warning(warning);
     }
 
     private void CheckConstraint(XElement constraint)
     {
         foreach (var id in ConstraintSyntax.References(constraint).Select(reference => reference.Value))
         {
-            if (draft.Find(id) is not { } resource) shell.Report.Warning(
+            if (draft.Find(id) is not { } resource) shell.Reporter.Warning(
                 $"{constraint.Id()}: resource {id} does not exist", draft.Hint(id));
             else if (resource.Ancestors().Any(CibTree.IsClone))
             {
-                shell.Report.Warning($"{constraint.Id()}: resource {id} ambiguous, apply constraints to container");
+                shell.Reporter.Warning($"{constraint.Id()}: resource {id} ambiguous, apply constraints to container");
             }
             else if (constraint.Name == "rsc_colocation" && resource.Parent!.Name == "group")
             {
-                shell.Report.Warning($"{constraint.Id()}: resource {id} is grouped, constraints should apply to the group");
+                shell.Reporter.Warning($"{constraint.Id()}: resource {id} is grouped, constraints should apply to the group");
             }
         }
 
@@ -174,7 +174,8 @@ internal sealed class ObjectChecks(CrmShell shell, Draft draft)
             .Where(test => test.Text("attribute") == "#uname" && test.Text("value-source") is null);
         foreach (var node in constraint.Attributes("node").Concat(named.Attributes("value")).Select(one => one.Value).Where(IsNoNode))
         {
-            shell.Report.Warning($"{constraint.Id()}: referenced node {node} does not exist", Suggestion.ForNode(node, draft.NodeNames));
+            shell.Reporter.Warning($"{constraint.Id()}: referenced node {node} does not exist",
+                Suggestion.ForNode(node, draft.NodeNames)?.Text ?? "");
         }
     }
 
@@ -183,13 +184,14 @@ internal sealed class ObjectChecks(CrmShell shell, Draft draft)
         foreach (var node in topology.Elements().Attributes("target").Select(one => one.Value).Distinct(StringComparer.Ordinal)
             .Where(IsNoNode))
         {
-            shell.Report.Warning($"{CrmObject.Topology}: target {node} not a node", Suggestion.ForNode(node, draft.NodeNames));
+            shell.Reporter.Warning($"{CrmObject.Topology}: target {node} not a node",
+                Suggestion.ForNode(node, draft.NodeNames)?.Text ?? "");
         }
 
         foreach (var id in topology.Elements().Attributes("devices").SelectMany(one => one.Value.Split(','))
             .Distinct(StringComparer.Ordinal))
         {
-            if (draft.Find(id) is null) shell.Report.Warning($"{CrmObject.Topology}: resource {id} does not exist", draft.Hint(id));
+            if (draft.Find(id) is null) shell.Reporter.Warning($"{CrmObject.Topology}: resource {id} does not exist", draft.Hint(id));
         }
     }
 
@@ -209,7 +211,7 @@ internal sealed class ObjectChecks(CrmShell shell, Draft draft)
         foreach (var use in uses.Where(use => use.Distinct().Count() > 1 && use.Any(objects.Contains)))
         {
             _hasErrors = true;
-            shell.Report.Warning(
+            shell.Reporter.Warning(
                 $"Resources {string.Join(',', use.Distinct().Select(one => one.Id()).Order(StringComparer.Ordinal))} violate "
                 + $"uniqueness for parameter \"{use.Key.Name}\": \"{use.Key.Value}\"");
         }

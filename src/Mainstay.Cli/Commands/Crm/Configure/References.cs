@@ -37,7 +37,7 @@ internal sealed class References(CrmShell shell, Draft draft)
         {
             var references = ConstraintSyntax.References(constraint).Where(reference => reference.Value == from).ToList();
             references.ForEach(reference => reference.Value = to);
-            if (references.Count > 0) shell.Report.Info($"modified {CrmObject.Title(constraint)} from {from} to {to}");
+            if (references.Count > 0) shell.Reporter.Info($"modified {CrmObject.Title(constraint)} from {from} to {to}");
         }
     }
 

@@ -75,12 +75,12 @@ internal sealed class Removal(CrmShell shell, Draft draft)
             mentions.Remove();
             References.Simplify(constraint);
         });
-        shell.Report.Info($"constraint {CrmObject.Title(constraint)} updated");
+        shell.Reporter.Info($"constraint {CrmObject.Title(constraint)} updated");
     }
 
     private void DeleteHanging(XElement element)
     {
-        shell.Report.Info($"hanging {CrmObject.Title(element)} deleted");
+        shell.Reporter.Info($"hanging {CrmObject.Title(element)} deleted");
         Delete(element);
     }
 }

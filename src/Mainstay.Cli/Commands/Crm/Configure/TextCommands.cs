@@ -65,7 +65,7 @@ internal static class TextCommands
     {
         if (shell.IsScript)
         {
-            shell.Report.Info("edit not allowed in batch mode");
+            shell.Reporter.Info("edit not allowed in batch mode");
             throw new ReportedFailure();
         }
 
@@ -80,7 +80,7 @@ internal static class TextCommands
             }
             catch (CommandFailure failure)
             {
-                shell.Report.Error(failure.Messages);
+                shell.Reporter.Error(failure.Messages);
                 if (!shell.Ask("Edit or discard changes (yes to edit, no to discard)")) throw new ReportedFailure();
             }
         }

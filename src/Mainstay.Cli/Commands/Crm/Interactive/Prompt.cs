@@ -37,7 +37,7 @@ internal sealed class Prompt(CrmShell shell, Interpreter interpreter)
             interpreter.Execute(line.Trim());
         }
 
-        shell.Report.HasFailed = false;
+        shell.Reporter.HasFailed = false;
     }
 
     private void Remember(string line)

@@ -61,7 +61,7 @@ internal static class CibLevel
         var context = ShadowCopies.Using(shell.Context, command == "--reset" ? name : null);
         shell.Output(context, ["crm_shadow", "--batch", command, name, .. isForced ? ["--force"] : Array.Empty<string>()]);
         shell.DropDraft();
-        shell.Report.Info($"{shell.CommandPath}: {done}");
+        shell.Reporter.Info($"{shell.CommandPath}: {done}");
     }
 
     private static void New(CrmShell shell, string[] args)

@@ -63,14 +63,14 @@ internal static class NodeLevel
         var nodes = Chosen(shell, args is [.. var names, "reboot" or "forever"] ? names : args);
         if (args is [.., "reboot"]) SetStandby(shell, nodes, lasting: null, transient: "on");
         else SetStandby(shell, nodes, lasting: "on", transient: null);
-        nodes.ForEach(node => shell.Report.Info($"standby node {node.Text("uname")}"));
+        nodes.ForEach(node => shell.Reporter.Info($"standby node {node.Text("uname")}"));
     }
 
     private static void Online(CrmShell shell, string[] args)
     {
         var nodes = Chosen(shell, args);
         SetStandby(shell, nodes, lasting: null, transient: null);
-        nodes.ForEach(node => shell.Report.Info($"online node {node.Text("uname")}"));
+        nodes.ForEach(node => shell.Reporter.Info($"online node {node.Text("uname")}"));
     }
 
     /// <summary>The new value comes before the old one goes: in between the node must not take resources.</summary>
@@ -152,6 +152,6 @@ internal static class NodeLevel
         }
 
         shell.Call("crm_node", "--force", "--remove", args[0]);
-        shell.Report.Info($"node {args[0]} deleted");
+        shell.Reporter.Info($"node {args[0]} deleted");
     }
 }

@@ -37,7 +37,7 @@ internal static class ResourceLevel
         {
             shell.Output(shell.Context, Tool, "--clear", "--resource", args[0]);
             shell.AwaitCluster();
-            shell.Report.Info($"Removed migration constraints for {args[0]}");
+            shell.Reporter.Info($"Removed migration constraints for {args[0]}");
         }, 1, 1) { Aliases = "unmove unmigrate unban" },
         new("cleanup", "[RESOURCE] [NODE] [force]", "Forget failures", (shell, args) => Forget(shell, "--cleanup", args), 0, 3),
         new("refresh", "[RESOURCE] [NODE] [force]", "Forget the history, and look again", (shell, args) =>
@@ -126,11 +126,11 @@ internal static class ResourceLevel
     private static void Restart(CrmShell shell, string[] args)
     {
         var ids = Targets(shell.Draft, args).ConvertAll(resource => resource.Id());
-        shell.Report.Info($"ordering {string.Join(", ", ids)} to stop");
+        shell.Reporter.Info($"ordering {string.Join(", ", ids)} to stop");
         SetMeta(shell, ids, "target-role", "Stopped");
         var hasStopped = !shell.Source.IsLive || shell.TryCall(shell.Context, Tool, "--wait");
         var running = shell.Active(ids);
-        shell.Report.Info($"ordering {string.Join(", ", ids)} to start");
+        shell.Reporter.Info($"ordering {string.Join(", ", ids)} to start");
         SetMeta(shell, ids, "target-role", "Started");
         if (running.Count > 0)
         {
@@ -163,8 +163,8 @@ internal static class ResourceLevel
         if (lifetime is not null) line.Add("--lifetime=" + lifetime);
         if (isForced) line.Add("--force");
         Change(shell, [.. line]);
-        shell.Report.Info($"{verb} constraint created for {args[0]}{(node is null ? "" : " to " + node)}");
-        shell.Report.Info($"Use `crm resource clear {args[0]}` to remove this constraint");
+        shell.Reporter.Info($"{verb} constraint created for {args[0]}{(node is null ? "" : " to " + node)}");
+        shell.Reporter.Info($"Use `crm resource clear {args[0]}` to remove this constraint");
     }
 
     private static void Forget(CrmShell shell, string command, string[] args) =>

@@ -33,9 +33,9 @@ internal static class Tracing
         });
         var type = ConfiguredAgent.AgentOf(primitive)?.Type;
         Commit.Write(shell);
-        shell.Report.Info(
+        shell.Reporter.Info(
             $"Trace for {args[0]}{(name is null ? "" : ":" + name)} is written to {folder ?? "/var/lib/heartbeat/trace_ra"}/{type}");
-        shell.Report.Info(
+        shell.Reporter.Info(
             $"Trace set, restart {args[0]} to trace {(name is null or "monitor" ? "non-monitor operations" : $"the {name} operation")}");
     }
 
@@ -56,7 +56,7 @@ internal static class Tracing
             primitive.Elements("operations").Where(all => !all.HasElements && !all.HasAttributes).Remove();
         });
         Commit.Write(shell);
-        shell.Report.Info($"Stop tracing {args[0]}{(name is null ? "" : " for operation " + name)}");
+        shell.Reporter.Info($"Stop tracing {args[0]}{(name is null ? "" : " for operation " + name)}");
     }
 
     private static (XElement Primitive, string? Name, List<XElement> Operations) Choose(CrmShell shell, string[] args)
