@@ -28,10 +28,3 @@ internal sealed record PcsCommand(
     public bool Matches(IReadOnlyList<string> line) =>
         line.Count >= Pattern.Length && Pattern.Index().All(p => p.Item.Contains(line[p.Index], StringComparer.Ordinal));
 }
-
-/// <summary>The command line was not understood; the usage of the command is printed after the message.</summary>
-internal sealed class UsageFailure(string? message = null) : Exception(message ?? "")
-{
-    /// <summary>Whether there is something to say besides the usage.</summary>
-    public bool HasMessage => Message.Length > 0;
-}
