@@ -113,6 +113,3 @@ public static class TaskStates
     /// <summary>The configuration is as before.</summary>
     public const string TakenBack = "taken-back";
 }
-
-/// <summary>A command that a step can name, the scope that it takes, and whether it only edits the configuration.</summary>
-public sealed record CommandView(string Command, string Usage, IReadOnlyList<string> Options, string Scope, bool IsEdit);

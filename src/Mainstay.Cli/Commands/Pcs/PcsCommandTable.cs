@@ -1,17 +1,4 @@
-using Mainstay.Cli.Commands.Pcs.Acls;
-using Mainstay.Cli.Commands.Pcs.Alerts;
-using Mainstay.Cli.Commands.Pcs.Cluster;
-using Mainstay.Cli.Commands.Pcs.Constraints;
-using Mainstay.Cli.Commands.Pcs.Hosts;
-using Mainstay.Cli.Commands.Pcs.Metrics;
-using Mainstay.Cli.Commands.Pcs.Nodes;
-using Mainstay.Cli.Commands.Pcs.Properties;
-using Mainstay.Cli.Commands.Pcs.Quorum;
-using Mainstay.Cli.Commands.Pcs.Resources;
-using Mainstay.Cli.Commands.Pcs.Sites;
-using Mainstay.Cli.Commands.Pcs.Status;
-using Mainstay.Cli.Commands.Pcs.Stonith;
-using Mainstay.Cli.Commands.Pcs.Tags;
+using Mainstay.Cli.Commands.Pcs.Declarations;
 
 namespace Mainstay.Cli.Commands.Pcs;
 
@@ -20,28 +7,28 @@ internal static class PcsCommandTable
 {
     private static readonly (string Name, string Summary, Func<PcsCommand[]> Commands)[] s_groups =
     [
-        ("acl", "access control lists", AclCommands.All),
-        ("alert", "programs that are run on events", AlertCommands.All),
-        ("booth", "tickets between sites", BoothCommands.All),
-        ("cib", "elements of the configuration", CibCommands.All),
-        ("client", "commands as another user than root", CommandRelay.All),
-        ("cluster", "set up, start, stop the cluster; its configuration", ClusterCommands.All),
-        ("config", "the whole configuration", ConfigCommands.All),
-        ("constraint", "where, with whom and after whom resources run", ConstraintCommands.All),
-        ("doctor", "what is wrong between the hosts, and what to do", Doctor.All),
-        ("dr", "the status of a recovery site beside this one's", RecoverySites.All),
-        ("host", "hosts that this one may talk to", HostCommands.All),
-        ("metrics", "values for Prometheus: print them, or have all nodes serve them", MetricsCommands.All),
-        ("node", "nodes: standby, maintenance, attributes, utilization", NodeCommands.All),
-        ("pcsd", "the node agent: its certificate and tokens", NodeAgentCommands.All),
-        ("property", "options of the cluster", PropertyCommands.All),
-        ("qdevice", "this host as the arbiter of other clusters", ArbiterCommands.All),
-        ("quorum", "votes and quorum", QuorumCommands.All),
-        ("report", "one archive of all nodes: recordings, configurations, logs, status", ClusterReport.All),
-        ("resource", "resources: create, change, move, group, clone", ResourceCommands.All),
-        ("status", "what runs where", StatusCommands.All),
-        ("stonith", "fence devices and fencing", StonithCommands.All),
-        ("tag", "names for sets of resources", TagCommands.All),
+        ("acl", "access control lists", AclDeclarations.All),
+        ("alert", "programs that are run on events", AlertDeclarations.All),
+        ("booth", "tickets between sites", BoothDeclarations.All),
+        ("cib", "elements of the configuration", CibDeclarations.All),
+        ("client", "commands as another user than root", ClientDeclarations.All),
+        ("cluster", "set up, start, stop the cluster; its configuration", ClusterDeclarations.All),
+        ("config", "the whole configuration", ConfigDeclarations.All),
+        ("constraint", "where, with whom and after whom resources run", ConstraintDeclarations.All),
+        ("doctor", "what is wrong between the hosts, and what to do", DoctorDeclarations.All),
+        ("dr", "the status of a recovery site beside this one's", DrDeclarations.All),
+        ("host", "hosts that this one may talk to", HostDeclarations.All),
+        ("metrics", "values for Prometheus: print them, or have all nodes serve them", MetricsDeclarations.All),
+        ("node", "nodes: standby, maintenance, attributes, utilization", NodeDeclarations.All),
+        ("pcsd", "the node agent: its certificate and tokens", PcsdDeclarations.All),
+        ("property", "options of the cluster", PropertyDeclarations.All),
+        ("qdevice", "this host as the arbiter of other clusters", QdeviceDeclarations.All),
+        ("quorum", "votes and quorum", QuorumDeclarations.All),
+        ("report", "one archive of all nodes: recordings, configurations, logs, status", ReportDeclarations.All),
+        ("resource", "resources: create, change, move, group, clone", ResourceDeclarations.All),
+        ("status", "what runs where", StatusDeclarations.All),
+        ("stonith", "fence devices and fencing", StonithDeclarations.All),
+        ("tag", "names for sets of resources", TagDeclarations.All),
     ];
 
     /// <summary>The groups, sorted.</summary>

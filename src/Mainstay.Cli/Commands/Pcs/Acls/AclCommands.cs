@@ -8,28 +8,8 @@ namespace Mainstay.Cli.Commands.Pcs.Acls;
 /// <summary><c>acl ...</c> (spec/cli-pcs.md section 10).</summary>
 internal static class AclCommands
 {
-    private const string Permissions = "((read | write | deny) (xpath QUERY | id ID))...";
-
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("acl", "[config]", "", Config, IsGroup: true),
-        new("acl config", "", "", Config),
-        new("acl enable", "", "", (s, a) => Switch(s, "true")),
-        new("acl disable", "", "", (s, a) => Switch(s, "false")),
-        new("acl role create", $"ROLE [description=TEXT] [{Permissions}]", "dry-run", CreateRole),
-        new("acl role delete|remove", "ROLE [--autodelete]", "autodelete dry-run", DeleteRole),
-        new("acl role assign", "ROLE [to] user|group NAME", "dry-run", Assign),
-        new("acl role unassign", "ROLE [from] user|group NAME [--autodelete]", "autodelete dry-run", Unassign),
-        new("acl user create", "NAME [ROLE...]", "dry-run", (s, a) => CreateTarget(s, a, "acl_target")),
-        new("acl user delete|remove", "NAME", "dry-run", (s, a) => DeleteTarget(s, a, "acl_target")),
-        new("acl group create", "NAME [ROLE...]", "dry-run", (s, a) => CreateTarget(s, a, "acl_group")),
-        new("acl group delete|remove", "NAME", "dry-run", (s, a) => DeleteTarget(s, a, "acl_group")),
-        new("acl permission add", $"ROLE {Permissions}", "dry-run", AddPermissions),
-        new("acl permission delete|remove", "PERMISSION", "dry-run", DeletePermission),
-    ];
-
-    private static int Config(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>acl config</c>.</summary>
+    public static int Config(PcsSession session, IReadOnlyList<string> args)
     {
         var enabled = ClusterProperties.Value(session.Cib, "enable-acl") is "true" or "1" or "yes" or "on";
         var text = new StringBuilder($"ACLs are {(enabled ? "enabled" : "disabled, run 'pcs acl enable' to enable")}\n\n");
@@ -57,7 +37,8 @@ internal static class AclCommands
         return 0;
     }
 
-    private static int Switch(PcsSession session, string value)
+    /// <summary><c>acl enable</c> and <c>acl disable</c>.</summary>
+    public static int Switch(PcsSession session, string value)
     {
         var set = ClusterProperties.Set(session);
         var pair = set.Elements("nvpair").FirstOrDefault(p => p.Text("name") == "enable-acl");
@@ -74,7 +55,8 @@ internal static class AclCommands
         return 0;
     }
 
-    private static int CreateRole(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>acl role create</c>.</summary>
+    public static int CreateRole(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {
@@ -98,7 +80,8 @@ internal static class AclCommands
         return 0;
     }
 
-    private static int DeleteRole(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>acl role delete|remove</c>.</summary>
+    public static int DeleteRole(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not [var id])
         {
@@ -116,7 +99,8 @@ internal static class AclCommands
         return 0;
     }
 
-    private static int Assign(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>acl role assign</c>.</summary>
+    public static int Assign(PcsSession session, IReadOnlyList<string> args)
     {
         var (role, target) = RoleAndTarget(session, args, "to");
         Find(session, "acl_role", role);
@@ -130,7 +114,8 @@ internal static class AclCommands
         return 0;
     }
 
-    private static int Unassign(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>acl role unassign</c>.</summary>
+    public static int Unassign(PcsSession session, IReadOnlyList<string> args)
     {
         var (role, target) = RoleAndTarget(session, args, "from");
         var reference = target.Elements("role").FirstOrDefault(r => r.Id() == role)
@@ -151,7 +136,8 @@ internal static class AclCommands
         }
     }
 
-    private static int CreateTarget(PcsSession session, IReadOnlyList<string> args, string kind)
+    /// <summary><c>acl group create</c>.</summary>
+    public static int CreateTarget(PcsSession session, IReadOnlyList<string> args, string kind)
     {
         if (args.Count == 0)
         {
@@ -174,7 +160,8 @@ internal static class AclCommands
         return 0;
     }
 
-    private static int DeleteTarget(PcsSession session, IReadOnlyList<string> args, string kind)
+    /// <summary><c>acl group delete|remove</c>.</summary>
+    public static int DeleteTarget(PcsSession session, IReadOnlyList<string> args, string kind)
     {
         if (args is not [var id])
         {
@@ -186,7 +173,8 @@ internal static class AclCommands
         return 0;
     }
 
-    private static int AddPermissions(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>acl permission add</c>.</summary>
+    public static int AddPermissions(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count < 4)
         {
@@ -206,7 +194,8 @@ internal static class AclCommands
         return 0;
     }
 
-    private static int DeletePermission(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>acl permission delete|remove</c>.</summary>
+    public static int DeletePermission(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not [var id])
         {

@@ -9,21 +9,6 @@ namespace Mainstay.Cli.Commands.Pcs.Alerts;
 /// <summary><c>alert ...</c> (spec/cli-pcs.md section 10).</summary>
 internal static class AlertCommands
 {
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("alert", "[config]", "output-format", Config, IsGroup: true),
-        new("alert config", "[--output-format text|cmd|json]", "output-format", Config),
-        new("alert create", "path=PATH [id=ID] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "dry-run", Create),
-        new("alert update", "ID [path=PATH] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "dry-run", Update),
-        new("alert delete|remove", "ID...", "dry-run", Delete),
-        new("alert recipient add", "ALERT value=VALUE [id=ID] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "dry-run",
-            AddRecipient),
-        new("alert recipient update", "ID [value=VALUE] [description=TEXT] [options NAME=VALUE...] [meta NAME=VALUE...]", "dry-run",
-            UpdateRecipient),
-        new("alert recipient delete|remove", "ID...", "dry-run", DeleteRecipients),
-    ];
-
     /// <summary>Alerts as text.</summary>
     public static IEnumerable<string> Lines(XDocument cib)
     {
@@ -57,7 +42,8 @@ internal static class AlertCommands
         }
     }
 
-    private static int Config(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>alert config</c>.</summary>
+    public static int Config(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 0) throw new UsageFailure();
         if (session.OutputFormat == "cmd")
@@ -90,7 +76,8 @@ internal static class AlertCommands
             ShellScript.Pairs(e.Elements(kind).SelectMany(NvSetEditor.Pairs)) is { Length: > 0 } words ? $" {keyword} {words}" : "";
     }
 
-    private static int Create(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>alert create</c>.</summary>
+    public static int Create(PcsSession session, IReadOnlyList<string> args)
     {
         var (main, options, meta) = Words(args, "description", "id", "path");
         if (!main.TryGetValue("path", out var path) || path.Length == 0)
@@ -106,7 +93,8 @@ internal static class AlertCommands
         return 0;
     }
 
-    private static int Update(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>alert update</c>.</summary>
+    public static int Update(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {
@@ -119,7 +107,8 @@ internal static class AlertCommands
         return 0;
     }
 
-    private static int Delete(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>alert delete|remove</c>.</summary>
+    public static int Delete(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {
@@ -135,7 +124,8 @@ internal static class AlertCommands
         return 0;
     }
 
-    private static int AddRecipient(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>alert recipient add</c>.</summary>
+    public static int AddRecipient(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {
@@ -163,7 +153,8 @@ internal static class AlertCommands
         return 0;
     }
 
-    private static int UpdateRecipient(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>alert recipient update</c>.</summary>
+    public static int UpdateRecipient(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {
@@ -183,7 +174,8 @@ internal static class AlertCommands
         return 0;
     }
 
-    private static int DeleteRecipients(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>alert recipient delete|remove</c>.</summary>
+    public static int DeleteRecipients(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {

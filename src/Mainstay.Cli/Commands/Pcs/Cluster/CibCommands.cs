@@ -6,9 +6,6 @@ namespace Mainstay.Cli.Commands.Pcs.Cluster;
 /// <summary><c>cib element description</c>.</summary>
 internal static class CibCommands
 {
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() => [new("cib element description", "ID [TEXT]", "dry-run", Description)];
-
     /// <summary>Shows or sets the description of an element.</summary>
     public static int Description(PcsSession session, IReadOnlyList<string> args)
     {

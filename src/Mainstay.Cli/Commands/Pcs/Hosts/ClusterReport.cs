@@ -8,19 +8,10 @@ namespace Mainstay.Cli.Commands.Pcs.Hosts;
 /// <summary><c>report</c>: every node packs its own part, and takes the secrets out before it leaves the node.</summary>
 internal static class ClusterReport
 {
-    /// <summary>What follows the command's words.</summary>
-    public const string Usage = "[FILE] [NODE...] [--from TIME] [--to TIME] [--local] [--show-secrets] [--overwrite]";
-
-    /// <summary>Its options.</summary>
-    public const string Options = "from to local show-secrets overwrite quiet";
-
     private const int LogLines = 20_000;
 
     // In base64 they stay below what an agent may answer.
     private const int RecordingSizeMax = 40 << 20;
-
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() => [new("report", Usage, Options, Run)];
 
     /// <summary>Writes the archive. What a node cannot tell is a file with the reason.</summary>
     public static int Run(PcsSession session, IReadOnlyList<string> args)

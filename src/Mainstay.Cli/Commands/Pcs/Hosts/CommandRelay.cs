@@ -9,9 +9,6 @@ internal static class CommandRelay
 {
     private const string Host = "localhost";
 
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() => [new("client local-auth", "[PORT] [-u USER] [-p PASSWORD]", "u p", LogIn)];
-
     /// <summary>The exit code of a command that the agent has run; null for one to be run here.</summary>
     public static int? TryRun(PcsSession session)
     {
@@ -39,7 +36,8 @@ internal static class CommandRelay
     private static KnownHosts? Own(PcsSession session) =>
         session.Context.Environment("HOME") is { } home ? new(Path.Combine(home, ".pcs")) : null;
 
-    private static int LogIn(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>client local-auth</c>.</summary>
+    public static int LogIn(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 1 || !args.All(ValueRule.Port.Accepts)) throw new UsageFailure();
         if (Environment.IsPrivilegedProcess) throw new CommandFailure("root needs no login at this host: the command is for other users");

@@ -11,10 +11,8 @@ namespace Mainstay.Cli.Commands.Pcs.Hosts;
 /// <summary><c>doctor</c>: the checks of a set-up at any time, and whether the members agree.</summary>
 internal static class Doctor
 {
-    /// <summary>The command.</summary>
-    public static PcsCommand[] All() => [new("doctor", "[(NODE [addr=ADDRESS]...)...] [--output-format text|json]", "output-format", Run)];
-
-    private static int Run(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>doctor</c>.</summary>
+    public static int Run(PcsSession session, IReadOnlyList<string> args)
     {
         var own = session.Paths.ReadConf();
         var hosts = args.Count > 0 ? args : session.Peers.Known.All().Select(host => host.Name).DefaultIfEmpty(session.Paths.Name);

@@ -7,18 +7,13 @@ namespace Mainstay.Cli.Commands.Pcs.Hosts;
 /// <summary><c>host ...</c> and <c>cluster auth</c>: which hosts this one may talk to (docs/hosts.md).</summary>
 internal static class HostCommands
 {
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("host auth", "(NODE [addr=ADDRESS[:PORT]] [fingerprint=SHA256])... [-u USER] [-p PASSWORD | --token FILE]", "u p token",
-            Authenticate),
-        new("host deauth", "[NODE...]", "", Forget),
-        new("host invite", "[addr=ADDRESS] [lifetime=TIME]", "", Invite),
-        new("host join", "NODE [addr=ADDRESS[:PORT]] invitation=SECRET fingerprint=SHA256", "", Join),
-        new("host fingerprint", "", "", (session, _) => session.Print([new HostCertificate(session.Paths).Fingerprint()])),
-        new("host list", "", "", (session, _) =>
-            session.Print(session.Peers.Known.All().Select(host => $"{host.Name} {host.Address} {host.Port} {host.Fingerprint ?? "-"}"))),
-    ];
+    /// <summary><c>host fingerprint</c>.</summary>
+    public static int PrintFingerprint(PcsSession session, IReadOnlyList<string> args) =>
+        session.Print([new HostCertificate(session.Paths).Fingerprint()]);
+
+    /// <summary><c>host list</c>.</summary>
+    public static int ListKnown(PcsSession session, IReadOnlyList<string> args) =>
+        session.Print(session.Peers.Known.All().Select(host => $"{host.Name} {host.Address} {host.Port} {host.Fingerprint ?? "-"}"));
 
     /// <summary><c>cluster auth [NODE...]</c>: without names, the members that do not know us.</summary>
     public static int AuthenticateCluster(PcsSession session, IReadOnlyList<string> args)
@@ -59,7 +54,8 @@ internal static class HostCommands
                 : "the invitation is used up or has ended: run 'mainstay host invite' there again");
     }
 
-    private static int Authenticate(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>host auth</c>.</summary>
+    public static int Authenticate(PcsSession session, IReadOnlyList<string> args)
     {
         var hosts = Read(args, "addr", "fingerprint");
         if (session.Options["token"] is { } file)
@@ -96,7 +92,8 @@ internal static class HostCommands
         Peers.Require(answers);
     }
 
-    private static int Forget(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>host deauth</c>.</summary>
+    public static int Forget(PcsSession session, IReadOnlyList<string> args)
     {
         var known = session.Peers.Known.All().Select(host => host.Name).ToList();
         foreach (var name in args.Except(known, StringComparer.Ordinal)) session.Warn($"Host '{name}' is not known here");
@@ -107,7 +104,8 @@ internal static class HostCommands
         return 0;
     }
 
-    private static int Invite(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>host invite</c>.</summary>
+    public static int Invite(PcsSession session, IReadOnlyList<string> args)
     {
         var (options, findings) = (PcsArguments.Pairs(args), new Findings(session));
         var day = new ValueRule("a time of at most 24h", text => DurationText.Milliseconds(text) is > 0 and <= TimeSpan.MillisecondsPerDay);
@@ -128,7 +126,8 @@ internal static class HostCommands
                 + $"fingerprint={own.Fingerprint}"]);
     }
 
-    private static int Join(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>host join</c>.</summary>
+    public static int Join(PcsSession session, IReadOnlyList<string> args)
     {
         if (Read(args, "addr", "fingerprint", "invitation") is not [{ Token: { } secret, Fingerprint: not null } host])
         {

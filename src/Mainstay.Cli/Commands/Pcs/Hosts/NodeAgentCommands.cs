@@ -6,16 +6,6 @@ namespace Mainstay.Cli.Commands.Pcs.Hosts;
 /// <summary><c>pcsd ...</c> (spec/cli-pcs.md section 15).</summary>
 internal static class NodeAgentCommands
 {
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("pcsd status", "[NODE...]", "", Status),
-        new("pcsd certkey", "CERTIFICATE KEY", "", ReplaceCertificate),
-        new("pcsd sync-certificates", "", "", ShareCertificate),
-        new("pcsd deauth", "[TOKEN...]", "", Revoke),
-        new("pcsd accept-token|accept_token", "FILE", "", Accept),
-    ];
-
     /// <summary><c>pcsd status [NODE...]</c>: exit code 2 unless all are online.</summary>
     public static int Status(PcsSession session, IReadOnlyList<string> names)
     {
@@ -35,7 +25,8 @@ internal static class NodeAgentCommands
         Status(session, []);
     }
 
-    private static int ReplaceCertificate(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>pcsd certkey</c>.</summary>
+    public static int ReplaceCertificate(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not [var certificate, var key]) throw new UsageFailure();
         var own = new HostCertificate(session.Paths);
@@ -45,7 +36,8 @@ internal static class NodeAgentCommands
         return 0;
     }
 
-    private static int ShareCertificate(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>pcsd sync-certificates</c>.</summary>
+    public static int ShareCertificate(PcsSession session, IReadOnlyList<string> args)
     {
         var (own, peers) = (new HostCertificate(session.Paths), session.Peers);
         var members = peers.Reach(peers.Members);
@@ -53,7 +45,8 @@ internal static class NodeAgentCommands
         return 0;
     }
 
-    private static int Revoke(PcsSession session, IReadOnlyList<string> tokens)
+    /// <summary><c>pcsd deauth</c>.</summary>
+    public static int Revoke(PcsSession session, IReadOnlyList<string> tokens)
     {
         if (tokens.Any(token => session.Peers.Tokens.UserOf(token) is null))
         {
@@ -64,7 +57,8 @@ internal static class NodeAgentCommands
         return 0;
     }
 
-    private static int Accept(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>pcsd accept-token|accept_token</c>.</summary>
+    public static int Accept(PcsSession session, IReadOnlyList<string> args)
     {
         session.Peers.Tokens.Issue(HostPermissions.Superuser, args is [var file] ? HostCommands.TokenOf(file) : throw new UsageFailure());
         return 0;

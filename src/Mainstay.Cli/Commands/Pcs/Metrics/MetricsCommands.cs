@@ -9,15 +9,12 @@ namespace Mainstay.Cli.Commands.Pcs.Metrics;
 /// <summary><c>metrics ...</c> (docs/metrics.md).</summary>
 internal static class MetricsCommands
 {
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("metrics", "", "", (session, args) => args.Count == 0 ? new Scrape(session).Run() : throw new UsageFailure()),
-        new("metrics enable", "FOLDER [--skip-offline]", "skip-offline", Enable),
-        new("metrics disable", "", "", Disable),
-    ];
+    /// <summary><c>metrics</c>.</summary>
+    public static int Print(PcsSession session, IReadOnlyList<string> args) =>
+        args.Count == 0 ? new Scrape(session).Run() : throw new UsageFailure();
 
-    private static int Enable(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>metrics enable</c>.</summary>
+    public static int Enable(PcsSession session, IReadOnlyList<string> args)
     {
         var (folder, peers) = (args is [var given] ? Path.GetFullPath(given) : throw new UsageFailure(), session.Peers);
         var members = peers.Reach(peers.Members);
@@ -44,7 +41,8 @@ internal static class MetricsCommands
         return 0;
     }
 
-    private static int Disable(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>metrics disable</c>.</summary>
+    public static int Disable(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 0) throw new UsageFailure();
         Peers.All(session.Peers.Members, name => session.Peers.CallIfKnown(name, HostCall.Of("mainstay_set_metrics")));

@@ -12,25 +12,12 @@ namespace Mainstay.Cli.Commands.Pcs.Nodes;
 /// <summary><c>node ...</c> (spec/cli-pcs.md section 10).</summary>
 internal static class NodeCommands
 {
-    private const string State = "all wait dry-run";
-
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("node attribute", "[[NODE] [--name NAME] | NODE NAME=VALUE...] [--output-format text|cmd|json]",
-            "name output-format wait dry-run", Attribute),
-        new("node utilization", "[[NODE] [--name NAME] | NODE NAME=VALUE...] [--output-format text|cmd|json]",
-            "name output-format wait dry-run", Utilization),
-        new("node standby", "[--all | NODE...] [--wait[=N]]", State, (s, a) => Switch(s, a, "standby", "on")),
-        new("node unstandby", "[--all | NODE...] [--wait[=N]]", State, (s, a) => Switch(s, a, "standby", "")),
-        new("node maintenance", "[--all | NODE...] [--wait[=N]]", State, (s, a) => Switch(s, a, "maintenance", "on")),
-        new("node unmaintenance", "[--all | NODE...] [--wait[=N]]", State, (s, a) => Switch(s, a, "maintenance", "")),
-    ];
-
-    private static int Attribute(PcsSession session, IReadOnlyList<string> args) =>
+    /// <summary><c>node attribute</c>.</summary>
+    public static int Attribute(PcsSession session, IReadOnlyList<string> args) =>
         args.Count < 2 ? List(session, args, "instance_attributes", "Attributes", "attribute") : Set(session, args, "instance_attributes");
 
-    private static int Utilization(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>node utilization</c>.</summary>
+    public static int Utilization(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count < 2)
         {
@@ -61,7 +48,8 @@ internal static class NodeCommands
         return 0;
     }
 
-    private static int Switch(PcsSession session, IReadOnlyList<string> names, string attribute, string value)
+    /// <summary>Sets the standby or maintenance attribute of nodes, or removes it.</summary>
+    public static int Switch(PcsSession session, IReadOnlyList<string> names, string attribute, string value)
     {
         if (session.Options.Has("all") && names.Count > 0)
         {

@@ -16,19 +16,8 @@ internal static class PropertyCommands
     private static readonly string[] s_reserved = ["cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog",
         "last-lrm-refresh"];
 
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("property", "[config]", "all defaults output-format", Config, IsGroup: true),
-        new("property show", "[NAME...]", "", ShowAsBefore),
-        new("property config", "[NAME...] [--all | --defaults] [--output-format text|cmd|json]", "all defaults output-format", Config),
-        new("property defaults", "[NAME...]", "", Defaults),
-        new("property describe", "[NAME...]", "output-format", Describe),
-        new("property set", "NAME=VALUE... [--force]", "dry-run wait", Set),
-        new("property unset", "NAME... [--force]", "dry-run wait", Unset),
-    ];
-
-    private static int Config(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>property config</c>.</summary>
+    public static int Config(PcsSession session, IReadOnlyList<string> args)
     {
         RefuseForce(session);
         session.Options.CheckExclusive("all", "defaults");
@@ -81,11 +70,13 @@ internal static class PropertyCommands
     }
 
     // Gone from pcs 0.12, but Puppet and Salt read it, in the form of its day (spec/automation.md section 2).
-    private static int ShowAsBefore(PcsSession session, IReadOnlyList<string> names) => session.Print(ClusterProperties.Shown(session)
+    /// <summary><c>property show</c>.</summary>
+    public static int ShowAsBefore(PcsSession session, IReadOnlyList<string> names) => session.Print(ClusterProperties.Shown(session)
         .SelectMany(NvSetEditor.Pairs).Where(pair => names.Count == 0 || names.Contains(pair.Key, StringComparer.Ordinal)).ByName()
         .Select(pair => $" {pair.Key}: {pair.Value}").Prepend("Cluster Properties:"));
 
-    private static int Defaults(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>property defaults</c>.</summary>
+    public static int Defaults(PcsSession session, IReadOnlyList<string> args)
     {
         RefuseForce(session);
         foreach (var name in args)
@@ -114,7 +105,8 @@ internal static class PropertyCommands
         session.Out.Write(text.ToString());
     }
 
-    private static int Describe(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>property describe</c>.</summary>
+    public static int Describe(PcsSession session, IReadOnlyList<string> args)
     {
         RefuseForce(session);
         if (session.WantsJson)
@@ -141,7 +133,8 @@ internal static class PropertyCommands
         return 0;
     }
 
-    private static int Set(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>property set</c>.</summary>
+    public static int Set(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {
@@ -170,7 +163,8 @@ internal static class PropertyCommands
         return 0;
     }
 
-    private static int Unset(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>property unset</c>.</summary>
+    public static int Unset(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {

@@ -7,15 +7,6 @@ internal static class ArbiterCommands
 {
     private const string Tool = "corosync-qnetd-tool";
 
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("qdevice setup model net", "[--enable] [--start]", "enable start", SetUp),
-        new("qdevice status net", "[--full] [CLUSTER]", "", Status),
-        new("qdevice start|stop|kill|enable|disable|destroy net", "", "", Control),
-        new("qdevice net-client destroy|setup|import-certificate", "", "", Client),
-    ];
-
     /// <summary><c>qdevice status net [--full] [CLUSTER]</c>.</summary>
     public static int Status(PcsSession session, IReadOnlyList<string> args)
     {
@@ -28,7 +19,8 @@ internal static class ArbiterCommands
     private static string Ask(PcsSession session, params string[] words) =>
         session.Peers.Local.Tool([Tool, .. words]).OrFail("Asking the arbiter");
 
-    private static int SetUp(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>qdevice setup model net</c>.</summary>
+    public static int SetUp(PcsSession session, IReadOnlyList<string> args)
     {
         var (database, daemon) = (NssDatabase.OfArbiter(session.Paths), session.Peers.Local.Qnetd);
         if (database.Exists) throw new CommandFailure("Quorum device 'net' has been already initialized");
@@ -39,7 +31,8 @@ internal static class ArbiterCommands
         return 0;
     }
 
-    private static int Control(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>qdevice start|stop|kill|enable|disable|destroy net</c>.</summary>
+    public static int Control(PcsSession session, IReadOnlyList<string> args)
     {
         var (verb, daemon) = (session.Options.Words[1], session.Peers.Local.Qnetd);
         if (verb is "stop" or "destroy" && daemon.IsRunning && !session.Options.Force)
@@ -63,7 +56,7 @@ internal static class ArbiterCommands
     }
 
     /// <summary>What automation does by itself to give a node its certificate; the data comes in base64 on standard input.</summary>
-    private static int Client(PcsSession session, IReadOnlyList<string> args)
+    public static int Client(PcsSession session, IReadOnlyList<string> args)
     {
         var database = NssDatabase.OfClient(session.Paths);
         switch (session.Options.Words[2])

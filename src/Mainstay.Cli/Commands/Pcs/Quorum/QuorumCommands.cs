@@ -10,25 +10,6 @@ internal static class QuorumCommands
 {
     private static readonly string[] s_options = ["auto_tie_breaker", "last_man_standing", "last_man_standing_window", "wait_for_all"];
 
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("quorum", "[config]", "", Config, IsGroup: true),
-        new("quorum config", "", "", Config),
-        new("quorum status", "", "output-format", QuorumStatus.Run),
-        new("quorum expected-votes", "VOTES", "", QuorumStatus.ExpectedVotes),
-        new("quorum update", "[auto_tie_breaker=0|1] [last_man_standing=0|1] [last_man_standing_window=MS] [wait_for_all=0|1]", "", Update),
-        new("quorum device add",
-            "[timeout=MS] [sync_timeout=MS] model net host=HOST algorithm=ffsplit|lms [OPTION=VALUE...] [heuristics OPTION=VALUE...]", "",
-            QuorumDevice.Add),
-        new("quorum device update", "[timeout=MS] [sync_timeout=MS] [model OPTION=VALUE...] [heuristics OPTION=VALUE...]", "",
-            QuorumDevice.Update),
-        new("quorum device delete|remove", "", "", QuorumDevice.Delete),
-        new("quorum device heuristics delete|remove", "", "", QuorumDevice.DeleteHeuristics),
-        new("quorum device status", "[--full]", "", QuorumDevice.Status),
-        new("quorum unblock", "[--yes]", "", QuorumStatus.Unblock),
-    ];
-
     /// <summary>The options and the device as text.</summary>
     public static string Text(CorosyncConf conf)
     {
@@ -59,13 +40,15 @@ internal static class QuorumCommands
         }
     }
 
-    private static int Config(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>quorum config</c>.</summary>
+    public static int Config(PcsSession session, IReadOnlyList<string> args)
     {
         session.Out.Write(Text(ClusterConfig.Read(session)));
         return 0;
     }
 
-    private static int Update(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>quorum update</c>.</summary>
+    public static int Update(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {

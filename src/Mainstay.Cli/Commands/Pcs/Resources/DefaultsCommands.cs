@@ -11,22 +11,9 @@ namespace Mainstay.Cli.Commands.Pcs.Resources;
 /// own.</summary>
 internal static class DefaultsCommands
 {
-    /// <summary>The commands under <c>GROUP defaults</c> and <c>GROUP op defaults</c>.</summary>
-    public static IEnumerable<PcsCommand> For(string group)
-    {
-        foreach (var (words, section) in new[] { ($"{group} defaults", "rsc_defaults"), ($"{group} op defaults", "op_defaults") })
-        {
-            const string Options = "all no-expire-check output-format";
-            yield return new(words, "[config | NAME=VALUE...]", Options, (s, a) =>
-                a.Count > 0 && a.All(PcsArguments.IsPair) ? Update(s, a, section) : Config(s, a, section));
-            yield return new(words + " config", "[--full]", Options, (s, a) => Config(s, a, section));
-            yield return new(words + " update", "NAME=VALUE...", "dry-run", (s, a) => Update(s, a, section));
-            yield return new(words + " set create", "[OPTION=VALUE...] [meta NAME=VALUE...] [rule EXPRESSION]", "dry-run", (s, a) =>
-                Create(s, a, section));
-            yield return new(words + " set update", "SETID [meta NAME=VALUE...]", "dry-run", (s, a) => UpdateSet(s, a, section));
-            yield return new(words + " set delete|remove", "SETID...", "dry-run", (s, a) => Delete(s, a, section));
-        }
-    }
+    /// <summary><c>resource defaults</c>.</summary>
+    public static int ConfigOrUpdate(PcsSession session, IReadOnlyList<string> args, string section) =>
+        args.Count > 0 && args.All(PcsArguments.IsPair) ? Update(session, args, section) : Config(session, args, section);
 
     /// <summary>The sets as text.</summary>
     public static IEnumerable<string> Lines(PcsSession session, string section, bool withIds)
@@ -48,7 +35,8 @@ internal static class DefaultsCommands
         }
     }
 
-    private static int Config(PcsSession session, IReadOnlyList<string> args, string section)
+    /// <summary><c>resource defaults config</c>.</summary>
+    public static int Config(PcsSession session, IReadOnlyList<string> args, string section)
     {
         if (args.Count > 0)
         {
@@ -84,7 +72,8 @@ internal static class DefaultsCommands
         return $"pcs -- {words} set create id={block.Id()}{score} \\\n  meta {ShellScript.Pairs(NvSetEditor.Pairs(block))}{rule}";
     }
 
-    private static int Update(PcsSession session, IReadOnlyList<string> args, string section)
+    /// <summary><c>resource defaults update</c>.</summary>
+    public static int Update(PcsSession session, IReadOnlyList<string> args, string section)
     {
         if (args.Count == 0)
         {
@@ -106,7 +95,8 @@ internal static class DefaultsCommands
         return 0;
     }
 
-    private static int Create(PcsSession session, IReadOnlyList<string> args, string section)
+    /// <summary><c>resource defaults set create</c>.</summary>
+    public static int Create(PcsSession session, IReadOnlyList<string> args, string section)
     {
         var rule = args.IndexOf("rule");
         var groups = PcsArguments.Groups(rule < 0 ? args : args.Take(rule), "meta");
@@ -139,7 +129,8 @@ internal static class DefaultsCommands
         return 0;
     }
 
-    private static int UpdateSet(PcsSession session, IReadOnlyList<string> args, string section)
+    /// <summary><c>resource defaults set update</c>.</summary>
+    public static int UpdateSet(PcsSession session, IReadOnlyList<string> args, string section)
     {
         if (args.Count == 0)
         {
@@ -159,7 +150,8 @@ internal static class DefaultsCommands
         return 0;
     }
 
-    private static int Delete(PcsSession session, IReadOnlyList<string> args, string section)
+    /// <summary><c>resource defaults set delete|remove</c>.</summary>
+    public static int Delete(PcsSession session, IReadOnlyList<string> args, string section)
     {
         if (args.Count == 0)
         {

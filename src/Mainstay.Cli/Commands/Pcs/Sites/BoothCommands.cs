@@ -12,31 +12,31 @@ namespace Mainstay.Cli.Commands.Pcs.Sites;
 /// </summary>
 internal static class BoothCommands
 {
-    private const string Files = "name booth-conf booth-key";
+    /// <summary><c>booth config</c>.</summary>
+    public static int Config(PcsSession session, IReadOnlyList<string> args)
+    {
+        var files = new BoothFiles(session);
+        var content = args.Count == 0 ? files.Content : files.Fetch(args).TextAt("config", "data") ?? "";
+        return session.Print([content.TrimEnd()]);
+    }
 
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("booth setup", "sites ADDRESS ADDRESS... [arbitrators ADDRESS...]", Files, (s, a) => new BoothFiles(s).SetUp(a)),
-        new("booth config", "[NODE]", Files, (s, a) =>
-            s.Print([(a.Count == 0 ? new BoothFiles(s).Content : new BoothFiles(s).Fetch(a).TextAt("config", "data") ?? "").TrimEnd()])),
-        new("booth pull", "NODE", "name", (s, a) => new BoothFiles(s).Pull(a)),
-        new("booth sync", "", Files, (s, _) => new BoothFiles(s).Send(s.Peers.Reach(s.Peers.Members))),
-        new("booth destroy", "", "name", Destroy),
-        new("booth create", "ip ADDRESS", "name dry-run", Create),
-        new("booth delete|remove", "", "name no-stop", (s, _) => ResourceDelete.Run(s, [.. Parts(s).Select(one => one.Id())])),
-        new("booth restart", "", "name", (s, _) => ResourceUpkeep.Restart(s, [Parts(s)[^1].Id()])),
-        new("booth status", "", "name", Status),
-        new("booth enable|disable|start|stop", "", "name", Arbitrator),
-        new("booth ticket add", "TICKET [OPTION=VALUE...]", Files, (s, a) => new BoothFiles(s).AddTicket(a)),
-        new("booth ticket delete|remove", "TICKET", Files, (s, a) => new BoothFiles(s).RemoveTicket(a)),
-        new("booth ticket grant|revoke", "TICKET [SITE]", "name", Grant),
-        new("booth ticket standby|unstandby", "TICKET", "", (s, a) =>
-            a is [var ticket]
-                ? TellCluster(s, ticket, s.Options.Words[2] == "standby" ? "--standby" : "--activate")
-                : throw new UsageFailure()),
-        new("booth ticket cleanup", "[TICKET]", "name", CleanUp),
-    ];
+    /// <summary><c>booth sync</c>.</summary>
+    public static int Sync(PcsSession session, IReadOnlyList<string> args) =>
+        new BoothFiles(session).Send(session.Peers.Reach(session.Peers.Members));
+
+    /// <summary><c>booth delete</c>.</summary>
+    public static int Delete(PcsSession session, IReadOnlyList<string> args) =>
+        ResourceDelete.Run(session, [.. Parts(session).Select(part => part.Id())]);
+
+    /// <summary><c>booth restart</c>.</summary>
+    public static int Restart(PcsSession session, IReadOnlyList<string> args) =>
+        ResourceUpkeep.Restart(session, [Parts(session)[^1].Id()]);
+
+    /// <summary><c>booth ticket standby</c>.</summary>
+    public static int Standby(PcsSession session, IReadOnlyList<string> args) =>
+        args is [var ticket]
+            ? TellCluster(session, ticket, session.Options.Words[2] == "standby" ? "--standby" : "--activate")
+            : throw new UsageFailure();
 
     /// <summary><c>booth status</c>.</summary>
     public static int Status(PcsSession session, IReadOnlyList<string> args)
@@ -73,7 +73,8 @@ internal static class BoothCommands
             : [service];
     }
 
-    private static int Create(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>booth create</c>.</summary>
+    public static int Create(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not ["ip", var address]) throw new UsageFailure();
         if (ValueRule.Address.Problem("ip", address) is { } problem) throw new CommandFailure(problem);
@@ -95,7 +96,8 @@ internal static class BoothCommands
         return 0;
     }
 
-    private static int Destroy(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>booth destroy</c>.</summary>
+    public static int Destroy(PcsSession session, IReadOnlyList<string> args)
     {
         var files = new BoothFiles(session);
         if (Daemon(session) is { IsRunning: true } or { IsEnabled: true }
@@ -112,7 +114,8 @@ internal static class BoothCommands
 
     private static HostService Daemon(PcsSession session) => new(session.Paths, "booth@" + new BoothFiles(session).Instance);
 
-    private static int Arbitrator(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>booth enable|disable|start|stop</c>.</summary>
+    public static int Arbitrator(PcsSession session, IReadOnlyList<string> args)
     {
         switch (session.Options.Words[1])
         {
@@ -124,7 +127,8 @@ internal static class BoothCommands
         return 0;
     }
 
-    private static int Grant(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>booth ticket grant|revoke</c>.</summary>
+    public static int Grant(PcsSession session, IReadOnlyList<string> args)
     {
         var site = args switch
         {
@@ -138,7 +142,7 @@ internal static class BoothCommands
     }
 
     /// <summary>Without a name: the tickets of this instance that its configuration has no longer.</summary>
-    private static int CleanUp(PcsSession session, IReadOnlyList<string> args)
+    public static int CleanUp(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 1) throw new UsageFailure();
         var files = new BoothFiles(session);

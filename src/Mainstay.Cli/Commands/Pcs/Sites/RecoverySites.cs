@@ -10,15 +10,6 @@ internal static class RecoverySites
 {
     private const string FileType = "pcs_disaster_recovery_conf";
 
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("dr config", "", "", Config),
-        new("dr set-recovery-site", "NODE", "", Pair),
-        new("dr status", "[--full] [--hide-inactive]", "hide-inactive", Status),
-        new("dr destroy", "", "", Destroy),
-    ];
-
     private static JsonNode? Stored(PcsSession session) => HostFile.ReadJson(session.Paths.OfAgent("disaster-recovery"));
 
     /// <summary>This site, then the others.</summary>
@@ -35,12 +26,14 @@ internal static class RecoverySites
         static string RoleOf(JsonNode? site) => site.TextAt("role") == "PRIMARY" ? "Primary" : "Recovery";
     }
 
-    private static int Config(PcsSession session, IReadOnlyList<string> args) =>
+    /// <summary><c>dr config</c>.</summary>
+    public static int Config(PcsSession session, IReadOnlyList<string> args) =>
         session.Print(Read(session).SelectMany(IEnumerable<string> (site, index) => index == 0
         ? ["Local site:", $"  Role: {site.Role}"]
         : ["Remote site:", $"  Role: {site.Role}", "  Nodes:", .. site.Nodes.Select(name => "    " + name)]));
 
-    private static int Pair(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>dr set-recovery-site</c>.</summary>
+    public static int Pair(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count != 1) throw new UsageFailure();
         if (Stored(session) is not null) throw new CommandFailure("Disaster-recovery is already configured: 'dr destroy' ends that");
@@ -64,7 +57,8 @@ internal static class RecoverySites
         }
     }
 
-    private static int Status(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>dr status</c>.</summary>
+    public static int Status(PcsSession session, IReadOnlyList<string> args)
     {
         var call = HostCall.Of(
             "cluster_status_plaintext",
@@ -85,7 +79,8 @@ internal static class RecoverySites
         return 0;
     }
 
-    private static int Destroy(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>dr destroy</c>.</summary>
+    public static int Destroy(PcsSession session, IReadOnlyList<string> args)
     {
         Peers.All(session.Peers.Reach(Read(session).SelectMany(site => site.Nodes)), name => session.Peers.Remove(name, FileType));
         return 0;

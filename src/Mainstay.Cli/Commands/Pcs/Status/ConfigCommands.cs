@@ -16,20 +16,6 @@ namespace Mainstay.Cli.Commands.Pcs.Status;
 /// <summary><c>config</c>: the whole configuration in text (spec/cli-pcs.md section 14).</summary>
 internal static class ConfigCommands
 {
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("config", "[show] [--show-as pcs|crm]", "show-secrets show-as", Show, IsGroup: true),
-        new("config show", "[--show-as pcs|crm]", "show-secrets show-as", Show),
-        new("config backup", "[FILE]", "", ConfigArchives.Backup),
-        new("config restore", "[--local] [FILE]", "local", ConfigArchives.Restore),
-        new("config checkpoint", "[list]", "", ConfigCheckpoints.List, IsGroup: true),
-        new("config checkpoint list", "", "", ConfigCheckpoints.List),
-        new("config checkpoint view", "NUMBER", "", ConfigCheckpoints.View),
-        new("config checkpoint diff", "NUMBER|live NUMBER|live", "", ConfigCheckpoints.Compare),
-        new("config checkpoint restore", "NUMBER", "wait dry-run", ConfigCheckpoints.Restore),
-    ];
-
     /// <summary><c>config [show]</c>.</summary>
     public static int Show(PcsSession session, IReadOnlyList<string> args)
     {

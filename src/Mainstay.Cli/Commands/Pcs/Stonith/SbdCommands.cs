@@ -11,24 +11,18 @@ namespace Mainstay.Cli.Commands.Pcs.Stonith;
 /// </summary>
 internal static class SbdCommands
 {
-    private static readonly string[] s_timeouts = ["watchdog-timeout", "allocate-timeout", "loop-timeout", "msgwait-timeout"];
+    /// <summary>The timeouts that a device is formatted with.</summary>
+    public static readonly string[] Timeouts = ["watchdog-timeout", "allocate-timeout", "loop-timeout", "msgwait-timeout"];
 
-    /// <summary>The commands.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("stonith sbd enable", "[watchdog=PATH[@NODE]]... [device=PATH[@NODE]]... [SBD_OPTION=VALUE]...", "no-watchdog-validation",
-            Enable),
-        new("stonith sbd disable", "", "", Disable),
-        new("stonith sbd status", "[--full]", "", Status),
-        new("stonith sbd config", "", "", Config),
-        new("stonith sbd device setup", $"device=PATH... [{string.Join('|', s_timeouts)}=SECONDS]... [--yes]", "", Format),
-        new("stonith sbd device message", "DEVICE NODE test|reset|off|crashdump|exit|clear", "", (session, args) =>
-            args is [var device, var node, "test" or "reset" or "off" or "crashdump" or "exit" or "clear"]
-                ? Sbd(session, "-d", device, "message", node, args[2])
-                : throw new UsageFailure()),
-        new("stonith sbd watchdog list", "", "", (session, _) => Sbd(session, "query-watchdog")),
-        new("stonith sbd watchdog test", "[PATH] [--yes]", "", TestWatchdog),
-    ];
+    /// <summary><c>stonith sbd device message</c>.</summary>
+    public static int SendMessage(PcsSession session, IReadOnlyList<string> args) =>
+        args is [var device, var node, "test" or "reset" or "off" or "crashdump" or "exit" or "clear"]
+            ? Sbd(session, "-d", device, "message", node, args[2])
+            : throw new UsageFailure();
+
+    /// <summary><c>stonith sbd watchdog list</c>.</summary>
+    public static int ListWatchdogs(PcsSession session, IReadOnlyList<string> args) =>
+        Sbd(session, "query-watchdog");
 
     /// <summary>Gives a new node this one's settings.</summary>
     public static void Extend(PcsSession session, string node, List<KeyValuePair<string, string>> given)
@@ -60,7 +54,8 @@ internal static class SbdCommands
 
     private static bool IsOwnWatchdog(CorosyncConf conf) => conf.Find("mainstay")?["watchdog"] == "yes";
 
-    private static int Enable(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>stonith sbd enable</c>.</summary>
+    public static int Enable(PcsSession session, IReadOnlyList<string> args)
     {
         var (given, findings) = (PcsArguments.PairList(args).FindAll(pair => pair.Key is "watchdog" or "device"), new Findings(session));
         var options = PcsArguments.Pairs(args.Where(word => word.Split('=')[0] is not ("watchdog" or "device")));
@@ -102,7 +97,8 @@ internal static class SbdCommands
         return 0;
     }
 
-    private static int Disable(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>stonith sbd disable</c>.</summary>
+    public static int Disable(PcsSession session, IReadOnlyList<string> args)
     {
         FencingGuard.CheckWithoutWatchdogs(session);
 
@@ -170,7 +166,8 @@ internal static class SbdCommands
     private static string Send(PcsSession session, string node, string text) =>
         session.Peers.Call(node, HostCall.Of("set_sbd_config", ("config", text)));
 
-    private static int Status(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>stonith sbd status</c>.</summary>
+    public static int Status(PcsSession session, IReadOnlyList<string> args)
     {
         session.Print(["SBD STATUS", "<node name>: <installed> | <enabled> | <running>"]);
         foreach (var answer in Peers.Each(
@@ -194,7 +191,8 @@ internal static class SbdCommands
         return 0;
     }
 
-    private static int Config(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>stonith sbd config</c>.</summary>
+    public static int Config(PcsSession session, IReadOnlyList<string> args)
     {
         var nodes = session.Peers.Reach(session.Peers.Members);
         var all = Peers.All(nodes, node => AgentSettings.Assignments(session.Peers.Call(node, "get_sbd_config")).ToList());
@@ -210,22 +208,24 @@ internal static class SbdCommands
         return 0;
     }
 
-    private static int Format(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>stonith sbd device setup</c>.</summary>
+    public static int Format(PcsSession session, IReadOnlyList<string> args)
     {
         var (pairs, findings) = (PcsArguments.PairList(args), new Findings(session));
         var disks = pairs.Where(pair => pair.Key == "device").Select(pair => pair.Value).ToList();
         if (disks.Count == 0) throw new UsageFailure("No device defined");
         var times = PcsArguments.Pairs(args.Where(word => !word.StartsWith("device=", StringComparison.Ordinal)));
-        findings.Check("device", times, ValueRule.Table((string.Join(' ', s_timeouts), ValueRule.Count)));
+        findings.Check("device", times, ValueRule.Table((string.Join(' ', Timeouts), ValueRule.Count)));
         findings.StopIfAny();
         Confirmation.Require(session, $"All current content on {PcsArguments.Quoted(disks)} will be overwritten");
         return Sbd(
             session,
-            [.. pairs.SelectMany(pair => new[] { pair.Key == "device" ? "-d" : $"-{Array.IndexOf(s_timeouts, pair.Key) + 1}", pair.Value }),
+            [.. pairs.SelectMany(pair => new[] { pair.Key == "device" ? "-d" : $"-{Array.IndexOf(Timeouts, pair.Key) + 1}", pair.Value }),
                 "create"]);
     }
 
-    private static int TestWatchdog(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>stonith sbd watchdog test</c>.</summary>
+    public static int TestWatchdog(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 1) throw new UsageFailure();
         Confirmation.Require(session, "This host will be reset at once, without stopping anything");

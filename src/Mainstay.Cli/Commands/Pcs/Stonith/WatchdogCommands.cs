@@ -17,18 +17,16 @@ internal static class WatchdogCommands
 
     private static readonly TimeSpan s_pollPeriod = TimeSpan.FromSeconds(1);
 
-    /// <summary>The commands.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("stonith watchdog status", "[NODE...] [--output-format text|json]", "output-format", Status),
-        new("stonith watchdog test", "NODE [--yes] [--wait=N]", "wait", Test),
-        new("stonith watchdog trust", "NODE...", "",
-            (session, nodes) => Change(session, nodes, "mainstay_trust_watchdog")),
-        new("stonith watchdog forget", "NODE...", "",
-            (session, nodes) => Change(session, nodes, "mainstay_forget_watchdog")),
-    ];
+    /// <summary><c>stonith watchdog trust</c>.</summary>
+    public static int Trust(PcsSession session, IReadOnlyList<string> args) =>
+        Change(session, args, "mainstay_trust_watchdog");
 
-    private static int Status(PcsSession session, IReadOnlyList<string> nodes)
+    /// <summary><c>stonith watchdog forget</c>.</summary>
+    public static int Forget(PcsSession session, IReadOnlyList<string> args) =>
+        Change(session, args, "mainstay_forget_watchdog");
+
+    /// <summary><c>stonith watchdog status</c>.</summary>
+    public static int Status(PcsSession session, IReadOnlyList<string> nodes)
     {
         if (nodes.Count == 0) nodes = session.Paths.ReadConf()?.NodeNames ?? [session.Paths.Name];
         var answers = HostWatchdogs.AskEach(session, nodes);
@@ -46,7 +44,8 @@ internal static class WatchdogCommands
         return 0;
     }
 
-    private static int Test(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>stonith watchdog test</c>.</summary>
+    public static int Test(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not [var node]) throw new UsageFailure();
         var limit = ClusterWait.Limit(session.Options["wait"] is { Length: > 0 } given ? given : DefaultWaitSeconds);

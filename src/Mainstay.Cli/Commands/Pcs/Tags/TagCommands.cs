@@ -9,17 +9,8 @@ namespace Mainstay.Cli.Commands.Pcs.Tags;
 /// <summary><c>tag ...</c> (spec/cli-pcs.md section 10).</summary>
 internal static class TagCommands
 {
-    /// <summary>The commands of the group.</summary>
-    public static PcsCommand[] All() =>
-    [
-        new("tag", "[config]", "output-format", Config, IsGroup: true),
-        new("tag config", "[TAG...] [--output-format text|cmd|json]", "output-format", Config),
-        new("tag create", "TAG ID...", "dry-run", Create),
-        new("tag delete|remove", "TAG...", "dry-run", Delete),
-        new("tag update", "TAG [add ID... [--before ID | --after ID]] [remove ID...]", "before after dry-run", Update),
-    ];
-
-    private static int Config(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>tag config</c>.</summary>
+    public static int Config(PcsSession session, IReadOnlyList<string> args)
     {
         var tags = args.Count > 0 ? [.. args.Select(a => Find(session, a))] : All(session).ToList();
         switch (session.OutputFormat)
@@ -50,7 +41,8 @@ internal static class TagCommands
             : Json.Object(("id", tag.Id()), ("description", tag.Text("description")), ("idrefs", members));
     }
 
-    private static int Create(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>tag create</c>.</summary>
+    public static int Create(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count < 2)
         {
@@ -65,7 +57,8 @@ internal static class TagCommands
         return 0;
     }
 
-    private static int Delete(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>tag delete|remove</c>.</summary>
+    public static int Delete(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0)
         {
@@ -88,7 +81,8 @@ internal static class TagCommands
         return 0;
     }
 
-    private static int Update(PcsSession session, IReadOnlyList<string> args)
+    /// <summary><c>tag update</c>.</summary>
+    public static int Update(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count < 3)
         {

@@ -1,11 +1,12 @@
 using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Quorum;
 using Mainstay.Cli.Commands.Pcs.Sites;
+using Mainstay.Cli.Commands.Pcs.Status;
 
-namespace Mainstay.Cli.Commands.Pcs.Status;
+namespace Mainstay.Cli.Commands.Pcs.Declarations;
 
-/// <summary><c>status ...</c> (spec/cli-pcs.md section 14).</summary>
-internal static class StatusCommands
+/// <summary>The table of the status commands.</summary>
+internal static class StatusDeclarations
 {
     /// <summary>The commands of the group.</summary>
     public static PcsCommand[] All() =>

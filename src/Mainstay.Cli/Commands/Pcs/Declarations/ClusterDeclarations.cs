@@ -1,11 +1,12 @@
+using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Commands.Pcs.Status;
 
-namespace Mainstay.Cli.Commands.Pcs.Cluster;
+namespace Mainstay.Cli.Commands.Pcs.Declarations;
 
-/// <summary><c>cluster ...</c> (spec/cli-pcs.md section 11).</summary>
-internal static class ClusterCommands
+/// <summary>The table of the cluster commands.</summary>
+internal static class ClusterDeclarations
 {
     private const string NewNode = "NODE [addr=ADDRESS]... [watchdog=PATH] [device=PATH]... [--enable] [--start [--wait[=N]]]";
     private const string Starting = "enable start wait no-watchdog-validation";
@@ -47,7 +48,7 @@ internal static class ClusterCommands
         new("cluster node clear", "NODE", "", ClusterNodes.Clear),
         new("cluster node rename", "OLD NEW [--wait[=N]]", "wait", ClusterNodes.Rename),
         new("cluster node rename-corosync", "OLD NEW", "", ClusterNodes.RenameInRing),
-        new("cluster report", ClusterReport.Usage, ClusterReport.Options, ClusterReport.Run),
+        new("cluster report", ReportDeclarations.Usage, ReportDeclarations.Options, ClusterReport.Run),
         new("cluster run", "COMMAND [NODE...]", "", RemoteCommands.Run),
         new("cluster copy", "FILE [NODE...]", "", RemoteCommands.Copy),
         new("cluster diff", "FILE [NODE...] [--checksum]", "checksum", RemoteCommands.Compare),

@@ -1,10 +1,11 @@
 using Mainstay.Cli.Commands.Pcs.Cluster;
+using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Commands.Pcs.Status;
 
-namespace Mainstay.Cli.Commands.Pcs.Resources;
+namespace Mainstay.Cli.Commands.Pcs.Declarations;
 
-/// <summary><c>resource ...</c> (spec/cli-pcs.md section 6).</summary>
-internal static class ResourceCommands
+/// <summary>The table of the resource commands.</summary>
+internal static class ResourceDeclarations
 {
     private const string Edit = "wait dry-run";
     private const string Safely = Edit + " simulate brief no-strict";
@@ -76,6 +77,6 @@ internal static class ResourceCommands
         new("resource cleanup", "[ID] [node=NODE] [operation=ACTION [interval=TIME]]", "wait strict", ResourceUpkeep.Cleanup),
         new("resource refresh", "[ID] [node=NODE]", "wait strict", ResourceUpkeep.Refresh),
         new("resource failcount", "[show [ID] [node=NODE] [operation=ACTION [interval=TIME]]] [--full]", "", ResourceUpkeep.FailCount),
-        .. DefaultsCommands.For("resource"),
+        .. DefaultsDeclarations.For("resource"),
     ];
 }

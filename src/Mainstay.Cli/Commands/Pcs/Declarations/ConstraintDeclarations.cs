@@ -1,7 +1,9 @@
-namespace Mainstay.Cli.Commands.Pcs.Constraints;
+using Mainstay.Cli.Commands.Pcs.Constraints;
 
-/// <summary><c>constraint ...</c> (spec/cli-pcs.md section 8).</summary>
-internal static class ConstraintCommands
+namespace Mainstay.Cli.Commands.Pcs.Declarations;
+
+/// <summary>The table of the constraint commands.</summary>
+internal static class ConstraintDeclarations
 {
     private const string ListOptions = "all output-format";
 
