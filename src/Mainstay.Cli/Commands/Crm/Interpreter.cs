@@ -77,12 +77,21 @@ internal sealed class Interpreter(CrmShell shell)
             action();
             return true;
         }
-        catch (Exception error) when (error is CommandFailure or HostException or UnauthorizedAccessException or FileNotFoundException
-            or DirectoryNotFoundException or ReportedFailure)
+        catch (CommandFailure failure)
         {
-            shell.Reporter.Fail(error is ReportedFailure ? [] : (error as CommandFailure)?.Messages ?? [error.Message]);
-            return false;
+            shell.Reporter.Fail(failure.Reports);
         }
+        catch (ReportedFailure)
+        {
+            shell.Reporter.HasFailed = true;
+        }
+        catch (Exception error) when (error is HostException or UnauthorizedAccessException or FileNotFoundException
+            or DirectoryNotFoundException)
+        {
+            shell.Reporter.Fail(new Report(ReportSeverity.Error, Message.Verbatim(error.Message)));
+        }
+
+        return false;
     }
 
     private static void Nothing(CrmShell shell, string[] args)

@@ -1,8 +1,8 @@
 namespace Mainstay.Cli.Commands.Crm;
 
 /// <summary>
-/// Messages. Errors go to standard error, warnings and information to standard output (spec/crmsh.md section 2). What crmsh does not say
-/// goes to standard error too, so that scripts read what they know.
+/// Reports in the wording of crm. Errors go to standard error, warnings and information to standard output
+/// (spec/crmsh.md section 2). What crmsh does not say goes to standard error too, so that scripts read what they know.
 /// </summary>
 internal sealed class Reporter(ToolContext context, Screen screen)
 {
@@ -14,35 +14,67 @@ internal sealed class Reporter(ToolContext context, Screen screen)
     /// <summary>Whether a command has failed.</summary>
     public bool HasFailed { get; set; }
 
-    /// <summary>Information.</summary>
-    public void Info(string message) => context.Out.WriteLine($"{screen.Paint("INFO", Screen.Green)}: {message}");
-
-    /// <summary>A warning, with what may have been meant.</summary>
-    public void Warning(string message, string hint = "")
+    /// <summary>Passes a report on as crmsh prints one of its severity.</summary>
+    public void Emit(Report report)
     {
-        context.Out.WriteLine($"{screen.Paint("WARNING", Screen.Yellow)}: {message}");
-        if (hint.Length > 0) context.Error.WriteLine("   " + hint);
-    }
-
-    /// <summary>A warning of our own. Several checks may find the same thing; it is said once.</summary>
-    public void Remark(string message)
-    {
-        if (_remarks.Add(message)) context.Error.WriteLine($"{screen.Paint("WARNING", Screen.Yellow)}: {message}");
-    }
-
-    /// <summary>Errors; whether the command fails is the caller's to say.</summary>
-    public void Error(IEnumerable<string> messages)
-    {
-        foreach (var message in messages)
+        switch (report.Severity)
         {
-            context.Error.WriteLine($"{screen.Paint("ERROR", Screen.Red)}: {(Line is null ? "" : $"line {Line}: ")}{message}");
+            case ReportSeverity.Error: Error(report); break;
+            case ReportSeverity.Warning: Warning(report); break;
+            default: Info(report); break;
+        }
+    }
+
+    /// <summary>Information.</summary>
+    public void Info(Report report) =>
+        context.Emit(report, $"{screen.Paint("INFO", Screen.Green)}: {report.Text}", context.Out);
+
+    /// <summary>A warning that crmsh gives too.</summary>
+    /// <param name="report">The warning.</param>
+    /// <param name="hint">What may have been meant. crmsh has no such line, so it goes to standard error.</param>
+    public void Warning(Report report, Message? hint = null)
+    {
+        context.Emit(report.AsWarning(), WarningLine(report), context.Out);
+        if (hint is not null) context.Emit(new Report(ReportSeverity.Info, hint), "   " + hint.Text, context.Error);
+    }
+
+    /// <summary>A warning of our own. Several checks may find the same thing; it is reported once.</summary>
+    public void Remark(Report report)
+    {
+        if (_remarks.Add(report.Message.Text)) context.Emit(report.AsWarning(), WarningLine(report), context.Error);
+    }
+
+    /// <summary>Errors. The caller decides whether the command fails.</summary>
+    public void Error(params IEnumerable<Report> reports)
+    {
+        foreach (var report in reports)
+        {
+            var error = report with { Severity = ReportSeverity.Error };
+            if (Line is not null) error = new TextPlace(Source: null, Line).Locate(error);
+            context.Emit(error, $"{screen.Paint("ERROR", Screen.Red)}: {error.Text}", context.Error);
         }
     }
 
     /// <summary>The errors of a command that has failed.</summary>
-    public void Fail(IEnumerable<string> messages)
+    public void Fail(params IEnumerable<Report> reports)
     {
         HasFailed = true;
-        Error(messages);
+        Error(reports);
     }
+
+    /// <summary>Information that has no code yet.</summary>
+    public void Info(string message) => Info(new Report(ReportSeverity.Info, Message.Verbatim(message)));
+
+    /// <summary>A warning that has no code yet.</summary>
+    public void Warning(string message, string hint = "") =>
+        Warning(new Report(ReportSeverity.Warning, Message.Verbatim(message)), hint is "" ? null : Message.Verbatim(hint));
+
+    /// <summary>A warning of our own that has no code yet.</summary>
+    public void Remark(string message) => Remark(new Report(ReportSeverity.Warning, Message.Verbatim(message)));
+
+    /// <summary>Errors that have no codes yet.</summary>
+    public void Error(IEnumerable<string> messages) =>
+        Error(messages.Select(text => new Report(ReportSeverity.Error, Message.Verbatim(text))));
+
+    private string WarningLine(Report report) => $"{screen.Paint("WARNING", Screen.Yellow)}: {report.Message.Text}";
 }
