@@ -1,10 +1,25 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Scheduler;
 
 /// <summary>A node that will be fenced.</summary>
 /// <param name="Task">What is done, e.g. <c>Fence (reboot)</c>.</param>
 /// <param name="Node">The node; for guests with the container that is fenced instead.</param>
 /// <param name="Reason">Why.</param>
-public sealed record PlannedNodeChange(string Task, string Node, string Reason);
+public sealed record PlannedNodeChange(string Task, string Node, string Reason)
+{
+    /// <summary>The fencing action alone, such as <c>reboot</c>.</summary>
+    public string? Action { get; init; }
+
+    /// <summary>The name of a guest node alone; absent for other nodes.</summary>
+    public string? Guest { get; init; }
+
+    /// <summary>The container that is fenced instead of a guest node; absent for other nodes.</summary>
+    public string? Container { get; init; }
+
+    /// <summary><see cref="Reason"/> with its code and arguments.</summary>
+    public Message? Cause { get; init; }
+}
 
 /// <summary>A resource that will change its state or place.</summary>
 public sealed record PlannedResourceChange
@@ -33,6 +48,9 @@ public sealed record PlannedResourceChange
     /// <summary>Why; absent if it is plain.</summary>
     public string? Reason { get; init; }
 
+    /// <summary><see cref="Reason"/> with its code and arguments.</summary>
+    public Message? Cause { get; init; }
+
     /// <summary>Whether it cannot be carried out.</summary>
     public bool IsBlocked { get; init; }
 
@@ -42,7 +60,8 @@ public sealed record PlannedResourceChange
     /// <summary>Whether the node stays the same.</summary>
     public bool KeepsNode => Origin is not null && string.Equals(Origin, Destination, StringComparison.Ordinal);
 
-    internal string Details
+    /// <summary>The nodes and roles before and after the change, such as <c>n1 -> n2</c>.</summary>
+    public string Details
     {
         get
         {
