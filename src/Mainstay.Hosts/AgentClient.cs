@@ -43,7 +43,8 @@ public sealed class AgentClient : IDisposable
     {
         if (Uri.CheckHostName(_host.Address) == UriHostNameType.Unknown)
         {
-            throw new HostException($"'{_host.Address}' is no name or address", HostLayer.Name);
+            throw new HostException(Message.Of(
+                "host-address-invalid", $"'{_host.Address:address}' is no name or address"), HostLayer.Name);
         }
 
         var place = new UriBuilder("https", _host.Address, _host.Port, call.Name.StartsWith('/') ? call.Name : "/remote/" + call.Name);
@@ -66,8 +67,10 @@ public sealed class AgentClient : IDisposable
         }
         catch (OperationCanceledException)
         {
-            throw new HostException(
-                $"no answer to '{call.Name}' in {limit.TotalSeconds:0} s; --request-timeout gives it longer", HostLayer.Route);
+            throw new HostException(Message.Of(
+                "host-call-timed-out",
+                $"no answer to '{call.Name:call}' in {limit.TotalSeconds.ToString("0"):seconds} "
+                + $"s; --request-timeout gives it longer"), HostLayer.Route);
         }
         catch (HttpRequestException error)
         {
@@ -120,34 +123,62 @@ public sealed class AgentClient : IDisposable
     private HostException Refusal(int status, string body, string call) => status switch
     {
         400 or 429 => new(body),
-        401 => new($"Unable to authenticate (HTTP error: 401), try running 'pcs host auth {_host.Name}'", HostLayer.Login),
-        403 => new(
-            $"Permission denied (HTTP error: 403): the user of the token may not call '{call}'. {Reason(body)}".Trim(),
-            HostLayer.Permission),
-        404 => new($"Unsupported command '{call}' (HTTP error: 404): the host runs another version", HostLayer.Version),
-        _ => new($"'{call}' failed (HTTP error: {status}): the host's log says why"),
+        401 => new(Message.Of(
+            "host-login-needed",
+            $"Unable to authenticate (HTTP error: 401), try running 'pcs host auth "
+            + $"{_host.Name:host}'"), HostLayer.Login),
+        403 => new(Denial(call, Reason(body).Trim()), HostLayer.Permission),
+        404 => new(Message.Of(
+            "host-call-unsupported",
+            $"Unsupported command '{call:call}' (HTTP error: 404): the host runs another "
+            + $"version"), HostLayer.Version),
+        _ => new(Message.Of(
+            "host-call-failed", $"'{call:call}' failed (HTTP error: {status:status}): the host's log says why")),
     };
+
+    private static Message Denial(string call, string reason) => Message.Of(
+        "host-call-denied",
+        $"Permission denied (HTTP error: 403): the user of the token may not call '{call:call}'."
+        + $"{(reason.Length > 0 ? " " : ""):_}{reason:reason}");
 
     private HostException Failure(HttpRequestException error)
     {
-        var place = $"{_host.Address} port {_host.Port}";
+        var place = Message.Of("host-endpoint", $"{_host.Address:address} port {_host.Port:port}");
         return error.GetBaseException() switch
         {
             _ when _stranger is not null => new(
-                $"its certificate is {_stranger}, not the expected {Fingerprint}. If 'mainstay host fingerprint' there shows the new one, "
-                + $"run 'host auth {_host.Name} --force'; if not, somebody else answers",
+                Message.Of(
+                    "host-certificate-unexpected",
+                    $"its certificate is {_stranger:found}, not the expected {Fingerprint:expected}. If 'mainstay "
+                    + $"host fingerprint' there shows the new one, run 'host auth {_host.Name:host} --force'; if "
+                    + $"not, somebody else answers"),
                 HostLayer.Tls),
             SocketException { SocketErrorCode: SocketError.HostNotFound or SocketError.TryAgain or SocketError.NoData } =>
-                new($"Unable to resolve '{_host.Address}': put it into DNS or /etc/hosts, or give 'addr=ADDRESS'", HostLayer.Name),
+                new(Message.Of(
+                    "host-name-unresolved",
+                    $"Unable to resolve '{_host.Address:address}': put it into DNS or /etc/hosts, "
+                    + $"or give 'addr=ADDRESS'"), HostLayer.Name),
             SocketException { SocketErrorCode: SocketError.ConnectionRefused } => new(
-                $"Unable to connect to {place}, refused: run 'systemctl enable --now pcsd' or 'mainstay host invite' there",
+                Message.Of(
+                    "host-connection-refused",
+                    $"Unable to connect to {place:endpoint}, refused: run 'systemctl enable --now pcsd' or "
+                    + $"'mainstay host invite' there"),
                 HostLayer.Port),
             TimeoutException =>
-                new($"Unable to connect to {place}, no answer: the host is off, or a firewall drops TCP {_host.Port}", HostLayer.Route),
+                new(Message.Of(
+                    "host-connection-timed-out",
+                    $"Unable to connect to {place:endpoint}, no answer: the host is off, or a "
+                    + $"firewall drops TCP {_host.Port:port}"), HostLayer.Route),
             var cause when error.HttpRequestError == HttpRequestError.SecureConnectionError =>
-                new($"no TLS with {place} ({cause.Message}): another program may have the port", HostLayer.Tls),
+                new(Message.Of(
+                    "host-tls-failed",
+                    $"no TLS with {place:endpoint} ({cause.Message:reason}): another program may "
+                    + $"have the port"), HostLayer.Tls),
             var cause =>
-                new($"Unable to connect to {place} ({cause.Message}): check that the host is on, the route and firewalls", HostLayer.Route),
+                new(Message.Of(
+                    "host-connection-failed",
+                    $"Unable to connect to {place:endpoint} ({cause.Message:reason}): check that "
+                    + $"the host is on, the route and firewalls"), HostLayer.Route),
         };
     }
 }

@@ -29,7 +29,11 @@ public static class ConfigurationBackup
     public static void Restore(LocalHost host, byte[] archive)
     {
         var files = Unpack(archive);
-        if (host.Ring.IsRunning || host.Manager.IsRunning) throw new HostException("the cluster is running here: stop it first");
+        if (host.Ring.IsRunning || host.Manager.IsRunning)
+        {
+            throw new HostException(Message.Of("restore-while-running", "the cluster is running here: stop it first"));
+        }
+
         if (host.HasCib) host.SetAside();
         foreach (var (name, path, mode) in Places(host.Paths, files.Keys.Where(name => Path.GetDirectoryName(name) == Identities)))
         {
@@ -64,7 +68,8 @@ public static class ConfigurationBackup
             {
                 if ((size += entry.Length + 512) > UnpackedSizeMax)
                 {
-                    throw new HostException($"the archive holds more than {UnpackedSizeMax >> 20} MiB");
+                    throw new HostException(Message.Of(
+                        "backup-too-large", $"the archive holds more than {UnpackedSizeMax >> 20:limit} MiB"));
                 }
 
                 entry.DataStream?.ReadExactly(files[entry.Name] = new byte[entry.Length]);
@@ -72,17 +77,21 @@ public static class ConfigurationBackup
         }
         catch (Exception error) when (error is not HostException)
         {
-            throw new HostException($"this is no archive of 'config backup' (tar in bzip2), or a damaged one: {error.Message}");
+            throw new HostException(Message.Of(
+                "backup-damaged",
+                $"this is no archive of 'config backup' (tar in bzip2), or a damaged one: {error.Message:reason}"));
         }
 
         return Encoding.UTF8.GetString(Complete(files, "the archive")["version.txt"]).Trim() is not "1" and var version
-            ? throw new HostException($"the backup has format '{version}'; this version reads format 1")
+            ? throw new HostException(Message.Of(
+                "backup-format-unknown", $"the backup has format '{version:format}'; this version reads format 1"))
             : files;
     }
 
     private static Dictionary<string, byte[]> Complete(Dictionary<string, byte[]> files, string source) =>
         Array.Find(["version.txt", "corosync.conf", "cib.xml"], name => !files.ContainsKey(name)) is { } missing
-            ? throw new HostException($"{source} has no {missing}, which a backup needs")
+            ? throw new HostException(Message.Of(
+                "backup-incomplete", $"{source:source} has no {missing:file}, which a backup needs"))
             : files;
 
     // Only these are ever written, whatever names an archive has. The manager takes restored.xml while it has no revision.

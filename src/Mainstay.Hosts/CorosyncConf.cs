@@ -60,7 +60,13 @@ public sealed class CorosyncConf
     /// <exception cref="HostException">A line is none of the grammar's; the message names it.</exception>
     public static CorosyncConf Parse(byte[] content, string source, Action<string> warn)
     {
-        if (content.Length == 0) throw new HostException($"'{source}' is empty: copy it from another node, or use 'cluster setup'");
+        if (content.Length == 0)
+        {
+            throw new HostException(Message.Of(
+                "ring-configuration-empty",
+                $"'{source:file}' is empty: copy it from another node, or use 'cluster setup'"));
+        }
+
         var open = new Stack<CorosyncConf>([new CorosyncConf("")]);
         foreach (var line in CorosyncConfSyntax.Read(content, out _))
         {
@@ -70,14 +76,18 @@ public sealed class CorosyncConf
                 case ConfLineKind.Open: open.Push(open.Peek().Add(line.Text)); break;
                 case ConfLineKind.Key: open.Peek().Keys.Add(new(line.Text, line.Value)); break;
                 case ConfLineKind.Close when open.Count > 1: open.Pop(); break;
-                case ConfLineKind.Close: throw new HostException($"Unable to parse {place}: '}}' closes no section");
+                case ConfLineKind.Close: throw new HostException(Message.Of(
+                    "ring-section-not-open", $"Unable to parse {place:place}: '}}' closes no section"));
                 case ConfLineKind.Warning: warn($"{place}: {line.Text}"); break;
-                default: throw new HostException($"Unable to parse {place}: {line.Text}");
+                default: throw new HostException(Message.Of(
+                    "ring-line-malformed", $"Unable to parse {place:place}: {line.Text:line}"));
             }
         }
 
         return open.Count == 1 ? open.Pop()
-            : throw new HostException($"Unable to parse '{source}': section '{open.Peek().Name}' is not closed");
+            : throw new HostException(Message.Of(
+                "ring-section-not-closed",
+                $"Unable to parse '{source:file}': section '{open.Peek().Name:section}' is not closed"));
     }
 
     /// <summary>The first section of that name, or <see langword="null"/>.</summary>
@@ -120,7 +130,10 @@ public sealed class CorosyncConf
         {
             if ((key + value).AsSpan().ContainsAny("{}\n\r") || key.AsSpan().ContainsAny(":#"))
             {
-                throw new HostException($"'{key}' cannot be '{value}': corosync.conf has no way to write braces and line breaks");
+                throw new HostException(Message.Of(
+                    "ring-value-unwritable",
+                    $"'{key:key}' cannot be '{value:value}': corosync.conf has no way to write braces and line "
+                    + $"breaks"));
             }
 
             text.Append($"{indent}{key}: {value}\n");

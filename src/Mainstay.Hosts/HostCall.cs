@@ -44,7 +44,12 @@ public sealed record HostCall(string Name, IReadOnlyDictionary<string, byte[]> F
         {
             var (start, length) = range.GetOffsetAndLength(form.Length);
             if (form.AsSpan(range).IndexOf((byte)'=') is not (> 0 and var equals)) continue;
-            if (fields.Count == FieldsMax) throw new HostException($"more than {FieldsMax} parameters");
+            if (fields.Count == FieldsMax)
+            {
+                throw new HostException(Message.Of(
+                    "call-parameters-too-many", $"more than {FieldsMax:limit} parameters"));
+            }
+
             var key = Encoding.UTF8.GetString(WebUtility.UrlDecodeToBytes(form, start, equals));
             fields[key] = WebUtility.UrlDecodeToBytes(form, start + equals + 1, length - equals - 1);
         }
@@ -56,10 +61,11 @@ public sealed record HostCall(string Name, IReadOnlyDictionary<string, byte[]> F
     public static byte[] Decode(string? base64, string what) =>
         base64?.Trim() is { Length: > 0 } && System.Buffers.Text.Base64.IsValid(base64)
         ? Convert.FromBase64String(base64)
-        : throw new HostException($"{what} is empty, or not in base64");
+        : throw new HostException(Message.Of("call-data-malformed", $"{what:what} is empty, or not in base64"));
 
     /// <summary>A parameter that must be there.</summary>
-    public string Required(string name) => this[name] ?? throw new HostException($"the parameter '{name}' is missing");
+    public string Required(string name) => this[name] ?? throw new HostException(Message.Of(
+        "call-parameter-missing", $"the parameter '{name:parameter}' is missing"));
 
     /// <summary>A parameter in JSON.</summary>
     public JsonNode? Json(string name) => JsonReading.Parse(Required(name), $"the parameter '{name}'");

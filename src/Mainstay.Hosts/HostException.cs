@@ -29,8 +29,17 @@ public enum HostLayer
 }
 
 /// <summary>Something cannot be done on a host, for a reason that the user can act on.</summary>
-public sealed class HostException(string message, HostLayer layer = HostLayer.Request) : Exception(message)
+public sealed class HostException(Message detail, HostLayer layer = HostLayer.Request) : Exception(detail.Text)
 {
+    /// <summary>For a reason that is known only as text, such as another host's answer, or that only a log shows.</summary>
+    public HostException(string message, HostLayer layer = HostLayer.Request)
+        : this(Reports.Message.Verbatim(message), layer)
+    {
+    }
+
+    /// <summary>The reason with its code and arguments.</summary>
+    public Message Detail { get; } = detail;
+
     /// <summary>Where.</summary>
     public HostLayer Layer { get; } = layer;
 

@@ -82,7 +82,8 @@ public static class HostFile
         where T : JsonNode
     {
         using var held = Lock(path);
-        var document = ReadJson(path) is { } found ? found as T ?? throw new HostException($"'{path}' is damaged: remove it") : empty;
+        var document = ReadJson(path) is { } found ? found as T ?? throw new HostException(Message.Of(
+            "host-file-damaged", $"'{path:file}' is damaged: remove it")) : empty;
         var before = document.ToJsonString();
         change(document);
         if (document.ToJsonString() != before) Write(path, document + "\n");
@@ -93,7 +94,8 @@ public static class HostFile
     {
         IDisposable? held = null;
         Waiting.Until(s_lockLimit, () => (held = TryLock(path)) is not null);
-        return held ?? throw new HostException($"'{path}' is being changed by another process: try again");
+        return held ?? throw new HostException(Message.Of(
+            "host-file-locked", $"'{path:file}' is being changed by another process: try again"));
     }
 
     /// <summary>The lock that belongs to a file; null where somebody has it. It ends with its process.</summary>
@@ -125,7 +127,8 @@ public static class HostFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
-            throw new HostException($"Unable to {verb} '{path}': {error.Message}");
+            throw new HostException(Message.Of(
+                "host-file-failed", $"Unable to {verb:_} '{path:file}': {error.Message:reason}"));
         }
     }
 }

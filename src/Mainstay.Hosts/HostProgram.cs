@@ -17,7 +17,8 @@ public sealed record HostProgram(int Code, string Output, string Error)
     /// <summary>How a program is started, with pipes. It works on the running cluster, whatever copy the caller has chosen.</summary>
     public static ProcessStartInfo Prepare(string name, IEnumerable<string> arguments, HostPaths? paths)
     {
-        var start = new ProcessStartInfo(Find(name) ?? throw new HostException($"'{name}' is not installed on this host"), arguments)
+        var start = new ProcessStartInfo(Find(name) ?? throw new HostException(Message.Of(
+            "program-not-installed", $"'{name:program}' is not installed on this host")), arguments)
         {
             UseShellExecute = false,
             RedirectStandardInput = true,
@@ -45,7 +46,8 @@ public sealed record HostProgram(int Code, string Output, string Error)
         }
         catch (Exception error) when (error is Win32Exception or IOException)
         {
-            throw new HostException($"cannot run '{name}': {error.Message}");
+            throw new HostException(Message.Of(
+                "program-not-started", $"cannot run '{name:program}': {error.Message:reason}"));
         }
     }
 
@@ -54,5 +56,6 @@ public sealed record HostProgram(int Code, string Output, string Error)
         Run(name, arguments).OrFail($"'{name} {string.Join(' ', arguments)}'");
 
     /// <summary>The output, or a failure in the program's words.</summary>
-    public string OrFail(string what) => Code == 0 ? Output : throw new HostException($"{what} failed: {(Error + Output).Trim()}");
+    public string OrFail(string what) => Code == 0 ? Output : throw new HostException(Message.Of(
+        "program-failed", $"{what:what} failed: {(Error + Output).Trim():output}"));
 }

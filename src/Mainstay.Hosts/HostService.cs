@@ -52,12 +52,21 @@ public sealed partial class HostService(HostPaths paths, string name)
     /// <summary>Starts it unless it runs, and waits until it answers.</summary>
     public void Start()
     {
-        if (!IsInstalled) throw new HostException($"{name} is not installed as a service of this host");
+        if (!IsInstalled)
+        {
+            throw new HostException(Message.Of(
+                "service-not-installed", $"{name:service} is not installed as a service of this host"));
+        }
+
         if (IsUnit) HostProgram.Require("systemctl", "start", name);
         else Detach();
         if (!IsOwn || (Waiting.Until(s_startLimit, () => Listener() is not null || !IsRunning) && IsRunning)) return;
-        throw new HostException($"{name} {(IsRunning ? "does not answer" : "has ended")}: {Log(2).Trim()} "
-            + $"(whole log: {(IsUnit ? "journalctl -u " + name : LogFile)})");
+        var state = IsRunning
+                ? Message.Of("service-state-silent", "does not answer")
+                : Message.Of("service-state-ended", "has ended");
+            var place = IsUnit ? "journalctl -u " + name : LogFile;
+            throw new HostException(Message.Of(
+                "service-start-failed", $"{name:service} {state:state}: {Log(2).Trim():log} (whole log: {place:place})"));
     }
 
     /// <summary>Waits a while for a daemon that systemd is starting again after a crash.</summary>
@@ -89,7 +98,8 @@ public sealed partial class HostService(HostPaths paths, string name)
         if (IsUnit) HostProgram.Require("systemctl", isEnabled ? "enable" : "disable", name);
         else if (!isEnabled) HostFile.Delete(EnabledMark);
         else if (IsInstalled) HostFile.Write(EnabledMark, "");
-        else throw new HostException($"{name} is not installed as a service of this host");
+        else throw new HostException(Message.Of(
+            "service-not-installed", $"{name:service} is not installed as a service of this host"));
     }
 
     /// <summary>The last lines of its log.</summary>
@@ -124,11 +134,18 @@ public sealed partial class HostService(HostPaths paths, string name)
     private void End(int signal)
     {
         if (ProcessId is not { } pid) return;
-        if (Signal(pid, signal) != 0 && IsDaemon(pid)) throw new HostException($"{name} (pid {pid}) cannot be stopped by this user");
+        if (Signal(pid, signal) != 0 && IsDaemon(pid))
+        {
+            throw new HostException(Message.Of(
+                "service-stop-denied", $"{name:service} (pid {pid:pid}) cannot be stopped by this user"));
+        }
+
         if (!Waiting.Until(s_stopLimit, () => !IsDaemon(pid)))
         {
-            throw new HostException(
-                $"{name} (pid {pid}) has not ended after {s_stopLimit.TotalMinutes:0} min; 'cluster kill' ends it at once");
+            throw new HostException(Message.Of(
+                "service-stop-timed-out",
+                $"{name:service} (pid {pid:pid}) has not ended after "
+                + $"{s_stopLimit.TotalMinutes.ToString("0"):minutes} min; 'cluster kill' ends it at once"));
         }
 
         HostFile.Delete(PidFile);

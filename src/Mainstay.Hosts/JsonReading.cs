@@ -47,7 +47,8 @@ public static class JsonReading
         }
         catch (JsonException)
         {
-            throw new HostException($"Invalid format of {what}: it is not JSON");
+            throw new HostException(Message.Of(
+                "host-json-malformed", $"Invalid format of {what:what}: it is not JSON"));
         }
     }
 }

@@ -36,8 +36,10 @@ public sealed class LocalHost(HostPaths paths)
     {
         if (!File.Exists(paths.CorosyncConf))
         {
-            throw new HostException(
-                $"cluster is not currently configured on this node: '{paths.CorosyncConf}' does not exist; use 'cluster setup' first");
+            throw new HostException(Message.Of(
+                "ring-configuration-not-found",
+                $"cluster is not currently configured on this node: '{paths.CorosyncConf:id}' does not exist; use "
+                + $"'cluster setup' first"));
         }
 
         Ring.Start();

@@ -126,7 +126,12 @@ public sealed record NssDatabase(string Folder, string Nickname)
 
     private string Run(string tool, string[] arguments, string input = "")
     {
-        if (HostProgram.Find(tool) is null) throw new HostException($"'{tool}' is missing: install NSS's tools (Debian: libnss3-tools)");
+        if (HostProgram.Find(tool) is null)
+        {
+            throw new HostException(Message.Of(
+                "nss-tool-missing", $"'{tool:program}' is missing: install NSS's tools (Debian: libnss3-tools)"));
+        }
+
         RequireFolder();
         return HostProgram.Run(tool, [.. arguments, "-d", Folder], input: input).OrFail($"{tool} {arguments[0]} in {Folder}");
     }
@@ -134,7 +139,9 @@ public sealed record NssDatabase(string Folder, string Nickname)
     private void RequireFolder()
     {
         if (Directory.Exists(Folder)) return;
-        throw new HostException(
-            $"there are no certificates in {Folder}: 'qdevice setup model net' makes an arbiter's, 'quorum device add' a node's");
+        throw new HostException(Message.Of(
+            "nss-database-missing",
+            $"there are no certificates in {Folder:folder}: 'qdevice setup model net' makes an arbiter's, 'quorum "
+            + $"device add' a node's"));
     }
 }

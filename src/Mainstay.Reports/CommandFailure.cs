@@ -31,6 +31,9 @@ public sealed class CommandFailure(IReadOnlyList<Report> reports, int exitCode =
     /// <summary>The English texts of the reasons.</summary>
     public IReadOnlyList<string> Messages => [.. Reports.Select(report => report.Text)];
 
+    /// <summary>All reasons as one message, for a report that quotes this failure.</summary>
+    public Message Reason => Mainstay.Reports.Message.Join(ListStyle.Clauses, Reports.Select(report => report.Message));
+
     /// <summary>The exit code of the process.</summary>
     public int ExitCode { get; } = exitCode;
 

@@ -28,15 +28,19 @@ internal static class AgentResolver
         {
             case 0:
                 var known = catalog.Providers().SelectMany(p => catalog.Types(AgentStandard.Ocf, p));
-                throw new CommandFailure(
-                    $"Unable to find agent '{text}', try specifying its full name{Suggestion.For(text, known)}; "
-                    + "'resource list' shows the agents of this host");
+                throw CommandFailure.Of(
+                    "agent-name-unknown",
+                    $"Unable to find agent '{text:id}', try specifying its full "
+                    + $"name{Suggestion.For(text, known):hint}; 'resource list' shows the agents of this host",
+                    ReportCategory.NotFound);
             case 1:
                 assumed = $"Assumed agent name '{found[0]}' (deduced from '{text}')";
                 return found[0];
             default:
-                throw new CommandFailure(
-                    $"Multiple agents match '{text}', please specify full name: {string.Join(", ", found.Select(a => $"'{a}'"))}");
+                throw CommandFailure.Of(
+                    "agent-name-ambiguous",
+                    $"Multiple agents match '{text:agent}', please specify full name: "
+                    + $"{string.Join(", ", found.Select(a => $"'{a}'")):matches}");
         }
     }
 
@@ -48,8 +52,9 @@ internal static class AgentResolver
             return agent;
         }
 
-        throw new CommandFailure(
-            $"Invalid resource agent name '{text}'. Use standard:provider:type when standard is 'ocf' or standard:type otherwise. "
-            + "Standards are: lsb, ocf, service, stonith, systemd");
+        throw CommandFailure.Of(
+            "agent-name-malformed",
+            $"Invalid resource agent name '{text:agent}'. Use standard:provider:type when standard is 'ocf' or "
+            + $"standard:type otherwise. Standards are: lsb, ocf, service, stonith, systemd");
     }
 }

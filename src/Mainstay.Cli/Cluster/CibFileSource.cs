@@ -19,14 +19,19 @@ internal sealed class CibFileSource(ToolContext context, string file) : CibSourc
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure($"unable to load cib from '{file}': {e.Message}");
+            throw CommandFailure.Of(
+                "cib-file-unreadable", $"unable to load cib from '{file:file}': {e.Message:reason}");
         }
     }
 
     /// <inheritdoc/>
     public override void Write(XDocument original, XDocument changed)
     {
-        if (file == InputFile.StandardInput) throw new CommandFailure("a CIB on standard input cannot be changed: name a file");
+        if (file == InputFile.StandardInput)
+        {
+            throw CommandFailure.Of("cib-input-read-only", "a CIB on standard input cannot be changed: name a file");
+        }
+
 
         // Automation compares checksums to learn whether anything has changed.
         if (XNode.DeepEquals(original, changed) && File.Exists(file)) return;
@@ -37,7 +42,7 @@ internal sealed class CibFileSource(ToolContext context, string file) : CibSourc
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure($"unable to write cib to '{file}': {e.Message}");
+            throw CommandFailure.Of("cib-file-unwritable", $"unable to write cib to '{file:file}': {e.Message:reason}");
         }
     }
 

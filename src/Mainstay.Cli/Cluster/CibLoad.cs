@@ -32,6 +32,10 @@ internal sealed record CibLoad(CibDocument? Document, int Code, string? Message)
         }
     }
 
+    /// <summary>The failure of a command that needs the document.</summary>
+    public CommandFailure ToFailure() =>
+        CommandFailure.Of("cib-not-loaded", $"{Message ?? NativeExit.Text(Code):reason}", exitCode: Code);
+
     /// <summary>Takes what was parsed.</summary>
     public static CibLoad OfParse(CibParseResult parsed) => parsed.Document is null
         ? new CibLoad(null, NativeExit.Data, string.Join("; ", parsed.Problems))

@@ -21,16 +21,18 @@ internal static class LocalManager
         }
         catch (ManagerException e)
         {
-            throw new CommandFailure([e.Message, .. e.Error.Problems.Select(Describe)], e.Error.Code);
+            var problems = e.Error.Problems.Select(problem => Report.Error("cib-problem", $"{Describe(problem):problem}"));
+            throw new CommandFailure([Report.Error("manager-refused", $"{e.Message:reason}"), .. problems], e.Error.Code);
         }
         catch (ArgumentException e) when (e.ParamName is { } name)
         {
             // Scripts give what they did not find: an empty name.
-            throw new CommandFailure($"the name of the {name} is missing", (int)Cib.CibCode.Usage);
+            throw CommandFailure.Of(
+                "request-name-missing", $"the name of the {name:kind} is missing", exitCode: (int)Cib.CibCode.Usage);
         }
         catch (OperationCanceledException)
         {
-            throw new CommandFailure("interrupted", 130);
+            throw CommandFailure.Of("command-interrupted", "interrupted", exitCode: 130);
         }
     }
 

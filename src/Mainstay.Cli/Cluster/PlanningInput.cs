@@ -29,16 +29,17 @@ internal sealed record PlanningInput(CibDocument Document, PlannerOptions Option
         var loaded = file is null ? source.Load() : CibLoad.ForPlanning(context, file);
         if (loaded.Document is not { } input)
         {
-            throw new CommandFailure(loaded.Message ?? NativeExit.Text(loaded.Code), loaded.Code);
+            throw loaded.ToFailure();
         }
 
         if (Prepare(input, out var problems) is not { } document)
         {
-            throw new CommandFailure(
-                [.. problems.Where(p => p.Severity == CibSeverity.Error).Select(p => p.ToString())], NativeExit.Configuration);
+            var errors = problems.Where(problem => problem.Severity == CibSeverity.Error);
+            throw new CommandFailure([.. errors.Select(CibReports.Error)], NativeExit.Configuration);
         }
 
-        long now = Time(document, date, context.Now, out string problem) ?? throw new CommandFailure(problem, NativeExit.Usage);
+        long now = Time(document, date, context.Now, out _)
+            ?? throw new CommandFailure(NoDate(date!), NativeExit.Usage);
         return new PlanningInput(document, Circumstances(now, isSanitized: file is not null));
     }
 
@@ -65,7 +66,7 @@ internal sealed record PlanningInput(CibDocument Document, PlannerOptions Option
         {
             var now = new CibDateTime(clock.ToUnixTimeSeconds(), (int)clock.Offset.TotalSeconds);
             if (CibDateTime.TryParse(date, now, out var parsed)) return parsed.EpochSeconds;
-            problem = $"'{date}' is no date: give YYYY-MM-DD hh:mm:ss or another ISO 8601 form";
+            problem = NoDate(date).Text;
             return null;
         }
 
@@ -83,4 +84,7 @@ internal sealed record PlanningInput(CibDocument Document, PlannerOptions Option
         LocalOffsetSeconds = (int)DateTimeOffset.Now.Offset.TotalSeconds,
         IsSanitized = isSanitized,
     };
+
+    private static Report NoDate(string date) => Report.Error(
+        "planning-date-invalid", $"'{date:value}' is no date: give YYYY-MM-DD hh:mm:ss or another ISO 8601 form");
 }

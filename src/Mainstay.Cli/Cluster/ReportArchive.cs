@@ -50,7 +50,10 @@ internal static class ReportArchive
         }
         catch (Exception error) when (error is InvalidDataException or IOException or SharpZipBaseException or FormatException)
         {
-            throw new CommandFailure($"{source} is no archive of 'mainstay report', or a damaged one: {error.Message}", NativeExit.Data);
+            throw CommandFailure.Of(
+                "report-archive-damaged",
+                $"{source:file} is no archive of 'mainstay report', or a damaged one: {error.Message:reason}",
+                exitCode: NativeExit.Data);
         }
 
         return files;

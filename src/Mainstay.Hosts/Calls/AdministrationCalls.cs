@@ -23,7 +23,8 @@ internal sealed class AdministrationCalls(LocalHost host)
             ushort.TryParse(call["mode"], out var mode) && mode < 1 << 12 ? (UnixFileMode)mode : HostFile.Private)))
             with { Details = call => [call["path"]] },
         Reading("mainstay_get_path", Full, call =>
-            Convert.ToBase64String(HostFile.Read(PathOf(call)) ?? throw new HostException($"there is no {PathOf(call)}"))),
+            Convert.ToBase64String(HostFile.Read(PathOf(call)) ?? throw new HostException(Message.Of(
+                "host-file-absent", $"there is no {PathOf(call):file}")))),
         Reading("mainstay_get_report", Full, call => host.Tool(
         [
             "report", "--local", "--from=" + call.Required("from"), "--to=" + call.Required("to"),
@@ -33,5 +34,5 @@ internal sealed class AdministrationCalls(LocalHost host)
 
     private static string PathOf(HostCall call) => call.Required("path") is ['/', ..] path && !path.Contains('\0', StringComparison.Ordinal)
         ? path
-        : throw new HostException("the path has to be absolute");
+        : throw new HostException(Message.Of("host-path-relative", "the path has to be absolute"));
 }

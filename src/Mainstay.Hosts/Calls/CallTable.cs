@@ -68,7 +68,8 @@ public sealed class CallTable
     /// <exception cref="HostException">It is unknown, not permitted, or has failed.</exception>
     public CallAnswer Answer(HostCall call)
     {
-        var kind = _kinds.GetValueOrDefault(call.Name) ?? throw new HostException("Unknown Request", HostLayer.Version);
+        var kind = _kinds.GetValueOrDefault(call.Name) ?? throw new HostException(Message.Of(
+            "host-call-unknown", "Unknown Request"), HostLayer.Version);
         call.Demand(kind.Route.Permission);
         if (kind.HeedsClaim) _claim.Check(call.Origin);
         try

@@ -27,7 +27,8 @@ internal sealed class FileCalls(LocalHost host, TimeProvider clock)
         Changing("config_restore", Full,
             CallTable.Doing(call => ConfigurationBackup.Restore(host, call.Fields.GetValueOrDefault("tarball") ?? []), "Succeeded")),
         Reading("get_sbd_config", Read, _ =>
-            HostFile.ReadText(_paths.SbdConf) ?? throw new HostException($"there is no {_paths.SbdConf}")),
+            HostFile.ReadText(_paths.SbdConf) ?? throw new HostException(Message.Of(
+                "host-file-absent", $"there is no {_paths.SbdConf:file}"))),
         Changing("set_sbd_config", Full,
             CallTable.Doing(call => HostFile.Write(_paths.SbdConf, call.Required("config"), HostFile.Open), "SBD configuration saved.")),
         Reading("booth_get_config", Full, call => Booth((call["name"] ?? "booth") + ".conf")),
@@ -55,7 +56,7 @@ internal sealed class FileCalls(LocalHost host, TimeProvider clock)
         "pcs_disaster_recovery_conf" => (_paths.OfAgent("disaster-recovery"), HostFile.Private),
         "booth_config" => (BoothFile(file.TextAt("name")), HostFile.Open),
         "booth_authfile" => (BoothFile(file.TextAt("name")), HostFile.Private),
-        var type => throw new HostException($"'{type}' is no type of file"),
+        var type => throw new HostException(Message.Of("host-file-type-unknown", $"'{type:type}' is no type of file")),
     };
 
     private void ReplaceCertificate(HostCall call) =>
@@ -65,12 +66,13 @@ internal sealed class FileCalls(LocalHost host, TimeProvider clock)
 
     private string BoothFile(string? name) => name is [not '.', ..] && !name.AsSpan().ContainsAny('/', '\0')
         ? _paths.InEtc("booth/" + name)
-        : throw new HostException($"'{name}' is no name of a file");
+        : throw new HostException(Message.Of("host-file-name-invalid", $"'{name:name}' is no name of a file"));
 
     private string Put(JsonNode? file, HostRights rights)
     {
         var (path, mode) = Place(file);
-        var data = file.TextAt("data") ?? throw new HostException("the data of the file is missing");
+        var data = file.TextAt("data") ?? throw new HostException(Message.Of(
+            "host-file-data-missing", "the data of the file is missing"));
         var content = mode == HostFile.Open ? Encoding.UTF8.GetBytes(data) : HostCall.Decode(data, "the file");
         var present = HostFile.Read(path);
         if (present?.SequenceEqual(content) == true) return "same_content";
@@ -86,7 +88,8 @@ internal sealed class FileCalls(LocalHost host, TimeProvider clock)
 
     private string ReadConf(HostCall call)
     {
-        var text = HostFile.ReadText(_paths.CorosyncConf) ?? throw new HostException("it is in no cluster");
+        var text = HostFile.ReadText(_paths.CorosyncConf) ?? throw new HostException(Message.Of(
+            "host-in-no-cluster", "it is in no cluster"));
 
         // The superuser is given even a file that cannot be parsed.
         if (call.Caller == Principal.Superuser) return text;
@@ -112,7 +115,8 @@ internal sealed class FileCalls(LocalHost host, TimeProvider clock)
 
     private JsonObject Booth(string name)
     {
-        var text = HostFile.ReadText(BoothFile(name)) ?? throw new HostException($"there is no {BoothFile(name)}");
+        var text = HostFile.ReadText(BoothFile(name)) ?? throw new HostException(Message.Of(
+            "host-file-absent", $"there is no {BoothFile(name):file}"));
         var keyName = Path.GetFileName(AgentSettings.Assignments(text).LastOrDefault(pair => pair.Key == "authfile").Value);
         var key = keyName is null ? null : HostFile.Read(BoothFile(keyName));
         return new JsonObject

@@ -39,7 +39,8 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         Reading("status", Read, call =>
             call["version"] == "2"
                 ? Status(call.Caller)
-                : throw new HostException("Unsupported version of status requested")),
+                : throw new HostException(Message.Of(
+                    "status-version-unsupported", "Unsupported version of status requested"))),
         Reading("pacemaker_node_status", Read, call => NodeState(call.Caller)),
 
         // Clients know a stopped ring by these words.

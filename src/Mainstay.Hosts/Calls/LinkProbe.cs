@@ -36,14 +36,16 @@ internal static class LinkProbe
         }
         catch (SocketException error)
         {
-            throw new HostException($"UDP {own} cannot be used: {error.Message}");
+            throw new HostException(Message.Of(
+                "probe-port-unusable", $"UDP {own:endpoint} cannot be used: {error.Message:reason}"));
         }
 
         return unheard.Select(peer => peer.ToString());
     }
 
     private static IPEndPoint Parse(string text) =>
-        IPEndPoint.TryParse(text, out var point) ? point : throw new HostException($"'{text}' is no address with a port");
+        IPEndPoint.TryParse(text, out var point) ? point : throw new HostException(Message.Of(
+            "probe-endpoint-invalid", $"'{text:endpoint}' is no address with a port"));
 
     private static void Send(Socket socket, ReadOnlySpan<byte> datagram, EndPoint peer)
     {

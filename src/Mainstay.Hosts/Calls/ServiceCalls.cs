@@ -82,14 +82,20 @@ internal sealed class ServiceCalls(LocalHost host)
 
     private string Manage(JsonNode? action)
     {
-        if (action.TextAt("service") != "pacemaker_remote") throw new HostException("only pacemaker_remote is managed by this call");
+        if (action.TextAt("service") != "pacemaker_remote")
+        {
+            throw new HostException(Message.Of(
+                "managed-service-unknown", "only pacemaker_remote is managed by this call"));
+        }
+
         var service = new HostService(host.Paths, "pacemaker_remote");
         switch (action.TextAt("command"))
         {
             case "start": service.Start(); break;
             case "stop": service.Stop(); break;
             case ("enable" or "disable") and var verb: service.SetEnabled(verb == "enable"); break;
-            default: throw new HostException("the command is none of start, stop, enable, disable");
+            default: throw new HostException(Message.Of(
+                "service-command-unknown", "the command is none of start, stop, enable, disable"));
         }
 
         return "success";

@@ -31,7 +31,8 @@ public sealed class AuditLog(HostPaths paths, TimeProvider clock)
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new HostException($"the audit log cannot be written: {error.Message}");
+            throw new HostException(Message.Of(
+                "audit-log-unwritable", $"the audit log cannot be written: {error.Message:reason}"));
         }
 
         static string Cut(string text) => text.Length > TextLengthMax ? text[..TextLengthMax] : text;

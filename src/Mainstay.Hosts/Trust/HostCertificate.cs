@@ -59,8 +59,10 @@ public sealed class HostCertificate(HostPaths paths)
         using var pair = Pair(certificate, key, "The certificate and the key");
         if (EndOf(pair) <= now)
         {
-            throw new HostException(
-                $"The certificate expired on {EndOf(pair):yyyy-MM-dd} and is not installed: renew it first");
+            throw new HostException(Message.Of(
+                "host-certificate-expired",
+                $"The certificate expired on {EndOf(pair).ToString("yyyy-MM-dd"):date} and is not installed: "
+                + $"renew it first"));
         }
 
         using var held = HostFile.Lock(CertificateFile);
@@ -137,7 +139,8 @@ public sealed class HostCertificate(HostPaths paths)
         }
         catch (Exception error) when (error is CryptographicException or ArgumentException)
         {
-            throw new HostException($"{what} are no pair in PEM: {error.Message}");
+            throw new HostException(Message.Of(
+                "host-certificate-malformed", $"{what:_} are no pair in PEM: {error.Message:reason}"));
         }
     }
 

@@ -36,8 +36,9 @@ public sealed class HostClaim(HostPaths paths, TimeProvider clock)
             return;
         }
 
-        throw new HostException(
-            $"busy with '{claim.TextAt("purpose")}' from {holder}: try again when that has ended ({Lease.TotalSeconds:0} s after it "
-            + "was cut off)");
+        throw new HostException(Message.Of(
+            "host-busy",
+            $"busy with '{claim.TextAt("purpose"):purpose}' from {holder:holder}: try again when that has ended "
+            + $"({Lease.TotalSeconds.ToString("0"):seconds} s after it was cut off)"));
     }
 }

@@ -58,7 +58,9 @@ public static class HostPermissions
         var after = Holders(text.Trim().Length > 0 ? JsonReading.Parse(text, FileName) : null);
         if (rights != HostRights.Full && !after.SetEquals(Holders(HostFile.ReadJson(paths.OfAgent(FileName)))))
         {
-            throw new HostException("Permission denied: only who has full access can give or take it", HostLayer.Permission);
+            throw new HostException(Message.Of(
+                "full-access-needed",
+                "Permission denied: only who has full access can give or take it"), HostLayer.Permission);
         }
 
         static HashSet<(string?, string?)> Holders(JsonNode? settings) =>

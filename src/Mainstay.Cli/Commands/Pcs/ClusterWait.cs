@@ -18,14 +18,18 @@ internal static class ClusterWait
     public static void UntilIdle(PcsSession session, string? limit)
     {
         var timeout = Limit(limit);
-        session.Info($"Waiting for the cluster to apply configuration changes (timeout: {timeout.TotalSeconds:0} "
-            + $"second{(timeout.TotalSeconds == 1 ? "" : "s")})...");
+        session.Emit(Report.Info(
+            "waiting-for-cluster",
+            $"Waiting for the cluster to apply configuration changes (timeout: "
+            + $"{timeout.TotalSeconds.ToString("0"):seconds} second{(timeout.TotalSeconds == 1 ? "" : "s"):_})..."));
         var result = session.Context.Terminal.IsInteractive
             ? WatchUntilIdle(session.Context, timeout)
             : LocalManager.Ask(session.Context, (client, token) => client.WaitIdleAsync(timeout, token));
         if (!result.Idle)
         {
-            throw new CommandFailure("waiting timeout: the cluster has not settled in time; 'status' shows what it is doing");
+            throw CommandFailure.Of(
+                "cluster-not-settled",
+                "waiting timeout: the cluster has not settled in time; 'status' shows what it is doing");
         }
     }
 
@@ -68,7 +72,7 @@ internal static class ClusterWait
         }
 
         var milliseconds = DurationText.Milliseconds(text)
-            ?? throw new CommandFailure($"'{text}' is not a valid number of seconds to wait");
+            ?? throw CommandFailure.Of("wait-time-invalid", $"'{text:value}' is not a valid number of seconds to wait");
         return milliseconds == 0 ? s_default : TimeSpan.FromMilliseconds(milliseconds);
     }
 }

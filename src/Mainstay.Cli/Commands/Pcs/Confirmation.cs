@@ -5,31 +5,36 @@ internal static class Confirmation
 {
     /// <summary>Goes on with <c>--yes</c> (or <c>--force</c>), or where the person at the terminal says y.</summary>
     /// <exception cref="CommandFailure">The answer is no, or there is no terminal to ask at.</exception>
-    public static void Require(PcsSession session, string warning)
+    public static void Require(PcsSession session, Message warning)
     {
         if (session.Options.Has("yes") || session.Options.Force)
         {
             if (!session.Options.Has("yes"))
             {
-                session.Deprecated("Using --force to confirm this action is deprecated and might be removed in a future release, use "
-                    + "--yes instead");
+                session.Deprecated(Message.Of(
+                    "force-as-confirmation-deprecated",
+                    "Using --force to confirm this action is deprecated and might be removed in a future "
+                    + "release, use --yes instead"));
             }
 
-            session.Warn(warning);
+            session.Emit(new Report(ReportSeverity.Warning, warning));
             return;
         }
 
         if (!session.Context.Terminal.IsInteractive)
         {
-            throw new CommandFailure($"{warning}, use --yes to override");
+            throw new CommandFailure(new Report(ReportSeverity.Error, warning) { OverrideHint = ", use --yes to override" });
         }
 
         session.Context.Error.Write($"WARNING: {warning}\nType 'yes' or 'y' to proceed, anything else to cancel: ");
         if (session.Context.In.ReadLine()?.Trim().ToLowerInvariant() is not ("y" or "yes"))
         {
-            throw new CommandFailure("Canceled");
+            throw CommandFailure.Of("confirmation-refused", "Canceled");
         }
     }
+
+    /// <summary>The same for a warning that has no code yet.</summary>
+    public static void Require(PcsSession session, string warning) => Require(session, Message.Verbatim(warning));
 
     /// <summary>A line from the terminal or from a pipe, for an option that was not given.</summary>
     public static string Ask(PcsSession session, string what, string option, bool isSecret)
@@ -39,7 +44,8 @@ internal static class Confirmation
         if (!isTerminal || !isSecret)
         {
             return session.Context.In.ReadLine()
-                ?? throw new CommandFailure($"{what} is missing: give {option}, or use 'mainstay host invite'");
+                ?? throw CommandFailure.Of(
+                    "answer-missing", $"{what:what} is missing: give {option:option}, or use 'mainstay host invite'");
         }
 
         var typed = "";

@@ -36,7 +36,10 @@ internal sealed class Findings(PcsSession session)
     {
         foreach (var name in names.Where(name => string.IsNullOrEmpty(given.GetValueOrDefault(name))))
         {
-            Add($"required {what} option '{name}' is missing");
+            Add(Report.Error(
+                "required-option-missing",
+                $"required {what:kind} option '{name:option}' is missing",
+                ReportCategory.OptionMissing));
         }
     }
 

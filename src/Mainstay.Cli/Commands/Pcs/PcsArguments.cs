@@ -12,7 +12,10 @@ internal static class PcsArguments
         {
             if (!result.TryAdd(key, value) && result[key] != value)
             {
-                throw new CommandFailure($"duplicate option '{key}' with different values '{result[key]}' and '{value}'");
+                throw CommandFailure.Of(
+                    "option-given-twice",
+                    $"duplicate option '{key:option}' with different values '{result[key]:first}' and "
+                    + $"'{value:second}'");
             }
         }
 
@@ -28,12 +31,12 @@ internal static class PcsArguments
             var equals = word.IndexOf('=', StringComparison.Ordinal);
             if (equals < 0)
             {
-                throw new CommandFailure($"missing value of '{word}' option");
+                throw CommandFailure.Of("option-without-value", $"missing value of '{word:option}' option");
             }
 
             if (equals == 0)
             {
-                throw new CommandFailure($"missing key in '{word}' option");
+                throw CommandFailure.Of("option-without-name", $"missing key in '{word:word}' option");
             }
 
             result.Add(KeyValuePair.Create(word[..equals], word[(equals + 1)..]));
@@ -73,7 +76,7 @@ internal static class PcsArguments
         {
             0 => null,
             1 => found[0].Words,
-            _ => throw new CommandFailure($"'{keyword}' cannot be used more than once"),
+            _ => throw CommandFailure.Of("keyword-given-twice", $"'{keyword:keyword}' cannot be used more than once"),
         };
     }
 
@@ -87,10 +90,19 @@ internal static class PcsArguments
         }
     }
 
-    /// <summary>The message about unknown option names.</summary>
-    public static string InvalidOptions(IReadOnlyList<string> bad, IReadOnlyCollection<string> allowed, string what) =>
-        $"invalid {what}option{(bad.Count > 1 ? "s:" : "")} {Quoted(bad)}, allowed options are: {Quoted(allowed)}"
-        + (bad.Count == 1 ? Suggestion.For(bad[0], allowed) : "");
+    /// <summary>The error about unknown option names.</summary>
+    public static Report InvalidOptions(IReadOnlyList<string> bad, IReadOnlyCollection<string> allowed, string what)
+    {
+        var sorted = bad.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
+        var others = string.Concat(sorted.Skip(1).Select(name => $", '{name}'"));
+        var plural = bad.Count > 1 ? "s:" : "";
+        var hint = bad.Count == 1 ? Suggestion.For(bad[0], allowed) : null;
+        return Report.Error(
+            "options-not-allowed",
+            $"invalid {what:_}option{plural:_} '{sorted[0]:option}'{others:others}, "
+            + $"allowed options are: {Quoted(allowed):allowed}{hint:hint}",
+            ReportCategory.OptionUnknown);
+    }
 
     /// <summary>Words in quotes, sorted, separated by commas.</summary>
     public static string Quoted(IEnumerable<string> words) =>

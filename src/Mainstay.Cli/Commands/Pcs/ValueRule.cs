@@ -5,30 +5,50 @@ namespace Mainstay.Cli.Commands.Pcs;
 /// <summary>What the value of an option may be.</summary>
 /// <param name="Expected">The same in words.</param>
 /// <param name="Accepts">The test.</param>
-internal sealed record ValueRule(string Expected, Func<string, bool> Accepts)
+internal sealed record ValueRule(Message Expected, Func<string, bool> Accepts)
 {
-    public static ValueRule Any { get; } = new("any text", static _ => true);
+    /// <summary>A rule whose words have no code yet.</summary>
+    public ValueRule(string expected, Func<string, bool> accepts)
+        : this(Message.Verbatim(expected), accepts)
+    {
+    }
 
-    public static ValueRule Count { get; } = Between(0, uint.MaxValue) with { Expected = "a non-negative integer" };
+    public static ValueRule Any { get; } = new(Message.Of("expect-any-text", "any text"), static _ => true);
 
-    public static ValueRule Positive { get; } = Between(1, uint.MaxValue) with { Expected = "a positive integer" };
+    public static ValueRule Count { get; } =
+        Between(0, uint.MaxValue) with { Expected = Message.Of("expect-count", "a non-negative integer") };
 
-    public static ValueRule Port { get; } = Between(1, ushort.MaxValue) with { Expected = "a port number (1..65535)" };
+    public static ValueRule Positive { get; } =
+        Between(1, uint.MaxValue) with { Expected = Message.Of("expect-positive", "a positive integer") };
 
-    public static ValueRule Time { get; } =
-        new("time interval (e.g. 1, 2s, 3m, 4h, ...)", static value => DurationText.Milliseconds(value) is not null);
+    public static ValueRule Port { get; } =
+        Between(1, ushort.MaxValue) with { Expected = Message.Of("expect-port", "a port number (1..65535)") };
 
-    public static ValueRule Address { get; } = new("an IP address", static value => IPAddress.TryParse(value, out _));
+    public static ValueRule Time { get; } = new(
+        Message.Of("expect-time", "time interval (e.g. 1, 2s, 3m, 4h, ...)"),
+        static value => DurationText.Milliseconds(value) is not null);
 
-    public static ValueRule Between(long least, long most) =>
-        new($"{least}..{most}", value => value.All(char.IsAsciiDigit) && long.TryParse(value, out var n) && n >= least && n <= most);
+    public static ValueRule Address { get; } =
+        new(Message.Of("expect-address", "an IP address"), static value => IPAddress.TryParse(value, out _));
 
-    public static ValueRule OneOf(params string[] values) => new(PcsArguments.Quoted(values), value => values.Contains(value));
+    public static ValueRule Between(long least, long most) => new(
+        Message.Verbatim($"{least}..{most}"),
+        value => value.All(char.IsAsciiDigit) && long.TryParse(value, out var n) && n >= least && n <= most);
+
+    public static ValueRule OneOf(params string[] values) =>
+        new(Message.Verbatim(PcsArguments.Quoted(values)), value => values.Contains(value));
 
     /// <summary>Rules by name; names that share a rule are separated by blanks.</summary>
     public static Dictionary<string, ValueRule> Table(params (string Names, ValueRule Rule)[] rows) => rows
         .SelectMany(row => row.Names.Split(' '), (row, name) => KeyValuePair.Create(name, row.Rule)).ToDictionary(StringComparer.Ordinal);
 
-    /// <summary>The message about a wrong value, or null.</summary>
-    public string? Problem(string name, string value) => Accepts(value) ? null : $"'{value}' is not a valid {name} value, use {Expected}";
+    /// <summary>The error about a wrong value, or null.</summary>
+    public Report? Problem(string name, string value)
+    {
+        if (Accepts(value)) return null;
+        return Report.Error(
+            "value-not-allowed",
+            $"'{value:value}' is not a valid {name:option} value, use {Expected:expected}",
+            ReportCategory.ValueInvalid);
+    }
 }

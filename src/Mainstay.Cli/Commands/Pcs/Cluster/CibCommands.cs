@@ -15,8 +15,11 @@ internal static class CibCommands
         }
 
         var element = CibTree.FindById(session.Cib, args[0])
-            ?? throw new CommandFailure(
-                $"element with id '{args[0]}' does not exist{Suggestion.For(args[0], CibTree.Resources(session.Cib).Select(r => r.Id()))}");
+            ?? throw CommandFailure.Of(
+                "element-not-found",
+                $"element with id '{args[0]:id}' does not "
+                + $"exist{Suggestion.For(args[0], CibTree.Resources(session.Cib).Select(r => r.Id())):hint}",
+                ReportCategory.NotFound);
         if (session.Options.Words[0] != "cib") ResourceSort.Check(session, args[0]);
         if (args.Count == 1)
         {

@@ -30,7 +30,8 @@ internal static class ClusterCib
         var scope = Scope(session, options);
         XNode node = scope is null ? session.Cib
             : scope == "configuration" ? CibTree.Configuration(session.Cib)
-            : CibTree.FindSection(session.Cib, scope) ?? throw new CommandFailure($"unable to get cib, scope '{scope}' not present in cib");
+            : CibTree.FindSection(session.Cib, scope) ?? throw CommandFailure.Of(
+                "cib-scope-absent", $"unable to get cib, scope '{scope:scope}' not present in cib");
         var text = CibXml.Print(node);
         if (files.Count == 0)
         {
@@ -45,7 +46,8 @@ internal static class ClusterCib
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure($"Unable to write to file '{files[0]}': {e.Message}");
+            throw CommandFailure.Of(
+                "output-file-unwritable", $"Unable to write to file '{files[0]:file}': {e.Message:reason}");
         }
     }
 
@@ -61,7 +63,7 @@ internal static class ClusterCib
         var scope = Scope(session, options);
         if (scope is not null && options.ContainsKey("diff-against"))
         {
-            throw new CommandFailure("Cannot use both scope and diff-against");
+            throw CommandFailure.Of("cib-push-scope-with-difference", "Cannot use both scope and diff-against");
         }
 
         var pushed = Read(session, file, scope);
@@ -70,13 +72,13 @@ internal static class ClusterCib
             : Replacement(session, pushed, scope);
         if (request is null)
         {
-            session.Info("The new CIB contains no changes: nothing to push");
+            session.Emit(Report.Info("cib-push-unchanged", "The new CIB contains no changes: nothing to push"));
             return 0;
         }
 
         if (session.Options.Has("wait")) session.RequireLive();
         Send(session, request);
-        session.Info("CIB updated");
+        session.Emit(Report.Info("cib-pushed", "CIB updated"));
         if (session.Options.Has("wait"))
         {
             ClusterWait.UntilIdle(session, session.Options["wait"]);
@@ -89,31 +91,36 @@ internal static class ClusterCib
     public static int Upgrade(PcsSession session, IReadOnlyList<string> args)
     {
         var result = Cib.CibUpgrade.Upgrade(CibDocument.FromRoot(new XElement(session.Cib.Root!)));
-        var problems = result.AllProblems.ToLookup(problem => problem.Severity == Cib.CibSeverity.Error, problem => problem.ToString());
-        if (problems.Contains(true)) throw new CommandFailure([.. problems[true]]);
-        foreach (var change in problems[false]) session.Warn(change);
+        var problems = result.AllProblems.ToLookup(problem => problem.Severity == Cib.CibSeverity.Error);
+        if (problems.Contains(true)) throw new CommandFailure([.. problems[true].Select(CibReports.Error)]);
+        foreach (var change in problems[false]) session.Emit(CibReports.Warning(change));
         session.Cib.Root!.ReplaceWith(new XElement(result.Document.Root));
         session.Push();
-        session.Info("Cluster CIB has been upgraded to latest version");
+        session.Emit(Report.Info("cib-upgrade-done", "Cluster CIB has been upgraded to latest version"));
         return 0;
     }
 
     /// <summary><c>cluster edit [scope=SCOPE | --config]</c>. A text that is refused is kept, and named.</summary>
     public static int Edit(PcsSession session, IReadOnlyList<string> args)
     {
-        var editor = session.Context.Environment("EDITOR") ?? throw new CommandFailure("$EDITOR environment variable is not set");
+        var editor = session.Context.Environment("EDITOR") ?? throw CommandFailure.Of(
+            "editor-variable-missing", "$EDITOR environment variable is not set");
         var file = Path.GetTempFileName();
         Get(session, [file, .. args]);
         var before = File.ReadAllText(file);
         using (var process = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", editor + " \"$1\"", "sh", file]))!) process.WaitForExit();
         try
         {
-            if (File.ReadAllText(file) == before) session.Info("CIB not updated, no changes detected");
+            if (File.ReadAllText(file) == before)
+            {
+                session.Emit(Report.Info("cib-edit-unchanged", "CIB not updated, no changes detected"));
+            }
             else Put(session, [file, .. args]);
         }
         catch (CommandFailure failure)
         {
-            throw new CommandFailure([.. failure.Messages, $"your text is kept in {file}"]);
+            throw new CommandFailure([.. failure.Reports, Report.Error(
+                "edited-text-kept", $"your text is kept in {file:file}")]);
         }
 
         File.Delete(file);
@@ -148,7 +155,8 @@ internal static class ClusterCib
 
         var element = pushed.Root!.Name == scope ? pushed.Root
             : scope == "configuration" ? CibTree.Configuration(pushed)
-            : CibTree.FindSection(pushed, scope) ?? throw new CommandFailure($"unable to push cib, scope '{scope}' not present in new cib");
+            : CibTree.FindSection(pushed, scope) ?? throw CommandFailure.Of(
+                "cib-push-scope-absent", $"unable to push cib, scope '{scope:scope}' not present in new cib");
         return new CibOperationRequest
         {
             Operation = CibOperation.Replace,
@@ -164,9 +172,11 @@ internal static class ClusterCib
         var file = CibDocument.FromRoot(new XElement(pushed.Root!)).Version;
         if (file.CompareTo(live) < 0)
         {
-            throw new CommandFailure(
-                $"Unable to push to the CIB because it has changed since the file was made (file {file}, cluster {live}); "
-                + "use diff-against=ORIGINAL to apply your changes only, or --config to overwrite the configuration");
+            throw CommandFailure.Of(
+                "cib-push-outdated",
+                $"Unable to push to the CIB because it has changed since the file was made (file "
+                + $"{file:fileVersion}, cluster {live:clusterVersion}); use diff-against=ORIGINAL to apply your "
+                + $"changes only, or --config to overwrite the configuration");
         }
     }
 
@@ -182,7 +192,8 @@ internal static class ClusterCib
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure($"unable to load cib from '{file}': {e.Message}");
+            throw CommandFailure.Of(
+                "cib-file-unreadable", $"unable to load cib from '{file:file}': {e.Message:reason}");
         }
     }
 
@@ -190,7 +201,11 @@ internal static class ClusterCib
     {
         if (session.Store is CibLiveSource cluster)
         {
-            foreach (var ignored in cluster.Send(request)) session.Warn(ignored);
+            foreach (var ignored in cluster.Send(request))
+            {
+                session.Emit(Report.Warning("cib-problem", $"{ignored:problem}"));
+            }
+
             return;
         }
 
@@ -199,8 +214,14 @@ internal static class ClusterCib
             CibDocument.FromRoot(new XElement(session.Cib.Root!)),
             new Cib.CibRequest(kind) { Scope = request.Scope, Input = XElement.Parse(request.Xml!) },
             session.Context.Environment("CIB_user"));
-        if (!result.IsOk) throw new CommandFailure([$"unable to push cib: {result.Message}", .. result.Problems.Select(p => p.ToString())]);
-        foreach (var ignored in result.Problems) session.Warn(ignored.ToString());
+        if (!result.IsOk)
+        {
+            throw new CommandFailure([Report.Error(
+                "cib-push-refused",
+                $"unable to push cib: {result.Message:reason}"), .. result.Problems.Select(CibReports.Error)]);
+        }
+
+        foreach (var ignored in result.Problems) session.Emit(CibReports.Warning(ignored));
     }
 
     private static (List<string> Files, Dictionary<string, string> Options) Words(PcsSession session, IReadOnlyList<string> args,
@@ -217,7 +238,8 @@ internal static class ClusterCib
     {
         if (session.Options.Has("config"))
         {
-            return options.ContainsKey("scope") ? throw new CommandFailure("Cannot use both --config and scope") : "configuration";
+            return options.ContainsKey("scope") ? throw CommandFailure.Of(
+                "cib-scope-with-config", "Cannot use both --config and scope") : "configuration";
         }
 
         if (!options.TryGetValue("scope", out var scope))
@@ -227,7 +249,9 @@ internal static class ClusterCib
 
         return s_scopes.Contains(scope, StringComparer.Ordinal)
             ? scope
-            : throw new CommandFailure(
-                $"invalid CIB scope '{scope}', use {PcsArguments.Quoted(s_scopes)}{Suggestion.For(scope, s_scopes)}");
+            : throw CommandFailure.Of(
+                "cib-scope-unknown",
+                $"invalid CIB scope '{scope:scope}', use "
+                + $"{PcsArguments.Quoted(s_scopes):allowed}{Suggestion.For(scope, s_scopes):hint}");
     }
 }

@@ -25,7 +25,8 @@ internal static class ClusterConfig
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure($"Unable to read '{path}': {e.Message}");
+            throw CommandFailure.Of(
+                "ring-configuration-unreadable", $"Unable to read '{path:file}': {e.Message:reason}");
         }
     }
 

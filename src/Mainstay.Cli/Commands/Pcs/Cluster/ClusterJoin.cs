@@ -35,7 +35,11 @@ internal sealed class ClusterJoin(PcsSession session, CorosyncConf conf, List<st
         Waiting.Until(patience, () => asking.TrueForAll(HasAnswered) || (SeesMajority() && HasQuorum()));
         AwaitRunning(Online(asking.Where(HasAnswered).Select(task => task.Result)), limit);
         if (SeesMajority()) Waiting.Until(patience, HasQuorum);
-        if (!HasQuorum()) session.Warn("the cluster has no quorum yet: 'mainstay quorum status' shows the votes");
+        if (!HasQuorum())
+        {
+            session.Emit(Report.Warning(
+                "quorum-not-reached-yet", "the cluster has no quorum yet: 'mainstay quorum status' shows the votes"));
+        }
     }
 
     private static bool HasAnswered(Task<PeerAnswer<JsonNode?>> task) =>
@@ -53,9 +57,10 @@ internal sealed class ClusterJoin(PcsSession session, CorosyncConf conf, List<st
             return running.Count == 0 || session.Context.Cancellation.IsCancellationRequested;
         });
         if (running.Count == 0) return;
-        throw new CommandFailure(
-            $"{PcsArguments.Quoted(started)} did not join {PcsArguments.Quoted(running)} in time: "
-            + "'mainstay doctor' looks for the reason");
+        throw CommandFailure.Of(
+            "nodes-did-not-join-others",
+            $"{PcsArguments.Quoted(started):nodes} did not join {PcsArguments.Quoted(running):members} in time: "
+            + $"'mainstay doctor' looks for the reason");
     }
 
     /// <summary>

@@ -12,13 +12,20 @@ internal static class ClusterLinks
     {
         var (addresses, options) = args.Count > 0 ? Read(args) : throw new UsageFailure();
         var change = new RingChange(session);
-        if (!SetupOptions.IsKnet(change.Conf)) throw new CommandFailure("Only transport knet has more than one link");
+        if (!SetupOptions.IsKnet(change.Conf))
+        {
+            throw CommandFailure.Of("links-need-knet", "Only transport knet has more than one link");
+        }
+
         var wanted = PcsArguments.Pairs(options).GetValueOrDefault("linknumber");
         var free = Enumerable.Range(0, CorosyncConf.LinksMax).Except(Numbers(change.Conf)).ToList();
         if (free.FindAll(number => wanted is null || wanted == $"{number}") is not [var link, ..])
         {
-            throw new CommandFailure(
-                free.Count == 0 ? "At most 8 links are possible" : $"'{wanted}' is not a free link number, use {string.Join(", ", free)}");
+            throw free.Count == 0
+                ? CommandFailure.Of("links-too-many", "At most 8 links are possible")
+                : CommandFailure.Of(
+                    "link-number-taken",
+                    $"'{wanted:link}' is not a free link number, use {string.Join(", ", free):free}");
         }
 
         Set(change.Conf, link, addresses, options);
@@ -48,7 +55,7 @@ internal static class ClusterLinks
             || !SetupOptions.IsKnet(wanted);
         if (movesEnds && Numbers(wanted).Count == 1)
         {
-            change.RequireStopped("The only link");
+            change.RequireStopped(Message.Of("setting-only-link", "The only link"));
         }
         else if (movesEnds && !change.IsOneFile)
         {
@@ -73,8 +80,10 @@ internal static class ClusterLinks
             .Where(one => one.Value > 1).ToList();
         if (twice.Count > 0)
         {
-            throw new CommandFailure(
-                $"Node addresses must be unique, duplicate addresses: {PcsArguments.Quoted(twice.Select(one => one.Key))}");
+            throw CommandFailure.Of(
+                "node-addresses-duplicate",
+                $"Node addresses must be unique, duplicate addresses: "
+                + $"{PcsArguments.Quoted(twice.Select(one => one.Key)):addresses}");
         }
     }
 
@@ -86,7 +95,10 @@ internal static class ClusterLinks
 
     private static int Existing(CorosyncConf conf, string word) => int.TryParse(word, out var link) && Numbers(conf).Contains(link)
         ? link
-        : throw new CommandFailure($"there is no link '{word}'; the links are {string.Join(", ", Numbers(conf))}");
+        : throw CommandFailure.Of(
+            "link-not-found",
+            $"there is no link '{word:id}'; the links are {string.Join(", ", Numbers(conf)):links}",
+            ReportCategory.NotFound);
 
     private static void Set(CorosyncConf conf, int link, Dictionary<string, string> addresses, List<string> options)
     {
@@ -94,7 +106,9 @@ internal static class ClusterLinks
         foreach (var (name, address) in addresses) ClusterNodes.Find(conf, name).Set(key, address);
         if (conf.Nodes.Where(node => node[key] is null).Select(node => node.NodeName).ToList() is { Count: > 0 } missing)
         {
-            throw new CommandFailure($"every node needs an address on the link; there is none for {PcsArguments.Quoted(missing)}");
+            throw CommandFailure.Of(
+                "link-address-missing",
+                $"every node needs an address on the link; there is none for {PcsArguments.Quoted(missing):nodes}");
         }
 
         CheckUnique(conf);
@@ -105,11 +119,17 @@ internal static class ClusterLinks
 
     private static void Remove(PcsSession session, RingChange change, List<int> links)
     {
-        if (Numbers(change.Conf).TrueForAll(links.Contains)) throw new CommandFailure("Cannot remove all links: at least one has to stay");
+        if (Numbers(change.Conf).TrueForAll(links.Contains))
+        {
+            throw CommandFailure.Of("link-is-last", "Cannot remove all links: at least one has to stay");
+        }
+
         if (!change.IsOneFile && session.Peers.Local.Ring.IsRunning && QuorumStatus.ReachedOnlyBy(session, links) is { Count: > 0 } lost)
         {
-            session.Overridable(
-                $"no other link is up to {PcsArguments.Quoted(lost)}: the ring would fall apart ('mainstay ring status' shows the links)");
+            session.Overridable(Report.Error(
+                "link-removal-splits-ring",
+                $"no other link is up to {PcsArguments.Quoted(lost):nodes}: the ring would fall apart ('mainstay "
+                + $"ring status' shows the links)"));
         }
 
         foreach (var link in links)

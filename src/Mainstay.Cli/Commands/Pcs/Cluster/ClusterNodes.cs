@@ -21,8 +21,10 @@ internal static class ClusterNodes
         FencingGuard.WarnOfRing(session, change);
         if (QuorumReport.IsLostUnder(session.Peers, change.Members, change.Conf))
         {
-            session.Overridable($"Until {args[0]} has joined, the nodes that run would be too few for the quorum, and stop their services: "
-                + "start or remove the nodes that are off first");
+            session.Overridable(Report.Error(
+                "node-addition-loses-quorum",
+                $"Until {args[0]:node} has joined, the nodes that run would be too few for the quorum, and stop "
+                + $"their services: start or remove the nodes that are off first"));
         }
 
         Equip(session, [args[0]], () =>
@@ -57,18 +59,28 @@ internal static class ClusterNodes
         {
             if (tieBreakers.Contains(node["nodeid"]))
             {
-                throw new CommandFailure($"Node '{node.NodeName}' is the tie breaker: choose another one first");
+                throw CommandFailure.Of(
+                    "node-is-tie-breaker", $"Node '{node.NodeName:node}' is the tie breaker: choose another one first");
             }
 
             change.Conf.Require("nodelist").Sections.Remove(node);
         }
 
-        if (change.Conf.Nodes.Count == 0) throw new CommandFailure("No nodes would be left in the cluster: use 'cluster destroy --all'");
+        if (change.Conf.Nodes.Count == 0)
+        {
+            throw CommandFailure.Of(
+                "node-is-last", "No nodes would be left in the cluster: use 'cluster destroy --all'");
+        }
+
         change.SetTwoNode();
         if (!isReplaced) FencingGuard.CheckRing(session, change);
         var leaving = change.Members.FindAll(names.Contains);
         RequireSafelyDown(session, names.Except(leaving, StringComparer.Ordinal));
-        if (QuorumReport.IsLostWithout(peers, leaving)) session.Overridable("Removing the node(s) will cause a loss of the quorum");
+        if (QuorumReport.IsLostWithout(peers, leaving))
+        {
+            session.Overridable(Report.Error(
+                "node-removal-loses-quorum", "Removing the node(s) will cause a loss of the quorum"));
+        }
 
         // Until the others have the new list, a leaving node is only stopped: the command can be repeated, or the node started again.
         Peers.Require(ClusterServices.StopInOrder(session, leaving));
@@ -79,7 +91,8 @@ internal static class ClusterNodes
         peers.Tell(leaving.Where(name => !peers.IsLocal(name)), PeerFiles.KnownHostsChange([], change.Conf.NodeNames));
         foreach (var name in names.Except(leaving, StringComparer.Ordinal))
         {
-            session.Warn($"{name} still has the cluster's files: run 'cluster destroy' there");
+            session.Emit(Report.Warning(
+                "removed-node-keeps-files", $"{name:node} still has the cluster's files: run 'cluster destroy' there"));
         }
 
         return 0;
@@ -91,18 +104,33 @@ internal static class ClusterNodes
     public static int Replace(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not [var old, var name, ..] || PcsArguments.IsPair(name)) throw new UsageFailure();
-        if (session.Peers.IsLocal(old)) throw new CommandFailure("run the command on a node that stays");
+        if (session.Peers.IsLocal(old))
+        {
+            throw CommandFailure.Of("replaced-node-is-local", "run the command on a node that stays");
+        }
+
         var (change, trial) = (RingChange.OfCluster(session), ClusterConfig.Read(session));
         trial.Require("nodelist").Sections.Remove(Find(trial, old));
         change.Members.Remove(old);
         Enlist(session, change, trial, [.. args.Skip(1)]);
         var settings = CibTree.Nodes(session.Cib).Where(node => node.Text("uname") == old).Elements().SelectMany(NvSetEditor.Pairs)
             .ToList();
-        if (settings.Count > 0) session.Warn($"attributes and capacities go with the old node: {ShellScript.Pairs(settings)}");
+        if (settings.Count > 0)
+        {
+            session.Emit(Report.Warning(
+                "replaced-node-takes-attributes",
+                $"attributes and capacities go with the old node: {ShellScript.Pairs(settings):attributes}"));
+        }
+
         Remove(session, [old], isReplaced: true);
-        session.Info($"{old} has been removed. If what follows fails, go on with 'cluster node rename-cib' and 'cluster node add'");
+        session.Emit(Report.Info(
+            "replaced-node-removed",
+            $"{old:node} has been removed. If what follows fails, go on with 'cluster node rename-cib' and "
+            + $"'cluster node add'"));
         if (old != name) NodeRenaming.InFreshCib(session, old, name);
-        session.Warn($"fence devices keep their addresses and plugs: check that they switch {name}");
+        session.Emit(Report.Warning(
+            "replaced-node-fence-devices",
+            $"fence devices keep their addresses and plugs: check that they switch {name:node}"));
         return Add(session, [.. args.Skip(1)]);
     }
 
@@ -110,7 +138,12 @@ internal static class ClusterNodes
     public static int Rename(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not [var old, var name]) throw new UsageFailure();
-        if (session.Peers.IsLocal(old)) throw new CommandFailure("run the command on another node: this one has to stop for it");
+        if (session.Peers.IsLocal(old))
+        {
+            throw CommandFailure.Of(
+                "renamed-node-is-local", "run the command on another node: this one has to stop for it");
+        }
+
         var change = Renamed(session, old, name);
         session.Node(old);
         var wasRunning = RingChange.Running(session.Peers, change.Members).Contains(old);
@@ -127,7 +160,8 @@ internal static class ClusterNodes
         var change = Renamed(session, old, name);
         if (RingChange.Running(session.Peers, change.Members).Contains(old))
         {
-            throw new CommandFailure($"{old} is running: use 'cluster stop {old}' first");
+            throw CommandFailure.Of(
+                "renamed-node-is-running", $"{old:node} is running: use 'cluster stop {old:_}' first");
         }
 
         return CommitName(session, change, old, name);
@@ -140,7 +174,8 @@ internal static class ClusterNodes
         session.RequireLive();
         if (session.Peers.Members.Contains(name, StringComparer.Ordinal))
         {
-            session.Overridable($"node '{name}' is still in the cluster: use 'cluster node remove'");
+            session.Overridable(Report.Error(
+                "cleared-node-is-member", $"node '{name:node}' is still in the cluster: use 'cluster node remove'"));
         }
 
         if (CibTree.Nodes(session.Cib).Any(node => node.Text("uname") == name)) Forget(session, [session.Paths.Name], args);
@@ -150,7 +185,8 @@ internal static class ClusterNodes
     /// <summary>Gives free hosts all that a member has, then makes them members; after a failure they are free again.</summary>
     public static void Equip(PcsSession session, List<string> hosts, Action admit)
     {
-        Peers.AllOrNothing(hosts, Send, name => ClusterSetup.Clear(session, name), "run 'cluster destroy' there");
+        Peers.AllOrNothing(hosts, Send, name => ClusterSetup.Clear(session, name), Message.Of(
+            "remedy-destroy-cluster", "run 'cluster destroy' there"));
 
         void Send()
         {
@@ -165,7 +201,11 @@ internal static class ClusterNodes
 
     /// <summary>A node's section.</summary>
     public static CorosyncConf Find(CorosyncConf conf, string name) => conf.Nodes.FirstOrDefault(node => node.NodeName == name)
-        ?? throw new CommandFailure($"Node '{name}' does not appear to exist in configuration{Suggestion.ForNode(name, conf.NodeNames)}");
+        ?? throw CommandFailure.Of(
+            "ring-node-not-found",
+            $"Node '{name:id}' does not appear to exist in "
+            + $"configuration{Suggestion.ForNode(name, conf.NodeNames):hint}",
+            ReportCategory.NotFound);
 
     /// <summary>Puts a new node into a configuration, and checks its host.</summary>
     private static void Enlist(PcsSession session, RingChange change, CorosyncConf conf, IReadOnlyList<string> args)
@@ -174,13 +214,20 @@ internal static class ClusterNodes
         PcsArguments.CheckNames(pairs.Select(pair => pair.Key), ["addr", "device", "watchdog"], "node ");
         if (conf.NodeNames.Contains(name, StringComparer.Ordinal))
         {
-            throw new CommandFailure(
-                $"Node name '{name}' is already used; for a host installed anew: 'cluster node replace {name} {name}'");
+            throw CommandFailure.Of(
+                "node-name-in-ring",
+                $"Node name '{name:node}' is already used; for a host installed anew: 'cluster node replace "
+                + $"{name:_} {name:_}'");
         }
 
         var addresses = pairs.Where(pair => pair.Key == "addr").Select(pair => pair.Value)
             .DefaultIfEmpty(session.Peers.Known.Find(name)?.Address ?? name).ToList();
-        if (addresses.Count != links.Count) throw new CommandFailure($"the cluster has {links.Count} link(s): give one 'addr=' for each");
+        if (addresses.Count != links.Count)
+        {
+            throw CommandFailure.Of(
+                "node-address-count", $"the cluster has {links.Count:links} link(s): give one 'addr=' for each");
+        }
+
         var id = Enumerable.Range(1, int.MaxValue).First(number => conf.Nodes.All(other => other["nodeid"] != $"{number}"));
         var node = conf.Require("nodelist").Add("node");
         foreach (var (link, address) in links.Zip(addresses)) node.Set($"ring{link}_addr", address);
@@ -200,8 +247,10 @@ internal static class ClusterNodes
         foreach (var node in session.Peers.Local.Status()?.Nodes
             .Where(node => node.Unclean && names.Contains(node.Name, StringComparer.Ordinal)) ?? [])
         {
-            session.Overridable(
-                $"{node.Name} was lost and has not been fenced: make sure that it is off, then 'stonith confirm {node.Name}'");
+            session.Overridable(Report.Error(
+                "lost-node-not-fenced",
+                $"{node.Name:node} was lost and has not been fenced: make sure that it is off, then 'stonith "
+                + $"confirm {node.Name:_}'"));
         }
     }
 
@@ -212,7 +261,9 @@ internal static class ClusterNodes
             var answer = session.Peers.Ask(member, HostCall.Of("remove_nodes_from_cib", Json.Object(("node_list", names.ToJson()))));
             if (answer.TextAt("code") != "success")
             {
-                throw new CommandFailure($"{member}: {answer.TextAt("message")}; 'cluster node clear' tries again");
+                throw CommandFailure.Of(
+                    "node-not-cleared",
+                    $"{member:member}: {answer.TextAt("message"):reason}; 'cluster node clear' tries again");
             }
         }
     }
@@ -222,7 +273,7 @@ internal static class ClusterNodes
         var change = RingChange.OfCluster(session);
         if (name.Length == 0 || change.Conf.NodeNames.Contains(name, StringComparer.Ordinal))
         {
-            throw new CommandFailure($"Node name '{name}' is empty or already used");
+            throw CommandFailure.Of("node-name-unusable", $"Node name '{name:node}' is empty or already used");
         }
 
         Find(change.Conf, old).Set("name", name);

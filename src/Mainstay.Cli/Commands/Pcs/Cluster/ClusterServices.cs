@@ -35,9 +35,10 @@ internal static class ClusterServices
         if (!session.Options.Has("all") && !session.Options.Force && QuorumReport.IsLostWithout(session.Peers, chosen))
         {
             // A host's own shutdown scripts must get through.
-            const string Loss = "Stopping the node(s) will cause a loss of the quorum";
-            if (chosen.All(session.Peers.IsLocal)) session.Warn(Loss);
-            else session.Overridable(Loss);
+            var loss = Report.Error(
+                "stop-loses-quorum", "Stopping the node(s) will cause a loss of the quorum");
+            if (chosen.All(session.Peers.IsLocal)) session.Emit(loss.AsWarning());
+            else session.Overridable(loss);
         }
 
         return Finish(StopInOrder(session, chosen));
@@ -49,7 +50,10 @@ internal static class ClusterServices
         var chosen = Chosen(session, nodes);
         if (chosen.Any(session.Peers.IsLocal) && !session.Peers.Local.Ring.IsUnit)
         {
-            session.Warn("no systemd runs the cluster here: it starts with mainstay-node, which the host's own start-up has to run");
+            session.Emit(Report.Warning(
+                "boot-without-systemd",
+                "no systemd runs the cluster here: it starts with mainstay-node, which the host's own start-up "
+                + "has to run"));
         }
 
         return Finish(Do(session, chosen, HostCall.Of("cluster_enable"), "Cluster Enabled"));
@@ -77,13 +81,21 @@ internal static class ClusterServices
     /// <summary><c>cluster destroy [--all]</c>.</summary>
     public static int Destroy(PcsSession session, IReadOnlyList<string> args)
     {
-        if (args.Count > 0) throw new UsageFailure("the command takes no names: 'cluster node remove' is for single nodes");
+        if (args.Count > 0)
+        {
+            throw new UsageFailure(Message.Of(
+                "destroy-takes-no-names", "the command takes no names: 'cluster node remove' is for single nodes"));
+        }
+
         var (peers, chosen) = (session.Peers, Chosen(session, []));
 
         // Scripts for pcs do not expect a question (spec/automation.md section 1.5).
         if (!session.IsPcs || session.Context.Terminal.IsInteractive)
         {
-            Confirmation.Require(session, $"All cluster configuration and state of {PcsArguments.Quoted(chosen)} will be removed for good");
+            Confirmation.Require(session, Message.Of(
+                "destroy-confirmation",
+                $"All cluster configuration and state of {PcsArguments.Quoted(chosen):nodes} will be removed for "
+                + $"good"));
         }
 
         if (!peers.AreStrangers(chosen)) peers.Claim(chosen = peers.Reach(chosen));
@@ -104,7 +116,8 @@ internal static class ClusterServices
     private static IReadOnlyList<string> Chosen(PcsSession session, IReadOnlyList<string> nodes) =>
         (session.Options.Has("all"), nodes.Count) switch
         {
-            (true, > 0) => throw new CommandFailure("Cannot specify both --all and a list of nodes."),
+            (true, > 0) => throw CommandFailure.Of(
+                "all-with-node-list", "Cannot specify both --all and a list of nodes."),
             (true, _) => session.Paths.ReadConf()?.NodeNames is { Count: > 0 } members ? members : [session.Paths.Name],
             (_, > 0) => nodes,
             _ => [session.Paths.Name],
@@ -115,7 +128,8 @@ internal static class ClusterServices
         // A pcsd tells some failures with the status of success.
         var answers = Peers.Each(nodes, name => session.Peers.Call(name, call) is not """{"error":"true"}""" and var text
             ? text
-            : throw new HostException($"'{call.Name}' has failed: the log of pcsd there says why"));
+            : throw new HostException(Message.Of(
+                "pcsd-call-failed", $"'{call.Name:call}' has failed: the log of pcsd there says why")));
         foreach (var name in Succeeded(answers)) session.Info($"{name}: {done}");
         return answers;
     }
@@ -133,7 +147,8 @@ internal static class ClusterServices
     private static void AwaitMembership(PcsSession session, List<string> nodes, TimeSpan limit)
     {
         if (nodes.Count == 0) return;
-        session.Info($"Waiting for node(s) to start: {PcsArguments.Quoted(nodes)}...");
+        session.Emit(Report.Info(
+            "waiting-for-nodes", $"Waiting for node(s) to start: {PcsArguments.Quoted(nodes):nodes}..."));
         var clock = Stopwatch.StartNew();
         var late = nodes;
         Waiting.Until(limit, () =>
@@ -147,8 +162,10 @@ internal static class ClusterServices
         });
         if (late.Count > 0)
         {
-            throw new CommandFailure(
-                $"{PcsArguments.Quoted(late)} did not join the cluster in time: 'mainstay doctor' looks for the reason");
+            throw CommandFailure.Of(
+                "nodes-did-not-join",
+                $"{PcsArguments.Quoted(late):nodes} did not join the cluster in time: 'mainstay doctor' looks for "
+                + $"the reason");
         }
 
         if (session.Paths.ReadConf() is { } cluster && nodes.TrueForAll(cluster.NodeNames.Contains))
@@ -158,7 +175,7 @@ internal static class ClusterServices
 
         // The next command may name a new node. Where its entry cannot be written, the node has started all the same.
         Waiting.Until(s_joinLimit, () => !States().Exists(state => state.Value.IsTrueAt("awaits_entry")));
-        foreach (var name in nodes) session.Info($"{name}: Cluster started");
+        foreach (var name in nodes) session.Emit(Report.Info("node-started", $"{name:node}: Cluster started"));
 
         List<PeerAnswer<JsonNode?>> States() => Peers.Each(nodes, name => session.Peers.Ask(name, HostCall.Of("pacemaker_node_status")));
 

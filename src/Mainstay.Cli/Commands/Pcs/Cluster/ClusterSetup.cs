@@ -43,9 +43,16 @@ internal static class ClusterSetup
             ClusterNodes.Equip(session, blank, () => RingChange.SendOwn(session, blank));
         }
 
-        session.Info($"Cluster '{plan.ClusterName}' {(holders.Count == hosts.Count ? "is already" : "has been successfully")} set up on "
-            + $"{string.Join(", ", hosts)}.");
-        foreach (var line in holders.Count == 0 ? watchdogs.Explanation : []) session.Info(line);
+        var hostList = Message.Join(ListStyle.Commas, hosts);
+        session.Emit(holders.Count == hosts.Count
+            ? Report.Info("cluster-set-up-already", $"Cluster '{plan.ClusterName:cluster}' is already set up on {hostList:hosts}.")
+            : Report.Info(
+                "cluster-set-up", $"Cluster '{plan.ClusterName:cluster}' has been successfully set up on {hostList:hosts}."));
+        foreach (var line in holders.Count == 0 ? watchdogs.Explanation : [])
+        {
+            session.Emit(new Report(ReportSeverity.Info, line));
+        }
+
         if (isByHand) ExplainCopying(session, names.Except(hosts, StringComparer.Ordinal));
         return ClusterServices.EnableAndStart(session, hosts);
     }
@@ -94,10 +101,14 @@ internal static class ClusterSetup
         Peers.All(reports.Where(host => !host.IsFree).Select(host => host.Name), name => Clear(session, name));
         foreach (var host in reports.Where(host => host.Facts.IsTrueAt("has_cib")))
         {
-            session.Info($"{host.Name}: the earlier cluster's configuration is kept in its state directory, as earlier-DATE");
+            session.Emit(Report.Info(
+                "earlier-configuration-kept",
+                $"{host.Name:host}: the earlier cluster's configuration is kept in its state directory, as "
+                + $"earlier-DATE"));
         }
 
-        Peers.AllOrNothing(hosts, Send, name => Clear(session, name), "run the same command again when all hosts answer");
+        Peers.AllOrNothing(hosts, Send, name => Clear(session, name), Message.Of(
+            "remedy-repeat-command", "run the same command again when all hosts answer"));
 
         void Send()
         {
@@ -115,12 +126,16 @@ internal static class ClusterSetup
 
     private static void ExplainCopying(PcsSession session, IEnumerable<string> others)
     {
-        session.Warn(
-            "the files are written on this host only, because it knows none of the others. Introduce them ('mainstay host invite') "
-            + "and repeat this command, or copy the files before you start them:");
+        session.Emit(Report.Warning(
+            "setup-on-this-host-only",
+            "the files are written on this host only, because it knows none of the others. Introduce them "
+            + "('mainstay host invite') and repeat this command, or copy the files before you start them:"));
         foreach (var node in others)
         {
-            session.Info($"  scp -p {session.Paths.CorosyncConf} {session.Paths.RingKey} root@{node}:{session.Paths.BesideConf("")}/");
+            session.Emit(Report.Info(
+                "setup-copy-command",
+                $"  scp -p {session.Paths.CorosyncConf:configuration} {session.Paths.RingKey:key} "
+                + $"root@{node:node}:{session.Paths.BesideConf(""):folder}/"));
         }
     }
 
@@ -128,13 +143,19 @@ internal static class ClusterSetup
     {
         if (File.Exists(file) && !session.Options.Has("overwrite"))
         {
-            throw new CommandFailure($"Corosync config file '{file}' already exists, use --overwrite to override");
+            throw CommandFailure.Of(
+                "ring-configuration-exists",
+                $"Corosync config file '{file:id}' already exists, use --overwrite to override",
+                ReportCategory.AlreadyExists);
         }
 
         if (plan.Nodes.SelectMany(node => node.Addresses).Where(name => HostAddresses.Resolve(name).Count == 0)
             .ToList() is { Count: > 0 } unknown)
         {
-            session.Overridable($"Unable to resolve addresses: {PcsArguments.Quoted(unknown)}; give them as 'NODE addr=ADDRESS'");
+            session.Overridable(Report.Error(
+                "addresses-unresolved",
+                $"Unable to resolve addresses: {PcsArguments.Quoted(unknown):addresses}; give them as 'NODE "
+                + $"addr=ADDRESS'"));
         }
 
         RingChange.WriteFile(file, plan.ToConf(NewUuid(session)));

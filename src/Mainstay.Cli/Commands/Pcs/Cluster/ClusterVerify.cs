@@ -13,14 +13,20 @@ internal static class ClusterVerify
     {
         var document = CibDocument.FromRoot(new XElement(session.Cib.Root!));
         var ineffective = IneffectiveSettings.Find(document.Root).ToLookup(p => p.Severity == CibSeverity.Error);
-        foreach (var doubt in ineffective[false].Concat(HostVerification.Check(session.Context, document))) session.Warn(doubt.ToString());
-        var problems = CibValidator.Validate(document).Concat(ineffective[true]).Select(p => p.ToString()).ToList();
-        if (!session.Options.Has("full") && problems.Count > 5)
+        foreach (var doubt in ineffective[false].Concat(HostVerification.Check(session.Context, document)))
         {
-            problems = [.. problems.Take(5), $"{problems.Count - 5} more: use --full to see all"];
+            session.Emit(CibReports.Warning(doubt));
         }
 
-        problems.AddRange(FencingLevels.Problems(session.Cib));
-        return problems.Count > 0 ? throw new CommandFailure(["invalid cib:", .. problems]) : 0;
+        var problems = CibValidator.Validate(document).Concat(ineffective[true]).Select(CibReports.Error).ToList();
+        if (!session.Options.Has("full") && problems.Count > 5)
+        {
+            problems = [.. problems.Take(5), Report.Error(
+                "more-problems", $"{problems.Count - 5:count} more: use --full to see all")];
+        }
+
+        problems.AddRange(FencingLevels.Problems(session.Cib).Select(problem => Report.Error("cib-problem", $"{problem:problem}")));
+        return problems.Count > 0 ? throw new CommandFailure([Report.Error(
+            "cib-verification-failed", "invalid cib:"), .. problems]) : 0;
     }
 }

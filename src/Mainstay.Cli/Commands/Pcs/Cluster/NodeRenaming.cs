@@ -11,19 +11,29 @@ internal static class NodeRenaming
     public static int InCib(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not [var old, var name]) throw new UsageFailure();
-        if (old == name) throw new CommandFailure($"the node has the name '{name}' already");
+        if (old == name)
+        {
+            throw CommandFailure.Of("node-has-name-already", $"the node has the name '{name:node}' already");
+        }
+
         var count = 0;
         foreach (var element in CibTree.Configuration(session.Cib).Descendants())
         {
             if (element.Text("target-pattern") is not null || element.Text("xpath")?.Contains(old, StringComparison.Ordinal) == true)
             {
-                session.Warn($"{element.Name} '{element.Id()}' has a pattern, which was not changed: check whether it must match '{name}'");
+                session.Emit(Report.Warning(
+                    "rename-skips-pattern",
+                    $"{element.Name:kind} '{element.Id():id}' has a pattern, which was not changed: check whether "
+                    + $"it must match '{name:node}'"));
             }
 
             if (Place(element) is not { } place || Renamed(place, old, name) is var value && value == place.Value) continue;
             place.Value = value;
             count++;
-            session.Info($"{element.Name} '{element.Id()}': {place.Name} updated from '{old}' to '{name}'");
+            session.Emit(Report.Info(
+                "rename-updated",
+                $"{element.Name:kind} '{element.Id():id}': {place.Name:attribute} updated from '{old:old}' to "
+                + $"'{name:node}'"));
         }
 
         // The entry of a node that the ring knows by its new name already; one that joins would bring it up to date itself.
@@ -34,7 +44,10 @@ internal static class NodeRenaming
             count++;
         }
 
-        if (count == 0) session.Info("No CIB configuration changes needed for node rename");
+        if (count == 0)
+        {
+            session.Emit(Report.Info("rename-needs-no-change", "No CIB configuration changes needed for node rename"));
+        }
         else session.Push();
         return 0;
     }
@@ -43,7 +56,10 @@ internal static class NodeRenaming
     public static void InFreshCib(PcsSession session, string old, string name)
     {
         if (session.Toolbox.Run(session.Context, ["--", "cluster", "node", "rename-cib", old, name]) == 0) return;
-        throw new CommandFailure($"the CIB still has '{old}': run 'cluster node rename-cib {old} {name}' before the node starts");
+        throw CommandFailure.Of(
+            "rename-cib-first",
+            $"the CIB still has '{old:old}': run 'cluster node rename-cib {old:_} {name:node}' before the node "
+            + $"starts");
     }
 
     private static XAttribute? Place(XElement element) => element.Name.LocalName switch

@@ -7,7 +7,7 @@ namespace Mainstay.Cli.Commands.Pcs.Cluster;
 /// <summary>A change of corosync.conf: in the file of <c>--corosync_conf</c>, or on all members or none, with a reload.</summary>
 internal sealed class RingChange
 {
-    private const string Resend = "run 'cluster sync' here when they answer";
+    private static readonly Message s_resend = Message.Of("remedy-sync", "run 'cluster sync' here when they answer");
     private readonly PcsSession _session;
     private string _before;
 
@@ -18,7 +18,9 @@ internal sealed class RingChange
         Conf = ClusterConfig.Read(session);
         if (Conf.IsExample && !session.Options.Has("corosync_conf"))
         {
-            throw new CommandFailure($"'{session.Paths.CorosyncConf}' is only Debian's example: use 'cluster setup' first");
+            throw CommandFailure.Of(
+                "ring-configuration-is-example",
+                $"'{session.Paths.CorosyncConf:file}' is only Debian's example: use 'cluster setup' first");
         }
 
         IsOneFile = session.Options.Has("corosync_conf") || session.Peers.AreStrangers(Conf.NodeNames);
@@ -35,7 +37,8 @@ internal sealed class RingChange
 
     /// <summary>For a command that makes no sense on one file.</summary>
     public static RingChange OfCluster(PcsSession session) => session.Options.Has("corosync_conf")
-        ? throw new CommandFailure("Specified option '--corosync_conf' is not supported in this command")
+        ? throw CommandFailure.Of(
+            "ring-file-option-unsupported", "Specified option '--corosync_conf' is not supported in this command")
         : new RingChange(session) { IsOneFile = false };
 
     /// <summary>Writes a file, which keeps its mode.</summary>
@@ -55,7 +58,7 @@ internal sealed class RingChange
         {
             "reloaded" => true,
             "not_running" => false,
-            _ => throw new CommandFailure($"{name}: {answer.TextAt("message")}"),
+            _ => throw CommandFailure.Of("host-answered", $"{name:host}: {answer.TextAt("message"):reason}"),
         };
     });
 
@@ -65,11 +68,13 @@ internal sealed class RingChange
             .Where(host => host.IsRunning).Select(host => host.Name)];
 
     /// <summary>Refuses what no running ring can take up.</summary>
-    public void RequireStopped(string what)
+    public void RequireStopped(Message what)
     {
         if (IsOneFile || Running(_session.Peers, Members) is not { Count: > 0 } running) return;
-        throw new CommandFailure(
-            $"{what} cannot change while the cluster runs on {PcsArguments.Quoted(running)}: use 'cluster stop --all' first");
+        throw CommandFailure.Of(
+            "change-needs-stopped-cluster",
+            $"{what:what} cannot change while the cluster runs on {PcsArguments.Quoted(running):nodes}: use "
+            + $"'cluster stop --all' first");
     }
 
     /// <summary>two_node stands for the one vote that a cluster of two would miss; a device or the tie breaker takes its place.</summary>
@@ -88,8 +93,10 @@ internal sealed class RingChange
             WriteFile(ClusterConfig.PathOf(_session), Conf);
             if (!_session.Options.Has("corosync_conf"))
             {
-                _session.Info(
-                    $"{_session.Paths.CorosyncConf} has been changed on this host: copy it to the other nodes and restart the cluster");
+                _session.Emit(Report.Info(
+                    "ring-configuration-changed-here",
+                    $"{_session.Paths.CorosyncConf:file} has been changed on this host: copy it to the other "
+                    + $"nodes and restart the cluster"));
             }
 
             return 0;
@@ -112,7 +119,7 @@ internal sealed class RingChange
         var isWritten = false;
         try
         {
-            Peers.AllOrNothing(Members, Change, putOld, Resend);
+            Peers.AllOrNothing(Members, Change, putOld, s_resend);
         }
         catch (CommandFailure) when (isWritten)
         {
@@ -126,8 +133,10 @@ internal sealed class RingChange
         {
             Peers.All(Members, putNew);
             isWritten = true;
-            _session.Info($"{file} has been {(Reload(_session.Peers, Members) ? "changed and reloaded" : "changed")} on "
-                + $"{string.Join(", ", Members)}");
+            var nodes = Message.Join(ListStyle.Commas, Members);
+        _session.Emit(Reload(_session.Peers, Members)
+            ? Report.Info("ring-file-reloaded", $"{file:file} has been changed and reloaded on {nodes:nodes}")
+            : Report.Info("ring-file-changed", $"{file:file} has been changed on {nodes:nodes}"));
         }
     }
 
@@ -144,7 +153,10 @@ internal sealed class RingChange
             : Peers.Each(members, name => QuorumReport.Ask(peers, name)).SelectMany(answer => answer.Value?.Votes ?? []);
         foreach (var name in inRing.Select(node => node.Key).Intersect(skipped, StringComparer.Ordinal))
         {
-            _session.Overridable($"{name} is in the ring, and only its node agent does not answer: start that, or stop the cluster there");
+            _session.Overridable(Report.Error(
+                "node-agent-silent",
+                $"{name:node} is in the ring, and only its node agent does not answer: start that, or stop the "
+                + $"cluster there"));
         }
 
         // This host may have been off during the last change, or another administrator quicker.
@@ -152,8 +164,10 @@ internal sealed class RingChange
             .Where(answer => answer.Value is { } text && text != read.Print()).Select(answer => answer.Name).ToList();
         if (differing.Count > 0)
         {
-            _session.Overridable($"corosync.conf on {PcsArguments.Quoted(differing)} is not the one read here: run 'cluster sync' on the "
-                + "node that has the right one");
+            _session.Overridable(Report.Error(
+                "ring-configuration-differs",
+                $"corosync.conf on {PcsArguments.Quoted(differing):nodes} is not the one read here: run 'cluster "
+                + $"sync' on the node that has the right one"));
         }
 
         return members;

@@ -18,7 +18,11 @@ internal static class RingSettings
         var change = new RingChange(session);
         SetupOptions.Update(
             change.Conf, change.Conf.Require("totem"), [.. s_groups.Select(name => (name, PcsArguments.Single(groups, name) ?? []))]);
-        if (args.Any(word => word.Split('=')[0] is "ip_version" or "netmtu")) change.RequireStopped("ip_version and netmtu");
+        if (args.Any(word => word.Split('=')[0] is "ip_version" or "netmtu"))
+        {
+            change.RequireStopped(Message.Of("setting-ip-version-and-mtu", "ip_version and netmtu"));
+        }
+
         return change.Commit();
     }
 
@@ -26,7 +30,11 @@ internal static class RingSettings
     public static int GenerateUuid(PcsSession session, IReadOnlyList<string> args)
     {
         var change = new RingChange(session);
-        if (change.Conf.Require("totem")["cluster_uuid"] is not null) session.Overridable("Cluster UUID has already been set");
+        if (change.Conf.Require("totem")["cluster_uuid"] is not null)
+        {
+            session.Overridable(Report.Error("cluster-uuid-is-set", "Cluster UUID has already been set"));
+        }
+
         change.Conf.Require("totem").Set("cluster_uuid", ClusterSetup.NewUuid(session));
         return change.Commit();
     }
@@ -35,18 +43,26 @@ internal static class RingSettings
     public static int Rename(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not [var name]) throw new UsageFailure();
-        if (name.Length is 0 or > 256) throw new CommandFailure("The name of the cluster must have 1 to 256 characters");
+        if (name.Length is 0 or > 256)
+        {
+            throw CommandFailure.Of("cluster-name-length", "The name of the cluster must have 1 to 256 characters");
+        }
+
         var change = RingChange.OfCluster(session);
         if (change.Conf.Device is not null)
         {
-            session.Overridable("the quorum device's certificate has the old name: remove the device first, and add it again");
+            session.Overridable(Report.Error(
+                "rename-with-quorum-device",
+                "the quorum device's certificate has the old name: remove the device first, and add it again"));
         }
 
-        change.RequireStopped("The name");
+        change.RequireStopped(Message.Of("setting-cluster-name", "The name"));
         change.Conf.Require("totem").Set("cluster_name", name);
         change.Commit();
-        session.Warn($"status and rules know the old name until, after the start, 'crm_attribute -n cluster-name -v "
-            + $"{ShellScript.Quote(name)}' is run");
+        session.Emit(Report.Warning(
+            "rename-needs-attribute",
+            $"status and rules know the old name until, after the start, 'crm_attribute -n cluster-name -v "
+            + $"{ShellScript.Quote(name):name}' is run"));
         return 0;
     }
 
@@ -54,13 +70,19 @@ internal static class RingSettings
     public static int ChangeKey(PcsSession session, IReadOnlyList<string> args)
     {
         var key = args switch { [] => PeerFiles.NewKey(), [var file] => HostFile.Read(file), _ => throw new UsageFailure() };
-        if (key is not { Length: >= 128 and <= 4096 }) throw new CommandFailure($"'{args[0]}' has to be a file of 128 to 4096 bytes");
+        if (key is not { Length: >= 128 and <= 4096 })
+        {
+            throw CommandFailure.Of("ring-key-size", $"'{args[0]:file}' has to be a file of 128 to 4096 bytes");
+        }
+
         var (change, peers) = (RingChange.OfCluster(session), session.Peers);
         var totem = change.Conf.Require("totem");
         if (totem["key"] is not null || (totem["keyfile"] ?? session.Paths.RingKey) != session.Paths.RingKey)
         {
-            throw new CommandFailure($"corosync.conf names another key than {session.Paths.RingKey}: change that one on all nodes, then "
-                + "'cluster reload corosync'");
+            throw CommandFailure.Of(
+                "ring-key-elsewhere",
+                $"corosync.conf names another key than {session.Paths.RingKey:file}: change that one on all nodes, "
+                + $"then 'cluster reload corosync'");
         }
 
         var old = HostFile.Read(session.Paths.RingKey) ?? key;
@@ -77,15 +99,19 @@ internal static class RingSettings
         if (members.Count > 1) session.Peers.Introduce(session.Peers.Members, members);
         session.Peers.ShareFiles(members);
         RingChange.SendOwn(session, members);
-        foreach (var name in members) session.Info($"{name}: Succeeded");
+        foreach (var name in members) session.Emit(Report.Info("host-succeeded", $"{name:host}: Succeeded"));
         return 0;
     }
 
     /// <summary><c>cluster reload corosync</c>.</summary>
     public static int Reload(PcsSession session, IReadOnlyList<string> args)
     {
-        if (!RingChange.Reload(session.Peers, [session.Paths.Name])) throw new CommandFailure("the cluster is not running on this node");
-        session.Info("Corosync reloaded");
+        if (!RingChange.Reload(session.Peers, [session.Paths.Name]))
+        {
+            throw CommandFailure.Of("cluster-not-running-here", "the cluster is not running on this node");
+        }
+
+        session.Emit(Report.Info("ring-reloaded", "Corosync reloaded"));
         return 0;
     }
 
@@ -104,7 +130,9 @@ internal static class RingSettings
         var same = present.FindAll(one => one.Words == Words(entry));
         if (same.Count > 0 == (args[0] == "add"))
         {
-            throw new CommandFailure($"{Words(entry)} is {(same.Count > 0 ? "already" : "not")} in {folder}");
+            throw same.Count > 0
+                ? CommandFailure.Of("uidgid-present", $"{Words(entry):entry} is already in {folder:folder}")
+                : CommandFailure.Of("uidgid-absent", $"{Words(entry):entry} is not in {folder:folder}");
         }
 
         if (args[0] == "add")

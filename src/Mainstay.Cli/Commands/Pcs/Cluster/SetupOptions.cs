@@ -13,11 +13,12 @@ internal static class SetupOptions
         "token_retransmits_before_loss_const", "window_size",
     ];
 
+    private static readonly ValueRule s_number = ValueRule.Count with { Accepts = IsNumber };
     private static readonly string[] s_ciphers = ["aes128", "aes192", "aes256", "none"];
     private static readonly string[] s_hashes = ["md5", "none", "sha1", "sha256", "sha384", "sha512"];
 
     /// <summary>Checks a group's options, collecting problems.</summary>
-    public static void Check(string group, bool isKnet, Dictionary<string, string> options, List<string> problems)
+    public static void Check(string group, bool isKnet, Dictionary<string, string> options, List<Report> problems)
     {
         var allowed = Allowed(group, isKnet);
         var bad = options.Keys.Where(k => !allowed.Contains(k, StringComparer.Ordinal)).ToList();
@@ -28,15 +29,13 @@ internal static class SetupOptions
 
         foreach (var (name, value) in options.Where(o => allowed.Contains(o.Key, StringComparer.Ordinal)))
         {
-            if (Expected(group, name, value) is { } expected)
-            {
-                problems.Add($"'{value}' is not a valid {name} value, use {expected}");
-            }
+            if (value.Length > 0 && RuleOf(group, name).Problem(name, value) is { } problem) problems.Add(problem);
         }
 
         if (group == "crypto" && options.GetValueOrDefault("cipher", "aes256") != "none" && options.GetValueOrDefault("hash") == "none")
         {
-            problems.Add("When crypto cipher is enabled, crypto hash must be enabled as well");
+            problems.Add(Report.Error(
+                "cipher-needs-hash", "When crypto cipher is enabled, crypto hash must be enabled as well"));
         }
     }
 
@@ -73,11 +72,16 @@ internal static class SetupOptions
     /// <summary>Checks a group's options and writes them.</summary>
     public static void Update(CorosyncConf conf, CorosyncConf section, params (string Group, IEnumerable<string> Words)[] groups)
     {
-        var (problems, isKnet) = (new List<string>(), IsKnet(conf));
+        var problems = new List<Report>();
+        var isKnet = IsKnet(conf);
         foreach (var (group, words) in groups)
         {
             var options = PcsArguments.Pairs(words);
-            if (!isKnet && options.Count > 0 && group is "crypto" or "compression") problems.Add($"Only transport knet supports {group}");
+            if (!isKnet && options.Count > 0 && group is "crypto" or "compression")
+            {
+                problems.Add(Report.Error("option-group-needs-knet", $"Only transport knet supports {group:group}"));
+            }
+
             Apply(section, group, options);
             if (group == "crypto" && options.Count > 0)
             {
@@ -102,24 +106,23 @@ internal static class SetupOptions
         _ => name,
     };
 
-    private static string? Expected(string group, string name, string value) => (group, name) switch
+    private static ValueRule RuleOf(string group, string name) => (group, name) switch
     {
-        _ when value.Length == 0 => null,
-        ("totem", "block_unlisted_ips") => value is "yes" or "no" ? null : "'no', 'yes'",
-        ("totem", _) => IsNumber(value) ? null : "a non-negative integer",
-        ("quorum", "last_man_standing_window") => IsNumber(value) && value != "0" ? null : "a positive integer",
-        ("quorum", _) => value is "0" or "1" ? null : "'0', '1'",
-        ("crypto", "cipher") => s_ciphers.Contains(value) ? null : PcsArguments.Quoted(s_ciphers),
-        ("crypto", "hash") => s_hashes.Contains(value) ? null : PcsArguments.Quoted(s_hashes),
-        ("crypto", "model") => value is "nss" or "openssl" ? null : "'nss', 'openssl'",
-        ("transport", "ip_version") => value is "ipv4" or "ipv6" or "ipv4-6" or "ipv6-4" ? null : "'ipv4', 'ipv4-6', 'ipv6', 'ipv6-4'",
-        ("transport", "link_mode") => value is "active" or "passive" or "rr" ? null : "'active', 'passive', 'rr'",
-        ("transport", _) or ("compression", "level" or "threshold") => IsNumber(value) ? null : "a non-negative integer",
-        ("link", "transport") => value is "udp" or "sctp" ? null : "'sctp', 'udp'",
-        ("link", "linknumber") => value is [>= '0' and <= '7'] ? null : "0..7",
-        ("link", "bindnetaddr" or "mcastaddr" or "broadcast") => null,
-        ("link", _) => IsNumber(value) ? null : "a non-negative integer",
-        _ => null,
+        ("totem", "block_unlisted_ips") => ValueRule.OneOf("yes", "no"),
+        ("totem", _) => s_number,
+        ("quorum", "last_man_standing_window") => ValueRule.Positive with { Accepts = value => IsNumber(value) && value != "0" },
+        ("quorum", _) => ValueRule.OneOf("0", "1"),
+        ("crypto", "cipher") => ValueRule.OneOf(s_ciphers),
+        ("crypto", "hash") => ValueRule.OneOf(s_hashes),
+        ("crypto", "model") => ValueRule.OneOf("nss", "openssl"),
+        ("transport", "ip_version") => ValueRule.OneOf("ipv4", "ipv6", "ipv4-6", "ipv6-4"),
+        ("transport", "link_mode") => ValueRule.OneOf("active", "passive", "rr"),
+        ("transport", _) or ("compression", "level" or "threshold") => s_number,
+        ("link", "transport") => ValueRule.OneOf("udp", "sctp"),
+        ("link", "linknumber") => ValueRule.Between(0, 7) with { Accepts = value => value is [>= '0' and <= '7'] },
+        ("link", "bindnetaddr" or "mcastaddr" or "broadcast") => ValueRule.Any,
+        ("link", _) => s_number,
+        _ => ValueRule.Any,
     };
 
     private static bool IsNumber(string value) => value.Length is > 0 and < 10 && value.All(char.IsAsciiDigit);

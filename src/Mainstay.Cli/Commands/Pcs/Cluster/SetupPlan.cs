@@ -65,7 +65,7 @@ internal sealed class SetupPlan
         var transportWords = PcsArguments.Single(groups, "transport");
         var plan = new SetupPlan(name, transportWords is [var transport, ..] && !transport.Contains('=', StringComparison.Ordinal)
             ? transport : "knet");
-        var problems = new List<string>();
+        var problems = new List<Report>();
         plan.ReadNodes(words, problems);
         foreach (var (node, addresses) in plan.Nodes.Where(node => node.Addresses.Count == 0))
         {
@@ -119,7 +119,7 @@ internal sealed class SetupPlan
         return conf;
     }
 
-    private void ReadNodes(List<string> words, List<string> problems)
+    private void ReadNodes(List<string> words, List<Report> problems)
     {
         foreach (var word in words)
         {
@@ -130,7 +130,8 @@ internal sealed class SetupPlan
             }
             else if (Nodes.Count == 0)
             {
-                problems.Add($"'{word}' comes before the name of a node");
+                problems.Add(Report.Error(
+                    "setup-option-before-node", $"'{word:word}' comes before the name of a node"));
             }
             else if (word[..equals] == "addr" && equals + 1 < word.Length)
             {
@@ -138,16 +139,23 @@ internal sealed class SetupPlan
             }
             else
             {
-                problems.Add($"invalid node option '{word[..equals]}' for node '{Nodes[^1].Name}', allowed option is: 'addr'");
+                problems.Add(Report.Error(
+                    "setup-node-option-unknown",
+                    $"invalid node option '{word[..equals]:option}' for node '{Nodes[^1].Name:node}', allowed "
+                    + $"option is: 'addr'",
+                    ReportCategory.OptionUnknown));
             }
         }
     }
 
-    private void ReadGroups(List<(string Keyword, List<string> Words)> groups, List<string>? transportWords, List<string> problems)
+    private void ReadGroups(List<(string Keyword, List<string> Words)> groups, List<string>? transportWords, List<Report> problems)
     {
         if (Transport is not ("knet" or "udp" or "udpu"))
         {
-            problems.Add($"'{Transport}' is not a valid transport value, use 'knet', 'udp', 'udpu'");
+            problems.Add(Report.Error(
+                "transport-unknown",
+                $"'{Transport:value}' is not a valid transport value, use 'knet', 'udp', 'udpu'",
+                ReportCategory.ValueInvalid));
         }
 
         foreach (var keyword in s_keywords.Where(k => k != "link"))
@@ -158,7 +166,9 @@ internal sealed class SetupPlan
             Groups[keyword] = PcsArguments.Pairs(words);
             if (!IsKnet && keyword is "compression" or "crypto" && Groups[keyword].Count > 0 && Transport != "knet")
             {
-                problems.Add($"Only transport knet supports {keyword}, not '{Transport}'");
+                problems.Add(Report.Error(
+                    "option-group-not-for-transport",
+                    $"Only transport knet supports {keyword:group}, not '{Transport:transport}'"));
             }
             else
             {
@@ -171,50 +181,65 @@ internal sealed class SetupPlan
             var options = PcsArguments.Pairs(words);
             SetupOptions.Check("link", IsKnet, options, problems);
             Links.Add(options);
-            if (!IsKnet && Links.Count == 2) problems.Add("The transports udp and udpu have one link only: use knet for more");
+            if (!IsKnet && Links.Count == 2)
+            {
+                problems.Add(Report.Error(
+                    "transport-has-one-link", "The transports udp and udpu have one link only: use knet for more"));
+            }
+
             if (options.GetValueOrDefault("broadcast") == "1" && options.ContainsKey("mcastaddr"))
             {
-                problems.Add("A link uses either broadcast=1 or mcastaddr, not both");
+                problems.Add(Report.Error(
+                    "broadcast-with-multicast", "A link uses either broadcast=1 or mcastaddr, not both"));
             }
         }
     }
 
-    private void CheckNodes(List<string> problems)
+    private void CheckNodes(List<Report> problems)
     {
         if (ClusterName.Length is 0 or > 256)
         {
-            problems.Add("The name of the cluster must have 1 to 256 characters");
+            problems.Add(Report.Error("cluster-name-length", "The name of the cluster must have 1 to 256 characters"));
         }
 
         if (Nodes.Count == 0)
         {
-            problems.Add("At least one node must be specified");
+            problems.Add(Report.Error("setup-without-nodes", "At least one node must be specified"));
         }
 
         var names = Nodes.GroupBy(n => n.Name, StringComparer.Ordinal).Where(g => g.Count() > 1).Select(g => g.Key).ToList();
         if (names.Count > 0)
         {
-            problems.Add($"Node names must be unique, duplicate node names: {PcsArguments.Quoted(names)}");
+            problems.Add(Report.Error(
+                "node-names-duplicate",
+                $"Node names must be unique, duplicate node names: {PcsArguments.Quoted(names):nodes}"));
         }
 
         var addresses = Nodes.SelectMany(n => n.Addresses).GroupBy(a => a, StringComparer.Ordinal).Where(g => g.Count() > 1)
             .Select(g => g.Key).ToList();
         if (addresses.Count > 0)
         {
-            problems.Add($"Node addresses must be unique, duplicate addresses: {PcsArguments.Quoted(addresses)}");
+            problems.Add(Report.Error(
+                "node-addresses-duplicate",
+                $"Node addresses must be unique, duplicate addresses: {PcsArguments.Quoted(addresses):addresses}"));
         }
 
         if (Nodes.Select(n => n.Addresses.Count).Distinct().Count() > 1)
         {
-            problems.Add("All nodes must have the same number of addresses; "
-                + string.Join(", ", Nodes.Select(n => $"node '{n.Name}' has {n.Addresses.Count}")));
+            var counts = Nodes.Select(node =>
+                Message.Of("node-address-count-is", $"node '{node.Name:node}' has {node.Addresses.Count:count}"));
+            problems.Add(Report.Error(
+                "node-address-counts-differ",
+                $"All nodes must have the same number of addresses; {Message.Join(ListStyle.Commas, counts):counts}"));
         }
 
         var limit = IsKnet ? 8 : 1;
         foreach (var (name, found) in Nodes.Where(n => n.Addresses.Count > limit))
         {
-            problems.Add($"At most {limit} address{(limit > 1 ? "es" : "")} can be specified for a node with transport '{Transport}', "
-                + $"node '{name}' has {found.Count}");
+            problems.Add(Report.Error(
+                "node-addresses-too-many",
+                $"At most {limit:limit} address{(limit > 1 ? "es" : ""):_} can be specified for a node with "
+                + $"transport '{Transport:transport}', node '{name:node}' has {found.Count:count}"));
         }
     }
 
@@ -227,7 +252,8 @@ internal sealed class SetupPlan
         var free = Enumerable.Range(0, 8).Select(n => n.ToString()).Where(n => !taken.Contains(n)).GetEnumerator();
         foreach (var link in Links.Where(l => !l.ContainsKey("linknumber")))
         {
-            link["linknumber"] = free.MoveNext() ? free.Current : throw new CommandFailure("At most 8 links are possible");
+            link["linknumber"] = free.MoveNext() ? free.Current : throw CommandFailure.Of(
+                "links-too-many", "At most 8 links are possible");
         }
 
         foreach (var link in Links.Where(l => l.Count > 1)

@@ -45,7 +45,7 @@ internal sealed class Checkup
             {
                 Add(answer.Name, failure.Layer == HostLayer.Tls
                     ? "TLS"
-                    : $"{failure.Layer}".ToLowerInvariant(), failure.Message, isOverridable: false);
+                    : $"{failure.Layer}".ToLowerInvariant(), failure.Detail, isOverridable: false);
             }
             else
             {
@@ -57,10 +57,12 @@ internal sealed class Checkup
         if (Reports.GroupBy(report => report.Version, report => report.Name, StringComparer.Ordinal).ToList() is { Count: > 1 } versions)
         {
             var isMixed = Reports.DistinctBy(report => report.Facts is null).Count() > 1;
-            Add("all", "version", string.Join("; ", versions.Select(group => $"{PcsArguments.Quoted(group)}: {group.Key}"))
-                + (isMixed
-                    ? ". Pacemaker and Mainstay's manager would fence each other: install one of them on all"
-                    : ". Install the same on all"));
+            var found = string.Join("; ", versions.Select(group => $"{PcsArguments.Quoted(group)}: {group.Key}"));
+            Add("all", "version", isMixed
+                ? Message.Of(
+                    "checkup-stacks-differ",
+                    $"{found:versions}. Pacemaker and Mainstay's manager would fence each other: install one of them on all")
+                : Message.Of("checkup-versions-differ", $"{found:versions}. Install the same on all"));
         }
     }
 
@@ -68,18 +70,26 @@ internal sealed class Checkup
     public List<HostReport> Reports { get; } = [];
 
     /// <summary>All that is wrong.</summary>
-    public List<(string Host, string Layer, string Text, bool IsOverridable)> Problems { get; } = [];
+    public List<(string Host, string Layer, Message Text, bool IsOverridable)> Problems { get; } = [];
 
     /// <summary>Notes a problem.</summary>
-    public void Add(string host, string layer, string text, bool isOverridable = true) => Problems.Add((host, layer, text, isOverridable));
+    public void Add(string host, string layer, Message text, bool isOverridable = true) =>
+        Problems.Add((host, layer, text, isOverridable));
 
     /// <summary>Notes a host that belongs to another cluster.</summary>
-    public void AddLeftOver(HostReport host) => Add(
-        host.Name,
-        "left-over cluster",
-        $"it {(host.IsRunning ? "runs" : "has the files of")} "
-        + $"{(host.Conf is null ? "an earlier cluster" : $"the cluster '{CorosyncConf.Parse(host.Conf).ClusterName}'")}; "
-        + "'cluster destroy' there removes that in order");
+    public void AddLeftOver(HostReport host)
+    {
+        var cluster = host.Conf is null
+            ? Message.Of("checkup-earlier-cluster", "an earlier cluster")
+            : Message.Of("checkup-named-cluster", $"the cluster '{CorosyncConf.Parse(host.Conf).ClusterName:cluster}'");
+        var problem = host.IsRunning
+            ? Message.Of(
+                "checkup-runs-other-cluster", $"it runs {cluster:cluster}; 'cluster destroy' there removes that in order")
+            : Message.Of(
+                "checkup-has-other-cluster",
+                $"it has the files of {cluster:cluster}; 'cluster destroy' there removes that in order");
+        Add(host.Name, "left-over cluster", problem);
+    }
 
     /// <summary>Checks names and addresses of all links, and sends datagrams where no ring has the port.</summary>
     /// <param name="newLink">A link that running rings do not use yet.</param>
@@ -105,7 +115,11 @@ internal sealed class Checkup
     public void StopIfAny()
     {
         var findings = new Findings(_session);
-        foreach (var (host, layer, text, isOverridable) in Problems.Distinct()) findings.Add($"{host}: [{layer}] {text}", isOverridable);
+        foreach (var (host, layer, text, isOverridable) in Problems.Distinct())
+        {
+            findings.Add(Report.Error("checkup-problem", $"{host:host}: [{layer:layer}] {text:problem}"), isOverridable);
+        }
+
         findings.StopIfAny();
     }
 
@@ -134,16 +148,24 @@ internal sealed class Checkup
         foreach (var service in Array.FindAll(
             ["corosync", "pacemaker"], name => host.Facts is null && !host.Check.IsTrueAt("services", name, "installed")))
         {
-            Add(host.Name, "version", $"{service} is not installed: install the package there");
+            Add(host.Name, "version", Message.Of(
+                "checkup-service-missing", $"{service:service} is not installed: install the package there"));
         }
 
         if (host.Skew > SkewMaxSeconds)
         {
             Add(host.Name, "clock",
-                $"it differs from this host's by {host.Skew} s, and so would rules and logs: run chrony or systemd-timesyncd on all");
+                Message.Of(
+                    "checkup-clock",
+                    $"it differs from this host's by {host.Skew:seconds} s, and so would rules and logs: run "
+                    + $"chrony or systemd-timesyncd on all"));
         }
 
-        if (host.Facts.TextAt("disk") is { } problem) Add(host.Name, "disk", problem + "; make room there", isOverridable: false);
+        if (host.Facts.TextAt("disk") is { } problem)
+        {
+            var text = Message.Of("checkup-disk-full", $"{problem:problem}; make room there");
+            Add(host.Name, "disk", text, isOverridable: false);
+        }
     }
 
     /// <returns>The host's own address on the link, if nothing is wrong with it.</returns>
@@ -158,24 +180,33 @@ internal sealed class Checkup
             if (Resolved(host, name) is not { } address)
             {
                 Add(host.Name, "name",
-                    $"Unable to resolve '{name}' there: put it into DNS or /etc/hosts, or give '{node.NodeName} addr=ADDRESS'");
+                    Message.Of(
+                        "checkup-name-unresolved",
+                        $"Unable to resolve '{name:name}' there: put it into DNS or /etc/hosts, or give "
+                        + $"'{node.NodeName:node} addr=ADDRESS'"));
             }
             else if (LoopbackAddress.Problem(name, address, _conf.Nodes.Select(other => Resolved(host, other[key])).OfType<IPAddress>(),
                 held) is { } problem)
             {
-                Add(host.Name, "name", problem + " (an address is given as 'NODE addr=ADDRESS')");
+                Add(host.Name, "name", Message.Of(
+                    "checkup-loopback", $"{problem:problem} (an address is given as 'NODE addr=ADDRESS')"));
             }
             else if (owner == host)
             {
                 own = held.Contains(address) || IPAddress.IsLoopback(address) ? address : null;
                 if (own is null && Reports.Count > 1)
                 {
-                    Add(host.Name, "address", $"it does not have {address}; it has {string.Join(", ", held)}");
+                    Add(host.Name, "address", Message.Of(
+                        "checkup-address-missing",
+                        $"it does not have {address:address}; it has {string.Join(", ", held):addresses}"));
                 }
             }
             else if (owner is not null && Resolved(owner, name) is { } theirs && !IPAddress.IsLoopback(theirs) && !theirs.Equals(address))
             {
-                Add(host.Name, "name", $"'{name}' is {address} there, but {theirs} on {owner.Name}: correct DNS or /etc/hosts");
+                Add(host.Name, "name", Message.Of(
+                    "checkup-name-differs",
+                    $"'{name:name}' is {address:address} there, but {theirs:other} on {owner.Name:owner}: correct "
+                    + $"DNS or /etc/hosts"));
             }
         }
 
@@ -193,11 +224,14 @@ internal sealed class Checkup
             var silent = answers
                 .Where(peer => peer.Failure is null && answer.Value?.Contains(ends[peer.Name], StringComparer.Ordinal) == true)
                 .Select(peer => peer.Name).ToList();
-            if (answer.Failure is { } failure) Add(answer.Name, "port", failure.Message);
+            if (answer.Failure is { } failure) Add(answer.Name, "port", failure.Detail);
             if (silent.Count == 0) continue;
             Add(answer.Name, "firewall",
-                $"nothing comes from {PcsArguments.Quoted(silent)} to UDP {ends[answer.Name]}: open UDP {port} on both "
-                + "sides (firewalld: the service high-availability), and check the route");
+                Message.Of(
+                    "checkup-firewall",
+                    $"nothing comes from {PcsArguments.Quoted(silent):hosts} to UDP {ends[answer.Name]:endpoint}: "
+                    + $"open UDP {port:port} on both sides (firewalld: the service high-availability), and check "
+                    + $"the route"));
         }
     }
 }

@@ -29,7 +29,10 @@ internal static class ClusterReport
             : name + (session.Options.Words[0] == "report" ? ".tar.gz" : ".tar.bz2");
         if (File.Exists(file) && !session.Options.Has("overwrite"))
         {
-            throw new CommandFailure($"'{file}' already exists, use --overwrite to replace it");
+            throw CommandFailure.Of(
+                "report-file-exists",
+                $"'{file:id}' already exists, use --overwrite to replace it",
+                ReportCategory.AlreadyExists);
         }
 
         var call = HostCall.Of(
@@ -40,16 +43,23 @@ internal static class ClusterReport
             peers.CallIfKnown(host, call) is { } packed
                 ? ReportArchive.Unpack(HostCall.Decode(packed, "the answer"), host)
                 : PartOfPcsd(peers, host));
-        foreach (var problem in answers.Select(answer => answer.Problem).OfType<string>()) session.Warn("not in the report: " + problem);
+        foreach (var problem in answers.Select(answer => answer.Problem).OfType<Message>())
+        {
+            session.Emit(Report.Warning("report-lacks-host", $"not in the report: {problem:problem}"));
+        }
+
         var files = answers.SelectMany(
-            answer => answer.Value ?? [Text("error.txt", answer.Problem!)],
+            answer => answer.Value ?? [Text("error.txt", answer.Problem!.Text)],
             (answer, one) => KeyValuePair.Create($"report/{answer.Name}/{one.Key}", one.Value));
         HostFile.Write(file, ReportArchive.Pack(files, isBzip2: file.EndsWith('2')));
         if (session.Options.Has("quiet")) return 0;
-        session.Info(session.Options.Has("show-secrets")
-            ? $"{file} has the whole configuration, passwords included: treat it so."
-            : $"{file} is written, without keys and values that are named like secrets. Agents may have logged anything: read the logs "
-                + "before you hand it on.");
+        session.Emit(session.Options.Has("show-secrets")
+            ? Report.Info(
+                "report-has-secrets", $"{file:file} has the whole configuration, passwords included: treat it so.")
+            : Report.Info(
+                "report-written",
+                $"{file:file} is written, without keys and values that are named like secrets. Agents may have "
+                + $"logged anything: read the logs before you hand it on."));
         return 0;
     }
 

@@ -25,7 +25,8 @@ internal static class CommandRelay
         var answer = JsonReading.Parse(client.Call(call, session.Peers.LimitOf(call)), "response");
         if (answer.TextAt("status") != "ok")
         {
-            throw new CommandFailure("the node agent does not run the command with these options: run it as root");
+            throw CommandFailure.Of(
+                "relay-options-refused", "the node agent does not run the command with these options: run it as root");
         }
 
         session.Out.Write(answer.TextAt("data", "stdout"));
@@ -40,8 +41,14 @@ internal static class CommandRelay
     public static int LogIn(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 1 || !args.All(ValueRule.Port.Accepts)) throw new UsageFailure();
-        if (Environment.IsPrivilegedProcess) throw new CommandFailure("root needs no login at this host: the command is for other users");
-        var known = Own(session) ?? throw new CommandFailure("HOME is not set: the token would have no place");
+        if (Environment.IsPrivilegedProcess)
+        {
+            throw CommandFailure.Of(
+                "local-login-as-root", "root needs no login at this host: the command is for other users");
+        }
+
+        var known = Own(session) ?? throw CommandFailure.Of(
+            "home-variable-missing", "HOME is not set: the token would have no place");
         var agent = new KnownHost(Host, Host, args is [var port] ? int.Parse(port) : KnownHost.UsualPort);
         known.Change([HostCommands.Exchange(session, agent, HostCommands.Credentials(session))]);
         return session.Print([$"{Host}: Authorized"]);

@@ -21,7 +21,7 @@ internal static class Doctor
         checkup.CheckLinks();
         foreach (var host in checkup.Reports)
         {
-            if (host.Facts.TextAt("certificate") is { } problem) checkup.Add(host.Name, "certificate", problem);
+            if (host.Facts.TextAt("certificate") is { } problem) checkup.Add(host.Name, "certificate", Message.Verbatim(problem));
         }
 
         if (conf == own) CompareMembers(session, checkup, own);
@@ -31,7 +31,7 @@ internal static class Doctor
             .ToList();
         foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))
         {
-            checkup.Add(watchdog.Node, "fencing", WatchdogText.Problem(watchdog));
+            checkup.Add(watchdog.Node, "fencing", Message.Verbatim(WatchdogText.Problem(watchdog)));
         }
 
         var problems = checkup.Problems.Distinct().ToList();
@@ -40,7 +40,8 @@ internal static class Doctor
             ? [Json.Print(
                 Json.Object(
                     ("watchdogs", StatusJson.Watchdogs(watchdogs)),
-                    ("problems", Json.Array(problems.Select(p => Json.Object(("host", p.Host), ("layer", p.Layer), ("text", p.Text)))))))]
+                    ("problems", Json.Array(problems.Select(problem =>
+                        Json.Object(("host", problem.Host), ("layer", problem.Layer), ("text", problem.Text.Text)))))))]
             : sound.Select(
                 host => $"{host.Name}: ok ({host.Version}, {(host.IsRunning ? "running" : host.IsFree ? "in no cluster" : "stopped")})")
                 .Concat(watchdogs.Select(WatchdogText.Line))
@@ -50,18 +51,22 @@ internal static class Doctor
 
     private static void CompareMembers(PcsSession session, Checkup checkup, CorosyncConf conf)
     {
-        const string Remedy = "run 'cluster sync' on the node that has the right one";
+        var remedy = Message.Of(
+            "checkup-remedy-sync", "run 'cluster sync' on the node that has the right one");
         var key = HostFile.Read(session.Paths.RingKey) is { } content ? Convert.ToHexStringLower(SHA256.HashData(content)) : null;
         foreach (var host in checkup.Reports)
         {
             if (host.Conf != conf.Print())
             {
-                checkup.Add(host.Name, "configuration", $"its corosync.conf is missing or not this host's: {Remedy}");
+                checkup.Add(host.Name, "configuration", Message.Of(
+                    "checkup-configuration-differs",
+                    $"its corosync.conf is missing or not this host's: {remedy:remedy}"));
             }
 
             if (host.Facts is not null && host.Facts.TextAt("key") != key)
             {
-                checkup.Add(host.Name, "key", $"its key is not this host's: {Remedy}");
+                checkup.Add(host.Name, "key", Message.Of(
+                    "checkup-key-differs", $"its key is not this host's: {remedy:remedy}"));
             }
         }
 
@@ -80,14 +85,18 @@ internal static class Doctor
         {
             if (Apart(ring) is { Count: > 0 } apart)
             {
-                checkup.Add(ring.Name, "firewall", $"its ring is without {PcsArguments.Quoted(apart)}, though running: "
-                    + "open UDP 5405 and up; 'mainstay ring status' there shows the links");
+                checkup.Add(ring.Name, "firewall", Message.Of(
+                    "checkup-ring-apart",
+                    $"its ring is without {PcsArguments.Quoted(apart):nodes}, though running: open UDP 5405 and "
+                    + $"up; 'mainstay ring status' there shows the links"));
             }
 
             if (LacksDeviceVote(ring) || (ring.Value is not null && HasLostArbiter(ring.Name)))
             {
-                checkup.Add(ring.Name, "quorum device", "the vote of the quorum device is missing, so the loss of "
-                    + "a node can stop all services: 'mainstay quorum device status' there says why");
+                checkup.Add(ring.Name, "quorum device", Message.Of(
+                    "checkup-device-vote-missing",
+                    "the vote of the quorum device is missing, so the loss of a node can stop all services: "
+                    + "'mainstay quorum device status' there says why"));
             }
         }
 

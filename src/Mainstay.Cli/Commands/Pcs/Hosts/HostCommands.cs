@@ -34,7 +34,7 @@ internal static class HostCommands
     /// <summary>A token from a file, which the other side takes by <c>pcsd accept-token</c>.</summary>
     public static string TokenOf(string file) => HostFile.Read(file) is { Length: > 0 and <= 256 } content
         ? Convert.ToBase64String(content)
-        : throw new CommandFailure($"'{file}' has to be a file of 1 to 256 bytes");
+        : throw CommandFailure.Of("token-file-size", $"'{file:file}' has to be a file of 1 to 256 bytes");
 
     /// <summary>The login of the options; what they lack is asked for.</summary>
     public static HostCall Credentials(PcsSession session) => HostCall.Of(
@@ -49,9 +49,13 @@ internal static class HostCommands
         return client.Call(login, session.Peers.LimitOf(login)).Trim() is { Length: > 0 } token
             ? host with { Token = token, Fingerprint = client.Fingerprint }
             : throw new HostException(login.Name == "auth"
-                ? "Username and/or password is incorrect, or the user is not in the group haclient there. "
-                    + "If the account is locked or has expired, the audit log of that host says so"
-                : "the invitation is used up or has ended: run 'mainstay host invite' there again");
+                ? Message.Of(
+                    "host-login-refused",
+                    "Username and/or password is incorrect, or the user is not in the group haclient there. If the "
+                    + "account is locked or has expired, the audit log of that host says so")
+                : Message.Of(
+                    "invitation-ended",
+                    "the invitation is used up or has ended: run 'mainstay host invite' there again"));
     }
 
     /// <summary><c>host auth</c>.</summary>
@@ -64,7 +68,7 @@ internal static class HostCommands
         }
         else if (hosts.TrueForAll(host => session.Peers.IsLocal(host.Name)) && !session.Peers.Local.Agent.IsRunning)
         {
-            session.Info("This host needs no authorisation.");
+            session.Emit(Report.Info("host-needs-no-login", "This host needs no authorisation."));
         }
         else
         {
@@ -96,7 +100,11 @@ internal static class HostCommands
     public static int Forget(PcsSession session, IReadOnlyList<string> args)
     {
         var known = session.Peers.Known.All().Select(host => host.Name).ToList();
-        foreach (var name in args.Except(known, StringComparer.Ordinal)) session.Warn($"Host '{name}' is not known here");
+        foreach (var name in args.Except(known, StringComparer.Ordinal))
+        {
+            session.Emit(Report.Warning("host-unknown-here", $"Host '{name:host}' is not known here"));
+        }
+
         var names = known.FindAll(name => args.Count == 0 || args.Contains(name, StringComparer.Ordinal));
         if (names.Count == 0) return 0;
         PassOn(session, PeerFiles.KnownHostsChange([], names));
@@ -108,7 +116,9 @@ internal static class HostCommands
     public static int Invite(PcsSession session, IReadOnlyList<string> args)
     {
         var (options, findings) = (PcsArguments.Pairs(args), new Findings(session));
-        var day = new ValueRule("a time of at most 24h", text => DurationText.Milliseconds(text) is > 0 and <= TimeSpan.MillisecondsPerDay);
+        var day = new ValueRule(Message.Of(
+            "expect-at-most-a-day",
+            "a time of at most 24h"), text => DurationText.Milliseconds(text) is > 0 and <= TimeSpan.MillisecondsPerDay);
         findings.Check("invitation", options, ValueRule.Table(("addr", ValueRule.Any), ("lifetime", day)));
         findings.StopIfAny();
         var lifetime = TimeSpan.FromMilliseconds(
@@ -119,8 +129,10 @@ internal static class HostCommands
         var where = own.Address == own.Name && own.Port == KnownHost.UsualPort
             ? ""
             : " " + ShellScript.Quote($"addr={place.Host}:{place.Port}");
-        session.Info($"Type this line on one other host before {session.Context.Now + lifetime:HH:mm}. It works once, and lets each of the "
-            + "two administer the other:");
+        session.Emit(Report.Info(
+            "invitation-made",
+            $"Type this line on one other host before {session.Context.Now + lifetime.ToString("HH:mm"):time}. It "
+            + $"works once, and lets each of the two administer the other:"));
         return session.Print(
             [$"mainstay host join {ShellScript.Quote(own.Name)}{where} invitation={session.Peers.Tokens.Invite(lifetime)} "
                 + $"fingerprint={own.Fingerprint}"]);
@@ -149,10 +161,13 @@ internal static class HostCommands
             var before = session.Peers.Known.Find(host.Name)?.Fingerprint ?? host.Fingerprint;
             session.Peers.Known.Change([host]);
             session.Out.WriteLine($"{host.Name}: Authorized");
-            session.Info($"  certificate fingerprint {host.Fingerprint}");
+            session.Emit(Report.Info("host-fingerprint", $"  certificate fingerprint {host.Fingerprint:fingerprint}"));
             if (before != host.Fingerprint)
             {
-                session.Warn($"{host.Name} had the certificate {before}: compare with 'mainstay host fingerprint' there");
+                session.Emit(Report.Warning(
+                    "host-certificate-changed",
+                    $"{host.Name:host} had the certificate {before:fingerprint}: compare with 'mainstay host "
+                    + $"fingerprint' there"));
             }
         }
 
@@ -165,14 +180,19 @@ internal static class HostCommands
         var members = (session.Paths.ReadConf()?.NodeNames ?? []).Where(name => !peers.IsLocal(name) && peers.Known.Find(name) is not null);
         foreach (var answer in Peers.Each(members, name => peers.Call(name, change)).Where(answer => answer.Failure is not null))
         {
-            session.Warn($"not passed on to {answer.Problem}");
+            session.Emit(Report.Warning("hosts-not-passed-on", $"not passed on to {answer.Problem:problem}"));
         }
     }
 
     private static List<KnownHost> Read(IReadOnlyList<string> args, params string[] allowed)
     {
-        if (args.Count == 0) throw new UsageFailure("No host specified");
-        if (PcsArguments.IsPair(args[0])) throw new UsageFailure($"'{args[0]}' comes before the name of a host");
+        if (args.Count == 0) throw new UsageFailure(Message.Of("host-name-missing", "No host specified"));
+        if (PcsArguments.IsPair(args[0]))
+        {
+            throw new UsageFailure(Message.Of(
+                "option-before-host", $"'{args[0]:word}' comes before the name of a host"));
+        }
+
         return [.. PcsArguments.Groups(args, [.. args.Where(word => !PcsArguments.IsPair(word))]).Skip(1).Select(group =>
         {
             var options = PcsArguments.Pairs(group.Words);

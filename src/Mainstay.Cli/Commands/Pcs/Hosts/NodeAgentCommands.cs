@@ -13,7 +13,11 @@ internal static class NodeAgentCommands
         var answers = Peers.Each(names.Count > 0 ? names : peers.Members, name => peers.CallAgent(name, HostCall.Of("check_auth")));
         session.Print(answers.Select(answer => $"  {answer.Name}: "
             + answer.Failure switch { null => "Online", { IsOffline: true } => "Offline", _ => "Unable to authenticate" }));
-        foreach (var answer in answers.Where(answer => answer.Failure?.Layer == HostLayer.Tls)) session.Warn(answer.Problem!);
+        foreach (var answer in answers.Where(answer => answer.Failure?.Layer == HostLayer.Tls))
+        {
+            session.Emit(answer.Error!.AsWarning());
+        }
+
         return answers.TrueForAll(answer => answer.Failure is null) ? 0 : 2;
     }
 
@@ -30,9 +34,15 @@ internal static class NodeAgentCommands
     {
         if (args is not [var certificate, var key]) throw new UsageFailure();
         var own = new HostCertificate(session.Paths);
-        if (File.Exists(own.CertificateFile)) session.Overridable("certificate and key already exist");
+        if (File.Exists(own.CertificateFile))
+        {
+            session.Overridable(Report.Error("host-certificate-exists", "certificate and key already exist"));
+        }
+
         own.Replace(Read(certificate), Read(key), session.Context.Now);
-        session.Info($"The certificate is {own.Fingerprint()} from now on. The other nodes follow by themselves");
+        session.Emit(Report.Info(
+            "host-certificate-installed",
+            $"The certificate is {own.Fingerprint():fingerprint} from now on. The other nodes follow by themselves"));
         return 0;
     }
 
@@ -50,7 +60,7 @@ internal static class NodeAgentCommands
     {
         if (tokens.Any(token => session.Peers.Tokens.UserOf(token) is null))
         {
-            throw new CommandFailure("a token is not one of this host's: none was removed");
+            throw CommandFailure.Of("token-not-issued-here", "a token is not one of this host's: none was removed");
         }
 
         session.Peers.Tokens.Revoke(tokens);
@@ -64,5 +74,6 @@ internal static class NodeAgentCommands
         return 0;
     }
 
-    private static string Read(string file) => HostFile.ReadText(file) ?? throw new CommandFailure($"'{file}' does not exist");
+    private static string Read(string file) => HostFile.ReadText(file) ?? throw CommandFailure.Of(
+        "input-file-not-found", $"'{file:id}' does not exist", ReportCategory.NotFound);
 }

@@ -10,7 +10,11 @@ namespace Mainstay.Cli.Commands.Pcs.Hosts;
 internal sealed record PeerAnswer<T>(string Name, T? Value, HostException? Failure)
 {
     /// <summary>The failure with the host's name, or null.</summary>
-    public string? Problem => Failure is null ? null : $"{Name}: {Failure.Message}";
+    public Message? Problem =>
+        Failure is null ? null : Message.Of("host-problem", $"{Name:host}: {Failure.Detail:problem}");
+
+    /// <summary>The same as an error.</summary>
+    public Report? Error => Problem is { } problem ? new Report(ReportSeverity.Error, problem) : null;
 }
 
 /// <summary>The hosts that a command works on. This one is served directly, and needs neither an agent nor a login.</summary>
@@ -47,7 +51,9 @@ internal sealed class Peers : IDisposable
 
     /// <summary>The nodes of this host's cluster.</summary>
     public IReadOnlyList<string> Members => Local.Paths.ReadConf()?.NodeNames
-        ?? throw new CommandFailure("cluster is not currently configured on this node: use 'cluster setup' first, or name the nodes");
+        ?? throw CommandFailure.Of(
+            "cluster-not-configured-here",
+            "cluster is not currently configured on this node: use 'cluster setup' first, or name the nodes");
 
     /// <summary>Asks all at once, and waits for all.</summary>
     public static List<PeerAnswer<T>> Each<T>(IEnumerable<string> names, Func<string, T> ask)
@@ -65,7 +71,7 @@ internal sealed class Peers : IDisposable
 
     /// <summary>The values, or all failures at once.</summary>
     public static List<T> Require<T>(List<PeerAnswer<T>> answers) => answers.Exists(answer => answer.Failure is not null)
-        ? throw new CommandFailure([.. answers.Select(answer => answer.Problem).OfType<string>()])
+        ? throw new CommandFailure([.. answers.Select(answer => answer.Error).OfType<Report>()])
         : answers.ConvertAll(answer => answer.Value!);
 
     /// <summary>Asks one.</summary>
@@ -89,8 +95,10 @@ internal sealed class Peers : IDisposable
         names.Where(name => !IsLocal(name)).ToList() is { Count: > 0 } others && others.TrueForAll(name => Known.Find(name) is null);
 
     /// <summary>How a host is reached.</summary>
-    public KnownHost Entry(string name) => Known.Find(name) ?? throw new HostException(
-        $"the host is not known here: run 'mainstay host invite' there and its line here, or 'pcs host auth {name}'", HostLayer.Login);
+    public KnownHost Entry(string name) => Known.Find(name) ?? throw new HostException(Message.Of(
+        "host-not-introduced",
+        $"the host is not known here: run 'mainstay host invite' there and its line here, or "
+        + $"'pcs host auth {name:host}'"), HostLayer.Login);
 
     /// <summary>One call to one host.</summary>
     public string Call(string name, HostCall call)
@@ -122,7 +130,12 @@ internal sealed class Peers : IDisposable
         var client = _clients.GetOrAdd(host, static (one, paths) => new AgentClient(one, new HostCertificate(paths)), Local.Paths);
 
         // Never the parameters: they hold keys.
-        if (_session.Options.Has("debug")) lock (_output) _session.Info($"Sending {call.Name} to {host.Address} port {host.Port}");
+        if (_session.Options.Has("debug"))
+        {
+            lock (_output) _session.Emit(Report.Info(
+                "sending-call", $"Sending {call.Name:call} to {host.Address:address} port {host.Port:port}"));
+        }
+
         var answer = client.Call(call, LimitOf(call));
         if (client.Fingerprint != host.Fingerprint) Known.Pin(name, client.Fingerprint);
         return answer;
@@ -142,11 +155,14 @@ internal sealed class Peers : IDisposable
         {
             if (_session.Options.Has("skip-offline"))
             {
-                _session.Warn($"{answer.Problem}. It is left out: if it stays a node, run 'cluster sync' here before it starts");
+                _session.Emit(Report.Warning(
+                    "offline-host-left-out",
+                    $"{answer.Problem:problem}. It is left out: if it stays a node, run 'cluster sync' here "
+                    + $"before it starts"));
             }
             else
             {
-                findings.Add(answer.Problem + ", use --skip-offline to override");
+                findings.Add(answer.Error! with { OverrideHint = ", use --skip-offline to override" });
             }
         }
 
@@ -158,7 +174,9 @@ internal sealed class Peers : IDisposable
     public void Claim(IEnumerable<string> names)
     {
         _alone ??= HostFile.TryLock(Path.Combine(Local.Paths.RunDir, "command"))
-            ?? throw new CommandFailure("this host is busy with another command that changes the cluster: try again when that has ended");
+            ?? throw CommandFailure.Of(
+                "host-busy-here",
+                "this host is busy with another command that changes the cluster: try again when that has ended");
         var call = HostCall.Of("mainstay_claim", ("purpose", string.Join(' ', _session.Options.Words.Take(3))));
         foreach (var name in names.Except(_claims.Select(claim => claim.Name), StringComparer.Ordinal).Order(StringComparer.Ordinal)
             .ToList())
@@ -174,7 +192,7 @@ internal sealed class Peers : IDisposable
     /// <param name="change">What is done.</param>
     /// <param name="takeBack">Puts one host back; it must do no harm where the change has not come.</param>
     /// <param name="remedy">What to do about a host that cannot be put back.</param>
-    public static void AllOrNothing(IReadOnlyList<string> names, Action change, Func<string, object> takeBack, string remedy)
+    public static void AllOrNothing(IReadOnlyList<string> names, Action change, Func<string, object> takeBack, Message remedy)
     {
         try
         {
@@ -185,10 +203,13 @@ internal sealed class Peers : IDisposable
             var left = Each(names, takeBack).Where(answer => answer.Failure is not null).Select(answer => answer.Name).ToList();
             throw new CommandFailure(
             [
-                .. (error as CommandFailure)?.Messages ?? [error.Message],
+                .. (error as CommandFailure)?.Reports ?? [new Report(ReportSeverity.Error, ((HostException)error).Detail)],
                 left.Count == 0
-                    ? $"The change was taken back on {PcsArguments.Quoted(names)}"
-                    : $"The change was taken back, except on {PcsArguments.Quoted(left)}: {remedy}",
+                    ? Report.Error(
+                        "change-rolled-back", $"The change was taken back on {PcsArguments.Quoted(names):hosts}")
+                    : Report.Error(
+                        "change-partly-rolled-back",
+                        $"The change was taken back, except on {PcsArguments.Quoted(left):hosts}: {remedy:remedy}"),
             ]);
         }
     }

@@ -23,7 +23,8 @@ internal static class RemoteCommands
         }
 
         Peers.Require(answers.ConvertAll(answer =>
-            answer.Value is { Code: not 0 and var code } ? answer with { Failure = new HostException($"Exited with error code {code}") }
+            answer.Value is { Code: not 0 and var code } ? answer with { Failure = new HostException(Message.Of(
+                "remote-command-failed", $"Exited with error code {code:status}")) }
                 : answer));
         return 0;
     }
@@ -34,7 +35,8 @@ internal static class RemoteCommands
         var file = new FileInfo(args.Count > 0 ? args[0] : throw new UsageFailure());
         if (!file.Exists || file.Length > FileSizeMax)
         {
-            throw new CommandFailure($"'{args[0]}' has to be a file of at most {FileSizeMax >> 20} MiB");
+            throw CommandFailure.Of(
+                "copied-file-too-large", $"'{args[0]:file}' has to be a file of at most {FileSizeMax >> 20:limit} MiB");
         }
 
         var call = HostCall.Of(

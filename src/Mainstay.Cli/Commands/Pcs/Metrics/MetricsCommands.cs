@@ -25,19 +25,24 @@ internal static class MetricsCommands
         var token = HostFile.ReadText(tokenFile)?.Trim() ?? IssuedTokens.NewSecret();
         if (token.Length < 32 || !token.All(char.IsAsciiLetterOrDigit))
         {
-            throw new CommandFailure($"{tokenFile} is no token of at least 32 letters and digits: remove it to get a new one");
+            throw CommandFailure.Of(
+                "metrics-token-invalid",
+                $"{tokenFile:file} is no token of at least 32 letters and digits: remove it to get a new one");
         }
 
         HostFile.Write(tokenFile, token + "\n");
         var call = HostCall.Of("mainstay_set_metrics", ("token", token));
         var certificates = Peers.All(members, name => peers.CallIfKnown(name, call)
-            ?? throw new HostException("it runs pcsd, which has no metrics"));
+            ?? throw new HostException(Message.Of("metrics-need-mainstay", "it runs pcsd, which has no metrics")));
         HostFile.Write(
             Path.Combine(folder, "certificates.pem"), string.Concat(certificates.Distinct(StringComparer.Ordinal)), HostFile.Open);
         var job = Path.Combine(folder, "prometheus.yml");
         HostFile.Write(job, Job(session, members, certificates.TrueForAll(HasSharedName)), HostFile.Open);
-        session.Info($"Metrics are served by {string.Join(", ", members)}. Copy {folder} to Prometheus, which has to be able to read the "
-            + $"token, and take the job from {job}. Repeat this when nodes or their certificates change.");
+        session.Emit(Report.Info(
+            "metrics-enabled",
+            $"Metrics are served by {string.Join(", ", members):nodes}. Copy {folder:folder} to Prometheus, which "
+            + $"has to be able to read the token, and take the job from {job:job}. Repeat this when nodes or their "
+            + $"certificates change."));
         return 0;
     }
 

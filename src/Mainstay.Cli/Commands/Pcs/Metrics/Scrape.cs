@@ -28,7 +28,10 @@ internal sealed class Scrape(PcsSession session)
         {
             successes.Add(problem is null, name);
             durations.Add(took.TotalSeconds, name);
-            if (problem is not null) session.Warn($"no values of {name}: {problem}");
+            if (problem is not null)
+            {
+                session.Emit(Report.Warning("metrics-source-failed", $"no values of {name:source}: {problem:reason}"));
+            }
         }
 
         MetricSet.Print(session.Out, readings.Select(reading => reading.Values).Append(own));

@@ -23,9 +23,13 @@ internal static class ArbiterCommands
     public static int SetUp(PcsSession session, IReadOnlyList<string> args)
     {
         var (database, daemon) = (NssDatabase.OfArbiter(session.Paths), session.Peers.Local.Qnetd);
-        if (database.Exists) throw new CommandFailure("Quorum device 'net' has been already initialized");
+        if (database.Exists)
+        {
+            throw CommandFailure.Of("arbiter-initialized-already", "Quorum device 'net' has been already initialized");
+        }
+
         database.CreateArbiter();
-        session.Info("Quorum device 'net' initialized");
+        session.Emit(Report.Info("arbiter-initialized", "Quorum device 'net' initialized"));
         if (session.Options.Has("enable")) daemon.SetEnabled(isEnabled: true);
         if (session.Options.Has("start")) daemon.Start();
         return 0;
@@ -41,7 +45,10 @@ internal static class ArbiterCommands
                 .ToList();
             if (clusters.Count > 0)
             {
-                session.Overridable($"Quorum device is currently being used by {PcsArguments.Quoted(clusters.Select(parts => parts[1]))}");
+                session.Overridable(Report.Error(
+                    "arbiter-in-use",
+                    $"Quorum device is currently being used by "
+                    + $"{PcsArguments.Quoted(clusters.Select(parts => parts[1])):clusters}"));
             }
         }
 

@@ -19,16 +19,25 @@ internal static class QuorumDevice
         var groups = PcsArguments.Groups(args, "model", "heuristics");
         if (PcsArguments.Single(groups, "model") is not [var model, ..] || PcsArguments.IsPair(model))
         {
-            throw new UsageFailure("'model net' is missing");
+            throw new UsageFailure(Message.Of("quorum-device-model-missing", "'model net' is missing"));
         }
 
         var change = new RingChange(session);
         if (change.Conf.Device is not null)
         {
-            throw new CommandFailure("quorum device is already defined: change it with 'quorum device update', or delete it first");
+            throw CommandFailure.Of(
+                "quorum-device-exists",
+                "quorum device is already defined: change it with 'quorum device update', or delete it first");
         }
 
-        if (model != "net") session.Overridable($"'{model}' is not a valid model value, use 'net'");
+        if (model != "net")
+        {
+            session.Overridable(Report.Error(
+                "quorum-device-model-unknown",
+                $"'{model:value}' is not a valid model value, use 'net'",
+                ReportCategory.ValueInvalid));
+        }
+
         var quorum = change.Conf.Require("quorum");
         quorum.Add("device");
         Apply(session, change.Conf, groups, model);
@@ -38,8 +47,10 @@ internal static class QuorumDevice
         {
             if (!session.Options.Has("corosync_conf") && !QuorumStatus.HasLivingDevice(session))
             {
-                session.Overridable("no quorum device answers on this host, and this command cannot start one on the nodes ('cluster auth' "
-                    + "introduces them): the cluster would expect votes that never come");
+                session.Overridable(Report.Error(
+                    "quorum-device-cannot-start",
+                    "no quorum device answers on this host, and this command cannot start one on the nodes "
+                    + "('cluster auth' introduces them): the cluster would expect votes that never come"));
             }
 
             return change.Commit();
@@ -52,7 +63,14 @@ internal static class QuorumDevice
         if (!answers) return 0;
         var hasVote = Waiting.Until(TimeSpan.FromSeconds(20), () =>
             !Peers.Each(change.Members, name => QuorumReport.Ask(session.Peers, name)).Exists(seen => seen.Value is { DeviceVotes: 0 }));
-        if (!hasVote) session.Warn("the device is configured, but does not vote on all nodes yet: 'quorum device status' there says why");
+        if (!hasVote)
+        {
+            session.Emit(Report.Warning(
+                "quorum-device-not-voting",
+                "the device is configured, but does not vote on all nodes yet: 'quorum device status' there says "
+                + "why"));
+        }
+
         return 0;
     }
 
@@ -83,7 +101,8 @@ internal static class QuorumDevice
         Tell(session, change, "qdevice_client_stop");
         if (change.IsOneFile) return change.Commit();
         Peers.AllOrNothing(
-            change.Members, () => change.Commit(), name => session.Peers.Call(name, "qdevice_client_start"), "run 'cluster start' there");
+            change.Members, () => change.Commit(), name => session.Peers.Call(name, "qdevice_client_start"), Message.Of(
+                "remedy-start-cluster", "run 'cluster start' there"));
         return Tell(session, change, "qdevice_client_disable", "qdevice_net_client_destroy");
     }
 
@@ -114,7 +133,8 @@ internal static class QuorumDevice
     }
 
     private static CorosyncConf Device(RingChange change) =>
-        change.Conf.Device ?? throw new CommandFailure("no quorum device is defined in this cluster");
+        change.Conf.Device ?? throw CommandFailure.Of(
+            "quorum-device-absent", "no quorum device is defined in this cluster");
 
     private static int Tell(PcsSession session, RingChange change, params string[] calls)
     {
@@ -136,7 +156,9 @@ internal static class QuorumDevice
         if (Peers.Each(change.Members, name => QuorumReport.Ask(session.Peers, name))
             .Exists(answer => answer.Value is { Spare: >= 0 } seen && seen.DeviceVotes > seen.Spare))
         {
-            session.Overridable("the quorum rests on the device now, which has to stop for this: start the missing nodes first");
+            session.Overridable(Report.Error(
+                "quorum-rests-on-device",
+                "the quorum rests on the device now, which has to stop for this: start the missing nodes first"));
         }
     }
 
@@ -152,8 +174,10 @@ internal static class QuorumDevice
         }
         catch (Exception error) when (error is SocketException or TimeoutException)
         {
-            session.Warn($"no arbiter answers at {host} port {port} ({error.Message}): until one does, the device has no vote. "
-                + "Run 'pcs qdevice start net' there, and open the port");
+            session.Emit(Report.Warning(
+                "arbiter-silent",
+                $"no arbiter answers at {host:host} port {port:port} ({error.Message:reason}): until one does, "
+                + $"the device has no vote. Run 'pcs qdevice start net' there, and open the port"));
             return false;
         }
     }
@@ -175,7 +199,8 @@ internal static class QuorumDevice
                     HostCall.Of(
                         "qdevice_net_sign_node_certificate", ("certificate_request", request), ("cluster_name", change.Conf.ClusterName))));
             Share(session, database, members);
-            session.Info($"{arbiter} has signed the certificate of '{change.Conf.ClusterName}'");
+            session.Emit(Report.Info(
+                "arbiter-signed", $"{arbiter:host} has signed the certificate of '{change.Conf.ClusterName:cluster}'"));
         }
         finally
         {
@@ -196,10 +221,15 @@ internal static class QuorumDevice
     private static void Apply(PcsSession session, CorosyncConf conf, List<(string Keyword, List<string> Words)> groups, string model)
     {
         var (device, findings, generic) = (conf.Device!, new Findings(session), PcsArguments.Pairs(groups[0].Words));
-        if (generic.ContainsKey("model")) throw new CommandFailure("Model cannot be specified in generic options");
+        if (generic.ContainsKey("model"))
+        {
+            throw CommandFailure.Of("quorum-device-model-misplaced", "Model cannot be specified in generic options");
+        }
+
         foreach (var (keyword, _) in groups.Skip(1).Where(group => group.Words.Count == 0))
         {
-            session.RefuseAsPcs($"No {keyword} options specified");
+            session.RefuseAsPcs(Report.Error(
+                "quorum-device-options-missing", $"No {keyword:keyword} options specified"));
         }
 
         var options = PcsArguments.Pairs((PcsArguments.Single(groups, "model") ?? []).Where((word, index) => index > 0 || word != model));
@@ -227,7 +257,9 @@ internal static class QuorumDevice
         findings.StopIfAny();
         if (device.Find("heuristics") is { } all && all["mode"] is "on" or "sync" && !all.Keys.Exists(key => IsCommand(key.Key)))
         {
-            session.Warn("No exec_NAME options are specified, so heuristics are effectively disabled");
+            session.Emit(Report.Warning(
+                "heuristics-without-commands",
+                "No exec_NAME options are specified, so heuristics are effectively disabled"));
         }
 
         static bool IsCommand(string name) =>

@@ -37,7 +37,7 @@ internal static class QuorumStatus
         session.RequireLive();
         if (args is not [var text] || !uint.TryParse(text, out var votes) || votes == 0)
         {
-            throw new UsageFailure("a positive number of votes is expected");
+            throw new UsageFailure(Message.Of("expected-votes-invalid", "a positive number of votes is expected"));
         }
 
         Ask(session, async ring =>
@@ -70,12 +70,14 @@ internal static class QuorumStatus
         var state = Ask(session, static ring => ring.Map.ListAsync("runtime.votequorum.wait_for_all_status", CancellationToken.None));
         if (state is not [var key] || key.Value.ToString() != "1")
         {
-            throw new CommandFailure("cluster is not waiting for nodes to establish quorum");
+            throw CommandFailure.Of("quorum-not-waiting", "cluster is not waiting for nodes to establish quorum");
         }
 
         var present = QuorumReport.Ask(session.Peers, session.Paths.Name)?.Votes ?? [];
         var missing = session.Peers.Members.Where(name => !present.ContainsKey(name)).ToList();
-        Confirmation.Require(session, $"Unless {PcsArguments.Quoted(missing)} are powered off, shared data may be corrupted");
+        Confirmation.Require(session, Message.Of(
+            "unblock-confirmation",
+            $"Unless {PcsArguments.Quoted(missing):nodes} are powered off, shared data may be corrupted"));
         var confirmed = new ConfirmFencedRequest { Force = true, Client = session.Context.InvokedName };
         foreach (var node in missing)
         {
@@ -83,7 +85,7 @@ internal static class QuorumStatus
         }
 
         session.Peers.Local.Tool("corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1").OrFail("Ending the wait");
-        session.Info("Quorum unblocked");
+        session.Emit(Report.Info("quorum-unblocked", "Quorum unblocked"));
         return 0;
     }
 
@@ -112,8 +114,10 @@ internal static class QuorumStatus
         }
         catch (RingException e)
         {
-            throw new CommandFailure(
-                $"Unable to get quorum status: {e.Message}; start the cluster on this host with 'mainstay cluster start'");
+            throw CommandFailure.Of(
+                "quorum-status-unavailable",
+                $"Unable to get quorum status: {e.Message:reason}; start the cluster on this host with 'mainstay "
+                + $"cluster start'");
         }
 
         async Task<T> AskAsync()

@@ -67,7 +67,10 @@ internal static class BoothCommands
     private static List<XElement> Parts(PcsSession session)
     {
         var service = Service(session)
-            ?? throw new CommandFailure($"booth instance '{new BoothFiles(session).Instance}' is not in the cluster: use 'booth create'");
+            ?? throw CommandFailure.Of(
+                "booth-not-in-cluster",
+                $"booth instance '{new BoothFiles(session).Instance:instance}' is not in the cluster: use 'booth "
+                + $"create'");
         return CibTree.Parent(service)?.Elements("primitive").ToList() is [var first, _] && first.Text("type") == "IPaddr2"
             ? [first, service]
             : [service];
@@ -81,7 +84,9 @@ internal static class BoothCommands
         var files = new BoothFiles(session);
         if (Service(session) is { } present)
         {
-            throw new CommandFailure($"booth instance '{files.Instance}' is already the resource '{present.Id()}'");
+            throw CommandFailure.Of(
+                "booth-in-cluster-already",
+                $"booth instance '{files.Instance:instance}' is already the resource '{present.Id():resource}'");
         }
 
         XElement[] members =
@@ -103,8 +108,10 @@ internal static class BoothCommands
         if (Daemon(session) is { IsRunning: true } or { IsEnabled: true }
             || (session.Peers.Local.Manager.IsRunning && Service(session) is not null))
         {
-            throw new CommandFailure(
-                $"booth instance '{files.Instance}' is in use: 'booth delete', or 'booth stop' and 'booth disable', come first");
+            throw CommandFailure.Of(
+                "booth-in-use",
+                $"booth instance '{files.Instance:instance}' is in use: 'booth delete', or 'booth stop' and 'booth "
+                + $"disable', come first");
         }
 
         if (files.Key is { } key && Path.GetDirectoryName(key) == Path.GetDirectoryName(files.Conf)) HostFile.Delete(key);
@@ -137,7 +144,7 @@ internal static class BoothCommands
             _ => throw new UsageFailure(),
         };
         HostProgram.Require("booth", session.Options.Words[2], "-c", new BoothFiles(session).Conf, "-s", site
-            ?? throw new UsageFailure("name the site"), args[0]);
+            ?? throw new UsageFailure(Message.Of("booth-site-missing", "name the site")), args[0]);
         return 0;
     }
 

@@ -18,10 +18,16 @@ internal sealed class BoothFiles
     public BoothFiles(PcsSession session, string? instance = null)
     {
         (_session, Instance) = (session, instance ?? session.Options["name"] ?? "booth");
-        if (!IsName(Instance)) throw new CommandFailure($"'{Instance}' is no name of a booth instance: use letters, digits, '-' and '_'");
+        if (!IsName(Instance))
+        {
+            throw CommandFailure.Of(
+                "booth-name-invalid",
+                $"'{Instance:instance}' is no name of a booth instance: use letters, digits, '-' and '_'");
+        }
+
         if (session.Options.Has("booth-conf") != session.Options.Has("booth-key"))
         {
-            throw new CommandFailure("--booth-conf and --booth-key go together");
+            throw CommandFailure.Of("booth-files-go-together", "--booth-conf and --booth-key go together");
         }
 
         Conf = session.Options["booth-conf"] ?? session.Paths.InEtc($"booth/{Instance}.conf");
@@ -32,7 +38,10 @@ internal sealed class BoothFiles
     public string Conf { get; }
 
     public string Content =>
-        HostFile.ReadText(Conf) ?? throw new CommandFailure($"'{Conf}' does not exist: use 'booth setup' or 'booth pull' first");
+        HostFile.ReadText(Conf) ?? throw CommandFailure.Of(
+            "booth-configuration-not-found",
+            $"'{Conf:id}' does not exist: use 'booth setup' or 'booth pull' first",
+            ReportCategory.NotFound);
 
     /// <summary>The key that the configuration names, or null.</summary>
     public string? Key => _session.Options["booth-key"] ?? Values("authfile").LastOrDefault();
@@ -47,15 +56,31 @@ internal sealed class BoothFiles
         if (groups[0].Words.Count > 0 || PcsArguments.Single(groups, "sites") is not { Count: > 0 } sites) throw new UsageFailure();
         var (arbitrators, findings) = (PcsArguments.Single(groups, "arbitrators") ?? [], new Findings(_session));
         List<string> all = [.. sites, .. arbitrators];
-        if (sites.Count < 2) findings.Add("booth needs at least two sites");
-        if (all.Count % 2 == 0) findings.Add($"sites and arbitrators together must be an odd number, not {all.Count}");
-        if (all.Distinct(StringComparer.Ordinal).Count() < all.Count) findings.Add("an address is given twice");
-        foreach (var wrong in all.Where(address => Uri.CheckHostName(address) == UriHostNameType.Unknown))
+        if (sites.Count < 2) findings.Add(Report.Error("booth-sites-too-few", "booth needs at least two sites"));
+        if (all.Count % 2 == 0)
         {
-            findings.Add($"'{wrong}' is no address");
+            findings.Add(Report.Error(
+                "booth-peers-even", $"sites and arbitrators together must be an odd number, not {all.Count:count}"));
         }
 
-        if (HostFile.Read(Conf) is { Length: > 0 }) findings.Add($"'{Conf}' already exists", isOverridable: true);
+        if (all.Distinct(StringComparer.Ordinal).Count() < all.Count)
+        {
+            findings.Add(Report.Error("booth-address-twice", "an address is given twice"));
+        }
+
+        foreach (var wrong in all.Where(address => Uri.CheckHostName(address) == UriHostNameType.Unknown))
+        {
+            findings.Add(Report.Error("booth-address-invalid", $"'{wrong:address}' is no address"));
+        }
+
+        if (HostFile.Read(Conf) is { Length: > 0 })
+        {
+            findings.Add(Report.Error(
+                "booth-configuration-exists",
+                $"'{Conf:id}' already exists",
+                ReportCategory.AlreadyExists), isOverridable: true);
+        }
+
         findings.StopIfAny();
         var key = Path.GetFullPath(_session.Options["booth-key"] ?? Path.ChangeExtension(Conf, "key"));
         WriteKey(key, RandomNumberGenerator.GetBytes(64));
@@ -67,9 +92,24 @@ internal sealed class BoothFiles
     {
         if (args.Count == 0) throw new UsageFailure();
         var (options, findings) = (PcsArguments.Pairs(args.Skip(1)), new Findings(_session));
-        if (!IsName(args[0])) findings.Add($"'{args[0]}' is no name of a ticket: use up to 63 letters, digits, '-' and '_'");
-        if (Values("ticket").Contains(args[0], StringComparer.Ordinal)) findings.Add($"booth ticket '{args[0]}' already exists");
-        if (args.Any(word => word.Any(char.IsControl))) findings.Add("an option cannot have line breaks");
+        if (!IsName(args[0]))
+        {
+            findings.Add(Report.Error(
+                "booth-ticket-name-invalid",
+                $"'{args[0]:ticket}' is no name of a ticket: use up to 63 letters, digits, '-' and '_'"));
+        }
+
+        if (Values("ticket").Contains(args[0], StringComparer.Ordinal))
+        {
+            findings.Add(Report.Error(
+                "booth-ticket-exists", $"booth ticket '{args[0]:id}' already exists", ReportCategory.AlreadyExists));
+        }
+
+        if (args.Any(word => word.Any(char.IsControl)))
+        {
+            findings.Add(Report.Error("booth-option-line-break", "an option cannot have line breaks"));
+        }
+
         findings.Require("booth ticket", options, [.. options.Keys]);
         findings.Check("booth ticket", options, s_ticketOptions, isOverridable: true);
         findings.StopIfAny();
@@ -80,7 +120,12 @@ internal sealed class BoothFiles
     public int RemoveTicket(IReadOnlyList<string> args)
     {
         if (args is not [var ticket]) throw new UsageFailure();
-        if (!Values("ticket").Contains(ticket, StringComparer.Ordinal)) throw new CommandFailure($"booth ticket '{ticket}' does not exist");
+        if (!Values("ticket").Contains(ticket, StringComparer.Ordinal))
+        {
+            throw CommandFailure.Of(
+                "booth-ticket-not-found", $"booth ticket '{ticket:id}' does not exist", ReportCategory.NotFound);
+        }
+
         var (kept, isInside) = (new List<string>(), false);
         foreach (var line in Content.TrimEnd().Split('\n'))
         {
@@ -105,7 +150,8 @@ internal sealed class BoothFiles
             WriteKey(_session.Paths.InEtc("booth/" + Path.GetFileName(files.TextAt("authfile", "name"))), HostCall.Decode(key, "the key"));
         }
 
-        return Write([files.TextAt("config", "data")?.TrimEnd() ?? throw new CommandFailure($"{args[0]}: Invalid format of response")]);
+        return Write([files.TextAt("config", "data")?.TrimEnd() ?? throw CommandFailure.Of(
+            "host-answer-malformed", $"{args[0]:host}: Invalid format of response")]);
     }
 
     /// <summary>Both files of another host.</summary>

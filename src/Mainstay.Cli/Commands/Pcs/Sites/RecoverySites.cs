@@ -15,7 +15,8 @@ internal static class RecoverySites
     /// <summary>This site, then the others.</summary>
     private static List<(string Role, IReadOnlyList<string> Nodes)> Read(PcsSession session)
     {
-        var file = Stored(session) ?? throw new CommandFailure("Disaster-recovery is not configured: use 'dr set-recovery-site NODE'");
+        var file = Stored(session) ?? throw CommandFailure.Of(
+            "recovery-site-absent", "Disaster-recovery is not configured: use 'dr set-recovery-site NODE'");
         return
         [
             (RoleOf(file.At("local")), session.Peers.Members),
@@ -36,12 +37,22 @@ internal static class RecoverySites
     public static int Pair(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count != 1) throw new UsageFailure();
-        if (Stored(session) is not null) throw new CommandFailure("Disaster-recovery is already configured: 'dr destroy' ends that");
+        if (Stored(session) is not null)
+        {
+            throw CommandFailure.Of(
+                "recovery-site-exists", "Disaster-recovery is already configured: 'dr destroy' ends that");
+        }
+
         var (peers, own) = (session.Peers, session.Peers.Members);
-        if (own.Contains(args[0], StringComparer.Ordinal)) throw new CommandFailure($"Node '{args[0]}' is part of the local cluster");
+        if (own.Contains(args[0], StringComparer.Ordinal))
+        {
+            throw CommandFailure.Of("recovery-site-is-local", $"Node '{args[0]:node}' is part of the local cluster");
+        }
+
         var other = Peers.All(args, name => CorosyncConf.Parse(peers.Call(name, "get_corosync_conf")))[0].NodeNames;
         List<string> all = [.. own, .. other];
-        Peers.AllOrNothing(all, () => Peers.All(all, Send), name => peers.Remove(name, FileType), "run 'dr destroy' there");
+        Peers.AllOrNothing(all, () => Peers.All(all, Send), name => peers.Remove(name, FileType), Message.Of(
+            "remedy-destroy-recovery-site", "run 'dr destroy' there"));
         return 0;
 
         string Send(string node)
@@ -71,7 +82,8 @@ internal static class RecoverySites
             session.Print([$"--- {(index == 0 ? "Local" : "Remote")} cluster - {role} site ---", text ?? "No node tells the status.\n"]);
             if (text is null)
             {
-                answers.ForEach(answer => findings.Add(answer.Problem ?? $"{answer.Name}: {answer.Value.TextAt("status_msg")}"));
+                answers.ForEach(answer => findings.Add(answer.Error ?? Report.Error(
+                    "host-answered", $"{answer.Name:host}: {answer.Value.TextAt("status_msg"):reason}")));
             }
         }
 

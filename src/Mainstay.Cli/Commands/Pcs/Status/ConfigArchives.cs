@@ -17,7 +17,7 @@ internal static class ConfigArchives
         if (args is [var file]) return Save(session, file, ConfigurationBackup.Create(session.Paths));
         if (args.Count > 0 || session.Context.Terminal.IsInteractive || session.Out is not StreamWriter output)
         {
-            throw new UsageFailure("name a file, or use a pipe");
+            throw new UsageFailure(Message.Of("backup-needs-file", "name a file, or use a pipe"));
         }
 
         output.BaseStream.Write(ConfigurationBackup.Create(session.Paths));
@@ -30,7 +30,8 @@ internal static class ConfigArchives
         var archive = args switch
         {
             [] => InputFile.Read(session.Context, InputFile.StandardInput),
-            [var file] => HostFile.Read(file) ?? throw new CommandFailure($"'{file}' does not exist"),
+            [var file] => HostFile.Read(file) ?? throw CommandFailure.Of(
+                "input-file-not-found", $"'{file:id}' does not exist", ReportCategory.NotFound),
             _ => throw new UsageFailure(),
         };
         var (files, peers) = (ConfigurationBackup.Unpack(archive), session.Peers);
@@ -40,12 +41,14 @@ internal static class ConfigArchives
         peers.Claim(hosts);
         if (RingChange.Running(peers, hosts) is { Count: > 0 } running)
         {
-            throw new CommandFailure($"the cluster is running on {PcsArguments.Quoted(running)}: use 'cluster stop --all' first");
+            throw CommandFailure.Of(
+                "restore-needs-stopped-cluster",
+                $"the cluster is running on {PcsArguments.Quoted(running):nodes}: use 'cluster stop --all' first");
         }
 
         var call = new HostCall("config_restore", new Dictionary<string, byte[]>(StringComparer.Ordinal) { ["tarball"] = archive });
         Peers.All(hosts, name => peers.Call(name, call).Trim() is not "Succeeded" and var text ? throw new HostException(text) : name)
-            .ForEach(name => session.Info($"{name}: Succeeded"));
+            .ForEach(name => session.Emit(Report.Info("host-succeeded", $"{name:host}: Succeeded")));
         return 0;
     }
 
@@ -54,7 +57,8 @@ internal static class ConfigArchives
         var file = name.EndsWith(Suffix, StringComparison.Ordinal) ? name : name + Suffix;
         if (File.Exists(file) && !session.Options.Force)
         {
-            throw new CommandFailure($"'{file}' already exists, use --force to replace it");
+            var exists = Report.Error("backup-file-exists", $"'{file:id}' already exists", ReportCategory.AlreadyExists);
+            throw new CommandFailure(exists with { CanForce = true, OverrideHint = ", use --force to replace it" });
         }
 
         HostFile.Write(file, archive);

@@ -28,7 +28,8 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
             [.. state.Resources.SelectMany(Within).Where(one => one.Id == args[0] || ResourceStatus.BaseId(one.Id) == args[0])];
         var query = new ResourceQuery(session, found);
         if (args is [_, "exists"]) return query.Answer(found.Count > 0);
-        return found.Count > 0 ? query.Ask([.. args.Skip(1)]) : throw new CommandFailure($"Resource '{args[0]}' does not exist");
+        return found.Count > 0 ? query.Ask([.. args.Skip(1)]) : throw CommandFailure.Of(
+            "queried-resource-not-found", $"Resource '{args[0]:id}' does not exist", ReportCategory.NotFound);
     }
 
     private static IEnumerable<ClusterResource> Within(ClusterResource resource) =>
@@ -41,7 +42,8 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
         "all" => facts.All(fact => fact),
         "any" => facts.Any(fact => fact),
         "none" => !facts.Any(fact => fact),
-        _ => throw new CommandFailure($"'{quantifier}' is not a valid quantifier, use 'all', 'any', 'none'"),
+        _ => throw CommandFailure.Of(
+            "quantifier-unknown", $"'{quantifier:value}' is not a valid quantifier, use 'all', 'any', 'none'"),
     };
 
     private static bool IsIn(ClusterResource one, string state, string? value) => state switch
@@ -63,7 +65,7 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
         "managed" => one.IsManaged,
         "unmanaged" => !one.IsManaged,
         "orphaned" => one.IsRemoved,
-        _ => throw new UsageFailure($"'{state}' is no state of a resource"),
+        _ => throw new UsageFailure(Message.Of("queried-state-unknown", $"'{state:state}' is no state of a resource")),
     };
 
     private int Ask(string[] words) => words switch
@@ -79,7 +81,7 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
         ["get-members"] => session.Print(Element("bundle", "clone", "group").Elements().Where(CibTree.IsResource).Select(one => one.Id())),
         ["get-index-in-group"] => Element("primitive") is { Parent.Name.LocalName: "group" } member
             ? session.Print([$"{member.ElementsBeforeSelf("primitive").Count()}"])
-            : throw new CommandFailure($"Resource '{Name}' is not in a group"),
+            : throw CommandFailure.Of("queried-resource-not-grouped", $"Resource '{Name:resource}' is not in a group"),
         _ => throw new UsageFailure(),
     };
 
@@ -92,7 +94,10 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
 
     private XElement Element(params string[] kinds) => kinds.Contains(Kind(First))
         ? session.Resource(Name)
-        : throw new CommandFailure($"Resource '{Name}' is a {Kind(First)}; the question is for {PcsArguments.Quoted(kinds)}");
+        : throw CommandFailure.Of(
+            "query-for-other-kind",
+            $"Resource '{Name:resource}' is a {Kind(First):kind}; the question is for "
+            + $"{PcsArguments.Quoted(kinds):kinds}");
 
     private int IsInside(string kind, string[] named)
     {
@@ -109,12 +114,13 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
         var copies = First.Variant is ResourceVariant.Clone or ResourceVariant.Bundle ? First.Children : instances;
         if (members is not null && !copies.Any(copy => copy.Variant == ResourceVariant.Group))
         {
-            throw new CommandFailure("'members' is for groups and cloned groups only");
+            throw CommandFailure.Of("query-members-needs-group", "'members' is for groups and cloned groups only");
         }
 
         if (several is not null && CibTree.Outermost(session.Resource(Name)).Name.LocalName is "primitive" or "group")
         {
-            throw new CommandFailure("'instances' is for clones, bundles and what is in them only");
+            throw CommandFailure.Of(
+                "query-instances-needs-clone", "'instances' is for clones, bundles and what is in them only");
         }
 
         return Holds(several ?? "any", copies.Select(copy => Holds(members ?? "all", ResourceStatus.Primitives(copy).Select(one =>

@@ -46,7 +46,11 @@ internal static class ResourceStatusCommand
         var named = args.FirstOrDefault(word => !PcsArguments.IsPair(word));
         var pairs = PcsArguments.Pairs(args.Where(word => !ReferenceEquals(word, named)));
         PcsArguments.CheckNames(pairs.Keys, ["node"], "");
-        if (pairs.GetValueOrDefault("node") is "") throw new CommandFailure("missing value of 'node' option");
+        if (pairs.GetValueOrDefault("node") is "")
+        {
+            throw CommandFailure.Of("status-node-empty", "missing value of 'node' option");
+        }
+
         var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, session.Context.Now);
         var options = new MonitorOptions
         {
@@ -57,8 +61,10 @@ internal static class ResourceStatusCommand
         if (options.OnlyResource is { } id && CibTree.FindResource(session.Cib, id) is null
             && CibTree.FindSection(session.Cib, "tags")?.Elements("tag").Any(t => t.Id() == id) != true)
         {
-            throw new CommandFailure(
-                $"resource or tag id '{id}' not found{Suggestion.For(id, CibTree.Resources(session.Cib).Select(r => r.Id()))}");
+            throw CommandFailure.Of(
+                "status-subject-not-found",
+                $"resource or tag id '{id:id}' not "
+                + $"found{Suggestion.For(id, CibTree.Resources(session.Cib).Select(r => r.Id())):hint}");
         }
 
         var filter = new StatusFilter(snapshot, options);

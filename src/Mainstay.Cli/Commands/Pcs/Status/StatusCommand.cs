@@ -106,7 +106,10 @@ internal static class StatusCommand
         }
         catch (CommandFailure failure) when (failure.ExitCode == NotConnected)
         {
-            throw new CommandFailure("cluster is not currently running on this node. " + failure.Message, session.IsPcs ? 1 : NotConnected);
+            throw CommandFailure.Of(
+                "status-cluster-down",
+                $"cluster is not currently running on this node. {failure.Reason:reason}",
+                exitCode: session.IsPcs ? 1 : NotConnected);
         }
     }
 

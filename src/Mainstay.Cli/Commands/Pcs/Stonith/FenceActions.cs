@@ -20,7 +20,7 @@ internal static class FenceActions
 
         var request = new FenceRequest { Action = session.Options.Has("off") ? "off" : "reboot", Client = session.Context.InvokedName };
         LocalManager.Ask(session.Context, (client, token) => client.FenceAsync(node, request, token));
-        session.Info($"Node: {node} fenced");
+        session.Emit(Report.Info("fence-command-done", $"Node: {node:node} fenced"));
         return 0;
     }
 
@@ -35,11 +35,13 @@ internal static class FenceActions
 
         Confirmation.Require(
             session,
-            $"If node '{node}' is not powered off or it does have access to shared resources, data corruption and/or cluster failure "
-                + $"may occur");
+            Message.Of(
+                "fence-confirmation",
+                $"If node '{node:node}' is not powered off or it does have access to shared resources, data "
+                + $"corruption and/or cluster failure may occur"));
         LocalManager.Ask(session.Context, (client, token) =>
             client.ConfirmFencedAsync(node, new ConfirmFencedRequest { Force = true, Client = session.Context.InvokedName }, token));
-        session.Info($"Node: {node} confirmed fenced");
+        session.Emit(Report.Info("fence-confirmed", $"Node: {node:node} confirmed fenced"));
         return 0;
     }
 

@@ -17,7 +17,7 @@ internal static class FenceTest
         var device = args.Count > 0 ? session.Resource(args[0]) : throw new UsageFailure();
         if (ConfiguredAgent.AgentOf(device) is not { Standard: AgentStandard.Stonith } agent)
         {
-            throw new CommandFailure($"'{args[0]}' is no fence device");
+            throw CommandFailure.Of("tested-resource-is-no-device", $"'{args[0]:resource}' is no fence device");
         }
 
         var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -32,17 +32,25 @@ internal static class FenceTest
         return test.GetAwaiter().GetResult() is { Count: > 0 } failures ? throw new CommandFailure(failures) : 0;
     }
 
-    private static async Task<List<string>> TestAsync(
+    private static async Task<List<Report>> TestAsync(
         PcsSession session, string id, AgentId agent, Dictionary<string, string> parameters, List<string> nodes, bool areNamed)
     {
         var cancellation = session.Context.Cancellation;
         await using var runtime = new AgentRuntime(new AgentOptions { NodeName = HostName.Local(session.Context) });
-        var (fencer, failures, covered) = (new LocalFencer(runtime), new List<string>(), 0);
-        foreach (var warning in fencer.Register(id, agent.Type, parameters, FenceDeviceOrigin.Api)) session.Warn(warning);
+        var fencer = new LocalFencer(runtime);
+        var failures = new List<Report>();
+        var covered = 0;
+        foreach (var warning in fencer.Register(id, agent.Type, parameters, FenceDeviceOrigin.Api))
+        {
+            session.Emit(Report.Warning("device-parameter-doubt", $"{warning:problem}"));
+        }
+
         var call = new DeviceCall { DeviceId = id, Action = "monitor", TimeoutMs = TimeoutMs };
         if (await fencer.RunAsync(call, cancellation) is { IsSuccess: false } refusal)
         {
-            return [$"device '{id}' does not answer: {Cause(refusal)}; check its address and login"];
+            return [Report.Error(
+                "device-does-not-answer",
+                $"device '{id:device}' does not answer: {Cause(refusal):reason}; check its address and login")];
         }
 
         session.Out.WriteLine($"{id} answers");
@@ -50,7 +58,14 @@ internal static class FenceTest
         {
             if (await fencer.FindAsync(node, "reboot", TimeoutMs, allowSelf: true, cancellation) is [])
             {
-                if (areNamed) failures.Add($"device '{id}' does not cover {node}: name it in pcmk_host_list or pcmk_host_map");
+                if (areNamed)
+                {
+                    failures.Add(Report.Error(
+                        "device-does-not-cover",
+                        $"device '{id:device}' does not cover {node:node}: name it in pcmk_host_list or "
+                        + $"pcmk_host_map"));
+                }
+
                 continue;
             }
 
@@ -69,12 +84,17 @@ internal static class FenceTest
             }
 
             // Such a device would report success without touching the node.
-            var problem = status.ExitStatus == PoweredOff ? $"says that {node} is off, but it runs"
-                : $"cannot tell the power of {node}: {Cause(status)}";
-            failures.Add($"device '{id}' {problem}; check the node's plug or name in pcmk_host_map");
+            var problem = status.ExitStatus == PoweredOff ? Message.Of(
+                "device-claims-node-off", $"says that {node:node} is off, but it runs")
+                : Message.Of(
+                    "device-cannot-tell-power", $"cannot tell the power of {node:node}: {Cause(status):reason}");
+            failures.Add(Report.Error(
+                "device-power-check-failed",
+                $"device '{id:device}' {problem:problem}; check the node's plug or name in pcmk_host_map"));
         }
 
-        return covered > 0 || areNamed ? failures : [$"device '{id}' covers no node: set pcmk_host_list or pcmk_host_map"];
+        return covered > 0 || areNamed ? failures : [Report.Error(
+            "device-covers-no-node", $"device '{id:device}' covers no node: set pcmk_host_list or pcmk_host_map")];
     }
 
     private static bool IsOnline(PcsSession session, string node) =>

@@ -15,16 +15,18 @@ internal static class HostWatchdogs
     /// <exception cref="HostException">The host does not answer, or refuses.</exception>
     public static WatchdogReport Ask(PcsSession session, string host, string call = "mainstay_get_watchdog")
     {
-        var answer = session.Peers.CallIfKnown(host, HostCall.Of(call)) ?? throw new HostException(
-            "it cannot report on its watchdog, because it does not run Mainstay 0.3.0 or later", HostLayer.Version);
+        var answer = session.Peers.CallIfKnown(host, HostCall.Of(call)) ?? throw new HostException(Message.Of(
+            "watchdog-report-unsupported",
+            "it cannot report on its watchdog, because it does not run Mainstay 0.3.0 or later"), HostLayer.Version);
         try
         {
             return JsonSerializer.Deserialize(answer, WatchdogReportJson.Default.WatchdogReport)
-                ?? throw new HostException("its report on the watchdog is empty");
+                ?? throw new HostException(Message.Of("watchdog-report-empty", "its report on the watchdog is empty"));
         }
         catch (JsonException problem)
         {
-            throw new HostException($"its report on the watchdog is unreadable: {problem.Message}");
+            throw new HostException(Message.Of(
+                "watchdog-report-unreadable", $"its report on the watchdog is unreadable: {problem.Message:reason}"));
         }
     }
 
@@ -45,17 +47,21 @@ internal static class HostWatchdogs
         }
         catch (CommandFailure failure)
         {
-            session.Warn($"the state of self-fencing is unknown: {failure.Message}");
+            session.Emit(Report.Warning(
+                "self-fencing-unknown", $"the state of self-fencing is unknown: {failure.Reason:reason}"));
             return [];
         }
     }
 
     /// <summary>What to type so that a watchdog counts, or null if it counts or no command helps.</summary>
-    public static string? Advice(string host, WatchdogReport report) => report.Standing switch
+    public static Message? Advice(string host, WatchdogReport report) => report.Standing switch
     {
-        WatchdogStanding.Unverified => $"Test it with 'mainstay stonith watchdog test {host}', which resets the host, "
-            + $"or vouch for it with 'mainstay stonith watchdog trust {host}'.",
-        WatchdogStanding.FailedTest => $"Repair or replace it, then run 'mainstay stonith watchdog test {host}'.",
+        WatchdogStanding.Unverified => Message.Of(
+            "watchdog-advice-test",
+            $"Test it with 'mainstay stonith watchdog test {host:host}', which resets the host, or vouch for it "
+            + $"with 'mainstay stonith watchdog trust {host:_}'."),
+        WatchdogStanding.FailedTest => Message.Of(
+            "watchdog-advice-repair", $"Repair or replace it, then run 'mainstay stonith watchdog test {host:host}'."),
         _ => null,
     };
 
@@ -64,7 +70,9 @@ internal static class HostWatchdogs
     {
         foreach (var answer in AskEach(session, hosts).Where(answer => answer.Value?.Counts != true))
         {
-            session.Warn($"{answer.Name} cannot be fenced by its watchdog: {Explain(answer)}");
+            session.Emit(Report.Warning(
+                "watchdog-cannot-fence",
+                $"{answer.Name:host} cannot be fenced by its watchdog: {Explain(answer):reason}"));
         }
     }
 
@@ -82,41 +90,54 @@ internal static class HostWatchdogs
             return new WatchdogChoice(
                 IsOn: false,
                 [
-                    "Self-fencing is off, because each of two nodes goes on alone and cannot count on a reset.",
-                    $"Create fence devices, or add a quorum device and run {SwitchOn}.",
+                    Message.Of(
+                        "self-fencing-off-two-nodes",
+                        "Self-fencing is off, because each of two nodes goes on alone and cannot count on a reset."),
+                    Message.Of(
+                        "self-fencing-advice-two-nodes",
+                        $"Create fence devices, or add a quorum device and run {SwitchOn:command}."),
                 ]);
         }
 
         var answers = AskEach(session, reached);
         var unasked = nodes.Except(reached, StringComparer.Ordinal).ToList();
-        List<string> details =
+        List<Message> details =
         [
-            .. answers.Select(answer => $"  {answer.Name}: {Explain(answer)}"),
-            .. unasked.Select(node => $"  {node}: its watchdog is unknown, because this host cannot ask it."),
+            .. answers.Select(answer => Message.Of(
+                "watchdog-of-host", $"  {answer.Name:host}: {Explain(answer):state}")),
+            .. unasked.Select(node => Message.Of(
+                "watchdog-of-host-unknown",
+                $"  {node:host}: its watchdog is unknown, because this host cannot ask it.")),
         ];
         if (unasked.Count == 0 && answers.TrueForAll(answer => answer.Value?.Counts == true))
         {
             return new WatchdogChoice(
-                IsOn: true, ["Self-fencing is on: a lost node is reset by its watchdog.", .. details]);
+                IsOn: true, [Message.Of(
+                    "self-fencing-on", "Self-fencing is on: a lost node is reset by its watchdog."), .. details]);
         }
 
         return new WatchdogChoice(
             IsOn: false,
             [
-                "Self-fencing is off, because not every host has a watchdog that is known to reset it.",
+                Message.Of(
+                    "self-fencing-off-watchdogs",
+                    "Self-fencing is off, because not every host has a watchdog that is known to reset it."),
                 .. details,
-                $"Create fence devices, or give every host such a watchdog and run {SwitchOn}.",
+                Message.Of(
+                    "self-fencing-advice-watchdogs",
+                    $"Create fence devices, or give every host such a watchdog and run {SwitchOn:command}."),
             ]);
     }
 
-    private static string Explain(PeerAnswer<WatchdogReport> answer)
+    private static Message Explain(PeerAnswer<WatchdogReport> answer)
     {
-        if (answer.Value is not { } report) return $"{answer.Failure?.Message}.";
-        return $"{report.Detail}. {Advice(answer.Name, report)}".TrimEnd();
+        if (answer.Value is not { } report) return Message.Of("full-sentence", $"{answer.Failure?.Detail:clause}.");
+        var state = Message.Of("full-sentence", $"{report.Detail:clause}.");
+        return Advice(answer.Name, report) is { } advice ? Message.Join(ListStyle.Sentences, [state, advice]) : state;
     }
 }
 
 /// <summary>Whether a new cluster uses its watchdogs.</summary>
 /// <param name="IsOn">It does.</param>
 /// <param name="Explanation">The lines that tell the administrator why.</param>
-internal sealed record WatchdogChoice(bool IsOn, IReadOnlyList<string> Explanation);
+internal sealed record WatchdogChoice(bool IsOn, IReadOnlyList<Message> Explanation);

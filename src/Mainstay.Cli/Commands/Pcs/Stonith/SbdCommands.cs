@@ -32,7 +32,8 @@ internal static class SbdCommands
         {
             if (given.Exists(pair => pair.Key != "addr"))
             {
-                throw new CommandFailure("'watchdog' and 'device' are for a cluster that uses SBD");
+                throw CommandFailure.Of(
+                    "sbd-options-without-sbd", "'watchdog' and 'device' are for a cluster that uses SBD");
             }
 
             return;
@@ -77,7 +78,8 @@ internal static class SbdCommands
         if (!hasDisks && change.Conf.Nodes.Count % 2 == 0 && change.Conf.Device is null
             && change.Conf.Require("quorum")["auto_tie_breaker"] != "1")
         {
-            change.RequireStopped("auto_tie_breaker, which an even number of nodes needs for this,");
+            change.RequireStopped(Message.Of(
+                "setting-tie-breaker-for-sbd", "auto_tie_breaker, which an even number of nodes needs for this,"));
             change.Conf.Require("quorum").Set("auto_tie_breaker", "1");
             change.SetTwoNode();
         }
@@ -90,10 +92,14 @@ internal static class SbdCommands
         if (!usesDaemon) HostWatchdogs.WarnUnlessCounting(session, change.Members);
         if (!usesDaemon)
         {
-            session.Info("A cluster that has already run also needs 'property set stonith-watchdog-timeout=-1' to fence by watchdogs.");
+            session.Emit(Report.Info(
+                "sbd-needs-property",
+                "A cluster that has already run also needs 'property set stonith-watchdog-timeout=-1' to fence "
+                + "by watchdogs."));
         }
 
-        session.Warn("Cluster restart is required in order to apply these changes.");
+        session.Emit(Report.Warning(
+            "sbd-needs-restart", "Cluster restart is required in order to apply these changes."));
         return 0;
     }
 
@@ -108,7 +114,8 @@ internal static class SbdCommands
         session.Peers.Tell(change.Members, HostCall.Of("sbd_disable"));
         change.Conf.Find("mainstay")?.Set("watchdog", "no");
         change.Commit();
-        session.Warn("Cluster restart is required in order to apply these changes.");
+        session.Emit(Report.Warning(
+            "sbd-needs-restart", "Cluster restart is required in order to apply these changes."));
         return 0;
     }
 
@@ -131,26 +138,32 @@ internal static class SbdCommands
         var disks = settings.GetValueOrDefault("SBD_DEVICE", "").Split(';', StringSplitOptions.RemoveEmptyEntries);
         if (disks.Length > 3 || (disks.Length == 0 && given.Exists(pair => pair.Key == "device")))
         {
-            throw new HostException("every node needs one to three devices");
+            throw new HostException(Message.Of("sbd-device-count", "every node needs one to three devices"));
         }
 
         if (settings.Any(pair => (pair.Key + pair.Value).AsSpan().ContainsAny("\"\\$`\n")))
         {
-            throw new HostException("quotes, '$' and line breaks cannot stand in sbd's settings");
+            throw new HostException(Message.Of(
+                "sbd-setting-characters", "quotes, '$' and line breaks cannot stand in sbd's settings"));
         }
 
         var asked = session.Options.Has("no-watchdog-validation") ? "" : settings["SBD_WATCHDOG_DEV"];
         var told = session.Peers.Ask(node, HostCall.Of("check_sbd", ("watchdog", asked), ("device_list", disks.ToJson().ToJsonString())));
-        List<string> problems = [.. told.ItemsAt("device_list").Where(disk => !disk.IsTrueAt("block_device"))
-            .Select(disk => $"'{disk.TextAt("path")}' is no block device")];
-        if (usesDaemon && !told.IsTrueAt("sbd", "installed")) problems.Add("sbd is not installed");
+        List<Message> problems = [.. told.ItemsAt("device_list").Where(disk => !disk.IsTrueAt("block_device"))
+            .Select(disk => Message.Of("sbd-no-block-device", $"'{disk.TextAt("path"):device}' is no block device"))];
+        if (usesDaemon && !told.IsTrueAt("sbd", "installed"))
+        {
+            problems.Add(Message.Of("sbd-not-installed", "sbd is not installed"));
+        }
+
         if (asked.Length > 0 && !told.IsTrueAt("watchdog", "exist"))
         {
-            problems.Add($"there is no watchdog '{asked}': load its module, or softdog");
+            problems.Add(Message.Of(
+                "sbd-watchdog-missing", $"there is no watchdog '{asked:id}': load its module, or softdog"));
         }
 
         return problems.Count > 0
-            ? throw new HostException(string.Join("; ", problems))
+            ? throw new HostException(Message.Join(ListStyle.Clauses, problems))
             : string.Concat(
                 settings.Select(
                     pair => ShellScript.Quote(pair.Value) == pair.Value ? $"{pair.Key}={pair.Value}\n" : $"{pair.Key}=\"{pair.Value}\"\n"));
@@ -178,7 +191,12 @@ internal static class SbdCommands
             session.Print([$"{answer.Name}: {string.Join(" | ", words)}"]);
         }
 
-        if (IsOwnWatchdog(ClusterConfig.Read(session))) session.Info("The managers feed the watchdogs themselves, and need no sbd for it.");
+        if (IsOwnWatchdog(ClusterConfig.Read(session)))
+        {
+            session.Emit(Report.Info(
+                "sbd-not-needed", "The managers feed the watchdogs themselves, and need no sbd for it."));
+        }
+
         var disks = AgentSettings.Assignments(HostFile.ReadText(session.Paths.SbdConf) ?? "")
             .LastOrDefault(pair => pair.Key == "SBD_DEVICE").Value ?? "";
         foreach (var disk in disks.Split(';', StringSplitOptions.RemoveEmptyEntries))
@@ -213,11 +231,13 @@ internal static class SbdCommands
     {
         var (pairs, findings) = (PcsArguments.PairList(args), new Findings(session));
         var disks = pairs.Where(pair => pair.Key == "device").Select(pair => pair.Value).ToList();
-        if (disks.Count == 0) throw new UsageFailure("No device defined");
+        if (disks.Count == 0) throw new UsageFailure(Message.Of("sbd-device-missing", "No device defined"));
         var times = PcsArguments.Pairs(args.Where(word => !word.StartsWith("device=", StringComparison.Ordinal)));
         findings.Check("device", times, ValueRule.Table((string.Join(' ', Timeouts), ValueRule.Count)));
         findings.StopIfAny();
-        Confirmation.Require(session, $"All current content on {PcsArguments.Quoted(disks)} will be overwritten");
+        Confirmation.Require(session, Message.Of(
+            "sbd-overwrite-confirmation",
+            $"All current content on {PcsArguments.Quoted(disks):devices} will be overwritten"));
         return Sbd(
             session,
             [.. pairs.SelectMany(pair => new[] { pair.Key == "device" ? "-d" : $"-{Array.IndexOf(Timeouts, pair.Key) + 1}", pair.Value }),
@@ -228,7 +248,8 @@ internal static class SbdCommands
     public static int TestWatchdog(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 1) throw new UsageFailure();
-        Confirmation.Require(session, "This host will be reset at once, without stopping anything");
+        Confirmation.Require(session, Message.Of(
+            "sbd-reset-confirmation", "This host will be reset at once, without stopping anything"));
         return Sbd(session, [.. args.SelectMany(path => new[] { "-w", path }), "test-watchdog"]);
     }
 

@@ -50,26 +50,35 @@ internal static class WatchdogCommands
         if (args is not [var node]) throw new UsageFailure();
         var limit = ClusterWait.Limit(session.Options["wait"] is { Length: > 0 } given ? given : DefaultWaitSeconds);
         var before = Peers.All([node], name => HostWatchdogs.Ask(session, name))[0];
-        if (before.Standing == WatchdogStanding.Unusable) throw new CommandFailure($"{node}: {before.Detail}");
+        if (before.Standing == WatchdogStanding.Unusable)
+        {
+            throw CommandFailure.Of("watchdog-unusable", $"{node:node}: {before.Detail:reason}");
+        }
 
         var wasRunning = ConfirmAndStop(session, node);
-        session.Info($"{node}: {before.Device} is started and not fed. "
-            + $"The host should reset within {Seconds(2L * before.TimeoutMs)}.");
+        session.Emit(Report.Info(
+            "watchdog-test-begun",
+            $"{node:node}: {before.Device:device} is started and not fed. The host should reset within "
+            + $"{Seconds(2L * before.TimeoutMs):time}."));
         if (session.Peers.IsLocal(node))
         {
-            session.Info(
-                "This command ends with the reset. After the boot, 'mainstay stonith watchdog status' shows the result.");
+            session.Emit(Report.Info(
+                "watchdog-test-ends-command",
+                "This command ends with the reset. After the boot, 'mainstay stonith watchdog status' shows the "
+                + "result."));
         }
 
         // A host with a short timeout may be reset before its answer arrives.
         var start = Peers.Try(node, name => HostWatchdogs.Ask(session, name, "mainstay_test_watchdog"));
-        if (start.Failure is { Layer: not HostLayer.Route }) throw new CommandFailure(start.Problem!);
+        if (start.Failure is { Layer: not HostLayer.Route }) throw new CommandFailure(start.Error!);
 
         var report = AwaitResult(session, node, before.LastTest?.Id, limit);
         session.Print(Lines(new PeerAnswer<WatchdogReport>(node, report, null)));
         if (wasRunning)
         {
-            session.Info($"Unless the cluster has started at boot, start it with 'mainstay cluster start {node}'.");
+            session.Emit(Report.Info(
+                "watchdog-test-start-again",
+                $"Unless the cluster has started at boot, start it with 'mainstay cluster start {node:node}'."));
         }
 
         return report.LastTest?.Outcome == WatchdogTestOutcome.Passed ? 0 : 1;
@@ -83,19 +92,27 @@ internal static class WatchdogCommands
             check.IsTrueAt("services", "corosync", "running") || check.IsTrueAt("services", "pacemaker", "running");
         if (isRunning && QuorumReport.IsLostWithout(session.Peers, [node]))
         {
-            session.Overridable($"The test stops the cluster on {node}, which will cause a loss of the quorum");
+            session.Overridable(Report.Error(
+                "watchdog-test-loses-quorum",
+                $"The test stops the cluster on {node:node}, which will cause a loss of the quorum"));
         }
 
         if (!check.IsTrueAt("services", "pcsd", "enabled"))
         {
-            session.Warn($"The node agent of {node} does not start at boot, so the result will not arrive until you start it. "
-                + "Run 'systemctl enable mainstay-node' there");
+            session.Emit(Report.Warning(
+                "watchdog-test-agent-disabled",
+                $"The node agent of {node:node} does not start at boot, so the result will not arrive until you "
+                + $"start it. Run 'systemctl enable mainstay-node' there"));
         }
 
-        var warning = $"{node} will be reset by its watchdog, without a shutdown";
+        var warning = Message.Of(
+            "watchdog-test-confirmation", $"{node:node} will be reset by its watchdog, without a shutdown");
         if (isRunning)
         {
-            warning = $"The cluster will be stopped on {node}, which leaves unmanaged resources running. Then {warning}";
+            warning = Message.Of(
+                "watchdog-test-stop-confirmation",
+                $"The cluster will be stopped on {node:node}, which leaves unmanaged resources running. Then "
+                + $"{warning:reset}");
         }
 
         Confirmation.Require(session, warning);
@@ -119,11 +136,14 @@ internal static class WatchdogCommands
 
             if (answer.Failure is null || wasSilent) continue;
             wasSilent = true;
-            session.Info($"{node} does not answer. Waiting for it to boot...");
+            session.Emit(Report.Info(
+                "watchdog-test-waiting", $"{node:node} does not answer. Waiting for it to boot..."));
         }
 
-        throw new CommandFailure($"{node} has not reported a result. When the host and its node agent run again, "
-            + $"'mainstay stonith watchdog status {node}' shows it");
+        throw CommandFailure.Of(
+            "watchdog-test-no-result",
+            $"{node:node} has not reported a result. When the host and its node agent run again, 'mainstay stonith "
+            + $"watchdog status {node:_}' shows it");
     }
 
     private static IEnumerable<string> Lines(PeerAnswer<WatchdogReport> answer)

@@ -1,0 +1,13 @@
+using Mainstay.Cib;
+
+namespace Mainstay.Cli.Cluster;
+
+/// <summary>The problems of a CIB document as reports.</summary>
+internal static class CibReports
+{
+    /// <summary>A problem that ends the command.</summary>
+    public static Report Error(CibProblem problem) => Report.Error("cib-problem", $"{problem:problem}");
+
+    /// <summary>A problem that the command goes on with.</summary>
+    public static Report Warning(CibProblem problem) => Error(problem).AsWarning();
+}
