@@ -101,7 +101,7 @@ RESOURCE_AGENTS = [
             "crash /run/redis/redis-server.pid", Shape.PROMOTABLE, NOTIFIES),
     Subject("ocf:heartbeat:Route", {"destination": "10.77.1.0/24", "device": "eth0", "family": "ip4"},
             {"source": ""}, {"destination": "10.77.2.0/24"}, "ip route delete 10.77.2.0/24"),
-    Subject("ocf:heartbeat:rsyncd", {"conffile": "/etc/compared/rsyncd.conf"},
+    Subject("ocf:heartbeat:rsyncd", {"conffile": "/etc/compared/rsyncd.conf", "binpath": "/etc/compared/start-daemon"},
             {"bwlimit": "100"}, {"conffile": "/etc/compared/2/rsyncd.conf"},
             "crash /run/rsyncd.pid && rm /run/rsyncd.pid"),
     Subject("ocf:heartbeat:rsyslog", {"configfile": "/etc/compared/rsyslog.conf"},

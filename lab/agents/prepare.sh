@@ -66,6 +66,15 @@ printf '@ 60 SOA www root 1 60 60 60 60\n@ 60 NS www\nwww 60 A 10.77.0.1\n' >lab
 printf 'pid /run/nginx.pid;\nerror_log /var/log/nginx.log;\nevents {}\nhttp { server { listen 127.0.0.1:8080; } }\n' >nginx.conf
 printf 'protected-mode no\ndir /var/lib/redis\nrepl-diskless-sync-delay 0\n' >redis.conf
 printf 'pid file = /run/rsyncd.pid\n' >rsyncd.conf
+# The rsyncd agent waits neither for the end of its daemon nor for its start. A stopped daemon keeps its port for
+# 0.4 s, so a restart would fail or succeed by chance. This script does the waiting for the agent.
+cat >start-daemon <<'END'
+#!/bin/sh
+while pidof rsync >/dev/null; do sleep 0.1; done
+rsync "$@" || exit
+until [ -s /run/rsyncd.pid ]; do sleep 0.1; done
+END
+chmod +x start-daemon
 printf 'module(load="imuxsock")\n*.* -/var/log/syslog\n' >rsyslog.conf
 cat >slapd.conf <<END
 include /etc/ldap/schema/core.schema
