@@ -13,6 +13,10 @@ public sealed class Arbiter(ArbiterOptions options)
     // As many as a ring can have.
     private const int NodesMax = 384;
     private const int AdmissionMs = 30_000;
+
+    // The mode of a tie breaker that names a node (spec/qdevice-wire.md).
+    private const ulong TieBreakerByNodeId = 3;
+
     private readonly SortedDictionary<long, ArbiterClient> _clients = [];
     private readonly SortedDictionary<string, ArbitratedCluster> _clusters = new(StringComparer.Ordinal);
     private long _now;
@@ -31,11 +35,11 @@ public sealed class Arbiter(ArbiterOptions options)
     /// <summary>Before the first connection: what was last stored for a cluster.</summary>
     public void Restore(long now, ArbiterOutput.Remember stored) => ClusterOf(stored.Cluster).Restore(now, stored.Votes);
 
-    /// <summary>Somebody has connected.</summary>
+    /// <summary>A client has connected.</summary>
     public void HandleConnected(long now, long connection, string address) =>
         _clients[connection] = new ArbiterClient(connection, address) { HeardAt = now, KeepsActive = options.KeepsActive };
 
-    /// <summary>TLS stands; with the name in the client's certificate, if it has shown a good one.</summary>
+    /// <summary>TLS is established. The name is that in the client's certificate, if it has shown a valid one.</summary>
     public void HandleSecured(long connection, string? certifiedName)
     {
         if (!_clients.TryGetValue(connection, out var client)) return;
@@ -58,10 +62,12 @@ public sealed class Arbiter(ArbiterOptions options)
     public void HandleTick(long now)
     {
         _now = now;
-        var silent = _clients.Values
-            .Where(one => now - one.HeardAt > (one.Cluster is null ? AdmissionMs : (long)one.HeartbeatMs * options.SilencePercent / 100));
-        foreach (var client in silent.ToList()) Drop(client, $"nothing heard for {(now - client.HeardAt) / 1000} s");
-        foreach (var cluster in _clusters.Values.Where(one => one.HasLostVotes).ToList()) Settle(cluster);
+        foreach (var client in _clients.Values.Where(IsSilent).ToList())
+        {
+            Drop(client, $"nothing heard for {(now - client.HeardAt) / 1000} s");
+        }
+
+        foreach (var cluster in _clusters.Values.Where(cluster => cluster.HasLostVotes).ToList()) Settle(cluster);
     }
 
     /// <summary>A whole message has come; of one that is too long, its header.</summary>
@@ -70,63 +76,148 @@ public sealed class Arbiter(ArbiterOptions options)
         _now = now;
         if (!_clients.TryGetValue(connection, out var client)) return;
 
-        // Talking does not keep a stranger's connection open.
+        // Messages do not keep the connection of a client open that has not been admitted.
         if (client.Cluster is not null) client.HeardAt = now;
         var message = QnetMessage.Read(bytes);
-        var error = message is not null ? Serve(client, message, bytes)
-            : bytes.Length >= QnetMessage.HeaderSize && QnetMessage.SizeIn(bytes) > QnetMessage.SizeMax ? QnetError.MessageTooLong
-            : QnetError.Undecodable;
+        var error = message is null ? DecodingError(bytes) : Serve(client, message, bytes);
         if (error != QnetError.None)
         {
             Send(client, QnetWriter.Of(QnetType.ServerError, message?.Sequence).Add(QnetField.Error, (ulong)error));
+            return;
         }
 
-        else if (client.Cluster is { } cluster && message!.Type != QnetType.EchoRequest) Settle(cluster);
+        if (client.Cluster is { } cluster && message!.Type != QnetType.EchoRequest) Settle(cluster);
     }
 
-    private QnetError Serve(ArbiterClient client, QnetMessage message, ReadOnlySpan<byte> bytes) => message.Type switch
+    private static QnetError DecodingError(ReadOnlySpan<byte> bytes)
     {
-        > QnetType.HeuristicsChangeReply => QnetError.UnsupportedMessage,
-        QnetType.Preinit when client.ClusterName is null => Greet(client, message),
-        QnetType.StartTls when client is { IsSecure: false, Cluster: null } && options.Tls != QnetTls.Unsupported =>
-            client.ClusterName is null ? QnetError.PreinitRequired : Emit(new ArbiterOutput.Secure(client.Connection)),
-        not (QnetType.Init or QnetType.SetOption or QnetType.EchoRequest or QnetType.NodeList or QnetType.AskForVote
-            or QnetType.VoteInfoReply or QnetType.HeuristicsChange) => QnetError.UnexpectedMessage,
-        _ when options.Tls == QnetTls.Required && !client.IsSecure => QnetError.TlsRequired,
-        QnetType.Init => client.Cluster is null ? AnswerInit(client, message) : QnetError.UnexpectedMessage,
-        _ when client.Cluster is null => QnetError.InitRequired,
-        QnetType.EchoRequest => Emit(new ArbiterOutput.Send(client.Connection, [0, (byte)QnetType.EchoReply, .. bytes[2..]])),
-        QnetType.SetOption => SetOption(client, message),
-        _ when message.Sequence is null => QnetError.MissingOption,
-        QnetType.NodeList => TakeList(client, client.Cluster, message),
-        QnetType.VoteInfoReply => Confirm(client, message),
-        QnetType.HeuristicsChange => TakeHeuristics(client, client.Cluster, message),
-        _ when client.Cluster.Algorithm == QnetAlgorithm.FiftyFifty => QnetError.UnsupportedByAlgorithm,
-        _ => Answer(client, isNews: true, vote => QnetWriter.Of(QnetType.AskForVoteReply, message.Sequence).Add(vote).Add(client.Ring)),
-    };
+        var isTooLong = bytes.Length >= QnetMessage.HeaderSize && QnetMessage.SizeIn(bytes) > QnetMessage.SizeMax;
+        return isTooLong ? QnetError.MessageTooLong : QnetError.Undecodable;
+    }
 
-    private static QnetError Confirm(ArbiterClient client, QnetMessage message)
+    /// <summary>Whether a client may send a message of this type after the greeting and TLS.</summary>
+    private static bool IsSessionMessage(QnetType type) => type
+        is QnetType.Init
+        or QnetType.SetOption
+        or QnetType.EchoRequest
+        or QnetType.NodeList
+        or QnetType.AskForVote
+        or QnetType.VoteInfoReply
+        or QnetType.HeuristicsChange;
+
+    /// <summary>Reads the field that holds the mode in its upper half and a node id in its lower half.</summary>
+    private static QnetTieBreaker ReadTieBreaker(ulong packed)
     {
-        if (client.OwesConfirmation && message.Sequence == client.Sequence) client.OwesConfirmation = client.MayCast = false;
+        var mode = packed >> 32;
+        var nodeId = mode == TieBreakerByNodeId ? (uint)packed : 0;
+        return new QnetTieBreaker((byte)mode, nodeId);
+    }
+
+    private static void Confirm(ArbiterClient client, QnetMessage message)
+    {
+        if (!client.OwesConfirmation || message.Sequence != client.Sequence) return;
+        client.OwesConfirmation = false;
+        client.MayCast = false;
+    }
+
+    private bool IsSilent(ArbiterClient client)
+    {
+        var limitMs = client.Cluster is null ? AdmissionMs : (long)client.HeartbeatMs * options.SilencePercent / 100;
+        return _now - client.HeardAt > limitMs;
+    }
+
+    /// <summary>Takes a client through the steps of a session: the greeting, TLS, the admission, and then its requests.</summary>
+    private QnetError Serve(ArbiterClient client, QnetMessage message, ReadOnlySpan<byte> bytes)
+    {
+        if (message.Type > QnetType.HeuristicsChangeReply) return QnetError.UnsupportedMessage;
+        if (message.Type == QnetType.Preinit) return Greet(client, message);
+        if (message.Type == QnetType.StartTls) return StartTls(client);
+        if (!IsSessionMessage(message.Type)) return QnetError.UnexpectedMessage;
+        if (options.Tls == QnetTls.Required && !client.IsSecure) return QnetError.TlsRequired;
+        if (message.Type == QnetType.Init) return AnswerInit(client, message);
+        if (client.Cluster is not { } cluster) return QnetError.InitRequired;
+        return ServeAdmitted(client, cluster, message, bytes);
+    }
+
+    private QnetError ServeAdmitted(
+        ArbiterClient client, ArbitratedCluster cluster, QnetMessage message, ReadOnlySpan<byte> bytes)
+    {
+        if (message.Type == QnetType.EchoRequest)
+        {
+            Echo(client, bytes);
+            return QnetError.None;
+        }
+
+        if (message.Type == QnetType.SetOption) return SetOption(client, message);
+
+        // The remaining messages are matched with their replies by a sequence number.
+        if (message.Sequence is null) return QnetError.MissingOption;
+        switch (message.Type)
+        {
+            case QnetType.NodeList:
+                return TakeList(client, cluster, message);
+            case QnetType.HeuristicsChange:
+                return TakeHeuristics(client, cluster, message);
+            case QnetType.VoteInfoReply:
+                Confirm(client, message);
+                return QnetError.None;
+            default:
+                return AnswerVoteRequest(client, cluster, message);
+        }
+    }
+
+    private QnetError Greet(ArbiterClient client, QnetMessage message)
+    {
+        if (client.ClusterName is not null) return QnetError.UnexpectedMessage;
+        if (message.Cluster is not { } clusterName) return QnetError.MissingOption;
+        client.ClusterName = clusterName;
+        var reply = QnetWriter.Of(QnetType.PreinitReply, message.Sequence)
+            .Add(QnetField.Tls, (ulong)options.Tls)
+            .Add(QnetField.ClientCertificate, options.NeedsClientCertificate ? 1u : 0u);
+        Send(client, reply);
         return QnetError.None;
     }
 
-    private QnetError Greet(ArbiterClient client, QnetMessage message) => (client.ClusterName = message.Cluster) is null
-        ? QnetError.MissingOption
-        : Send(client, QnetWriter.Of(QnetType.PreinitReply, message.Sequence).Add(QnetField.Tls, (ulong)options.Tls)
-            .Add(QnetField.ClientCertificate, options.NeedsClientCertificate ? 1u : 0u));
+    private QnetError StartTls(ArbiterClient client)
+    {
+        var isTooLate = client.IsSecure || client.Cluster is not null;
+        if (isTooLate || options.Tls == QnetTls.Unsupported) return QnetError.UnexpectedMessage;
+        if (client.ClusterName is null) return QnetError.PreinitRequired;
+        Outbox.Add(new ArbiterOutput.Secure(client.Connection));
+        return QnetError.None;
+    }
 
+    /// <summary>The reply is the request itself, with another type in its first two bytes.</summary>
+    private void Echo(ArbiterClient client, ReadOnlySpan<byte> request) =>
+        Outbox.Add(new ArbiterOutput.Send(client.Connection, [0, (byte)QnetType.EchoReply, .. request[2..]]));
+
+    private QnetError AnswerVoteRequest(ArbiterClient client, ArbitratedCluster cluster, QnetMessage message)
+    {
+        if (cluster.Algorithm == QnetAlgorithm.FiftyFifty) return QnetError.UnsupportedByAlgorithm;
+        var vote = Vote(client, cluster, isNews: true);
+        SendVote(client, QnetWriter.Of(QnetType.AskForVoteReply, message.Sequence).Add(vote).Add(client.Ring), vote);
+        return QnetError.None;
+    }
+
+    /// <summary>A refused admission is reported in the reply, and not as an error of the server.</summary>
     private QnetError AnswerInit(ArbiterClient client, QnetMessage message)
     {
-        var error = Admit(client, message);
-        if (error != QnetError.None)
+        if (client.Cluster is not null) return QnetError.UnexpectedMessage;
+        var refusal = Admit(client, message);
+        if (refusal != QnetError.None)
         {
-            Emit(new ArbiterOutput.Log($"{client.Address} of cluster {client.ClusterName} is refused: {QnetWords.Of(error)}"));
+            Outbox.Add(new ArbiterOutput.Log($"{client.Address} of cluster {client.ClusterName} is refused: {QnetWords.Of(refusal)}"));
         }
 
-        return Send(client, new QnetWriter(QnetType.InitReply).Add(QnetField.Error, (ulong)error).AddAbilities()
-            .Add(QnetField.Sequence, message.Sequence).Add(QnetField.RequestSizeMax, QnetMessage.SizeMax)
-            .Add(QnetField.ReplySizeMax, QnetMessage.SizeMax).AddCodes(QnetField.Algorithms, (int)QnetAlgorithm.Lms));
+        var reply = new QnetWriter(QnetType.InitReply)
+            .Add(QnetField.Error, (ulong)refusal)
+            .AddAbilities()
+            .Add(QnetField.Sequence, message.Sequence)
+            .Add(QnetField.RequestSizeMax, QnetMessage.SizeMax)
+            .Add(QnetField.ReplySizeMax, QnetMessage.SizeMax)
+            .AddCodes(QnetField.Algorithms, (int)QnetAlgorithm.Lms);
+        Send(client, reply);
+        return QnetError.None;
     }
 
     private QnetError Admit(ArbiterClient client, QnetMessage message)
@@ -140,17 +231,24 @@ public sealed class Arbiter(ArbiterOptions options)
         if (!TakeHeartbeat(client, message)) return QnetError.InvalidHeartbeat;
         var algorithm = (QnetAlgorithm)message[QnetField.Algorithm]!;
         var node = (uint)message[QnetField.NodeId]!;
-        var packed = (ulong)message[QnetField.TieBreaker]!;
+        var tie = ReadTieBreaker((ulong)message[QnetField.TieBreaker]!);
         if (algorithm > QnetAlgorithm.Lms) return QnetError.UnsupportedAlgorithm;
-        var tie = new QnetTieBreaker((byte)(packed >> 32), packed >> 32 == 3 ? (uint)packed : 0);
         var cluster = ClusterOf(client.ClusterName);
-        if (cluster.Clients.Count == 0) (cluster.Algorithm, cluster.TieBreaker) = (algorithm, tie);
+        if (cluster.Clients.Count == 0)
+        {
+            cluster.Algorithm = algorithm;
+            cluster.TieBreaker = tie;
+        }
+
         if (cluster.TieBreaker != tie) return QnetError.TieBreakerDiffers;
         if (cluster.Algorithm != algorithm) return QnetError.AlgorithmDiffers;
         if (cluster.Clients.Exists(other => other.NodeId == node)) return QnetError.DuplicateNodeId;
         if (cluster.Clients.Count == NodesMax) return QnetError.InvalidConfigList;
-        (client.Cluster, client.ClusterName, client.NodeId) = (cluster, cluster.Name, node);
-        (client.Ring, client.HeardAt) = (message.Ring!.Value, _now);
+        client.Cluster = cluster;
+        client.ClusterName = cluster.Name;
+        client.NodeId = node;
+        client.Ring = message.Ring!.Value;
+        client.HeardAt = _now;
         cluster.Clients.Insert(cluster.Clients.Count(other => other.NodeId < node), client);
         return QnetError.None;
     }
@@ -167,65 +265,86 @@ public sealed class Arbiter(ArbiterOptions options)
     {
         if (!TakeHeartbeat(client, message)) return QnetError.InvalidHeartbeat;
         if (message[QnetField.KeepActive] is { } keeps) client.KeepsActive = keeps == 1;
-        return Send(client, QnetWriter.Of(QnetType.SetOptionReply, message.Sequence)
-            .Add(QnetField.Heartbeat, message[QnetField.Heartbeat]).Add(QnetField.KeepActive, message[QnetField.KeepActive]));
+        var reply = QnetWriter.Of(QnetType.SetOptionReply, message.Sequence)
+            .Add(QnetField.Heartbeat, message[QnetField.Heartbeat])
+            .Add(QnetField.KeepActive, message[QnetField.KeepActive]);
+        Send(client, reply);
+        return QnetError.None;
     }
 
     private QnetError TakeList(ArbiterClient client, ArbitratedCluster cluster, QnetMessage message)
     {
         uint[] nodes = [.. message.Nodes.Order().Distinct()];
         var isSound = nodes.Contains(client.NodeId) && nodes.Length <= NodesMax;
+        bool isNews;
         switch ((QnetList?)message[QnetField.ListType])
         {
             case QnetList.InitialConfig or QnetList.ChangedConfig:
                 if (cluster.Algorithm == QnetAlgorithm.TwoNodeLms && nodes.Length != 2) return QnetError.UnsupportedAlgorithm;
                 if (!isSound) return QnetError.InvalidConfigList;
-                (client.Configured, client.ConfigVersion) = (nodes, message[QnetField.ConfigVersion]);
-                return Answer(client, cluster.Algorithm == QnetAlgorithm.FiftyFifty, Reply);
+                client.Configured = nodes;
+                client.ConfigVersion = message[QnetField.ConfigVersion];
+                isNews = cluster.Algorithm == QnetAlgorithm.FiftyFifty;
+                break;
             case QnetList.Membership when message.Ring is { } ring:
                 if (!isSound) return QnetError.InvalidMembershipList;
-                client.Heuristics = client.MembershipHeuristics = message.Heuristics;
+                client.MembershipHeuristics = message.Heuristics;
+                client.Heuristics = message.Heuristics;
                 cluster.ChangeMembers(client, ring, nodes);
-                return Answer(client, isNews: true, Reply);
+                isNews = true;
+                break;
             case QnetList.Quorum when message.Has(QnetField.Quorate):
-                return Answer(client, cluster.Algorithm == QnetAlgorithm.Lms, Reply);
+                isNews = cluster.Algorithm == QnetAlgorithm.Lms;
+                break;
             default:
                 return QnetError.MissingOption;
         }
 
-        QnetWriter Reply(QnetVote vote) =>
-            QnetWriter.Of(QnetType.NodeListReply, message.Sequence).Add(QnetField.ListType, message[QnetField.ListType])
-                .Add(client.Ring).Add(vote);
+        var vote = Vote(client, cluster, isNews);
+        var reply = QnetWriter.Of(QnetType.NodeListReply, message.Sequence)
+            .Add(QnetField.ListType, message[QnetField.ListType])
+            .Add(client.Ring)
+            .Add(vote);
+        SendVote(client, reply, vote);
+        return QnetError.None;
     }
 
     private QnetError TakeHeuristics(ArbiterClient client, ArbitratedCluster cluster, QnetMessage message)
     {
         if (message.Heuristics == QnetHeuristics.Undefined) return QnetError.MissingOption;
-        client.Heuristics = client.RegularHeuristics = message.Heuristics;
-        return Answer(client, cluster.Algorithm == QnetAlgorithm.FiftyFifty, vote =>
-            QnetWriter.Of(QnetType.HeuristicsChangeReply, message.Sequence).Add(vote).Add(client.Ring).Add(message.Heuristics));
+        client.RegularHeuristics = message.Heuristics;
+        client.Heuristics = message.Heuristics;
+        var vote = Vote(client, cluster, isNews: cluster.Algorithm == QnetAlgorithm.FiftyFifty);
+        var reply = QnetWriter.Of(QnetType.HeuristicsChangeReply, message.Sequence)
+            .Add(vote)
+            .Add(client.Ring)
+            .Add(message.Heuristics);
+        SendVote(client, reply, vote);
+        return QnetError.None;
     }
 
-    private QnetError Answer(ArbiterClient client, bool isNews, Func<QnetVote, QnetWriter> reply)
+    /// <summary>Decides on what a client has reported, and returns the vote for the reply.</summary>
+    private QnetVote Vote(ArbiterClient client, ArbitratedCluster cluster, bool isNews)
     {
-        var cluster = client.Cluster!;
         if (isNews && client.Members.Length > 0) cluster.Decide(client);
 
-        // ffsplit sends its votes ahead of the reply; the others have them in it.
+        // ffsplit sends its votes ahead of the reply; the other algorithms put them into the reply.
         if (cluster.Algorithm == QnetAlgorithm.FiftyFifty) Settle(cluster);
-        var vote = client.NoteSent(isNews ? cluster.Reply(client, Outbox) : QnetVote.NoChange);
-        return Emit(new ArbiterOutput.Send(client.Connection, reply(vote).ToBytes(), vote == QnetVote.Ack));
+        var vote = isNews ? cluster.Reply(client, Outbox) : QnetVote.NoChange;
+        return client.NoteSent(vote);
     }
 
     private void Drop(ArbiterClient client, string? reason)
     {
         _clients.Remove(client.Connection);
         var who = client.Cluster is null ? client.Address : $"node {client.NodeId} of cluster {client.ClusterName}";
-        Emit(new ArbiterOutput.Close(client.Connection, $"{who} is disconnected: {reason ?? "it has closed the connection"}"));
+        Outbox.Add(new ArbiterOutput.Close(client.Connection, $"{who} is disconnected: {reason ?? "it has closed the connection"}"));
         if (client.Cluster is not { } cluster) return;
 
-        // One that has closed needs no two heartbeats to notice.
-        cluster.Remove(client, client.VoteLastsMs + Math.Min(client.HeardAt, reason is null ? _now - (2L * client.HeartbeatMs) : _now));
+        // A client that has closed the connection itself does not need two heartbeats to notice the loss.
+        var latestStart = reason is null ? _now - (2L * client.HeartbeatMs) : _now;
+        var voteEnds = Math.Min(client.HeardAt, latestStart) + client.VoteLastsMs;
+        cluster.Remove(client, voteEnds);
         Settle(cluster);
     }
 
@@ -235,14 +354,17 @@ public sealed class Arbiter(ArbiterOptions options)
         if (cluster is { Clients: [], HasLostVotes: false }) _clusters.Remove(cluster.Name);
     }
 
-    private ArbitratedCluster ClusterOf(string name) =>
-        _clusters.GetValueOrDefault(name) ?? (_clusters[name] = new ArbitratedCluster(name));
-
-    private QnetError Send(ArbiterClient client, QnetWriter message) => Emit(new ArbiterOutput.Send(client.Connection, message.ToBytes()));
-
-    private QnetError Emit(ArbiterOutput output)
+    private ArbitratedCluster ClusterOf(string name)
     {
-        Outbox.Add(output);
-        return QnetError.None;
+        if (_clusters.TryGetValue(name, out var known)) return known;
+        var cluster = new ArbitratedCluster(name);
+        _clusters[name] = cluster;
+        return cluster;
     }
+
+    private void Send(ArbiterClient client, QnetWriter message) =>
+        Outbox.Add(new ArbiterOutput.Send(client.Connection, message.ToBytes()));
+
+    private void SendVote(ArbiterClient client, QnetWriter reply, QnetVote vote) =>
+        Outbox.Add(new ArbiterOutput.Send(client.Connection, reply.ToBytes(), vote == QnetVote.Ack));
 }

@@ -26,8 +26,14 @@ internal sealed class ArbitratedCluster(string name)
     public bool HasLostVotes => _lost.Count > 0;
 
     /// <summary>Takes what an earlier life of the arbiter has given.</summary>
-    public void Restore(long now, IReadOnlyList<GivenVote> votes) =>
-        _lost.AddRange((_stored = votes).SelectMany(vote => vote.Members, (vote, node) => (node, vote, now + vote.LastsMs)));
+    public void Restore(long now, IReadOnlyList<GivenVote> votes)
+    {
+        _stored = votes;
+        foreach (var vote in votes)
+        {
+            foreach (var node in vote.Members) _lost.Add((node, vote, now + vote.LastsMs));
+        }
+    }
 
     /// <summary>A client has another ring. It casts nothing there before it is told, but may be back with the vote that it had.</summary>
     public void ChangeMembers(ArbiterClient client, QnetRing ring, uint[] members)
@@ -35,7 +41,10 @@ internal sealed class ArbitratedCluster(string name)
         client.MayCast = (client.MayCast && client.Members.SequenceEqual(members))
             || _lost.Exists(lost => lost.Node == client.NodeId && lost.Vote.Members.SequenceEqual(members));
         _lost.RemoveAll(lost => lost.Node == client.NodeId);
-        (client.Ring, client.Members, client.Verdict, client.OwesConfirmation) = (ring, members, QnetVote.WaitForReply, false);
+        client.Ring = ring;
+        client.Members = members;
+        client.Verdict = QnetVote.WaitForReply;
+        client.OwesConfirmation = false;
     }
 
     /// <summary>A client is gone; its vote ends by itself at a time.</summary>
@@ -50,24 +59,19 @@ internal sealed class ArbitratedCluster(string name)
     public void Decide(ArbiterClient? sender)
     {
         var clients = Clients.FindAll(
-            one => one.Members.Length > 0 && (one.Configured.Length > 0 || Algorithm != QnetAlgorithm.FiftyFifty));
+            client => client.Members.Length > 0 && (client.Configured.Length > 0 || Algorithm != QnetAlgorithm.FiftyFifty));
         if (Algorithm == QnetAlgorithm.FiftyFifty)
         {
-            var isStable = Verdicts.IsStable(clients);
-            if (isStable) _active = Verdicts.FiftyFifty(clients, TieBreaker, _active);
-            foreach (var one in clients)
-            {
-                Set(one, !isStable ? QnetVote.WaitForReply : _active.Contains(one.NodeId) ? QnetVote.Ack : QnetVote.Nack);
-            }
-
+            DecideFiftyFifty(clients);
             return;
         }
 
-        foreach (var one in clients.Where(one => one == sender || one.Verdict == QnetVote.WaitForReply)) Judge(one, clients);
+        var undecided = clients.Where(client => client == sender || client.Verdict == QnetVote.WaitForReply);
+        foreach (var client in undecided) Judge(client, clients);
 
         // A side that has just lost would otherwise leave the vote with nobody.
-        if (sender is null || !clients.TrueForAll(one => one.Verdict == QnetVote.Nack)) return;
-        foreach (var one in clients.Where(one => one.Ring != sender.Ring)) Judge(one, clients);
+        if (sender is null || !clients.TrueForAll(client => client.Verdict == QnetVote.Nack)) return;
+        foreach (var client in clients.Where(client => client.Ring != sender.Ring)) Judge(client, clients);
     }
 
     /// <summary>The vote for the reply to a client whose news has been decided on.</summary>
@@ -90,15 +94,20 @@ internal sealed class ArbitratedCluster(string name)
     public void Settle(long now, List<ArbiterOutput> outbox)
     {
         _lost.RemoveAll(lost => lost.Until <= now);
-        foreach (var client in Clients.Where(one => one is { Verdict: QnetVote.Nack, IsTold: false })) Tell(client, outbox);
-        foreach (var client in Clients.Where(one => one is { Verdict: QnetVote.Ack, IsTold: false }))
+        foreach (var client in Clients.Where(client => client is { Verdict: QnetVote.Nack, IsTold: false }))
         {
-            if (TryGive(client, outbox)) Tell(client, outbox);
+            SendVerdict(client, outbox);
+        }
+
+        foreach (var client in Clients.Where(client => client is { Verdict: QnetVote.Ack, IsTold: false }))
+        {
+            if (TryGive(client, outbox)) SendVerdict(client, outbox);
         }
 
         if (_stored.Count > 0 && _lost.Count == 0 && !Clients.Exists(IsPartialVote))
         {
-            outbox.Add(new ArbiterOutput.Remember(name, _stored = []));
+            _stored = [];
+            outbox.Add(new ArbiterOutput.Remember(name, _stored));
         }
     }
 
@@ -106,12 +115,18 @@ internal sealed class ArbitratedCluster(string name)
     public IEnumerable<uint> Obstacles(ArbiterClient client) =>
         _lost.Where(lost => !lost.Vote.Members.Any(client.Sees)).Select(lost => lost.Node);
 
-    private static void Set(ArbiterClient client, QnetVote verdict) => (client.Verdict, client.IsTold) = (verdict, false);
-
-    private static void Tell(ArbiterClient client, List<ArbiterOutput> outbox)
+    private static void Set(ArbiterClient client, QnetVote verdict)
     {
-        (client.IsTold, client.OwesConfirmation) = (true, client.Verdict == QnetVote.Nack);
-        var message = QnetWriter.Of(QnetType.VoteInfo, ++client.Sequence).Add(client.NoteSent(client.Verdict)).Add(client.Ring);
+        client.Verdict = verdict;
+        client.IsTold = false;
+    }
+
+    private static void SendVerdict(ArbiterClient client, List<ArbiterOutput> outbox)
+    {
+        client.IsTold = true;
+        client.OwesConfirmation = client.Verdict == QnetVote.Nack;
+        client.Sequence++;
+        var message = QnetWriter.Of(QnetType.VoteInfo, client.Sequence).Add(client.NoteSent(client.Verdict)).Add(client.Ring);
         outbox.Add(new ArbiterOutput.Send(client.Connection, message.ToBytes(), client.Verdict == QnetVote.Ack));
     }
 
@@ -123,7 +138,20 @@ internal sealed class ArbitratedCluster(string name)
         _ => !client.Members.SequenceEqual(client.Configured),
     };
 
-    private bool AreApart(ArbiterClient one, ArbiterClient other) => Algorithm != QnetAlgorithm.Test && !other.Members.Any(one.Sees);
+    private bool AreApart(ArbiterClient client, ArbiterClient other) =>
+        Algorithm != QnetAlgorithm.Test && !other.Members.Any(client.Sees);
+
+    private void DecideFiftyFifty(List<ArbiterClient> clients)
+    {
+        if (!Verdicts.IsStable(clients))
+        {
+            foreach (var client in clients) Set(client, QnetVote.WaitForReply);
+            return;
+        }
+
+        _active = Verdicts.FiftyFifty(clients, TieBreaker, _active);
+        foreach (var client in clients) Set(client, _active.Contains(client.NodeId) ? QnetVote.Ack : QnetVote.Nack);
+    }
 
     private void Judge(ArbiterClient client, List<ArbiterClient> clients)
     {
@@ -149,14 +177,16 @@ internal sealed class ArbitratedCluster(string name)
         var awaitsRefusals = Algorithm == QnetAlgorithm.FiftyFifty
             && Clients.Exists(other => other is { Verdict: QnetVote.Nack, OwesConfirmation: true });
         if (awaitsRefusals || Obstacles(client).Any() || Clients.Exists(other => other.MayCast && AreApart(client, other))) return false;
-        (client.MayCast, client.IsTold, client.OwesConfirmation) = (true, true, false);
+        client.MayCast = true;
+        client.IsTold = true;
+        client.OwesConfirmation = false;
         if (!IsPartialVote(client)
             || (_stored is [var only] && only.Members.SequenceEqual(client.Members) && only.LastsMs >= client.VoteLastsMs))
         {
             return true;
         }
 
-        var votes = Clients.Where(IsPartialVote).Select(one => new GivenVote(one.Members, one.VoteLastsMs))
+        var votes = Clients.Where(IsPartialVote).Select(voter => new GivenVote(voter.Members, voter.VoteLastsMs))
             .Concat(_lost.Select(lost => lost.Vote));
         _stored = [.. votes.DistinctBy(vote => $"{vote.LastsMs} {string.Join(' ', vote.Members)}", StringComparer.Ordinal)];
         outbox.Add(new ArbiterOutput.Remember(name, _stored));

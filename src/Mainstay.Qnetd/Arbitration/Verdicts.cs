@@ -8,9 +8,17 @@ namespace Mainstay.Qnetd.Arbitration;
 internal static class Verdicts
 {
     /// <summary>Whether all have one configuration, and each has the ring of those that it sees.</summary>
-    public static bool IsStable(List<ArbiterClient> clients) =>
-        clients.TrueForAll(one => one.Configured.SequenceEqual(clients[0].Configured)
-        && clients.TrueForAll(other => !one.Sees(other.NodeId) || (other.Ring == one.Ring && other.Members.SequenceEqual(one.Members))));
+    public static bool IsStable(List<ArbiterClient> clients)
+    {
+        foreach (var client in clients)
+        {
+            if (!client.Configured.SequenceEqual(clients[0].Configured)) return false;
+            var seen = clients.Where(other => client.Sees(other.NodeId));
+            if (seen.Any(other => other.Ring != client.Ring || !other.Members.SequenceEqual(client.Members))) return false;
+        }
+
+        return true;
+    }
 
     /// <summary>The winning side of ffsplit; empty for none.</summary>
     /// <param name="clients">Stable ones.</param>
@@ -18,13 +26,17 @@ internal static class Verdicts
     /// <param name="active">The side that has won before.</param>
     public static uint[] FiftyFifty(List<ArbiterClient> clients, QnetTieBreaker tie, uint[] active)
     {
-        var keepsActive = clients.TrueForAll(one => one.KeepsActive);
-        return clients.Where(one => 2 * one.Members.Length >= one.Configured.Length).MaxBy(one => (
-            2 * one.Members.Length > one.Configured.Length,
-            clients.Sum(other => one.Sees(other.NodeId) ? other.Score : 0),
-            clients.Count(other => one.Sees(other.NodeId)),
-            keepsActive && active.Contains(one.NodeId),
-            one.Sees(tie.Among(one.Configured))))?.Members ?? [];
+        var keepsActive = clients.TrueForAll(client => client.KeepsActive);
+        var candidates = clients.Where(client => 2 * client.Members.Length >= client.Configured.Length);
+
+        // The criteria are compared in this order.
+        var winner = candidates.MaxBy(client => (
+            HasMajority: 2 * client.Members.Length > client.Configured.Length,
+            Score: clients.Sum(other => client.Sees(other.NodeId) ? other.Score : 0),
+            Connected: clients.Count(other => client.Sees(other.NodeId)),
+            WasActive: keepsActive && active.Contains(client.NodeId),
+            HasTieBreaker: client.Sees(tie.Among(client.Configured))));
+        return winner?.Members ?? [];
     }
 
     /// <summary>The verdict of lms on one client.</summary>
@@ -37,9 +49,9 @@ internal static class Verdicts
 
         if (IsLate(client, clients)) return QnetVote.Nack;
         client.IsNewcomer = false;
-        var sides = clients.GroupBy(one => one.Ring).ToList();
-        var winner = Only(side => side.Sum(one => one.Score)) ?? Only(side => side.Count())
-            ?? clients.Find(one => one.NodeId == tie.Among(clients.Select(other => other.NodeId)))?.Ring;
+        var sides = clients.GroupBy(other => other.Ring).ToList();
+        var winner = Only(side => side.Sum(member => member.Score)) ?? Only(side => side.Count())
+            ?? clients.Find(candidate => candidate.NodeId == tie.Among(clients.Select(other => other.NodeId)))?.Ring;
         return winner == client.Ring ? QnetVote.Ack : QnetVote.Nack;
 
         QnetRing? Only(Func<IEnumerable<ArbiterClient>, int> weight)
@@ -54,7 +66,7 @@ internal static class Verdicts
     {
         if (client.Members.Length == 1 && IsLate(client, clients)) return QnetVote.Nack;
         client.IsNewcomer = false;
-        if (client.Members.Length == 2 || clients.Find(one => one != client) is not { } other) return QnetVote.Ack;
+        if (client.Members.Length == 2 || clients.Find(peer => peer != client) is not { } other) return QnetVote.Ack;
         var wins = client.Score == other.Score ? tie.Among([client.NodeId, other.NodeId]) == client.NodeId : client.Score > other.Score;
         return wins ? QnetVote.Ack : QnetVote.Nack;
     }
