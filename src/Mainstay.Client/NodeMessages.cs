@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Mainstay.Reports;
 
 namespace Mainstay.Client;
 
@@ -163,6 +164,9 @@ public sealed record FencingEvent
 
     /// <summary>Why it failed; null otherwise.</summary>
     public string? ExitReason { get; init; }
+
+    /// <summary><see cref="ExitReason"/> with its code and arguments; null if the manager knows only the text.</summary>
+    public Message? ReasonDetail { get; init; }
 
     /// <summary>When it was requested (seconds since the epoch).</summary>
     public long Requested { get; init; }

@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Client;
 
 /// <summary>What the manager of one node knows of the cluster's run-time state.</summary>
@@ -62,7 +64,11 @@ public sealed record PlanningProblem(string Node, int Failures, long Since, stri
 /// <param name="Failures">Failures in a row.</param>
 /// <param name="Reason">Why the last attempt failed.</param>
 /// <param name="NextTry">When it is tried again (seconds since the epoch); null while it is being tried.</param>
-public sealed record FencingProblem(string Node, string Action, int Failures, string Reason, long? NextTry);
+public sealed record FencingProblem(string Node, string Action, int Failures, string Reason, long? NextTry)
+{
+    /// <summary><see cref="Reason"/> with its code and arguments; null if the manager knows only the text.</summary>
+    public Message? ReasonDetail { get; init; }
+}
 
 /// <summary>State of one cluster node.</summary>
 public sealed record NodeStatus
@@ -128,4 +134,11 @@ public sealed record IdleResult(bool Idle, long TransitionId);
 /// <param name="Text">A sentence for people.</param>
 /// <param name="Node">Node concerned; null where none.</param>
 /// <param name="Subject">Resource, attribute, version or action concerned; null where none.</param>
-public sealed record ManagerEvent(string Kind, long Time, string Text, string? Node, string? Subject);
+public sealed record ManagerEvent(string Kind, long Time, string Text, string? Node, string? Subject)
+{
+    /// <summary><see cref="Text"/> with its code and arguments; null from a manager of an earlier release.</summary>
+    public Message? Detail { get; init; }
+
+    /// <summary><c>info</c>, <c>warning</c> or <c>error</c>; null from a manager of an earlier release.</summary>
+    public string? Severity { get; init; }
+}

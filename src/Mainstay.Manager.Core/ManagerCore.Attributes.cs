@@ -24,8 +24,9 @@ public sealed partial class ManagerCore
         }
 
         var text = attributes is [{ Name: StartState.Attribute } wish]
-            ? $"This node joins with standby={wish.Value}, as PCMK_node_start_state says"
-            : "The attributes of this node's last manager are taken over";
+            ? Message.Of(
+                "event-start-state", $"This node joins with standby={wish.Value:value}, as PCMK_node_start_state says")
+            : Message.Of("event-attributes-inherited", "The attributes of this node's last manager are taken over");
         outbox.Add(new Trace(TraceTopic.Attribute, text, _identity.NodeName));
     }
 

@@ -108,8 +108,9 @@ public sealed partial class ManagerCore
     {
         if (state.Coordinator == _lastCoordinator) return;
         _lastCoordinator = state.Coordinator;
-        outbox.Add(new Trace(
-            TraceTopic.Coordinator, $"{state.NodeName(state.Coordinator)} coordinates the cluster", state.NodeName(state.Coordinator)));
+        var name = state.NodeName(state.Coordinator);
+        var text = Message.Of("event-coordinator-changed", $"{name:node} coordinates the cluster");
+        outbox.Add(new Trace(TraceTopic.Coordinator, text, name));
         _engine.Reset();
         _delayedUntilMs = null;
         _returned.Admit();
@@ -211,10 +212,15 @@ public sealed partial class ManagerCore
 
         // A plan is complete only when its last commands are delivered. Their delivery brings the turn that announces the end.
         if (_undelivered > 0 && !ReplaysOldRelease) return;
-        var isComplete = _engine.TryComplete(state, out var outcome);
-        if (isComplete) outbox.Add(new Trace(TraceTopic.Transition, outcome, Subject: _engine.Id.ToString(CultureInfo.InvariantCulture)));
+        var outcome = _engine.TryComplete(state);
+        if (outcome is not null)
+        {
+            var id = _engine.Id.ToString(CultureInfo.InvariantCulture);
+            outbox.Add(new Trace(TraceTopic.Transition, outcome, Subject: id));
+        }
+
         if (_returned.IsWaiting && _engine.IsAtRest) AdmitReturned();
-        else if (!isComplete) return;
+        else if (outcome is null) return;
         if (_undelivered > 0 || _engine.NeedsPlan(state, _now.MonotonicMs))
         {
             // The follow-up plan says that the transition is over.
@@ -222,7 +228,7 @@ public sealed partial class ManagerCore
             return;
         }
 
-        SendTransition(state, actionCount: 0, isRunning: false, summary: null, outbox);
+        SendTransition(state, actionCount: 0, isRunning: false, outline: null, outbox);
     }
 
     private void AdmitReturned()
@@ -256,7 +262,8 @@ public sealed partial class ManagerCore
             var pause = count < state.Data.MemberOrder.Count ? 0 : Math.Min(PlanRetryMaxMs, PlanRetryMs << Math.Min(count, 6));
             _planRetryMs = _now.MonotonicMs + pause;
             _timers.Set(CoreTimer.Recheck, _planRetryMs);
-            outbox.Add(new Trace(TraceTopic.Transition, $"The scheduler failed: {exception}") { Level = TraceLevel.Error });
+            var text = Message.Of("event-scheduler-exception", $"The scheduler failed: {exception:error}");
+            outbox.Add(new Trace(TraceTopic.Transition, text) { Level = TraceLevel.Error });
             var failed = new PlanFailedCommand(state.Data.Position, exception.Message) { Time = _now.WallMs, Lineage = state.Data.Lineage };
             Send(failed, outbox);
             return false;
@@ -266,7 +273,7 @@ public sealed partial class ManagerCore
         ArmRecheck(options);
         var actions = graph.Synapses.Sum(synapse => synapse.Actions.Count);
         var isRunning = actions > 0 || _returned.IsWaiting;
-        SendTransition(state, actions, isRunning, actions > 0 ? TransitionText.Of(graph) : null, outbox);
+        SendTransition(state, actions, isRunning, actions > 0 ? TransitionOutline.Of(graph) : null, outbox);
         return true;
     }
 
@@ -296,12 +303,15 @@ public sealed partial class ManagerCore
         return lost;
     }
 
-    private void SendTransition(ReplicatedState state, int actionCount, bool isRunning, string? summary, CoreOutbox outbox)
+    private void SendTransition(
+        ReplicatedState state, int actionCount, bool isRunning, TransitionOutline? outline, CoreOutbox outbox)
     {
-        // Said to all so that everyone can tell whether the cluster is idle.
+        // All members get this command, so that each of them can tell whether the cluster is idle.
+        var summary = outline is null ? null : TransitionText.Of(outline).Text;
         Send(
             new TransitionCommand(_engine.Id, _engine.Base, isRunning, actionCount, summary)
             {
+                Outline = ReplaysOldRelease ? null : outline,
                 Time = _now.WallMs,
                 Lineage = state.Data.Lineage,
             },
@@ -362,7 +372,7 @@ public sealed partial class ManagerCore
                 CallId = -1,
                 ExitCode = 1,
                 Status = 2,
-                ExitReason = $"Manager on {node} did not return result in time",
+                ExitReason = OperationResultText.Lost(node).Text,
                 Node = node,
                 LastChange = action.Since,
                 MigrateSource = action.Attribute("CRM_meta_migrate_source"),

@@ -133,13 +133,10 @@ public sealed partial class ManagerCore
         if (call.Missing.Count == 0) _rollCall = null;
         _absent.Add(command.NodeId);
         _exchange?.Hellos.Remove(command.NodeId);
-        outbox.Add(new Trace(
-            TraceTopic.Node,
-            $"The manager of {NameOf(command.NodeId)} does not answer: the others go on without it",
-            NameOf(command.NodeId))
-        {
-            Level = TraceLevel.Warning,
-        });
+        var name = NameOf(command.NodeId);
+        var text = Message.Of(
+            "event-manager-absent", $"The manager of {name:node} does not answer: the others go on without it");
+        outbox.Add(new Trace(TraceTopic.Node, text, name) { Level = TraceLevel.Warning });
         if (command.NodeId == _identity.NodeId) KeepOwnAttributes();
         Depart([new Departure(command.NodeId, DepartureReason.ProcessDown)], outbox);
         if (command.NodeId == _identity.NodeId)

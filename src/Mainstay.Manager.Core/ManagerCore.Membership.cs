@@ -97,10 +97,8 @@ public sealed partial class ManagerCore
     public void HandleDisconnected(CoreTime now, string reason, CoreOutbox outbox)
     {
         Advance(now);
-        outbox.Add(new Trace(TraceTopic.Node, $"This node is no member of the cluster any more: {reason}", _identity.NodeName)
-        {
-            Level = TraceLevel.Error,
-        });
+        var text = Message.Of("event-ring-disconnected", $"This node is no member of the cluster any more: {reason:reason}");
+        outbox.Add(new Trace(TraceTopic.Node, text, _identity.NodeName) { Level = TraceLevel.Error });
         KeepOwnAttributes();
         KeepShutdownRequest();
         if (Mode == ReplicaMode.Member && _state is { } state)
@@ -319,13 +317,10 @@ public sealed partial class ManagerCore
         {
             if (Mode == ReplicaMode.Member && !_isReceiving)
             {
-                outbox.Add(new Trace(
-                    TraceTopic.Replication,
-                    $"This node's state gives way to that of {choice.Donor.NodeName}; a transfer is under way",
-                    _identity.NodeName)
-                {
-                    Level = TraceLevel.Warning,
-                });
+                var text = Message.Of(
+                    "event-state-given-up",
+                    $"This node's state gives way to that of {choice.Donor.NodeName:donor}; a transfer is under way");
+                outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName) { Level = TraceLevel.Warning });
             }
 
             _isReceiving = true;
@@ -372,7 +367,8 @@ public sealed partial class ManagerCore
         var restored = ReplicatedState.TryRestore(snapshot.State, _directory);
         if (restored is null)
         {
-            outbox.Add(new Trace(TraceTopic.Replication, "The state received cannot be read; asking again") { Level = TraceLevel.Warning });
+            var problem = Message.Of("event-state-unreadable", "The state received cannot be read; asking again");
+            outbox.Add(new Trace(TraceTopic.Replication, problem) { Level = TraceLevel.Warning });
             StartExchange(outbox);
             return;
         }
@@ -380,8 +376,9 @@ public sealed partial class ManagerCore
         Replace(restored);
         _isReceiving = false;
         Mode = ReplicaMode.Member;
-        outbox.Add(new Trace(
-            TraceTopic.Replication, $"This node has the cluster's state, configuration version {restored.Version}", _identity.NodeName));
+        var text = Message.Of(
+            "event-state-received", $"This node has the cluster's state, configuration version {restored.Version:version}");
+        outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName));
         BecomeMember(outbox);
         if (restored.Data.Durability.Goal > 0) StoreGoal(outbox);
         foreach (var item in _backlog)
@@ -467,13 +464,10 @@ public sealed partial class ManagerCore
         var nonce = string.Create(CultureInfo.InvariantCulture, $"{report.Round}");
         if (_digestNonce == nonce) return;
         _digestNonce = nonce;
-        outbox.Add(new Trace(
-            TraceTopic.Replication,
-            "The state of this node differs from the coordinator's: a replica is wrong; exchanging states",
-            _identity.NodeName)
-        {
-            Level = TraceLevel.Error,
-        });
+        var text = Message.Of(
+            "event-state-differs",
+            "The state of this node differs from the coordinator's: a replica is wrong; exchanging states");
+        outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName) { Level = TraceLevel.Error });
         StartExchange(outbox);
     }
 

@@ -68,7 +68,11 @@ public sealed record PlanningTrouble(string Node, int Failures, long Since, stri
 /// <param name="NextTry">When it is tried again (seconds since 1970); null: it is being tried.</param>
 /// <param name="Devices">The devices that were tried; the reason may quote them.</param>
 public sealed record FencingTrouble(
-    string Target, string Action, int Failures, string Reason, long? NextTry, IReadOnlyList<string> Devices);
+    string Target, string Action, int Failures, string Reason, long? NextTry, IReadOnlyList<string> Devices)
+{
+    /// <summary><see cref="Reason"/> with its code and arguments; null if this member knows only the text.</summary>
+    public Message? ReasonDetail { get; init; }
+}
 
 /// <summary>An attribute as tools see it.</summary>
 public sealed record AttributeView(string Name, string Node, string Value, bool IsPrivate, bool IsUtilization);

@@ -1,4 +1,5 @@
 using Mainstay.Cib;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Core;
 
@@ -85,10 +86,9 @@ public sealed partial class ManagerCore : IManagerViews
         if (!_codec.TryDecode(sender, payload, out var command))
         {
             MessagesDropped++;
-            outbox.Add(new Trace(TraceTopic.Replication, $"A message of node {sender} is not understood and dropped")
-            {
-                Level = TraceLevel.Warning,
-            });
+            var dropped = Message.Of(
+                "event-message-dropped", $"A message of node {sender:nodeId} is not understood and dropped");
+            outbox.Add(new Trace(TraceTopic.Replication, dropped) { Level = TraceLevel.Warning });
             return;
         }
 
@@ -104,11 +104,11 @@ public sealed partial class ManagerCore : IManagerViews
         if (error is null) _stored = _storing;
         if (error is not null || _storageError is not null)
         {
-            outbox.Add(new Trace(
-                TraceTopic.Storage, error is null ? "The disk takes writes again" : $"The disk refuses the configuration: {error}")
-            {
-                Level = error is null ? TraceLevel.Information : TraceLevel.Error,
-            });
+            var change = error is null
+                ? Message.Of("event-disk-recovered", "The disk takes writes again")
+                : Message.Of("event-disk-failed", $"The disk refuses the configuration: {error:error}");
+            var level = error is null ? TraceLevel.Information : TraceLevel.Error;
+            outbox.Add(new Trace(TraceTopic.Storage, change) { Level = level });
         }
 
         _storageError = error;
@@ -136,7 +136,10 @@ public sealed partial class ManagerCore : IManagerViews
         foreach (var action in actions)
         {
             ObserveStart(_executor.Adopt(action, now.WallMs));
-            var text = $"The {action.Name} of {action.ResourceId}, begun by this node's last manager, is still under way";
+            var text = Message.Of(
+                "event-operation-adopted",
+                $"The {OperationName.Of(action.Name):operation} of {action.ResourceId:resource}, "
+                + $"begun by this node's last manager, is still under way");
             outbox.Add(new Trace(TraceTopic.Resource, text, _identity.NodeName, action.ResourceId));
         }
     }
@@ -283,7 +286,7 @@ public sealed partial class ManagerCore : IManagerViews
                 outbox.Add(new AttributeAlert(written.NodeId, written.Node, written.Name, written.Value));
                 break;
             case Noted noted:
-                outbox.Add(new Trace(noted.Kind, noted.Text, noted.Node, noted.Subject) { Level = noted.Level });
+                outbox.Add(new Trace(noted.Kind, noted.Detail, noted.Node, noted.Subject) { Level = noted.Level });
                 break;
             default:
                 break;
@@ -296,7 +299,10 @@ public sealed partial class ManagerCore : IManagerViews
         if (action.NodeId != _identity.NodeId || HoldsBack(action)) return;
         if (action.Class != "stonith" && LocalRest.Begins(action.Task)) OrderFeeding(isStarting: true, outbox);
         ObserveStart(action);
-        var text = $"Requesting local execution of {action.Task} operation for {action.ResourceId}";
+        var text = Message.Of(
+            "event-operation-requested",
+            $"Requesting local execution of {OperationName.Of(action.Task):operation} "
+            + $"operation for {action.ResourceId:resource}");
         outbox.Add(new Trace(TraceTopic.Resource, text, _identity.NodeName, action.ResourceId));
         if (_executor.Supersede(action, _now.WallMs) is { } superseded) Send(superseded, outbox);
         if (_executor.Start(action, _now.WallMs, outbox) is { } result) Send(result, outbox);

@@ -310,7 +310,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 
     private void Report(Trace trace)
     {
-        var kind = trace.Kind.ToString().ToLowerInvariant();
+        var kind = trace.KindName;
         switch (trace.Level)
         {
             case TraceLevel.Error: _logger.Broken(kind, trace.Text); break;
@@ -318,6 +318,6 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             default: _logger.Happened(kind, trace.Text); break;
         }
 
-        _events.Publish(new ManagerEvent(kind, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), trace.Text, trace.Node, trace.Subject));
+        _events.Publish(ApiViews.Event(trace, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()));
     }
 }

@@ -1,6 +1,8 @@
 using Mainstay.Cib;
+using Mainstay.Client;
 using Mainstay.Manager.Api;
 using Mainstay.Manager.Core;
+using Mainstay.Reports;
 
 namespace Mainstay.Manager.Tests;
 
@@ -55,4 +57,30 @@ public sealed class CallerViewTests
         Assert.Null(Seen(isPrivileged: false, "n2").PlanningTrouble);
         Assert.Equal(3, Seen(isPrivileged: true, "n2").FencingTroubles.Count);
     }
+
+    [Theory]
+    [InlineData("transition", "7", "event-transition-hidden")]
+    [InlineData("fencing", null, "event-fencing-hidden")]
+    [InlineData("attribute", "hidden", "event-attribute-hidden")]
+    public void An_event_loses_its_arguments_together_with_its_text(string kind, string? subject, string code)
+    {
+        var detail = Message.Of("event-test", $"{"hidden":device} says no");
+        var shown = Limited().Filter(new ManagerEvent(kind, 0, detail.Text, "n1", subject) { Detail = detail })!;
+        Assert.Equal(code, shown.Detail?.Code);
+        Assert.DoesNotContain("hidden", shown.Detail!.Arguments.Select(argument => argument.Value));
+        Assert.Equal(shown.Text, shown.Detail.Text);
+    }
+
+    [Fact]
+    public void A_failed_fencing_does_not_name_a_denied_device_in_its_typed_reason()
+    {
+        var reason = Message.Of("fence-reason-test", $"{"hidden":device} says no");
+        var entry = new FencingEntry { Target = "n1", Device = "hidden", Reason = reason.Text, ReasonDetail = reason };
+        Assert.Null(Limited().Filter(entry)!.ReasonDetail);
+        var trouble = Seen(isPrivileged: false, "n1").FencingTroubles[1];
+        Assert.Equal("fence-reason-hidden", trouble.ReasonDetail?.Code);
+    }
+
+    private static CallerView Limited() =>
+        new(CibDocument.Parse(Configuration).Document!, new ApiCaller("joe", [], false));
 }

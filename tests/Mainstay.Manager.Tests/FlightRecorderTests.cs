@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Recording;
+using Mainstay.Reports;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -27,7 +28,7 @@ public sealed class FlightRecorderTests
             Assert.True(recorder.WantsStart);
             recorder.Begin(Start);
             Assert.False(recorder.WantsStart);
-            recorder.Add(new CoreTime(5, 1005, 3600), new DisconnectedInput("gone"), [new Trace(TraceTopic.Node, "alone")], failure: null);
+            recorder.Add(new CoreTime(5, 1005, 3600), new DisconnectedInput("gone"), [new Trace(TraceTopic.Node, Message.Verbatim("alone"))], failure: null);
             recorder.Add(new CoreTime(7, 1007, 3600), new TimeoutInput(), [], "System.Exception: a defect\n   at somewhere");
         }
 

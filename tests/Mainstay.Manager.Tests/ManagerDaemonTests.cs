@@ -192,6 +192,10 @@ public sealed class ManagerDaemonTests
         var result = await host.Client.RefreshAsync(new CleanupRequest { Resource = "dummy" });
         Assert.Equal(new CleanedResource("dummy", "node1"), Assert.Single(result.Items));
         Assert.True(await next);
+        Assert.Equal(events.Current.Text, events.Current.Detail?.Text);
+        Assert.StartsWith("event-", events.Current.Detail?.Code, StringComparison.Ordinal);
+        Assert.NotEmpty(events.Current.Detail!.Arguments);
+        Assert.Equal("info", events.Current.Severity);
         Assert.True((await host.Client.WaitIdleAsync(Limit)).Idle);
         Assert.Contains("dummy_monitor_10000", await host.Client.GetCibAsync("status"), StringComparison.Ordinal);
     }

@@ -25,8 +25,10 @@ internal sealed class RecordedPast(ApiSession session)
         session.DemandNoAcls("the past");
         var fencing = moment.StartsWith(BeforeFencing, StringComparison.Ordinal) ? moment[BeforeFencing.Length..] : null;
         var found = fencing is null ? Until(TimeOf(moment)) : Before(fencing);
-        return found ?? throw new ApiException(
-            ApiCodes.NotFound, $"{session.Paths.Name} has no recording of that moment: ask a node that ran then", ("id", moment));
+        if (found is not null) return found;
+        var problem = Message.Of(
+            "history-not-recorded", $"{session.Paths.Name:node} has no recording of that moment: ask a node that ran then");
+        throw new ApiException([ApiReport.Error(ApiCodes.NotFound, problem.Text, ("id", moment)) with { Detail = problem }]);
     }
 
     /// <summary>What the manager knew last; null without a recording.</summary>
@@ -38,26 +40,30 @@ internal sealed class RecordedPast(ApiSession session)
         session.DemandNoAcls("the past");
         var end = to is null ? long.MaxValue : TimeOf(to);
         var begin = from is null ? Math.Min(end, session.Now) - (long)TimeSpan.FromDays(1).TotalMilliseconds : TimeOf(from);
-        var (events, isCut) = (new Queue<EventView>(), false);
+        var events = new Queue<EventView>();
+        var isCut = false;
         foreach (var (_, step) in (Recording?.Since(begin) ?? []).SelectMany(segment => Play(segment, end)))
         {
             foreach (var trace in step.Outputs.OfType<Trace>().Where(_ => step.Step.Now.WallMs >= begin))
             {
-                var severity = trace.Level == TraceLevel.Information ? "info" : Word(trace.Level);
-                events.Enqueue(new(step.Step.Now.WallMs, Word(trace.Kind), severity, trace.Text, trace.Node, trace.Subject));
-                isCut |= events.Count > EventsMax && events.TryDequeue(out _);
+                events.Enqueue(EventViews.Of(trace, step.Step.Now.WallMs));
+                if (events.Count <= EventsMax) continue;
+                events.Dequeue();
+                isCut = true;
             }
         }
 
-        return new HistoryView(Recording?.Segments[0].Start.WallMs ?? session.Now, isCut,
-            [.. events.Select(EventViews.Masked)]);
-
-        static string Word(Enum value) => value.ToString().ToLowerInvariant();
+        return new HistoryView(Recording?.Segments[0].Start.WallMs ?? session.Now, isCut, [.. events]);
     }
 
-    private static long TimeOf(string moment) => long.TryParse(moment, NumberStyles.None, CultureInfo.InvariantCulture, out var time) ? time
-        : DateTimeOffset.TryParse(moment, CultureInfo.InvariantCulture, out var date) ? date.ToUnixTimeMilliseconds()
-        : throw new ApiException(ApiCodes.InvalidRequest, $"'{moment}' is no moment: give milliseconds since 1970 or an ISO 8601 time");
+    private static long TimeOf(string moment)
+    {
+        if (long.TryParse(moment, NumberStyles.None, CultureInfo.InvariantCulture, out var time)) return time;
+        if (DateTimeOffset.TryParse(moment, CultureInfo.InvariantCulture, out var date)) return date.ToUnixTimeMilliseconds();
+        throw new ApiException(
+            ApiCodes.InvalidRequest,
+            Message.Of("history-time-invalid", $"'{moment:value}' is no moment: give milliseconds since 1970 or an ISO 8601 time"));
+    }
 
     private static IEnumerable<(IManagerViews Views, ReplayedStep Step)> Play(Segment segment, long end)
     {
@@ -84,16 +90,17 @@ internal sealed class RecordedPast(ApiSession session)
 
     // The step that makes the entry has not changed the status yet. A node that was away has only heard of the result.
     private CibMoment? Before(string id) => (Recording?.Segments ?? []).Reverse()
-        .Select(segment => Moment(Play(segment, long.MaxValue).FirstOrDefault(one =>
-            one.Step.Outputs.Any(output => output is Trace { Kind: TraceTopic.Fencing })
-            && one.Views.GetFencingHistory().Any(entry => entry.Id == id && entry.Completed == 0))))
+        .Select(segment => Moment(Play(segment, long.MaxValue).FirstOrDefault(played =>
+            played.Step.Outputs.Any(output => output is Trace { Kind: TraceTopic.Fencing })
+            && played.Views.GetFencingHistory().Any(entry => entry.Id == id && entry.Completed == 0))))
         .FirstOrDefault(moment => moment is not null);
 
     private NodeRecording? Find()
     {
         try
         {
-            return RecordingFolder.Find(Path.Combine(session.Paths.StateDir, "flight"), [], []).MaxBy(one => one.Segments[^1].Start.WallMs);
+            var recordings = RecordingFolder.Find(Path.Combine(session.Paths.StateDir, "flight"), [], []);
+            return recordings.MaxBy(recording => recording.Segments[^1].Start.WallMs);
         }
         catch (CommandFailure)
         {

@@ -6,7 +6,7 @@ using Mainstay.Client;
 
 namespace Mainstay.Cli.Api;
 
-/// <summary>Tells the manager's events and, after them, the state, until the input ends.</summary>
+/// <summary>Publishes the manager's events and, after them, the state, until the input ends.</summary>
 internal sealed class StateWatch(ApiSession session, ToolContext process)
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(500);
@@ -27,15 +27,16 @@ internal sealed class StateWatch(ApiSession session, ToolContext process)
             process.In.ReadToEnd, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
         // On this thread, which has the stack that the scheduler needs.
-        for (var told = ""; !end.IsCompleted;)
+        for (var published = ""; !end.IsCompleted;)
         {
             var begun = session.Context.Clock.GetTimestamp();
             _stale.Reader.TryRead(out _);
             var view = ClusterViews.At(session, moment: null);
-            if (ContractJson.Write(view with { Time = 0 }) is var text && text != told) Tell("state", view);
-            told = text;
+            var text = ContractJson.Write(view with { Time = 0 });
+            if (text != published) Publish("state", view);
+            published = text;
 
-            // In a storm the manager's time belongs to the recovery: at most half of it is spent on telling.
+            // In a storm the manager's time belongs to the recovery: at most half of it is spent on publishing.
             var spent = session.Context.Clock.GetElapsedTime(begun);
             using var limit = new CancellationTokenSource(s_refresh);
             var change = _stale.Reader.WaitToReadAsync(limit.Token).AsTask();
@@ -61,10 +62,9 @@ internal sealed class StateWatch(ApiSession session, ToolContext process)
                 // The subscription has no answer until the first event: what comes between this and it is seen by the second look.
                 _stale.Writer.TryWrite(item: true);
                 _ = Task.Delay(s_retry).ContinueWith(_ => _stale.Writer.TryWrite(item: true), TaskScheduler.Default);
-                await foreach (var one in _client.EventsAsync())
+                await foreach (var item in _client.EventsAsync())
                 {
-                    var view = new EventView(one.Time, one.Kind, "info", one.Text, one.Node, one.Subject);
-                    Tell("event", EventViews.Masked(view));
+                    Publish("event", EventViews.Of(item));
                     _stale.Writer.TryWrite(item: true);
                 }
             }
@@ -78,7 +78,7 @@ internal sealed class StateWatch(ApiSession session, ToolContext process)
         }
     }
 
-    private void Tell<T>(string word, T value)
+    private void Publish<T>(string word, T value)
     {
         lock (_gate) ApiWorker.Tell(process, word, value);
     }

@@ -161,7 +161,11 @@ internal sealed record ConfigureCommand(string Request, string Origin, List<CibC
 internal sealed record StoredCommand(uint NodeId, long Goal, long Term, string? Error) : Command;
 
 /// <summary>The coordinator has planned (from the state at position Base), or finished.</summary>
-internal sealed record TransitionCommand(long Id, long Base, bool IsRunning, int ActionCount, string? Summary = null) : Command;
+internal sealed record TransitionCommand(long Id, long Base, bool IsRunning, int ActionCount, string? Summary = null) : Command
+{
+    /// <summary>What <see cref="Summary"/> says, as values. Earlier releases neither send nor read it.</summary>
+    public TransitionOutline? Outline { get; init; }
+}
 
 /// <summary>Actions that nodes are to run.</summary>
 internal sealed record DispatchCommand(List<InFlightAction> Actions) : Command;
@@ -251,7 +255,11 @@ internal sealed record FenceDoneCommand(string Id, int Attempt, bool IsSuccess, 
 
 /// <summary>The operation ended; known to all members at this position.</summary>
 internal sealed record FenceEndCommand(
-    string Id, bool IsSuccess, string? Delegate, string? Device, string? Reason, bool IsNoDevice) : Command;
+    string Id, bool IsSuccess, string? Delegate, string? Device, string? Reason, bool IsNoDevice) : Command
+{
+    /// <summary><see cref="Reason"/> with its code and arguments. Earlier releases neither send nor read it.</summary>
+    public Message? ReasonDetail { get; init; }
+}
 
 /// <summary>A person says that a node is down.</summary>
 internal sealed record FenceConfirmCommand(string Id, string Request, string Target, string Origin, string Client) : Command;

@@ -145,17 +145,12 @@ internal sealed class TransitionEngine
         _run?.Move(step, isSuccess ? StepState.Confirmed : StepState.Failed);
     }
 
-    /// <summary>True once: the plan is carried out, as far as it can be.</summary>
-    public bool TryComplete(ReplicatedState state, out string outcome)
+    /// <summary>Returns the outcome once, when the plan is carried out as far as it can be; otherwise null.</summary>
+    public Message? TryComplete(ReplicatedState state)
     {
-        outcome = "";
-        if (_run is not { IsBusy: false } run || _givenUp.Count > 0 || _held.Count > 0 || run.TakeReady().Count > 0) return false;
-        var confirmed = run.Count(StepState.Confirmed);
-        var failed = run.Count(StepState.Failed);
+        if (_run is not { IsBusy: false } run || _givenUp.Count > 0 || _held.Count > 0 || run.TakeReady().Count > 0) return null;
         var incomplete = run.Count(StepState.Waiting);
-        var end = incomplete == 0 ? "Complete" : "Terminated";
-        outcome = string.Create(
-            CultureInfo.InvariantCulture, $"Transition {Id} (Complete={confirmed}, Failed={failed}, Incomplete={incomplete}): {end}");
+        var outcome = TransitionText.Outcome(Id, run.Count(StepState.Confirmed), run.Count(StepState.Failed), incomplete);
         _run = null;
         _notified.Clear();
 
@@ -167,7 +162,7 @@ internal sealed class TransitionEngine
             _mustPlan = true;
         }
 
-        return true;
+        return outcome;
     }
 
     /// <summary>Saves or restores an engine that is at rest.</summary>

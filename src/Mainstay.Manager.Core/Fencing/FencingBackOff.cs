@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Mainstay.Manager.Core;
 
 /// <summary>What the cluster could not do about a node lately. Replicated, and made from the commands' own time only.</summary>
@@ -23,6 +25,13 @@ internal sealed record FencingFailure
 
     /// <summary>Why the last one failed.</summary>
     public string Reason { get; init; } = "";
+
+    /// <summary>
+    /// <see cref="Reason"/> with its code and arguments. It is no part of the replicated state, whose format all releases
+    /// share, so it is null on a member that has joined since.
+    /// </summary>
+    [JsonIgnore]
+    public Message? ReasonDetail { get; init; }
 
     /// <summary>Devices that were tried.</summary>
     public List<string> Devices { get; init; } = [];

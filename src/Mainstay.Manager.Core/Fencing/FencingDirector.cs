@@ -15,7 +15,7 @@ internal sealed record FencingWait : FencingStep
 internal sealed record FencingRun(FenceAttempt Attempt) : FencingStep;
 
 /// <summary>The operation is over.</summary>
-internal sealed record FencingFinish(bool IsSuccess, string? Delegate, string? Device, string? Reason, bool IsNoDevice) : FencingStep;
+internal sealed record FencingFinish(bool IsSuccess, string? Delegate, string? Device, Message? Reason, bool IsNoDevice) : FencingStep;
 
 /// <summary>
 /// Decides from the replicated facts alone who runs which device next (spec/fencing.md sections 3.3, 4 and 5), so that a new coordinator
@@ -42,7 +42,9 @@ internal static class FencingDirector
         if (step is FencingRun && IsOvertaken(state, operation))
         {
             var failed = operation.Attempts[^1];
-            var reason = $"{Reason(operation, failed)}; not tried again, because the node has restarted and joined";
+            var reason = Message.Of(
+                "fence-reason-overtaken",
+                $"{Reason(operation, failed):reason}; not tried again, because the node has restarted and joined");
             return new FencingFinish(
                 IsSuccess: false, state.NodeName(failed.NodeId), failed.Device, reason, IsNoDevice: false);
         }
@@ -89,10 +91,14 @@ internal static class FencingDirector
 
         if (!isComplete) return FencingWait.Instance;
         if (AwaitReset(state, operation, level: 0, operation.Action, resetWaitMs) is { } waiting) return waiting;
-        return operation.Attempts is [.., { } failed]
-            ? new FencingFinish(
-                IsSuccess: false, state.NodeName(failed.NodeId), failed.Device, Reason(operation, failed), IsNoDevice: false)
-            : new FencingFinish(IsSuccess: false, Delegate: null, Device: null, "No device can fence the target", IsNoDevice: true);
+        if (operation.Attempts is [.., { } failed])
+        {
+            return new FencingFinish(
+                IsSuccess: false, state.NodeName(failed.NodeId), failed.Device, Reason(operation, failed), IsNoDevice: false);
+        }
+
+        var reason = Message.Of("fence-reason-no-device", "No device can fence the target");
+        return new FencingFinish(IsSuccess: false, Delegate: null, Device: null, reason, IsNoDevice: true);
     }
 
     /// <summary>
@@ -131,8 +137,10 @@ internal static class FencingDirector
             if (NextInLevel(state, operation, level, resetWaitMs) is { } step) return step;
         }
 
-        var last = operation.Attempts is [.., { } failed] ? $"; the last: {Reason(operation, failed)}" : "";
-        var reason = "All topology levels failed" + last;
+        var reason = operation.Attempts is [.., { } failed]
+            ? Message.Of(
+                "fence-reason-levels-failed", $"All topology levels failed; the last: {Reason(operation, failed):reason}")
+            : Message.Of("fence-reason-levels-unusable", "All topology levels failed");
         return new FencingFinish(IsSuccess: false, Delegate: null, Device: null, reason, IsNoDevice: operation.Attempts.Count == 0);
     }
 
@@ -234,6 +242,12 @@ internal static class FencingDirector
             attempt.Device == SelfFencing.Device ? operation.Target : state.NodeName(attempt.NodeId),
             attempt.Device, Reason: null, IsNoDevice: false);
 
-    private static string Reason(FencingOperation operation, FenceAttempt failed) =>
-        failed.Reason.Length > 0 ? failed.Reason : $"Couldn't fence {operation.Target} with {failed.Device}";
+    private static Message Reason(FencingOperation operation, FenceAttempt failed)
+    {
+        // The state holds only the English text of why a member has not answered: it has left, or its time was over.
+        if (failed is { IsUnanswered: true, Reason.Length: > 0 }) return Message.Of("fence-reason-unanswered", $"{failed.Reason:reason}");
+        if (failed.Reason.Length > 0) return Message.Verbatim(failed.Reason);
+        return Message.Of(
+            "fence-reason-device-failed", $"Couldn't fence {operation.Target:node} with {failed.Device:device}");
+    }
 }

@@ -54,7 +54,9 @@ public sealed partial class ManagerCore
                 continue;
             }
 
-            var text = $"Node {hello.NodeName} was declared fenced, but its resources still run: it resets now";
+            var text = Message.Of(
+                "event-fenced-node-resets",
+                $"Node {hello.NodeName:node} was declared fenced, but its resources still run: it resets now");
             outbox.Add(new Trace(TraceTopic.Fencing, text, hello.NodeName) { Level = TraceLevel.Error });
         }
 

@@ -107,8 +107,9 @@ public sealed partial class ManagerCore
                 case FencingFinish finish:
                     Send(
                         new FenceEndCommand(
-                            operation.Id, finish.IsSuccess, finish.Delegate, finish.Device, finish.Reason, finish.IsNoDevice)
+                            operation.Id, finish.IsSuccess, finish.Delegate, finish.Device, finish.Reason?.Text, finish.IsNoDevice)
                         {
+                            ReasonDetail = ReplaysOldRelease ? null : finish.Reason,
                             Time = _now.WallMs,
                             Lineage = state.Data.Lineage,
                         },
@@ -127,8 +128,8 @@ public sealed partial class ManagerCore
         if (step is not FencingRun run || ReplaysOldRelease) return step;
         if (FencingDirector.WouldUndoFencing(state, operation))
         {
-            const string Reason = "A fencing of the node has come in between";
-            return new FencingFinish(IsSuccess: false, Delegate: null, Device: null, Reason, IsNoDevice: false);
+            var reason = Message.Of("fence-reason-fenced-meanwhile", "A fencing of the node has come in between");
+            return new FencingFinish(IsSuccess: false, Delegate: null, Device: null, reason, IsNoDevice: false);
         }
 
         // A delay only decides which of two live nodes wins. Here it would give the host the time to join and be hit again.
@@ -212,8 +213,11 @@ public sealed partial class ManagerCore
             var next = failure.Since + failure.PauseMs;
             var isTrying = state.Data.Fencing.Values.Any(running => FencingBackOff.Key(running.Target, running.Action) == key);
             if (!isTrying && _now.WallMs > next + TroubleShownMs) continue;
-            troubles.Add(new FencingTrouble(
-                failure.Target, failure.Action, failure.Count, failure.Reason, isTrying ? null : (next + 999) / 1000, failure.Devices));
+            long? nextTry = isTrying ? null : (next + 999) / 1000;
+            troubles.Add(new FencingTrouble(failure.Target, failure.Action, failure.Count, failure.Reason, nextTry, failure.Devices)
+            {
+                ReasonDetail = failure.ReasonDetail,
+            });
         }
 
         return troubles;

@@ -94,7 +94,7 @@ public sealed partial class ManagerCore
         var detail = status switch
         {
             WatchdogStatus.Off => null,
-            WatchdogStatus.Unsafe => SelfFencing.NoMajorityText,
+            WatchdogStatus.Unsafe => SelfFencing.NoMajority.Text,
             _ => _watchdog.Detail,
         };
         var promise = _promises.Revise(_identity.NodeId, _identity.NodeName, status, downWithinMs, detail);
@@ -107,13 +107,17 @@ public sealed partial class ManagerCore
         if (_promises.BindingMs == downWithinMs || IsPartOfEveryQuorum(_group.Contains)) return;
         if (CanKeepBinding())
         {
-            const string kept = "This node keeps its earlier watchdog promise until the absent nodes have learnt the new one";
+            var kept = Message.Of(
+                "event-watchdog-promise-kept",
+                "This node keeps its earlier watchdog promise until the absent nodes have learnt the new one");
             outbox.Add(new Trace(TraceTopic.Fencing, kept, _identity.NodeName) { Level = TraceLevel.Warning });
             return;
         }
 
-        const string broken = "This node cannot keep the watchdog promise that the absent nodes have stored. "
-            + "Let them start only where they can reach this node";
+        var broken = Message.Of(
+            "event-watchdog-promise-broken",
+            "This node cannot keep the watchdog promise that the absent nodes have stored. "
+            + "Let them start only where they can reach this node");
         outbox.Add(new Trace(TraceTopic.Fencing, broken, _identity.NodeName) { Level = TraceLevel.Error });
     }
 
@@ -122,15 +126,24 @@ public sealed partial class ManagerCore
         var waitSeconds = (SelfFencingBounds.WaitMs(promise.DownWithinMs) + 999) / 1000;
         var text = promise.Status switch
         {
-            WatchdogStatus.Armed => $"The watchdog is armed: if this node is lost, the others wait {waitSeconds} s",
-            WatchdogStatus.Off => "Self-fencing is switched off",
-            _ => $"This node cannot be fenced by its watchdog: {promise.Detail ?? "it has none"}",
+            WatchdogStatus.Armed => Message.Of(
+                "event-watchdog-armed",
+                $"The watchdog is armed: if this node is lost, the others wait {waitSeconds:seconds} s"),
+            WatchdogStatus.Off => Message.Of("event-self-fencing-off", "Self-fencing is switched off"),
+            _ => Message.Of(
+                "event-watchdog-unusable", $"This node cannot be fenced by its watchdog: {Obstacle(promise):reason}"),
         };
         var isProblem = promise.Status is not (WatchdogStatus.Armed or WatchdogStatus.Off) && _watchdogOption != 0;
         return new Trace(TraceTopic.Fencing, text, _identity.NodeName)
         {
             Level = isProblem ? TraceLevel.Warning : TraceLevel.Information,
         };
+    }
+
+    private static Message Obstacle(WatchdogPromise promise)
+    {
+        if (promise.Status == WatchdogStatus.Unsafe) return SelfFencing.NoMajority;
+        return promise.Detail is { } detail ? Message.Verbatim(detail) : Message.Of("event-watchdog-absent", "it has none");
     }
 
     /// <summary>Lets a weaker promise take effect once nobody can count on the stricter one, or where that cannot be kept anyway.</summary>

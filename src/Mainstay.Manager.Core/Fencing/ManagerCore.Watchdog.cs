@@ -239,9 +239,11 @@ public sealed partial class ManagerCore
         if (isLapsed == _isLapsed) return;
         _isLapsed = isLapsed;
         var text = isLapsed
-            ? "No majority has answered for too long: the watchdog resets this node within "
-                + $"{_watchdog.TimeoutMs / 1000} s unless its resources have stopped"
-            : "The watchdog is fed again";
+            ? Message.Of(
+                "event-watchdog-lapsed",
+                $"No majority has answered for too long: the watchdog resets this node within "
+                + $"{_watchdog.TimeoutMs / 1000:seconds} s unless its resources have stopped")
+            : Message.Of("event-watchdog-fed", "The watchdog is fed again");
         outbox.Add(new Trace(TraceTopic.Fencing, text, _identity.NodeName));
     }
 

@@ -13,7 +13,8 @@ internal static class SelfFencing
     public const int Unpromised = -1;
 
     /// <summary>Why nobody can count on a reset where <see cref="NeedsMajority"/> is false.</summary>
-    public const string NoMajorityText = "with two_node or no-quorum-policy=ignore a node goes on alone";
+    public static readonly Message NoMajority =
+        Message.Of("event-watchdog-no-majority", "with two_node or no-quorum-policy=ignore a node goes on alone");
 
     private static readonly char[] Separators = [',', ' ', ';', '\t', '\n'];
 

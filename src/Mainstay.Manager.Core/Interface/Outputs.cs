@@ -108,14 +108,35 @@ public sealed record Respond(long RequestId, RequestAnswer Answer) : CoreOutput;
 
 /// <summary>Something happened that people or subscribers want to know.</summary>
 /// <param name="Kind">Kind of event.</param>
-/// <param name="Text">A sentence.</param>
+/// <param name="Detail">A sentence with its code and arguments. Recordings compare only its text.</param>
 /// <param name="Node">Node concerned, by name.</param>
 /// <param name="Subject">Resource, attribute, version or action concerned.</param>
-public sealed record Trace(TraceTopic Kind, string Text, string? Node = null, string? Subject = null) : CoreOutput
+public sealed record Trace(
+    [property: JsonPropertyOrder(-2)] TraceTopic Kind,
+    [property: JsonIgnore] Message Detail,
+    string? Node = null,
+    string? Subject = null) : CoreOutput
 {
+    /// <summary>The sentence in English. Recordings hold a digest of the JSON, so its members keep their order.</summary>
+    [JsonPropertyOrder(-1)]
+    public string Text => Detail.Text;
+
     /// <summary>How important it is.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public TraceLevel Level { get; init; }
+
+    /// <summary><see cref="Kind"/> as logs and events name it.</summary>
+    [JsonIgnore]
+    public string KindName => Kind.ToString().ToLowerInvariant();
+
+    /// <summary><see cref="Level"/> as events name it.</summary>
+    [JsonIgnore]
+    public string SeverityName => Level switch
+    {
+        TraceLevel.Error => "error",
+        TraceLevel.Warning => "warning",
+        _ => "info",
+    };
 }
 
 /// <summary>How important a <see cref="Trace"/> is.</summary>

@@ -33,7 +33,8 @@ public sealed class FlightReader
         damage = reader.TryReadBlock(out var block);
         if (damage is null && block is null)
         {
-            damage = new FlightDamage(stream.Position, "it ends before it says what it is of", IsCut: true);
+            var reason = Message.Of("replay-damage-no-header", "it ends before it says what it is of");
+            damage = new FlightDamage(stream.Position, reason, IsCut: true);
         }
 
         if (damage is not null) return null;
@@ -45,7 +46,9 @@ public sealed class FlightReader
         }
         catch (Exception exception) when (exception is JsonException or NotSupportedException)
         {
-            damage = new FlightDamage(FlightFormat.Magic.Length, $"its beginning is not understood: {exception.Message}", IsCut: false);
+            var reason = Message.Of(
+                "replay-damage-header-invalid", $"its beginning is not understood: {exception.Message:error}");
+            damage = new FlightDamage(FlightFormat.Magic.Length, reason, IsCut: false);
             return null;
         }
     }
@@ -68,10 +71,13 @@ public sealed class FlightReader
         }
     }
 
-    private static string Unknown(ReadOnlySpan<byte> magic) =>
+    private static Message CutBlock => Message.Of("replay-damage-cut", "it ends in the middle of a block");
+
+    private static Message Unknown(ReadOnlySpan<byte> magic) =>
         magic.Length == FlightFormat.Magic.Length && magic[..^1].SequenceEqual(FlightFormat.Magic[..^1])
-            ? $"it has format {magic[^1]}, which only a later version of Mainstay reads"
-            : "it is no recording";
+            ? Message.Of(
+                "replay-damage-later-format", $"it has format {magic[^1]:format}, which only a later version of Mainstay reads")
+            : Message.Of("replay-damage-no-recording", "it is no recording");
 
     private FlightDamage? TryReadBlock(out byte[]? block)
     {
@@ -80,30 +86,33 @@ public sealed class FlightReader
         Span<byte> header = stackalloc byte[FlightFormat.HeaderSize];
         var length = _stream.ReadAtLeast(header, header.Length, throwOnEndOfStream: false);
         if (length == 0) return null;
-        if (length < header.Length) return new FlightDamage(offset, "it ends in the middle of a block", IsCut: true);
+        if (length < header.Length) return new FlightDamage(offset, CutBlock, IsCut: true);
         var packedSize = BinaryPrimitives.ReadInt32LittleEndian(header);
         var size = BinaryPrimitives.ReadInt32LittleEndian(header[4..]);
         if (packedSize < 1 || size is < 1 or > FlightFormat.BlockSizeMax)
         {
-            return new FlightDamage(offset, "a block has an impossible length", IsCut: false);
+            var reason = Message.Of("replay-damage-block-length", "a block has an impossible length");
+            return new FlightDamage(offset, reason, IsCut: false);
         }
 
         if (packedSize > _stream.Length - _stream.Position)
         {
-            return new FlightDamage(offset, "it ends in the middle of a block", IsCut: true);
+            return new FlightDamage(offset, CutBlock, IsCut: true);
         }
 
         var packed = new byte[packedSize];
         _stream.ReadExactly(packed);
         if (FlightFormat.Checksum(packed) != BinaryPrimitives.ReadUInt32LittleEndian(header[8..]))
         {
-            return new FlightDamage(offset, "the checksum of a block does not match", IsCut: false);
+            var reason = Message.Of("replay-damage-checksum", "the checksum of a block does not match");
+            return new FlightDamage(offset, reason, IsCut: false);
         }
 
         var content = new byte[size];
         if (!BrotliDecoder.TryDecompress(packed, content, out var written) || written != size)
         {
-            return new FlightDamage(offset, "a block cannot be unpacked", IsCut: false);
+            var reason = Message.Of("replay-damage-block-packing", "a block cannot be unpacked");
+            return new FlightDamage(offset, reason, IsCut: false);
         }
 
         block = content;
@@ -128,7 +137,9 @@ public sealed class FlightReader
         catch (Exception exception) when (
             exception is IOException or FormatException or JsonException or NotSupportedException or ArgumentException)
         {
-            Damage = new FlightDamage(offset, $"a step of the block there is not understood: {exception.Message}", IsCut: false);
+            var reason = Message.Of(
+                "replay-damage-step-invalid", $"a step of the block there is not understood: {exception.Message:error}");
+            Damage = new FlightDamage(offset, reason, IsCut: false);
             return null;
         }
     }

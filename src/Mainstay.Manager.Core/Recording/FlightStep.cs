@@ -18,4 +18,4 @@ public sealed record FlightStep(CoreTime Now, CoreInput Input, IReadOnlyList<Fli
 /// <param name="IsCut">
 /// The file ends in the middle of a block, as it does after a crash or while it is written: nothing but the end is missing.
 /// </param>
-public sealed record FlightDamage(long Offset, string Reason, bool IsCut);
+public sealed record FlightDamage(long Offset, Message Reason, bool IsCut);

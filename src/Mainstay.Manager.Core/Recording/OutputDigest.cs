@@ -17,7 +17,7 @@ internal static class OutputDigest
                 return new FlightOutput(Hash(multicast.Payload.Span), "");
             case Trace trace:
                 // A defect is reported with its stack trace, which depends on how the program was built.
-                var first = trace with { Text = FirstLine(trace.Text) };
+                var first = trace with { Detail = trace.Detail with { Text = FirstLine(trace.Text) } };
                 return new FlightOutput(Hash(JsonSerializer.SerializeToUtf8Bytes(first, FlightJson.Plain.CoreOutput)), Describe(first));
             default:
                 return new FlightOutput(Hash(JsonSerializer.SerializeToUtf8Bytes(output, FlightJson.Plain.CoreOutput)), Describe(output));

@@ -16,7 +16,7 @@ internal sealed record ConfigurationChanged : Effect;
 internal sealed record ActionDispatched(InFlightAction Action) : Effect;
 
 /// <summary>An action in flight has ended.</summary>
-internal sealed record ActionEnded(InFlightAction Action, bool IsSuccess, string Text) : Effect
+internal sealed record ActionEnded(InFlightAction Action, bool IsSuccess) : Effect
 {
     /// <summary>A probe has not found what the plan expected. That outdates the plan, also with <c>on-fail=ignore</c>.</summary>
     public bool IsUnexpectedProbe { get; init; }
@@ -45,7 +45,7 @@ internal sealed record FenceFinished(FencingEntry Entry, string Incarnation) : E
 internal sealed record AttributeWritten(uint NodeId, string Node, string Name, string? Value) : Effect;
 
 /// <summary>Something to report.</summary>
-internal sealed record Noted(TraceTopic Kind, string Text, string? Node = null, string? Subject = null) : Effect
+internal sealed record Noted(TraceTopic Kind, Message Detail, string? Node = null, string? Subject = null) : Effect
 {
     public TraceLevel Level { get; init; }
 }

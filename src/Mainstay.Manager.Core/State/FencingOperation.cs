@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Mainstay.Manager.Core;
 
 /// <summary>A fencing operation that has not ended (spec/fencing.md section 5).</summary>
@@ -115,6 +117,13 @@ public sealed record FencingEntry
 
     /// <summary>Why it failed.</summary>
     public string? Reason { get; init; }
+
+    /// <summary>
+    /// <see cref="Reason"/> with its code and arguments. It is no part of the replicated state, whose format all releases
+    /// share, so it is null on a member that has joined since.
+    /// </summary>
+    [JsonIgnore]
+    public Message? ReasonDetail { get; init; }
 
     /// <summary>Seconds since 1970.</summary>
     public long Requested { get; init; }

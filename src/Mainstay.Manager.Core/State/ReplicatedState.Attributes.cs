@@ -115,8 +115,7 @@ internal sealed partial class ReplicatedState
             node.Attributes[name] = kind with { Value = wanted };
         }
 
-        effects?.Add(new Noted(
-            TraceTopic.Attribute, $"Setting {name}[{node.Name}]: {old ?? "(unset)"} -> {wanted ?? "(unset)"}", node.Name, name));
+        effects?.Add(new Noted(TraceTopic.Attribute, SettingText(node, name, old, wanted), node.Name, name));
         if (kind.IsPrivate) return;
         if (name == "shutdown" && node.IsShuttingDown) DoubtMigrationsTo(node);
         if (Data.Dampenings.TryGetValue(name, out var dampening))
@@ -194,5 +193,14 @@ internal sealed partial class ReplicatedState
         }
 
         return value;
+    }
+
+    private static Message SettingText(NodeRecord node, string name, string? old, string? wanted)
+    {
+        return Message.Of(
+            "event-attribute-set", $"Setting {name:name}[{node.Name:node}]: {Value(old):old} -> {Value(wanted):new}");
+
+        static Message Value(string? value) =>
+            value is null ? Message.Of("event-attribute-unset", "(unset)") : Message.Verbatim(value);
     }
 }

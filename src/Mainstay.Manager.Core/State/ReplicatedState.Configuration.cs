@@ -188,13 +188,10 @@ internal sealed partial class ReplicatedState
         Mark(durability.Failed, command.NodeId, command.Error is not null);
         if (command.Error is not null)
         {
-            effects.Add(new Noted(
-                TraceTopic.Storage,
-                $"Node {NodeName(command.NodeId)} cannot store the configuration: {command.Error}",
-                NodeName(command.NodeId))
-            {
-                Level = TraceLevel.Error,
-            });
+            var node = NodeName(command.NodeId);
+            var text = Message.Of(
+                "event-node-cannot-store", $"Node {node:node} cannot store the configuration: {command.Error:error}");
+            effects.Add(new Noted(TraceTopic.Storage, text, node) { Level = TraceLevel.Error });
         }
 
         var needed = VotesNeeded();
@@ -238,7 +235,8 @@ internal sealed partial class ReplicatedState
             Data.NumUpdates = _configuration.Version.NumUpdates;
             Trigger();
             effects.Add(new ConfigurationChanged());
-            effects.Add(new Noted(TraceTopic.Cib, $"The configuration has version {Version}", Subject: Version.ToString()));
+            var changed = Message.Of("event-configuration-changed", $"The configuration has version {Version:version}");
+            effects.Add(new Noted(TraceTopic.Cib, changed, Subject: Version.ToString()));
             foreach (var request in prepared.Requests) Answer(request.Request, new CibChanged(request.Version, request.IsChanged), effects);
         }
 

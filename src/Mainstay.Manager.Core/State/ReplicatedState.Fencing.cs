@@ -46,12 +46,7 @@ internal sealed partial class ReplicatedState
         if (command.Request is not null) operation.Waiting.Add(command.Request);
         Data.Fencing[operation.Id] = operation;
         effects.Add(new FenceQueried(operation));
-        var delay = operation.DelayMs > 0 ? $", after a delay of {operation.DelayMs / 1000} s" : "";
-        effects.Add(new Noted(
-            TraceTopic.Fencing,
-            $"Requesting fencing ({operation.Action}) of {operation.Target} for {operation.Client}@{operation.Origin}"
-            + delay,
-            operation.Target)
+        effects.Add(new Noted(TraceTopic.Fencing, FencingEventText.Requested(operation), operation.Target)
         {
             Level = operation.Action == "on" ? TraceLevel.Information : TraceLevel.Warning,
         });
@@ -180,10 +175,12 @@ internal sealed partial class ReplicatedState
             Delegate = command.Delegate,
             Device = command.Device,
             Reason = command.Reason,
+            ReasonDetail = command.ReasonDetail,
             Requested = operation.Requested,
             Completed = command.Seconds,
         };
-        Remember(new FenceFinished(entry, operation.Incarnation) { IsFabric = operation.IsFabricDevice(command.Device) }, effects);
+        var isFabric = operation.IsFabricDevice(command.Device);
+        Remember(new FenceFinished(entry, operation.Incarnation) { IsFabric = isFabric }, FencingEventText.Ended(entry), effects);
         if (command.IsSuccess) Succeed(operation, command, effects);
         else Fail(operation, command, effects);
         foreach (var request in operation.Waiting) Answer(request, new FencingEnded(entry), effects);
@@ -224,6 +221,7 @@ internal sealed partial class ReplicatedState
         var atOnce = TimelessOptions.Integer("fencing-max-attempts");
         Data.FencingTroubles.TryGetValue(key, out var last);
         var failure = FencingBackOff.Next(last, operation, command.Reason ?? "", command.IsNoDevice, Math.Max(1, atOnce), command.Time);
+        failure = failure with { ReasonDetail = command.ReasonDetail };
         Data.FencingTroubles[key] = failure;
         if (failure.PauseMs == 0)
         {
@@ -232,14 +230,8 @@ internal sealed partial class ReplicatedState
         }
 
         // The coordinator plans again when the pause is over.
-        effects.Add(new Noted(
-            TraceTopic.Fencing,
-            $"Fencing ({operation.Action}) of {operation.Target} has failed {failure.Count} times: {failure.Reason}. "
-            + $"The next attempt is in {failure.PauseMs / 1000} s",
-            operation.Target)
-        {
-            Level = TraceLevel.Error,
-        });
+        var text = FencingEventText.Paused(failure);
+        effects.Add(new Noted(TraceTopic.Fencing, text, operation.Target) { Level = TraceLevel.Error });
     }
 
     /// <summary>The device has worked: nothing that failed with it waits any longer.</summary>
@@ -267,8 +259,7 @@ internal sealed partial class ReplicatedState
             if (operation.Target != node.Name || operation.Action == "on") continue;
             if (operation.Running is { Device: not SelfFencing.Device } || operation.Waiting.Count > 0) continue;
             Data.Fencing.Remove(operation.Id);
-            effects.Add(new Noted(
-                TraceTopic.Fencing, $"Fencing ({operation.Action}) of {node.Name} is not needed any more: it has joined", node.Name));
+            effects.Add(new Noted(TraceTopic.Fencing, FencingEventText.Withdrawn(operation), node.Name));
         }
     }
 
@@ -293,7 +284,7 @@ internal sealed partial class ReplicatedState
             Origin = command.Origin,
             Client = command.Client,
             State = "success",
-            Delegate = "a human",
+            Delegate = FencingEventText.Human.Text,
             Requested = command.Seconds,
             Completed = command.Seconds,
         };
@@ -306,7 +297,7 @@ internal sealed partial class ReplicatedState
         Data.FencingTroubles.Remove(FencingBackOff.Key(name, "off"));
         Trigger();
         MarkFenced(name);
-        Remember(new FenceFinished(entry, target?.Incarnation ?? ""), effects);
+        Remember(new FenceFinished(entry, target?.Incarnation ?? ""), FencingEventText.Confirmed(entry), effects);
         Answer(command.Request, new FencingEnded(entry), effects);
     }
 
@@ -315,8 +306,7 @@ internal sealed partial class ReplicatedState
         if (RefusesLimited(command, command.Request, effects)) return;
         Data.FencingHistory.RemoveAll(entry =>
             command.Target is null || entry.Target.Equals(command.Target, StringComparison.OrdinalIgnoreCase));
-        effects.Add(new Noted(
-            TraceTopic.Fencing, $"The fencing history of {command.Target ?? "all nodes"} is cleaned up", command.Target));
+        effects.Add(new Noted(TraceTopic.Fencing, FencingEventText.HistoryCleaned(command.Target), command.Target));
         Answer(command.Request, new Accepted(), effects);
     }
 
@@ -343,7 +333,7 @@ internal sealed partial class ReplicatedState
         DropInFlight(node.Id);
     }
 
-    private void Remember(FenceFinished finished, List<Effect> effects)
+    private void Remember(FenceFinished finished, Message text, List<Effect> effects)
     {
         var entry = finished.Entry;
         Data.FencingHistory.Add(entry);
@@ -353,12 +343,7 @@ internal sealed partial class ReplicatedState
         }
 
         effects.Add(finished);
-        var outcome = entry.State == "success" ? "OK" : entry.Reason;
-        var by = entry.Delegate ?? "unknown node";
-        effects.Add(new Noted(
-            TraceTopic.Fencing,
-            $"Operation {entry.Action} of {entry.Target} by {by} for {entry.Client}@{entry.Origin}: {outcome}",
-            entry.Target)
+        effects.Add(new Noted(TraceTopic.Fencing, text, entry.Target)
         {
             Level = entry.State == "success" ? TraceLevel.Information : TraceLevel.Error,
         });

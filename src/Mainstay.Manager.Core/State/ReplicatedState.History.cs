@@ -39,7 +39,7 @@ internal sealed partial class ReplicatedState
         {
             RemoveRecurring(node, command.ResourceId, record.Operation, record.IntervalMs);
             StatusChanged();
-            if (action is not null) effects.Add(new ActionEnded(action, IsSuccess: true, "cancelled"));
+            if (action is not null) effects.Add(new ActionEnded(action, IsSuccess: true));
             return;
         }
 
@@ -56,13 +56,13 @@ internal sealed partial class ReplicatedState
             TryAgainWith(command.ResourceId);
         }
 
-        var text = $"Result of {record.Operation} operation for {command.ResourceId} on {node.Name}: {ResultText(record)}";
         var isAsWanted = !isFailed || IsIgnored(command);
         if (!isAsWanted || action is null) Trigger();
         var isUnexpectedProbe = isFailed && record is { Operation: "monitor", IntervalMs: 0 };
-        if (action is not null) effects.Add(new ActionEnded(action, isAsWanted, text) { IsUnexpectedProbe = isUnexpectedProbe });
+        if (action is not null) effects.Add(new ActionEnded(action, isAsWanted) { IsUnexpectedProbe = isUnexpectedProbe });
         var isFound = record is { Operation: "monitor", IntervalMs: 0, Status: 0, ExitCode: 0 or 8 or 190 or 191 };
         var level = isFailed && !isFound ? TraceLevel.Warning : TraceLevel.Information;
+        var text = OperationResultText.Of(command, node.Name);
         effects.Add(new Noted(TraceTopic.Resource, text, node.Name, command.ResourceId) { Level = level });
     }
 
@@ -85,38 +85,6 @@ internal sealed partial class ReplicatedState
     private static bool IsIgnored(ResultCommand command) => string.Equals(command.OnFail, "ignore", StringComparison.OrdinalIgnoreCase);
 
     private static int EffectiveCode(int code) => code switch { 190 => 0, 191 => 8, _ => code };
-
-    // In the words that administrators search their logs for (spec/manager.md section 22).
-    private static string ResultText(OperationRecord record)
-    {
-        var words = record.Status switch
-        {
-            0 => CodeText(record.ExitCode),
-            1 => "cancelled",
-            2 => "timed out",
-            3 => "not supported",
-            7 => "not installed",
-            _ => $"error (execution status {record.Status})",
-        };
-        return record.ExitReason.Length > 0 ? $"{words} ({record.ExitReason})" : words;
-    }
-
-    private static string CodeText(int code) => code switch
-    {
-        0 => "ok",
-        1 => "error",
-        2 => "invalid parameter",
-        3 => "unimplemented feature",
-        4 => "insufficient privileges",
-        5 => "not installed",
-        6 => "not configured",
-        7 => "not running",
-        8 => "promoted",
-        9 => "promoted (failed)",
-        190 => "ok (degraded)",
-        191 => "promoted (degraded)",
-        _ => $"unknown result {code}",
-    };
 
     private static bool IsSameResult(NodeRecord node, ResultCommand command) =>
         node.History.TryGetValue(command.ResourceId, out var history)

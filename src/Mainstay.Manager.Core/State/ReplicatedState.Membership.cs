@@ -82,12 +82,13 @@ internal sealed partial class ReplicatedState
     private static bool IsKeeper(HelloCommand hello, string keptDigest) =>
         hello.IsLive && string.Equals(hello.Digest, keptDigest, StringComparison.Ordinal);
 
-    private static string DepartureText(NodeRecord node, DepartureReason reason) => (reason, node.IsExpectedDown) switch
+    private static Message DepartureText(NodeRecord node, DepartureReason reason) => (reason, node.IsExpectedDown) switch
     {
-        (_, true) => $"Node {node.Name} has left as expected",
-        (DepartureReason.NodeDown, _) => $"Node {node.Name} is lost: it left the ring",
-        (DepartureReason.ProcessDown, _) => $"The manager of node {node.Name} ended unexpectedly",
-        _ => $"The manager of node {node.Name} left without permission",
+        (_, true) => Message.Of("event-node-left", $"Node {node.Name:node} has left as expected"),
+        (DepartureReason.NodeDown, _) => Message.Of("event-node-lost", $"Node {node.Name:node} is lost: it left the ring"),
+        (DepartureReason.ProcessDown, _) =>
+            Message.Of("event-manager-ended", $"The manager of node {node.Name:node} ended unexpectedly"),
+        _ => Message.Of("event-manager-left", $"The manager of node {node.Name:node} left without permission"),
     };
 
     /// <summary>What was delivered about nodes that were no members here, after they had said what they hold.</summary>
@@ -125,7 +126,8 @@ internal sealed partial class ReplicatedState
             node.IsMember = true;
             node.PeerSince = hello.Seconds;
             if (node.RingSince == 0) node.RingSince = hello.Seconds;
-            effects.Add(new Noted(TraceTopic.Node, $"Node {node.Name} has joined", node.Name));
+            var joined = Message.Of("event-node-joined", $"Node {node.Name:node} has joined");
+            effects.Add(new Noted(TraceTopic.Node, joined, node.Name));
         }
 
         DropInFlight(node.Id);
@@ -156,10 +158,10 @@ internal sealed partial class ReplicatedState
         quorum.Needed = command.Quorum;
         if (hadQuorum != command.IsQuorate)
         {
-            effects.Add(new Noted(
-                TraceTopic.Quorum,
-                command.IsQuorate ? "The partition has quorum" : "The partition has no quorum",
-                Subject: $"{command.Votes} of {command.ExpectedVotes} votes")
+            var text = command.IsQuorate
+                ? Message.Of("event-quorum-gained", "The partition has quorum")
+                : Message.Of("event-quorum-lost", "The partition has no quorum");
+            effects.Add(new Noted(TraceTopic.Quorum, text, Subject: $"{command.Votes} of {command.ExpectedVotes} votes")
             {
                 Level = command.IsQuorate ? TraceLevel.Information : TraceLevel.Warning,
             });

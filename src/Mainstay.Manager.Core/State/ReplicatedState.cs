@@ -155,14 +155,12 @@ internal sealed partial class ReplicatedState
         Data.Transition.IsRunning = command.IsRunning;
         if (command.IsRunning && isNew)
         {
-            effects.Add(new Noted(
-                TraceTopic.Transition,
-                $"Transition {command.Id} with {command.ActionCount} actions: {command.Summary}",
-                Subject: command.Id.ToString()));
+            effects.Add(new Noted(TraceTopic.Transition, TransitionText.Begun(command), Subject: command.Id.ToString()));
         }
         else if (wasRunning && !command.IsRunning)
         {
-            effects.Add(new Noted(TraceTopic.Transition, $"Transition {command.Id} is complete", Subject: command.Id.ToString()));
+            var text = Message.Of("event-transition-complete", $"Transition {command.Id:id} is complete");
+            effects.Add(new Noted(TraceTopic.Transition, text, Subject: command.Id.ToString()));
         }
     }
 
@@ -173,13 +171,10 @@ internal sealed partial class ReplicatedState
         Data.PlanFailure = new PlanFailure(NodeName(sender), command.Reason, since, count, command.Base);
         Data.MemberOrder.Remove(sender);
         Data.MemberOrder.Add(sender);
-        effects.Add(new Noted(
-            TraceTopic.Transition,
-            $"The scheduler failed on {NodeName(sender)}, nothing is recovered meanwhile: {command.Reason}",
-            NodeName(sender))
-        {
-            Level = TraceLevel.Error,
-        });
+        var text = Message.Of(
+            "event-scheduler-failed",
+            $"The scheduler failed on {NodeName(sender):node}, nothing is recovered meanwhile: {command.Reason:error}");
+        effects.Add(new Noted(TraceTopic.Transition, text, NodeName(sender)) { Level = TraceLevel.Error });
     }
 
     private void ApplyPermit(PermitShutdownCommand command, List<Effect> effects)
@@ -188,6 +183,7 @@ internal sealed partial class ReplicatedState
         node.IsExpectedDown = true;
         StatusChanged();
         effects.Add(new ShutdownPermitted(command.NodeId));
-        effects.Add(new Noted(TraceTopic.Node, $"Node {node.Name} may shut down", node.Name));
+        var text = Message.Of("event-shutdown-permitted", $"Node {node.Name:node} may shut down");
+        effects.Add(new Noted(TraceTopic.Node, text, node.Name));
     }
 }

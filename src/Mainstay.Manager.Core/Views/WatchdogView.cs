@@ -27,7 +27,7 @@ internal static class WatchdogView
     {
         if (promise is null) return (WatchdogStatus.Unavailable, "the node has not reported its watchdog yet");
         if (promise.Status != WatchdogStatus.Armed) return (promise.Status, promise.Detail);
-        if (!SelfFencing.IsInForce(state)) return (WatchdogStatus.Unsafe, SelfFencing.NoMajorityText);
+        if (!SelfFencing.IsInForce(state)) return (WatchdogStatus.Unsafe, SelfFencing.NoMajority.Text);
         if (SelfFencing.IsListed(state.Configuration, node)) return (promise.Status, promise.Detail);
         return (WatchdogStatus.Off, "the node is not in pcmk_host_list of the device 'watchdog'");
     }

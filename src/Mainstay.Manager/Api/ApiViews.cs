@@ -37,8 +37,7 @@ internal static class ApiViews
             IsRunning = !status.IsIdle,
             PendingActions = [.. status.Pending.Select(action => new PendingAction(action.Key, action.Node, action.Since))],
         },
-        FencingProblems = [.. status.FencingTroubles.Select(trouble => new FencingProblem(
-            trouble.Target, trouble.Action, trouble.Failures, trouble.Reason, trouble.NextTry))],
+        FencingProblems = [.. status.FencingTroubles.Select(Problem)],
         PlanningProblem = status.PlanningTrouble is { } failure
             ? new PlanningProblem(failure.Node, failure.Failures, failure.Since, failure.Reason)
             : null,
@@ -55,7 +54,21 @@ internal static class ApiViews
         Delegate = entry.Delegate,
         Device = entry.Device,
         ExitReason = entry.Reason,
+        ReasonDetail = entry.ReasonDetail,
         Requested = entry.Requested,
         Completed = entry.Completed,
     };
+
+    public static ManagerEvent Event(Trace trace, long wallMs) =>
+        new(trace.KindName, wallMs, trace.Text, trace.Node, trace.Subject)
+        {
+            Detail = trace.Detail,
+            Severity = trace.SeverityName,
+        };
+
+    private static FencingProblem Problem(FencingTrouble trouble) =>
+        new(trouble.Target, trouble.Action, trouble.Failures, trouble.Reason, trouble.NextTry)
+        {
+            ReasonDetail = trouble.ReasonDetail,
+        };
 }

@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Client;
 using Mainstay.Manager.Core;
+using Mainstay.Reports;
 
 namespace Mainstay.Manager.Api;
 
@@ -11,7 +12,8 @@ namespace Mainstay.Manager.Api;
 /// </summary>
 internal sealed class CallerView
 {
-    private const string HiddenReason = "the access control lists do not let you read why";
+    private static readonly Message s_hiddenReason =
+        Message.Of("fence-reason-hidden", "the access control lists do not let you read why");
 
     private readonly CibDocument _whole;
     private readonly CibUser? _limited;
@@ -76,7 +78,7 @@ internal sealed class CallerView
         FencingTroubles =
         [
             .. status.FencingTroubles.Where(trouble => Shows(trouble.Target))
-                .Select(trouble => trouble.Devices.All(ShowsResource) ? trouble : trouble with { Reason = HiddenReason }),
+                .Select(trouble => trouble.Devices.All(ShowsResource) ? trouble : WithoutReason(trouble)),
         ],
         PlanningTrouble = Shows(status.PlanningTrouble?.Node) ? status.PlanningTrouble : null,
     };
@@ -86,7 +88,7 @@ internal sealed class CallerView
     {
         if (_limited is null) return entry;
         if (!Shows(entry.Target)) return null;
-        return ShowsResource(entry.Device) ? entry : entry with { Device = null, Reason = null };
+        return ShowsResource(entry.Device) ? entry : entry with { Device = null, Reason = null, ReasonDetail = null };
     }
 
     /// <summary>An event; null where it is about something that the caller may not read.</summary>
@@ -97,16 +99,23 @@ internal sealed class CallerView
         return item.Kind switch
         {
             "attribute" when ShowsAttribute(item.Node, item.Subject) => item,
-            "attribute" when !Exists(item.Node, item.Subject) => item with { Text = "An attribute was deleted", Subject = null },
+            "attribute" when !Exists(item.Node, item.Subject) =>
+                Reworded(item, Message.Of("event-attribute-hidden", "An attribute was deleted")) with { Subject = null },
             "resource" when ShowsResource(item.Subject) => item,
 
             // The full texts may name actions and quote agents.
-            "transition" => item with { Text = $"Transition {item.Subject}" },
-            "fencing" => item with { Text = $"Fencing of {item.Node}" },
+            "transition" => Reworded(item, Message.Of("event-transition-hidden", $"Transition {item.Subject:id}")),
+            "fencing" => Reworded(item, Message.Of("event-fencing-hidden", $"Fencing of {item.Node:node}")),
             "cib" or "node" or "quorum" or "coordinator" => item,
             _ => null,
         };
     }
+
+    /// <summary>The arguments of a message hold what its text says, so both are replaced together.</summary>
+    private static ManagerEvent Reworded(ManagerEvent item, Message text) => item with { Text = text.Text, Detail = text };
+
+    private static FencingTrouble WithoutReason(FencingTrouble trouble) =>
+        trouble with { Reason = s_hiddenReason.Text, ReasonDetail = s_hiddenReason };
 
     private static CibDateTime Now() => new(DateTimeOffset.UtcNow.ToUnixTimeSeconds());
 

@@ -2,6 +2,7 @@ using System.Text;
 using System.Threading.Channels;
 using Mainstay.Api;
 using Mainstay.Hosts;
+using Mainstay.Reports;
 using Microsoft.AspNetCore.Http;
 
 namespace Mainstay.Node.Api;
@@ -20,17 +21,22 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
     /// <summary>Sends events until the listener goes, or may not listen any more.</summary>
     public async Task StreamAsync(HttpResponse response, WorkOrder order, Func<bool> isAllowed, CancellationToken cancellation)
     {
-        // Who does not keep up loses events, never the state: that is sent as it is when its turn comes.
+        // A listener that does not keep up loses events. It never loses the state, of which it gets the latest.
         var inbox = Channel.CreateBounded<string>(new BoundedChannelOptions(BacklogMax) { FullMode = BoundedChannelFullMode.DropOldest });
         var feed = Join(order, inbox.Writer);
         try
         {
             response.ContentType = "text/event-stream";
-            for (string? told = null; isAllowed();)
+            for (string? sent = null; isAllowed();)
             {
                 var text = new StringBuilder();
                 while (inbox.Reader.TryRead(out var line)) text.Append(line);
-                if (feed.State is { } state && !ReferenceEquals(state, told)) text.Append(told = state);
+                if (feed.State is { } state && !ReferenceEquals(state, sent))
+                {
+                    text.Append(state);
+                    sent = state;
+                }
+
                 if (text.Length > 0 || response.HasStarted)
                 {
                     await response.WriteAsync(text.Length > 0 ? text.ToString() : ":\n\n", cancellation);
@@ -57,7 +63,8 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
     /// <summary>Begins to read the state for a user who is about to listen, unless that is under way.</summary>
     public async Task PrepareAsync(SessionView session)
     {
-        var (nobody, order) = (Channel.CreateBounded<string>(1).Writer, new WorkOrder("events", s_none, session.User, session.Scopes));
+        var nobody = Channel.CreateBounded<string>(1).Writer;
+        var order = new WorkOrder("events", s_none, session.User, session.Scopes);
         lock (_gate)
         {
             if (_feeds.ContainsKey(order.User)) return;
@@ -81,9 +88,11 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
     {
         lock (_gate)
         {
-            if (_feeds.Values.Sum(one => one.Listeners.Count) >= ListenersMax)
+            if (_feeds.Values.Sum(other => other.Listeners.Count) >= ListenersMax)
             {
-                throw new ApiException(ApiCodes.TooMany, $"{ListenersMax} listeners are connected to this node: use another");
+                throw new ApiException(
+                    ApiCodes.TooMany,
+                    Message.Of("event-listeners-too-many", $"{ListenersMax:count} listeners are connected to this node: use another"));
             }
 
             if (!_feeds.TryGetValue(order.User, out var feed))

@@ -46,8 +46,13 @@ public sealed class EmbeddedSecretTests : IDisposable
     [Theory]
     [InlineData("ipmi-password", "Setting ipmi-password[n1]: (unset) -> s3cret")]
     [InlineData("url", "Setting url[n1]: (unset) -> ftp://joe:s3cret@host")]
-    public void An_event_does_not_quote_them(string name, string text) => Assert.Equal(
-        $"Setting {name}[n1]: ******", EventViews.Masked(new EventView(0, "attribute", "info", text, "n1", name)).Text);
+    public void An_event_does_not_quote_them(string name, string text)
+    {
+        var detail = Message.Of("event-attribute-set", $"{text:new}");
+        var masked = EventViews.Masked(new EventView(0, "attribute", "info", text, "n1", name) { Detail = detail });
+        Assert.Equal($"Setting {name}[n1]: ******", masked.Text);
+        Assert.DoesNotContain("s3cret", ContractJson.Write(masked), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void They_are_neither_shown_nor_logged_nor_overwritten_by_their_mask()

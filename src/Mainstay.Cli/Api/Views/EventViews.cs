@@ -1,16 +1,35 @@
 using Mainstay.Api;
 using Mainstay.Cli.Cluster;
+using Mainstay.Client;
+using Mainstay.Manager.Core;
 
 namespace Mainstay.Cli.Api.Views;
 
 /// <summary>Events as every role may read them.</summary>
 internal static class EventViews
 {
+    /// <summary>An event of the running manager.</summary>
+    public static EventView Of(ManagerEvent item) =>
+        Masked(new EventView(item.Time, item.Kind, item.Severity ?? "info", item.Text, item.Node, item.Subject)
+        {
+            Detail = item.Detail,
+        });
+
+    /// <summary>An event of a replayed recording.</summary>
+    public static EventView Of(Trace trace, long wallMs) =>
+        Masked(new EventView(wallMs, trace.KindName, trace.SeverityName, trace.Text, trace.Node, trace.Subject)
+        {
+            Detail = trace.Detail,
+        });
+
     /// <summary>The event without secrets. That of a node attribute quotes the old and the new value.</summary>
     public static EventView Masked(EventView view)
     {
         if (view is not { Kind: "attribute", Subject: { } name }) return view;
         var isSecret = SecretMask.IsSecret(name, "") || EmbeddedSecrets.Find(view.Text).Count > 0;
-        return isSecret ? view with { Text = $"Setting {name}[{view.Node}]: {SecretMask.Mask}" } : view;
+        if (!isSecret) return view;
+        var masked = Message.Of(
+            "event-attribute-masked", $"Setting {name:name}[{view.Node:node}]: {SecretMask.Mask:mask}");
+        return view with { Text = masked.Text, Detail = masked };
     }
 }

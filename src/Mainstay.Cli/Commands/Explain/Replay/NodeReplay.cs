@@ -23,7 +23,7 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayOptions options,
     public string? OtherVersion { get; private set; }
 
     /// <summary>Damage found on the way.</summary>
-    public List<string> Problems { get; } = [];
+    public List<Message> Problems { get; } = [];
 
     /// <summary>The steps worth showing, in their order; ends at the first difference, unless another version made the recording.</summary>
     public IEnumerable<ReplayLine> Run()
@@ -74,7 +74,10 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayOptions options,
 
         if (reader.Damage is { } damage && (!damage.IsCut || options.IsVerbose))
         {
-            Problems.Add($"{segment.Path}, byte {damage.Offset}: {damage.Reason}; what follows in this file is left out");
+            Problems.Add(Message.Of(
+                "replay-file-damaged",
+                $"{segment.Path:path}, byte {damage.Offset:offset}: {damage.Reason:reason}; "
+                + $"what follows in this file is left out"));
         }
     }
 

@@ -28,9 +28,14 @@ internal static class RecordingFolder
     /// <param name="nodes">The nodes wanted; empty: all.</param>
     /// <param name="problems">Receives what cannot be read.</param>
     /// <exception cref="CommandFailure">There is nothing to replay (66), or not of these nodes (105).</exception>
-    public static IReadOnlyList<NodeRecording> Find(string directory, IReadOnlyList<string> nodes, List<string> problems)
+    public static IReadOnlyList<NodeRecording> Find(string directory, IReadOnlyList<string> nodes, List<Message> problems)
     {
-        if (!Directory.Exists(directory)) throw new CommandFailure($"there is no directory {directory}", NativeExit.NoInput);
+        if (!Directory.Exists(directory))
+        {
+            throw CommandFailure.Of(
+                "replay-directory-missing", $"there is no directory {directory:path}", exitCode: NativeExit.NoInput);
+        }
+
         var search = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = DepthMax, IgnoreInaccessible = true };
         var segments = new List<Segment>();
         foreach (string path in Directory.EnumerateFiles(directory, Pattern, search).Order(StringComparer.Ordinal))
@@ -40,9 +45,11 @@ internal static class RecordingFolder
 
         if (segments.Count == 0 && problems.Count == 0)
         {
-            throw new CommandFailure(
-                $"there is no recording in {directory}: give the state directory of a manager (by default /var/lib/mainstay)",
-                NativeExit.NoInput);
+            throw CommandFailure.Of(
+                "replay-recording-missing",
+                $"there is no recording in {directory:path}: "
+                + $"give the state directory of a manager (by default /var/lib/mainstay)",
+                exitCode: NativeExit.NoInput);
         }
 
         List<NodeRecording> found =
@@ -56,14 +63,17 @@ internal static class RecordingFolder
         if (found.Count == 0) return found; // the problems say why
         foreach (string node in nodes.Where(node => !found.Exists(recording => recording.Node == node)))
         {
-            string names = string.Join(", ", found.Select(recording => recording.Node));
-            throw new CommandFailure($"there is no recording of node '{node}' in {directory}, only of {names}", NativeExit.NoSuchObject);
+            var names = Message.Join(ListStyle.Commas, found.Select(recording => recording.Node));
+            throw CommandFailure.Of(
+                "replay-node-missing",
+                $"there is no recording of node '{node:node}' in {directory:path}, only of {names:nodes}",
+                exitCode: NativeExit.NoSuchObject);
         }
 
         return nodes.Count == 0 ? found : found.FindAll(recording => nodes.Contains(recording.Node, StringComparer.Ordinal));
     }
 
-    private static Segment? TryOpen(string path, List<string> problems)
+    private static Segment? TryOpen(string path, List<Message> problems)
     {
         try
         {
@@ -71,11 +81,16 @@ internal static class RecordingFolder
             if (FlightReader.TryOpen(stream, out var damage) is { } reader) return new Segment(path, reader.Start);
 
             // A file that was just begun when the power went is nothing to worry about.
-            if (damage is { IsCut: false }) problems.Add($"{path}, byte {damage.Offset}: {damage.Reason}; the file is left out");
+            if (damage is { IsCut: false })
+            {
+                problems.Add(Message.Of(
+                    "replay-file-unreadable",
+                    $"{path:path}, byte {damage.Offset:offset}: {damage.Reason:reason}; the file is left out"));
+            }
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            problems.Add(exception.Message);
+            problems.Add(Message.Verbatim(exception.Message));
         }
 
         return null;

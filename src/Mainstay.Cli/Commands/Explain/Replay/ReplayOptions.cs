@@ -36,7 +36,7 @@ internal sealed record ReplayOptions
     /// <param name="args">The arguments.</param>
     /// <param name="clock">The present, for times without a date.</param>
     /// <param name="problem">What is wrong.</param>
-    public static ReplayOptions? Parse(IReadOnlyList<string> args, DateTimeOffset clock, out string? problem)
+    public static ReplayOptions? Parse(IReadOnlyList<string> args, DateTimeOffset clock, out Message? problem)
     {
         Option[] known =
         [
@@ -44,12 +44,7 @@ internal sealed record ReplayOptions
             Option.Flag("verbose", 'v'), Option.Flag("json"), Option.Flag("step"), Option.Flag("help", 'h'),
         ];
         var given = OptionReader.Read(known, args, new ExplainDialect());
-        problem = given.Error ?? given.Rest switch
-        {
-            [] or [""] => "say where the recording is: a manager's state directory, or any above",
-            [_, var second, ..] => $"'{second}' is one directory too many",
-            _ => null,
-        };
+        problem = given.Error is { } error ? Message.Verbatim(error) : OperandProblem(given.Rest);
         var options = new ReplayOptions
         {
             Directory = given.Rest.FirstOrDefault(""),
@@ -65,11 +60,21 @@ internal sealed record ReplayOptions
         return problem is null || options.Help ? options : null;
     }
 
-    private static long Time(string? text, DateTimeOffset clock, ref string? problem)
+    private static Message? OperandProblem(IReadOnlyList<string> operands) => operands switch
+    {
+        [] or [""] => Message.Of(
+            "replay-directory-required", "say where the recording is: a manager's state directory, or any above"),
+        [_, var second, ..] => Message.Of("replay-directory-extra", $"'{second:value}' is one directory too many"),
+        _ => null,
+    };
+
+    private static long Time(string? text, DateTimeOffset clock, ref Message? problem)
     {
         var now = new CibDateTime(clock.ToUnixTimeSeconds(), (int)clock.Offset.TotalSeconds);
         if (CibDateTime.TryParse(text, now, out var time)) return time.EpochSeconds * 1000;
-        problem = $"'{text}' is no time: give hh:mm:ss (today), YYYY-MM-DD hh:mm:ss or another ISO 8601 form";
+        problem = Message.Of(
+            "replay-time-invalid",
+            $"'{text:value}' is no time: give hh:mm:ss (today), YYYY-MM-DD hh:mm:ss or another ISO 8601 form");
         return 0;
     }
 }

@@ -30,7 +30,7 @@ internal sealed class ReplayTool : ITool
     {
         if (ReplayOptions.Parse(args, context.Now, out var problem) is not { } options)
         {
-            context.Error.WriteLine($"Error: {problem}");
+            context.Emit(new Report(ReportSeverity.Error, problem!, ReportCategory.Usage));
             context.Error.Write(Usage);
             return NativeExit.Usage;
         }
@@ -43,18 +43,18 @@ internal sealed class ReplayTool : ITool
 
         try
         {
-            using var report = File.Exists(options.Directory) ? ReportArchive.Extract(options.Directory) : null;
-            options = options with { Directory = report?.Path ?? options.Directory };
-            return ToldSteps.Find(options) is { } told ? Tell(context, options, told) : Replay(context, options);
+            using var archive = File.Exists(options.Directory) ? ReportArchive.Extract(options.Directory) : null;
+            options = options with { Directory = archive?.Path ?? options.Directory };
+            return ReportedSteps.Find(options) is { } steps ? Print(context, options, steps) : Replay(context, options);
         }
         catch (CommandFailure failure)
         {
-            foreach (var message in failure.Messages) context.Error.WriteLine($"Error: {message}");
+            foreach (var report in failure.Reports) context.Emit(report);
             return failure.ExitCode;
         }
     }
 
-    private static int Tell(ToolContext context, ReplayOptions options, List<ReplayLine> lines)
+    private static int Print(ToolContext context, ReplayOptions options, List<ReplayLine> lines)
     {
         var width = lines.Select(line => line.Node.Length).DefaultIfEmpty().Max();
         foreach (var line in lines)
@@ -69,23 +69,26 @@ internal sealed class ReplayTool : ITool
 
     private static int Replay(ToolContext context, ReplayOptions options)
     {
-        var problems = new List<string>();
+        var problems = new List<Message>();
         var recordings = RecordingFolder.Find(options.Directory, options.Nodes, problems);
         var reasons = options.Why is { } resource ? new ResourceReasons(resource) : null;
         List<NodeReplay> replays = [.. recordings.Select(recording => new NodeReplay(recording, options, reasons))];
         int width = recordings.Count > 1 ? recordings.Max(recording => recording.Node.Length) : 0;
         Show(context, options, replays, width);
         problems.AddRange(replays.SelectMany(replay => replay.Problems));
-        foreach (string problem in problems) context.Error.WriteLine($"Error: {problem}");
+        foreach (var problem in problems) context.Emit(new Report(ReportSeverity.Error, problem));
         if (replays.Find(replay => replay.OtherVersion is not null) is { OtherVersion: { } version })
         {
-            context.Error.WriteLine(
-                $"Warning: recorded by Mainstay {version}, replayed by {FlightStart.PresentVersion}: they may decide differently");
+            context.Emit(Report.Warning(
+                "replay-other-version",
+                $"recorded by Mainstay {version:recorded}, replayed by {FlightStart.PresentVersion:present}: "
+                + $"they may decide differently"));
         }
 
         if (reasons is { IsKnown: false })
         {
-            context.Error.WriteLine($"Warning: no plan of this time knows a resource '{options.Why}'");
+            context.Emit(Report.Warning(
+                "replay-resource-unknown", $"no plan of this time knows a resource '{options.Why:resource}'"));
         }
 
         long inputs = replays.Sum(replay => replay.InputCount);

@@ -5,7 +5,7 @@ using Mainstay.Manager.Core;
 namespace Mainstay.Cli.Commands.Explain.Replay;
 
 /// <summary>Steps that a node has replayed itself for a report without secrets. They can be read, but not played again.</summary>
-internal static class ToldSteps
+internal static class ReportedSteps
 {
     /// <summary>The steps of all nodes below a folder, in the order of time; null where it has no such file.</summary>
     public static List<ReplayLine>? Find(ReplayOptions options)
@@ -15,8 +15,10 @@ internal static class ToldSteps
         if (files.Length == 0) return null;
         if (options.Why is not null || options.IsVerbose)
         {
-            throw new CommandFailure(
-                "--why and --verbose need the recordings themselves: 'mainstay report --show-secrets' has them", NativeExit.NoInput);
+            throw CommandFailure.Of(
+                "replay-needs-recordings",
+                "--why and --verbose need the recordings themselves: 'mainstay report --show-secrets' has them",
+                exitCode: NativeExit.NoInput);
         }
 
         return [.. files.Order(StringComparer.Ordinal).SelectMany(Read)
@@ -39,7 +41,8 @@ internal static class ToldSteps
         }
         catch (JsonException error)
         {
-            throw new CommandFailure($"{file} is damaged: {error.Message}", NativeExit.Data);
+            throw CommandFailure.Of(
+                "replay-steps-damaged", $"{file:path} is damaged: {error.Message:error}", exitCode: NativeExit.Data);
         }
     }
 }
