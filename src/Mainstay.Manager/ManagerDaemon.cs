@@ -77,7 +77,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         _runtime = new AgentRuntime(agentOptions);
         var fencer = new LocalFencer(_runtime);
         _executor = new Executor(_runtime, fencer);
-        _agents = new AgentBridge(fencer, _executor, Loop);
+        _agents = new AgentBridge(fencer, _executor, Loop, logger);
         _alerts = new AlertDispatcher(
             new AlertRunner(_runtime, FindAlertUser, TimeProvider.System).RunAsync, TimeProvider.System, logger);
         _ring = new RingSession(connect, arguments.RunDirectory, RingInputs.Group, new RingInputs(Loop), logger);

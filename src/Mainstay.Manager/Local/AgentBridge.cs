@@ -2,17 +2,18 @@ using System.Globalization;
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
 using Mainstay.Manager.Core;
+using Microsoft.Extensions.Logging;
 using CoreCancel = Mainstay.Manager.Core.CancelAction;
 
 namespace Mainstay.Manager.Local;
 
 /// <summary>Runs the core's actions and devices with this node's agents and brings the results back to the loop.</summary>
-internal sealed class AgentBridge(LocalFencer fencer, Executor executor, ManagerLoop loop)
+internal sealed class AgentBridge(LocalFencer fencer, Executor executor, ManagerLoop loop, ILogger logger)
 {
-    // Of the loop alone.
-    private HashSet<string> _registered = new(StringComparer.Ordinal);
+    // Only the loop's thread uses this list.
+    private IReadOnlyList<DeviceConfiguration> _registered = [];
 
-    /// <summary>Tells the core what the node's last manager has left running; before anything else is told.</summary>
+    /// <summary>Reports to the core what the node's last manager has left running. This must be the first input.</summary>
     public async Task AdoptAsync()
     {
         var adopted = await executor.Adopted.ConfigureAwait(false);
@@ -66,10 +67,14 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
     public void Register(RegisterDevices devices)
     {
         var ids = devices.Devices.Select(device => device.Id).ToHashSet(StringComparer.Ordinal);
-        foreach (var gone in _registered.Where(id => !ids.Contains(id))) fencer.Unregister(gone, FenceDeviceOrigin.Configuration);
+        foreach (var gone in _registered.Where(device => !ids.Contains(device.Id)))
+        {
+            fencer.Unregister(gone.Id, FenceDeviceOrigin.Configuration);
+        }
+
         foreach (var device in devices.Devices) fencer.Register(
             device.Id, device.Agent, device.Parameters, FenceDeviceOrigin.Configuration);
-        _registered = ids;
+        _registered = devices.Devices;
     }
 
     public async Task FindAsync(FindDevices find, CancellationToken stopping)
@@ -82,6 +87,11 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
 
     public async Task FenceAsync(RunFence fence, CancellationToken stopping)
     {
+        if (_registered.FirstOrDefault(device => device.Id == fence.Device) is { } configured)
+        {
+            FencingDelayLog.Write(logger, fence, configured);
+        }
+
         var result = await fencer.RunAsync(
             new DeviceCall
             {
