@@ -35,8 +35,17 @@ public sealed class Words(string language)
             string.Join('\n', text.Split('\n').Select(line => PhraseBook.Chinese.Translate(line, section) ?? line)));
     }
 
-    /// <summary>A report: by its sentence, else by its code and parameters, else as it is.</summary>
-    public string Of(ApiReport report) => Said(report.Message) is var said && said != report.Message ? said
+    /// <summary>A message in this language.</summary>
+    public string Of(Message message) => language == "zh" ? MessageTranslator.Chinese.Translate(message) : message.Text;
+
+    /// <summary>An event in this language.</summary>
+    public string Of(EventView entry) => entry.Detail is { } detail ? Of(detail) : Said(entry.Text);
+
+    /// <summary>A report in this language.</summary>
+    public string Of(ApiReport report) =>
+        report.Detail is { } detail && Of(detail) is var text && text != detail.Text ? text : BySentence(report);
+
+    private string BySentence(ApiReport report) => Said(report.Message) is var said && said != report.Message ? said
         : Translated("code:" + report.Code)?.Split('{', '}') is { } parts
             && parts.Where((_, index) => index % 2 == 1).All(report.Parameters.ContainsKey)
         ? string.Concat(parts.Select((part, index) => index % 2 == 0 ? part
