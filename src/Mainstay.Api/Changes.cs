@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Mainstay.Reports;
 
 namespace Mainstay.Api;
 
@@ -60,6 +61,9 @@ public sealed record ChangePreview(
 /// <summary>An action of the plan (<c>start</c>, <c>stop</c>, <c>move</c>, <c>promote</c>, <c>fence</c> ...) and its reasons.</summary>
 public sealed record PlannedMove(string Action, string Subject, string? From, string? To, bool IsBlocked, IReadOnlyList<string> Why)
 {
+    /// <summary><see cref="Why"/> with codes and arguments.</summary>
+    public IReadOnlyList<Message> WhyDetail { get; set; } = [];
+
     /// <summary>The nodes that it is about, in their order.</summary>
     public IEnumerable<string> Places() => new[] { From, To }.OfType<string>().Distinct(StringComparer.Ordinal);
 }

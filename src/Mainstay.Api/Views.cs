@@ -110,14 +110,35 @@ public sealed record StateDifference(string Kind, string Name, string? Before, s
 
 /// <summary>The answer of <c>mainstay explain</c>.</summary>
 public sealed record WhyView(
-    IReadOnlyList<string> Summary, IReadOnlyList<string> Why, IReadOnlyList<string> Changes, IReadOnlyList<ScoreView> Scores);
+    IReadOnlyList<string> Summary, IReadOnlyList<string> Why, IReadOnlyList<string> Changes, IReadOnlyList<ScoreView> Scores)
+{
+    /// <summary><see cref="Summary"/> with codes and arguments.</summary>
+    public IReadOnlyList<Message> SummaryDetail { get; set; } = [];
+
+    /// <summary><see cref="Why"/> with codes and arguments.</summary>
+    public IReadOnlyList<Message> WhyDetail { get; set; } = [];
+
+    /// <summary><see cref="Changes"/> with codes and arguments.</summary>
+    public IReadOnlyList<Message> ChangesDetail { get; set; } = [];
+}
 
 /// <summary>The score of a resource on a node, and how it adds up.</summary>
 public sealed record ScoreView(
-    string Resource, string Kind, string Node, string? Score, bool IsChosen, string? Unavailable, IReadOnlyList<ScorePart> Parts);
+    string Resource, string Kind, string Node, string? Score, bool IsChosen, string? Unavailable, IReadOnlyList<ScorePart> Parts)
+{
+    /// <summary><see cref="Unavailable"/> with its code and arguments.</summary>
+    public Message? UnavailableDetail { get; init; }
+}
 
 /// <summary>One contribution to a score; its code and the id of its cause are for programs.</summary>
-public sealed record ScorePart(string Change, string Code, string? Id, string Text);
+public sealed record ScorePart(string Change, string Code, string? Id, string Text)
+{
+    /// <summary><see cref="Change"/> with its code and arguments.</summary>
+    public Message? ChangeDetail { get; init; }
+
+    /// <summary><see cref="Text"/> with its code and arguments.</summary>
+    public Message? Detail { get; init; }
+}
 
 /// <summary>Whether a rule holds for a node now.</summary>
 public sealed record RuleMatch(string Node, bool Matches);

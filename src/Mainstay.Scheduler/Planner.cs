@@ -162,7 +162,7 @@ public static class Planner
             foreach (var node in state.NodeList)
             {
                 if (!node.Online || FailCounts.Effective(state, resource, node, true, out _) == 0) continue;
-                var clear = FailCountClearing.Add(state, actions, resource, node, "it is removed");
+                var clear = FailCountClearing.Add(state, actions, resource, node, DueTo.Removed);
                 orders.Add(clear, resource, TaskKind.Stop, OrderFlags.Ordered);
             }
         }

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
+using Mainstay.Reports;
 
 namespace Mainstay.Scheduler.Tests;
 
@@ -43,8 +44,8 @@ public sealed class ResilienceTests
         var loss = Assert.Single(Check(cluster).Evaluate(["n1"]).Services);
 
         Assert.Equal(("web", ServiceLoss.Stopped, LossCause.Forbidden), (loss.Resource, loss.Loss, loss.Cause));
-        Assert.Contains("n2: constraint not-n2", loss.Reason, StringComparison.Ordinal);
-        Assert.Contains("n3: constraint not-n3", loss.Reason, StringComparison.Ordinal);
+        Assert.Contains("n2: constraint not-n2", loss.Reason.Text, StringComparison.Ordinal);
+        Assert.Contains("n3: constraint not-n3", loss.Reason.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -58,7 +59,7 @@ public sealed class ResilienceTests
 
         Assert.Equal(["db", "app"], outcome.Services.Select(s => s.Resource));
         Assert.Equal(LossCause.Dependency, outcome.Services[1].Cause);
-        Assert.Contains("app-with-db", outcome.Services[1].Reason, StringComparison.Ordinal);
+        Assert.Contains("app-with-db", outcome.Services[1].Reason.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -82,7 +83,7 @@ public sealed class ResilienceTests
         // The scheduler manages nothing where fencing is wanted and impossible.
         var loss = Assert.Single(Check(cluster).Evaluate(["n1"]).Services);
         Assert.Equal(LossCause.FencingImpossible, loss.Cause);
-        Assert.Contains("no fence device is configured", loss.Reason, StringComparison.Ordinal);
+        Assert.Contains("no fence device is configured", loss.Reason.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -96,8 +97,8 @@ public sealed class ResilienceTests
         var loss = Assert.Single(check.Evaluate(["n1"]).Services);
 
         Assert.Equal(LossCause.Capacity, loss.Cause);
-        Assert.Contains("needs 3 memory", loss.Reason, StringComparison.Ordinal);
-        Assert.Contains("the most: 1 on n2", loss.Reason, StringComparison.Ordinal);
+        Assert.Contains("needs 3 memory", loss.Reason.Text, StringComparison.Ordinal);
+        Assert.Contains("the most: 1 on n2", loss.Reason.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -215,7 +216,7 @@ public sealed class ResilienceTests
         {
             DeviceVotes = 1,
             DeviceVotesFor = withDeviceVote.Split(' '),
-            DeviceDoubt = doubt,
+            DeviceDoubt = doubt is null ? null : Message.Verbatim(doubt),
         };
         var cib = new TestCluster(2, fencing: true).Primitive("web").Document();
 
@@ -250,14 +251,15 @@ public sealed class ResilienceTests
         var cib = new TestCluster(3, fencing: true).Primitive("web").Location("web", "n2", "100").Document();
         ScenarioOutcome Without(string node, string? problem) => Check(cib, new LiveFacts
         {
-            Targets = new Dictionary<string, DeviceTargets> { ["fence"] = new(["n1"], problem) },
+            Targets = new Dictionary<string, DeviceTargets> { ["fence"] = new(["n1"], problem is null ? null : Message.Verbatim(problem)) },
         }).Evaluate([node]);
 
         Assert.True(Without("n1", "no answer").IsHarmless);
-        Assert.Equal(["fence device fence may not be able to fence n2: no answer"], Without("n2", "no answer").Doubts);
+        Assert.Equal(["fence device fence may not be able to fence n2: no answer"], Without("n2", "no answer").Doubts.Select(doubt => doubt.Text));
         Assert.False(Without("n2", "no answer").HasConsequences);
         Assert.Equal("web", Assert.Single(Without("n2", problem: null).Services).Resource);
-        Assert.Equal(["no ring"], Check(cib, new LiveFacts { VotesProblem = "no ring" }).Evaluate(["n1"]).Doubts);
+        var noRing = Message.Verbatim("no ring");
+        Assert.Equal([noRing], Check(cib, new LiveFacts { VotesProblem = noRing }).Evaluate(["n1"]).Doubts);
     }
 
     private const string Guest = """

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Cli.Tools;
 using Mainstay.Testing;
 
 namespace Mainstay.Web.Tests;
@@ -52,6 +53,13 @@ public sealed class MessageTranslatorTests
     {
         var nested = Message.Of("did-you-mean", $"{Message.Join(ListStyle.Or, ["a", "b"]):word}");
         Assert.Equal("（您是指“a 或 b”吗？）", s_chinese.Of(nested));
+    }
+
+    [Fact]
+    public void The_place_of_a_mistake_stands_before_its_text()
+    {
+        var mistake = new Report(ReportSeverity.Error, Message.Of("problem-node-offline", $"{"n2":node} is offline."));
+        Assert.Equal("第 3 行：n2 离线。", s_chinese.Of(new TextPlace(Source: null, Line: 3).Locate(mistake).Message));
     }
 
     [Fact]

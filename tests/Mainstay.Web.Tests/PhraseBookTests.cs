@@ -1,9 +1,5 @@
 using System.Text.RegularExpressions;
 using Mainstay.Cli.Api;
-using Mainstay.Cli.Api.Changes;
-using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Commands.Explain;
-using Mainstay.Cli.Tools;
 using Mainstay.Testing;
 
 namespace Mainstay.Web.Tests;
@@ -80,44 +76,5 @@ public sealed class PhraseBookTests
         var longest = File.ReadLines(Path.Combine(s_folder, file)).Where(line => line.Contains(" => "))
             .Select(line => Regex.Split(line.Split(" => ")[0], @"\{[\w:]+\}").Select(words => words.Trim(" ';:,()<>".ToCharArray())).MaxBy(words => words.Length)!);
         Assert.Empty(longest.AsParallel().Where(words => !sources.Contains(words.ToLowerInvariant(), StringComparison.Ordinal)));
-    }
-
-    [Fact]
-    public void Every_explanation_of_the_schedulers_cases_has_its_chinese()
-    {
-        var files = Directory.GetFiles(Repository.SharedPath("cases", "scheduler", "xml")).Where(file => new FileInfo(file).Length < 40_000);
-        var sentences = files.AsParallel().SelectMany(Explanations).Distinct().ToList();
-        Assert.InRange(sentences.Count, 5000, int.MaxValue);
-        Assert.Null(sentences.AsParallel().FirstOrDefault(one => PhraseBook.Chinese.Translate(one) is null));
-    }
-
-    private static List<string> Explanations(string file)
-    {
-        var context = new ToolContext("mainstay", TextWriter.Null, TextWriter.Null, TextReader.Null, name => name == "CIB_file" ? file : null, TerminalFacts.Plain)
-        {
-            Clock = RecordingTime.Clock,
-        };
-        try
-        {
-            var input = PlanningInput.Load(context, file, null);
-            var cluster = new PlannedCluster(input.Document, input.Options, showsLines: false);
-            var nodes = cluster.State.Nodes.Take(3).ToList();
-            var answers = nodes.Select(node => new NodeAnswers(cluster).Explain(node, triesChanges: true)).Concat(cluster.ResourceNames.Take(12).Index()
-                .SelectMany(one => new[] { null, nodes.ElementAtOrDefault(one.Index % 3)?.Name }.Select(node => ExplainTool.Resource(cluster, one.Item, node, one.Index < 3))));
-            var session = new ApiSession(context, Cli.ToolRegistry.Toolbox, user: null, ApiScopes.All);
-            var loss = nodes.Take(1).Select(node => new Prediction(session, new() { Assumptions = [new("node-fails", node.Name)] }).Make());
-            return
-            [
-                .. answers.SelectMany(answer => answer.Summary.Concat(answer.Why).Concat(answer.Changes).Concat(answer.Scores.SelectMany(table => table.Nodes)
-                    .SelectMany(node => node.Contributions.Select(part => part.Reason.Text).Append(node.Unavailable).OfType<string>()))),
-                .. loss.SelectMany(plan => plan.Moves.SelectMany(move => move.Why).Concat(plan.Reports.Where(report => report.Code != "would-lose-quorum").Select(report => report.Message))),
-                .. cluster.Plan.PlannedChanges.ToPhrases().Select(phrase => "Transition 1 with 2 actions: " + phrase),
-            ];
-        }
-        catch (CommandFailure)
-        {
-            // Some cases are not valid, on purpose.
-            return [];
-        }
     }
 }

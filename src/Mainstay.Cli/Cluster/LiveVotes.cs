@@ -24,7 +24,9 @@ internal static class LiveVotes
         catch (Exception error)
             when (error is RingException or IOException or UnauthorizedAccessException or OperationCanceledException)
         {
-            return new LiveFacts { VotesProblem = $"the ring daemon cannot be asked for the votes: {error.Message}" };
+            var problem = Message.Of(
+                "loss-votes-unknown", $"the ring daemon cannot be asked for the votes: {error.Message:reason}");
+            return new LiveFacts { VotesProblem = problem };
         }
     }
 
@@ -74,7 +76,9 @@ internal static class LiveVotes
         {
             DeviceVotes = (int)own.DeviceVotes,
             DeviceVotesFor = [.. voting.Select(facts.NameOf)],
-            DeviceDoubt = isConnected is null ? "mainstay-qdevice does not say whether it reaches the arbiter" : null,
+            DeviceDoubt = isConnected is null
+                ? Message.Of("loss-arbiter-unknown", "mainstay-qdevice does not say whether it reaches the arbiter")
+                : null,
             TieBreaker = hasTieBreaker ? await TieBreakerAsync(ring, facts, limit.Token) : null,
         };
         return new LiveFacts { Votes = votes };

@@ -180,7 +180,7 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
             action.Clear(ActionFlags.Runnable);
             if (resource.IsManaged && action.Task == TaskKind.Stop && !node.Unclean)
             {
-                Fencing.Fence(state, this, node, "stop is unrunnable", false);
+                Fencing.Fence(state, this, node, DueTo.StopUnrunnable, false);
             }
 
             return;
@@ -204,13 +204,13 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
         {
             case QuorumPolicy.Stop:
                 action.Clear(ActionFlags.Runnable);
-                action.SetReason("no quorum", true);
+                action.SetReason(DueTo.NoQuorum, true);
                 break;
             // What is active stays as it was found: a restart forced before placement, which has no node yet, cannot run.
             case QuorumPolicy.Freeze:
                 if (resource.IsFullyActive() && resource.NextRole <= resource.CurrentRole) break;
                 action.Clear(ActionFlags.Runnable);
-                action.SetReason("quorum freeze", true);
+                action.SetReason(DueTo.QuorumFreeze, true);
                 break;
             default:
                 action.Set(ActionFlags.Runnable);

@@ -210,8 +210,8 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
             }
 
             var stop = actions.Custom(resource, TaskKind.Stop, node, nodeOptional);
-            if (resource.AssignedNode is null) stop.SetReason("node availability", true);
-            else if (resource.Transition is { IsRestarting: true, IsStopUnexpected: true }) stop.SetReason("being multiply active", true);
+            if (resource.AssignedNode is null) stop.SetReason(DueTo.NodeAvailability, true);
+            else if (resource.Transition is { IsRestarting: true, IsStopUnexpected: true }) stop.SetReason(DueTo.MultiplyActive, true);
             if (!resource.IsManaged) stop.Clear(ActionFlags.Runnable);
             if (!resource.Settings.NeedsUnfencing) continue;
             var unfence = Fencing.Action(state, actions, node, "on", true, null, false);

@@ -4,8 +4,6 @@ namespace Mainstay.Scheduler;
 internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader config, ActionStore actions, OrderStore orders,
     RecurringActions recurring)
 {
-    private const string Changed = "resource definition change";
-
     public void Run()
     {
         var byName = new Dictionary<string, List<ClusterResource>>(StringComparer.Ordinal);
@@ -36,12 +34,12 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
             {
                 var comparison = Digests.Compare(state, config, actions, check.Resource, check.Entry, check.Node);
                 if (comparison is not (DigestComparison.Restart or DigestComparison.Mismatch)) continue;
-                FailCountClearing.Add(state, actions, check.Resource, check.Node, "resource parameters have changed");
+                FailCountClearing.Add(state, actions, check.Resource, check.Node, DueTo.ParameterChange);
             }
             else if (CheckEntry(check.Resource, check.Node, check.Entry)
                 && FailCounts.Effective(state, check.Resource, check.Node, false, out _) != 0)
             {
-                FailCountClearing.Add(state, actions, check.Resource, check.Node, "action definition changed");
+                FailCountClearing.Add(state, actions, check.Resource, check.Node, DueTo.OperationChange);
             }
         }
     }
@@ -61,7 +59,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
         }
 
         bool isOther = !history.Record.HasAgent(resource.AgentClass, resource.Provider, resource.AgentType);
-        if (isOther) Unfencing.Trigger(state, actions, resource, node, "Device definition changed");
+        if (isOther) Unfencing.Trigger(state, actions, resource, node, DueTo.DeviceChange);
         if (!resource.Active.Contains(node))
         {
             if (isOther) Delete(resource, node, false);
@@ -88,7 +86,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
             var entry = entries[i];
             if (entry.IntervalMs > 0 && (resource.IsInMaintenance || node.Maintenance))
             {
-                Cancel(resource, node, entry, "maintenance mode");
+                Cancel(resource, node, entry, DueTo.MaintenanceMode);
                 continue;
             }
 
@@ -103,7 +101,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
 
             if (CheckEntry(resource, node, entry) && FailCounts.Effective(state, resource, node, false, out _) != 0)
             {
-                FailCountClearing.Add(state, actions, resource, node, "action definition changed");
+                FailCountClearing.Add(state, actions, resource, node, DueTo.OperationChange);
             }
         }
     }
@@ -118,7 +116,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
         orders.Add(resource, TaskKind.Delete, resource, TaskKind.Start, flags);
     }
 
-    private void Cancel(ClusterResource resource, ClusterNode node, HistoryEntry entry, string reason)
+    private void Cancel(ClusterResource resource, ClusterNode node, HistoryEntry entry, DueTo reason)
     {
         var key = new ActionKey(entry.Task, entry.IntervalMs);
         var cancel = recurring.Cancel(resource, key, node);
@@ -135,7 +133,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
                 op.Enabled && op.Task == entry.Task && op.IntervalMs == entry.IntervalMs && op.Id is not null);
             if (!isConfigured)
             {
-                if (state.Options.CancelRemovedActions) Cancel(resource, node, entry, "removed");
+                if (state.Options.CancelRemovedActions) Cancel(resource, node, entry, DueTo.OperationRemoved);
                 return true;
             }
         }
@@ -157,12 +155,12 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
         }
         else if (entry.IntervalMs > 0)
         {
-            Unfencing.Trigger(state, actions, resource, node, "Device parameters changed (reschedule)");
+            Unfencing.Trigger(state, actions, resource, node, DueTo.DeviceReschedule);
             actions.Custom(resource, new ActionKey(entry.Task, entry.IntervalMs), node, true).Set(ActionFlags.Reschedule);
         }
         else if (entry.RestartDigest is not null)
         {
-            Unfencing.Trigger(state, actions, resource, node, "Device parameters changed (reload)");
+            Unfencing.Trigger(state, actions, resource, node, DueTo.DeviceReload);
             Reload(resource, node);
         }
         else
@@ -179,8 +177,8 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
         bool isStart = entry.IsProbe || entry.Task is TaskKind.MigrateFrom or TaskKind.Promote;
         var key = isStart ? new ActionKey(TaskKind.Start) : new ActionKey(entry.Task, entry.IntervalMs);
         var required = actions.Custom(resource, key, null, false);
-        required.SetReason(Changed, true);
-        Unfencing.Trigger(state, actions, resource, node, "Device parameters changed");
+        required.SetReason(DueTo.DefinitionChange, true);
+        Unfencing.Trigger(state, actions, resource, node, DueTo.DeviceParameters);
     }
 
     private void Reload(ClusterResource resource, ClusterNode node)
@@ -195,7 +193,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
 
         resource.Transition.IsReload = true;
         var reload = actions.Custom(resource, TaskKind.ReloadAgent, node, false);
-        reload.SetReason(Changed, false);
+        reload.SetReason(DueTo.DefinitionChange, false);
         orders.Add(reload, resource, TaskKind.Stop, OrderFlags.Ordered | OrderFlags.ThenCancelsFirst);
         orders.Add(reload, resource, TaskKind.Demote, OrderFlags.Ordered | OrderFlags.ThenCancelsFirst);
     }

@@ -3,7 +3,7 @@ namespace Mainstay.Scheduler;
 /// <summary>Clearing of fail counts (spec/scheduler-actions.md section 11).</summary>
 internal static class FailCountClearing
 {
-    public static PlanAction Add(ClusterState state, ActionStore actions, ClusterResource resource, ClusterNode node, string reason)
+    public static PlanAction Add(ClusterState state, ActionStore actions, ClusterResource resource, ClusterNode node, DueTo reason)
     {
         _ = state;
         var action = actions.Custom(resource, TaskKind.ClearFailCount, node, false);

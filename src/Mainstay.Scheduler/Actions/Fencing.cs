@@ -9,7 +9,7 @@ namespace Mainstay.Scheduler;
 internal static class Fencing
 {
     /// <summary>Marks a node for fencing, in the way its kind needs.</summary>
-    public static void Fence(ClusterState state, ActionStore actions, ClusterNode node, string reason, bool withDelay)
+    public static void Fence(ClusterState state, ActionStore actions, ClusterNode node, DueTo reason, bool withDelay)
     {
         state.Reasons?.Fenced(node, reason);
         if (node.IsGuest)
@@ -77,7 +77,7 @@ internal static class Fencing
 
     /// <summary>Finds or creates the fence action of a node.</summary>
     public static PlanAction Action(
-        ClusterState state, ActionStore actions, ClusterNode node, string? operation, bool optional, string? reason, bool withDelay)
+        ClusterState state, ActionStore actions, ClusterNode node, string? operation, bool optional, DueTo? reason, bool withDelay)
     {
         string op = operation ?? state.Options.FencingAction;
         var action = actions.NodeAction($"stonith-{node.Name}-{op}", TaskKind.Stonith, node, true);

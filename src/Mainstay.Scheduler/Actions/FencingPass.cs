@@ -24,7 +24,7 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
 
             if (node.Unclean && haveManaged && Fencing.CanFence(state, node))
             {
-                var fence = Fencing.Action(state, actions, node, null, false, "node is unclean", false);
+                var fence = Fencing.Action(state, actions, node, null, false, DueTo.NodeUnclean, false);
                 OrderResources(fence, node);
                 if (node.IsDc)
                 {
@@ -150,7 +150,7 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
             if (ActionStore.First(container, TaskKind.Start, null) is not null) operation = "reboot";
         }
 
-        var fence = Fencing.Action(state, actions, node, operation, false, "guest is unclean", false);
+        var fence = Fencing.Action(state, actions, node, operation, false, DueTo.GuestUnclean, false);
         fence.Set(ActionFlags.Pseudo | ActionFlags.Runnable);
         if (stop is { IsPseudo: true, Node: { } host })
         {

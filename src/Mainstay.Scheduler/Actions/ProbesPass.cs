@@ -22,7 +22,7 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
                 if (node.Kind == NodeKind.Remote && node.Connection is not null
                     && RemoteConnections.StateOf(state, node) == RemoteConnectionState.Failed)
                 {
-                    Fencing.Fence(state, actions, node, "the connection is unrecoverable", false);
+                    Fencing.Fence(state, actions, node, DueTo.ConnectionLost, false);
                 }
 
                 continue;

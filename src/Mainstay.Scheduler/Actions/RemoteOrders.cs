@@ -125,7 +125,7 @@ internal sealed class RemoteOrdersPass(ClusterState state, ActionStore actions, 
         }
         else if (connectionState == RemoteConnectionState.Failed)
         {
-            Fencing.Fence(state, actions, node, "resources are active but connection is unrecoverable", false);
+            Fencing.Fence(state, actions, node, DueTo.ActiveWithoutConnection, false);
         }
         else if (connection.NextRole == Role.Stopped)
         {
@@ -147,7 +147,7 @@ internal sealed class RemoteOrdersPass(ClusterState state, ActionStore actions, 
 
         if (action.IsProbe && connectionState == RemoteConnectionState.Failed)
         {
-            Fencing.Fence(state, actions, node, "resources are in unknown state and connection is unrecoverable", false);
+            Fencing.Fence(state, actions, node, DueTo.UnknownWithoutConnection, false);
         }
 
         if (connection.CurrentNode() is not null && connectionState == RemoteConnectionState.Stopped)
@@ -163,7 +163,7 @@ internal sealed class RemoteOrdersPass(ClusterState state, ActionStore actions, 
     private void OrderGuest(PlanAction action, ClusterResource connection, ClusterNode node)
     {
         var container = connection.Launcher;
-        if (container is { IsFailed: true }) Fencing.Fence(state, actions, node, "container failed", false);
+        if (container is { IsFailed: true }) Fencing.Fence(state, actions, node, DueTo.ContainerFailure, false);
         switch (Effective(action))
         {
             case TaskKind.Start or TaskKind.Promote:

@@ -25,12 +25,12 @@ internal static class Unfencing
         string? since = node.Attributes.GetValueOrDefault("#node-unfenced");
         if (since is null or "0")
         {
-            Trigger(state, actions, null, node, $"required by {resource.Id} {actions.Names.Name(action.Task)}");
+            Trigger(state, actions, null, node, DueTo.RequiredBy(resource, actions.Names.Name(action.Task)));
         }
     }
 
     /// <summary>Requires unfencing of a node. A resource given must be a fence device to matter.</summary>
-    public static void Trigger(ClusterState state, ActionStore actions, ClusterResource? resource, ClusterNode node, string reason)
+    public static void Trigger(ClusterState state, ActionStore actions, ClusterResource? resource, ClusterNode node, DueTo reason)
     {
         if (!state.IsUnfencingUsed || resource is { Settings.IsFenceDevice: false }) return;
         if (node.IsOnlineAndClean && !node.ShuttingDown) Fencing.Action(state, actions, node, "on", false, reason, false);

@@ -81,7 +81,7 @@ internal sealed class TicketReader(ClusterState state, ConfigReader config, Acti
                 break;
             case TicketLossPolicy.Fence when concernsRole:
                 Ban(constraint, resource);
-                foreach (var node in resource.Active) Fencing.Fence(state, actions, node, "deadman ticket was lost", false);
+                foreach (var node in resource.Active) Fencing.Fence(state, actions, node, DueTo.TicketLost, false);
                 break;
             case TicketLossPolicy.Freeze when concernsRole:
                 resource.IsManaged = false;

@@ -57,12 +57,13 @@ internal sealed partial class ActionReasons
         switch (action.Task)
         {
             case TaskKind.Stonith when action.Meta.GetValueOrDefault("stonith_action") == "on":
-                string why = action.Reason ?? "the definition of a device changed";
-                reasons.Add(new Reason(ReasonKind.Unfencing) { Node = action.Node, Detail = why });
+                var why = action.Reason ?? DueTo.SomeDeviceChange;
+                reasons.Add(new Reason(ReasonKind.Unfencing) { Node = action.Node, Cause = why.Message });
                 break;
             case TaskKind.Stonith:
                 reasons.AddRange(recorder.FencingsOf(action.Node!));
-                if (reasons.Count == 0) reasons.Add(new Reason(ReasonKind.Fencing) { Node = action.Node, Detail = action.Reason });
+                if (reasons.Count > 0) break;
+                reasons.Add(new Reason(ReasonKind.Fencing) { Node = action.Node, Cause = action.Reason?.Message });
                 break;
             case TaskKind.Shutdown:
                 reasons.Add(new Reason(ReasonKind.NodeShutdown)
@@ -127,9 +128,9 @@ internal sealed partial class ActionReasons
         }
 
         if (action.Resource is not { } resource) return;
-        if (action.Reason is "no quorum" or "quorum freeze")
+        if (action.Reason == DueTo.NoQuorum || action.Reason == DueTo.QuorumFreeze)
         {
-            reasons.Insert(0, new Reason(action.Reason == "no quorum" ? ReasonKind.NoQuorum : ReasonKind.QuorumFreeze)
+            reasons.Insert(0, new Reason(action.Reason == DueTo.NoQuorum ? ReasonKind.NoQuorum : ReasonKind.QuorumFreeze)
             {
                 Place = recorder.OptionPlace("no-quorum-policy"),
                 Resource = resource,

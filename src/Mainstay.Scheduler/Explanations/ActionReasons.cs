@@ -19,7 +19,7 @@ internal sealed partial class ActionReasons(ClusterState state, CibDocument cib,
         else if (!action.Resource.IsPrimitive) AddCollective(action, action.Resource, reasons);
         else AddPrimitive(action, action.Resource, reasons);
         AddOrders(action, reasons);
-        if (reasons.Count == 0) reasons.Add(new Reason(ReasonKind.Unattributed) { Detail = action.Reason });
+        if (reasons.Count == 0) reasons.Add(new Reason(ReasonKind.Unattributed) { Cause = action.Reason?.Message });
         return reasons;
     }
 
@@ -60,7 +60,12 @@ internal sealed partial class ActionReasons(ClusterState state, CibDocument cib,
                 });
                 break;
             case TaskKind.ClearFailCount:
-                reasons.Add(new Reason(ReasonKind.FailCountObsolete) { Resource = resource, Node = action.Node, Detail = action.Reason });
+                reasons.Add(new Reason(ReasonKind.FailCountObsolete)
+                {
+                    Resource = resource,
+                    Node = action.Node,
+                    Cause = action.Reason?.Message,
+                });
                 break;
             default:
                 AddMonitor(action, resource, reasons);
@@ -114,7 +119,7 @@ internal sealed partial class ActionReasons(ClusterState state, CibDocument cib,
     private void AddRestartCauses(ClusterResource resource, ClusterNode node, List<Reason> reasons)
     {
         reasons.AddRange(recorder.FailuresOf(resource).Where(f => f.Node == node || f.Node == resource.RemoteNode));
-        var changed = resource.Transition.Actions.Find(a => a.Reason == "resource definition change");
+        var changed = resource.Transition.Actions.Find(a => a.Reason == DueTo.DefinitionChange);
         if (changed is not null || (resource.IsStartPending && ActionStore.First(resource, TaskKind.Delete, node) is not null))
         {
             reasons.Add(new Reason(ReasonKind.DefinitionChanged) { Resource = resource, Place = recorder.PlaceOf(resource.Config) });
@@ -174,7 +179,7 @@ internal sealed partial class ActionReasons(ClusterState state, CibDocument cib,
         if (action.Task == TaskKind.Cancel)
         {
             var ends = new Reason(ReasonKind.RecurringEnds) { Place = place, Resource = resource, Node = action.Node };
-            reasons.Add(ends with { Detail = action.Reason });
+            reasons.Add(ends with { Cause = action.Reason?.Message });
         }
         else if (action.Key.IntervalMs == 0)
         {

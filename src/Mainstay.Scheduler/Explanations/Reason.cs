@@ -51,8 +51,11 @@ public sealed record Reason(ReasonKind Kind)
     /// <summary>Configured score of a constraint.</summary>
     public int? Score { get; init; }
 
-    /// <summary>Further text: an agent's explanation, the reference's wording.</summary>
+    /// <summary>A further value, such as a role or the exit reason of an agent.</summary>
     public string? Detail { get; init; }
+
+    /// <summary>Why a node is fenced or an action is needed, in Pacemaker's words.</summary>
+    public Message? Cause { get; init; }
 }
 
 /// <summary>How a score changed.</summary>

@@ -44,9 +44,9 @@ internal sealed partial class ReasonRecorder
     /// <summary>The failures that have consequences for a resource, in the order in which history showed them.</summary>
     public IReadOnlyList<Reason> FailuresOf(ClusterResource resource) => _failures.TryGetValue(resource.Index, out var list) ? list : [];
 
-    /// <summary>Fencing of a node was asked for, with the reference's words.</summary>
-    public void Fenced(ClusterNode node, string text) =>
-        Append(_fencings, node.Index, new Reason(ReasonKind.Fencing) { Node = node, Detail = text });
+    /// <summary>Fencing of a node was asked for, in Pacemaker's words.</summary>
+    public void Fenced(ClusterNode node, DueTo reason) =>
+        Append(_fencings, node.Index, new Reason(ReasonKind.Fencing) { Node = node, Cause = reason.Message });
 
     public IReadOnlyList<Reason> FencingsOf(ClusterNode node) => _fencings.TryGetValue(node.Index, out var list) ? list : [];
 

@@ -1,5 +1,3 @@
-using Mainstay.Reports;
-
 namespace Mainstay.Scheduler;
 
 /// <summary>The names of resource operations and fencing actions, as parts of a sentence.</summary>

@@ -1,5 +1,3 @@
-using Mainstay.Reports;
-
 namespace Mainstay.Scheduler;
 
 /// <summary>A node that will be fenced.</summary>

@@ -16,14 +16,26 @@ internal sealed class TransitionSummary(ClusterState state)
         {
             var action = state.Actions[i];
             if (action.Resource is not null || action.IsOptional || action.Task != TaskKind.Stonith || action.Reason is null) continue;
-            string op = action.Meta.GetValueOrDefault("stonith_action", "");
-            string node = action.Node!.Name;
-            if (action.Node is { IsGuest: true, Connection.Launcher: { } container }) node += $" (resource: {container.Id})";
-            nodes.Add(new PlannedNodeChange($"Fence ({op})", node, action.Reason));
+            nodes.Add(DescribeFencing(action, action.Reason.Message));
         }
 
         foreach (var resource in state.ResourceList) Describe(resource);
         return new PlannedChanges(nodes, _changes);
+    }
+
+    private static PlannedNodeChange DescribeFencing(PlanAction action, Message cause)
+    {
+        string operation = action.Meta.GetValueOrDefault("stonith_action", "");
+        var node = action.Node!;
+        var container = node.IsGuest ? node.Connection?.Launcher : null;
+        string target = container is null ? node.Name : $"{node.Name} (resource: {container.Id})";
+        return new PlannedNodeChange($"Fence ({operation})", target, cause.Text)
+        {
+            Action = operation,
+            Guest = container is null ? null : node.Name,
+            Container = container?.Id,
+            Cause = cause,
+        };
     }
 
     private void Describe(ClusterResource resource)
@@ -180,7 +192,8 @@ internal sealed class TransitionSummary(ClusterState state)
             NewRole = resource.NextRole.ToString(),
             KeepsRole = resource.CurrentRole == resource.NextRole,
             ShowsRoles = resource.CurrentRole > Role.Started || resource.NextRole > Role.Unpromoted,
-            Reason = cause?.Reason,
+            Reason = cause?.Reason?.Message.Text,
+            Cause = cause?.Reason?.Message,
             IsBlocked = cause is not null && isBlocked,
         });
     }

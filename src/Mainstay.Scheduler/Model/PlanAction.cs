@@ -178,7 +178,7 @@ internal sealed class PlanAction
         }
     }
 
-    public string? Reason { get; set; }
+    public DueTo? Reason { get; set; }
 
     public ActionFlags Flags
     {
@@ -254,9 +254,9 @@ internal sealed class PlanAction
 
     public void Clear(ActionFlags flag) => Flags &= ~flag;
 
-    public void SetReason(string? text, bool overwrite)
+    public void SetReason(DueTo reason, bool overwrite)
     {
-        if (Reason is null || overwrite) Reason = text;
+        if (Reason is null || overwrite) Reason = reason;
     }
 
     public override string ToString() => string.Create(CultureInfo.InvariantCulture,

@@ -67,7 +67,7 @@ internal sealed partial class ActionUpdater
             if (action.Task != step.Task || !action.IsRunnable) continue;
             action.Clear(ActionFlags.Runnable);
             reasons?.Cleared(action, ActionFlags.Runnable, step.Cause, isColocation: true);
-            action.SetReason($"colocation with {step.Cause.Resource!.Id}", false);
+            action.SetReason(DueTo.Colocation(step.Cause.Resource!), false);
             step.Next--;
             step.Blocked = action;
             EnterBlocked(action);

@@ -126,14 +126,7 @@ internal sealed partial class ActionUpdater
         if (!action.Has(flag)) return;
         action.Clear(flag);
         reasons?.Cleared(action, flag, cause, isColocation: false);
-        if (action.Resource == cause.Resource) return;
-        string change = flag switch
-        {
-            ActionFlags.Optional => "required",
-            ActionFlags.Runnable => "unrunnable",
-            _ => "unmigrateable",
-        };
-        action.SetReason(DueToText.Because(change, cause), false);
+        if (action.Resource != cause.Resource) action.Reason ??= DueTo.Order(flag, cause);
     }
 
     private Changed UpdateCollective(
@@ -230,17 +223,4 @@ internal sealed partial class ActionUpdater
     }
 
     private static TaskKind TaskOf(PlanAction action) => action.Key.Phase == NotifyPhase.None ? action.Task : action.Key.Task;
-}
-
-/// <summary>Texts of reasons (spec/scheduler-output.md section 6).</summary>
-internal static class DueToText
-{
-    private static readonly TaskNames Names = new();
-
-    public static string Because(string change, PlanAction cause)
-    {
-        string task = cause.Task < TaskKind.FirstCustom ? Names.Name(cause.Task) : "operation";
-        if (cause.Resource is { } resource) return $"{change} {resource.Id} {task}";
-        return cause.Task is TaskKind.OneOrMore or TaskKind.LoadStopped ? $"{change} {cause.FixedKey}" : $"{change} {task}";
-    }
 }

@@ -8,7 +8,8 @@ namespace Mainstay.Scheduler;
 internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, LiveFacts? live)
 {
     /// <summary>Why a node is in a gap.</summary>
-    public const string Uncovered = "no fence device that is left covers it";
+    public static Message Uncovered { get; } =
+        Message.Of("loss-node-uncovered", "no fence device that is left covers it");
 
     /// <summary>The devices that cannot be used, and the nodes that are online and could not be fenced.</summary>
     public List<FencingGap> Gaps(ClusterState state, IReadOnlyList<string> lost)
@@ -38,7 +39,7 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, LiveFac
     /// <param name="node">One of the lost nodes.</param>
     /// <param name="lost">All of them.</param>
     /// <param name="doubts">Receives the reasons where a yes is not certain.</param>
-    public bool CanFence(ClusterState state, ClusterNode node, List<ClusterNode> lost, List<string> doubts)
+    public bool CanFence(ClusterState state, ClusterNode node, List<ClusterNode> lost, List<Message> doubts)
     {
         var left = state.NodeList
             .FindAll(n => n is { Kind: NodeKind.Cluster, IsOnlineAndClean: true } && !lost.Contains(n));
@@ -50,10 +51,12 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, LiveFac
         foreach (var device in usable.Where(device => Covers(device, node.Name) != false))
         {
             var problem = failed.Contains(device)
-                ? "it has failed on every node that is left"
+                ? Message.Of("loss-device-failed", "it has failed on every node that is left")
                 : live?.Targets.GetValueOrDefault(device.Id)?.Problem;
             if (problem is null) continue;
-            doubts.Add($"fence device {device.Id} may not be able to fence {node.Name}: {problem}");
+            doubts.Add(Message.Of(
+                "loss-device-uncertain",
+                $"fence device {device.Id:device} may not be able to fence {node:node}: {problem:reason}"));
         }
 
         return true;
@@ -85,12 +88,18 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, LiveFac
         return total < 0;
     }
 
-    private static string? Unusable(ClusterState state, List<ClusterResource> device, IReadOnlyList<string> lost)
+    private static Message? Unusable(ClusterState state, List<ClusterResource> device, IReadOnlyList<string> lost)
     {
         // Disabled devices are no consequence of the loss.
         if (device.Exists(d => d.AssignedNode is not null || !d.IsManaged || IsDisabled(d))) return null;
-        if (!state.NodeList.Exists(n => n.IsAvailable)) return "no node is left to run it";
-        return lost.Count == 0 ? "no node may run it" : $"no node that is left may run it (lost: {string.Join(' ', lost)})";
+        if (!state.NodeList.Exists(n => n.IsAvailable))
+        {
+            return Message.Of("loss-device-without-node", "no node is left to run it");
+        }
+
+        if (lost.Count == 0) return Message.Of("loss-device-banned", "no node may run it");
+        var nodes = string.Join(' ', lost);
+        return Message.Of("loss-device-banned-on-rest", $"no node that is left may run it (lost: {nodes:nodes})");
     }
 
     private static bool IsDisabled(ClusterResource device) => ConfigReader.ParseRole(device.Meta["target-role"]) == Role.Stopped;

@@ -13,7 +13,7 @@ public sealed record PresentVotes(IReadOnlyDictionary<string, int> Members, int 
     public IReadOnlyList<string> DeviceVotesFor { get; init; } = [];
 
     /// <summary>Why nobody knows whether the quorum device would really give them; null where that is known.</summary>
-    public string? DeviceDoubt { get; init; }
+    public Message? DeviceDoubt { get; init; }
 
     /// <summary>The node whose half of the cluster wins a tie (<c>auto_tie_breaker</c>), or null.</summary>
     public string? TieBreaker { get; init; }
@@ -35,7 +35,7 @@ public sealed record PresentVotes(IReadOnlyDictionary<string, int> Members, int 
 /// <summary>What a fence device without a list of hosts has said about the nodes that it can fence.</summary>
 /// <param name="Nodes">The nodes that it is known to cover.</param>
 /// <param name="Problem">Why nothing is known of the other nodes; null where it does not cover them.</param>
-public sealed record DeviceTargets(IReadOnlyList<string> Nodes, string? Problem);
+public sealed record DeviceTargets(IReadOnlyList<string> Nodes, Message? Problem);
 
 /// <summary>What a running cluster can tell beyond its CIB. For a file there is nothing.</summary>
 public sealed record LiveFacts
@@ -44,7 +44,7 @@ public sealed record LiveFacts
     public PresentVotes? Votes { get; init; }
 
     /// <summary>Why the votes could not be read, or null.</summary>
-    public string? VotesProblem { get; init; }
+    public Message? VotesProblem { get; init; }
 
     /// <summary>What devices have answered, by id. A device that was not asked is taken to cover every node.</summary>
     public IReadOnlyDictionary<string, DeviceTargets> Targets { get; init; } =

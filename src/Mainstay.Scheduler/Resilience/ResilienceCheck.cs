@@ -88,7 +88,7 @@ public sealed class ResilienceCheck
     {
         var state = _before.State;
         var nodes = state.NodeList.FindAll(n => lost.Contains(n.Name, StringComparer.OrdinalIgnoreCase));
-        var doubts = new List<string>();
+        var doubts = new List<Message>();
         bool hasQuorum = HasQuorum(state, nodes, doubts);
         var toFence = nodes
             .Where(n => IsFencingEnabled && !n.IsGuest && n.Online)
@@ -125,7 +125,7 @@ public sealed class ResilienceCheck
         };
     }
 
-    private bool HasQuorum(ClusterState state, List<ClusterNode> lost, List<string> doubts)
+    private bool HasQuorum(ClusterState state, List<ClusterNode> lost, List<Message> doubts)
     {
         if (_quorum != QuorumAssumption.Majority) return _quorum == QuorumAssumption.Kept;
         if (!state.HasQuorum) return false;

@@ -45,7 +45,7 @@ public enum LossCause
 /// <param name="After">Active instances after.</param>
 /// <param name="Cause">Why.</param>
 /// <param name="Reason">The cause in words, with the ids of constraints, resources and amounts.</param>
-public sealed record LostService(string Resource, ServiceLoss Loss, int Before, int After, LossCause Cause, string Reason);
+public sealed record LostService(string Resource, ServiceLoss Loss, int Before, int After, LossCause Cause, Message Reason);
 
 /// <summary>A node that carries more than its capacity after a loss.</summary>
 /// <param name="Node">The node.</param>
@@ -58,7 +58,7 @@ public sealed record NodeOverflow(string Node, string Attribute, int Capacity, i
 /// <param name="Device">The device, or null where a node is concerned.</param>
 /// <param name="Node">The node that nothing could fence, or null.</param>
 /// <param name="Reason">Why.</param>
-public sealed record FencingGap(string? Device, string? Node, string Reason);
+public sealed record FencingGap(string? Device, string? Node, Message Reason);
 
 /// <summary>What the loss of some nodes at once would do.</summary>
 public sealed record ScenarioOutcome
@@ -87,7 +87,7 @@ public sealed record ScenarioOutcome
     public required IReadOnlyList<string> Unsettled { get; init; }
 
     /// <summary>What the outcome rests on and could not be found out, each with the reason.</summary>
-    public IReadOnlyList<string> Doubts { get; init; } = [];
+    public IReadOnlyList<Message> Doubts { get; init; } = [];
 
     /// <summary>Whether something is known to go wrong.</summary>
     public bool HasConsequences =>

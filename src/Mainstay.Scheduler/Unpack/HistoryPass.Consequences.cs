@@ -44,16 +44,16 @@ internal sealed partial class HistoryPass
         {
             resource.IsFailed = true;
             resource.StopIfFailed = true;
-            Fencing.Fence(state, actions, node, $"{resource.Id} is thought to be active there", false);
+            Fencing.Fence(state, actions, node, DueTo.PossiblyActive(resource), false);
             return;
         }
 
         if (!state.Options.FencingEnabled) return;
-        string reason = $"{resource.Id} is thought to be active there";
+        DueTo reason = DueTo.PossiblyActive(resource);
         if (node.Kind == NodeKind.Remote && node.Connection is { IsFailed: false })
         {
             node.Seen = false;
-            reason = $"{resource.Id} is active there (fencing will be revoked if remote connection can be re-established elsewhere)";
+            reason = DueTo.ActiveOnRemoteNode(resource);
         }
 
         Fencing.Fence(state, actions, node, reason, false);
@@ -70,7 +70,7 @@ internal sealed partial class HistoryPass
                 actions.Custom(resource, TaskKind.Demote, node, false);
                 break;
             case OnFail.Fence:
-                Fencing.Fence(state, actions, node, $"{resource.Id} failed there", false);
+                Fencing.Fence(state, actions, node, DueTo.Failure(resource), false);
                 break;
             case OnFail.Standby:
                 node.Standby = true;
@@ -127,7 +127,7 @@ internal sealed partial class HistoryPass
         resource.StopIfFailed = true;
         if (state.Options.FencingEnabled && state.FindNode(resource.Id) is { Kind: NodeKind.Remote, RemoteFenced: false } remote)
         {
-            Fencing.Fence(state, actions, remote, "remote connection is unrecoverable", false);
+            Fencing.Fence(state, actions, remote, DueTo.RemoteConnectionLost, false);
         }
 
         if (isActive) actions.Custom(resource, TaskKind.Stop, node, false);

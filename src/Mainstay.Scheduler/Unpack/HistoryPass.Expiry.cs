@@ -24,25 +24,25 @@ internal sealed partial class HistoryPass
             }
         }
 
-        string? reason = null;
+        DueTo? reason = null;
         if (isExpired)
         {
             int recorded = FailCounts.Read(state, resource, node, entry).Count;
             if (recorded != 0)
             {
                 int effective = FailCounts.Effective(state, resource, node, false, out _, entry);
-                if (effective == 0) reason = "it expired";
+                if (effective == 0) reason = DueTo.Expired;
                 else isExpired = false;
             }
             else if (entry.IsLastFailure && resource.Settings.ReconnectInterval != 0)
             {
-                reason = "reconnect interval is set";
+                reason = DueTo.ReconnectInterval;
             }
         }
 
         if (reason is null && !isExpired && entry.IsLastFailure && ParametersChanged(run, entry))
         {
-            reason = "resource parameters have changed";
+            reason = DueTo.ParameterChange;
         }
 
         if (reason is not null) ClearFailCounts(resource, node, reason);
@@ -64,7 +64,7 @@ internal sealed partial class HistoryPass
         return comparison is DigestComparison.Restart or DigestComparison.Mismatch;
     }
 
-    private void ClearFailCounts(ClusterResource resource, ClusterNode node, string reason)
+    private void ClearFailCounts(ClusterResource resource, ClusterNode node, DueTo reason)
     {
         var clear = FailCountClearing.Add(state, actions, resource, node, reason);
         if (!state.Options.FencingEnabled || resource.Settings.ReconnectInterval == 0) return;

@@ -23,7 +23,7 @@ internal static class NodeStates
         if (!node.Online || node.ShuttingDown) node.BaseScore = -Scores.Infinity;
         if (!state.HasQuorum && node.Online && state.Options.QuorumPolicy == QuorumPolicy.Fence)
         {
-            Fencing.Fence(state, actions, node, "cluster does not have quorum", false);
+            Fencing.Fence(state, actions, node, DueTo.ClusterWithoutQuorum, false);
         }
     }
 
@@ -129,13 +129,13 @@ internal static class NodeStates
         node.Online = false;
         if (facts.Member <= 0) return;
         if (facts.InGroup > 0) node.Online = facts.Join == "member";
-        else if (node.ExpectedUp) Fencing.Fence(state, actions, node, "peer is unexpectedly down", false);
+        else if (node.ExpectedUp) Fencing.Fence(state, actions, node, DueTo.PeerDown, false);
     }
 
     private static void WithFencing(ClusterState state, ActionStore actions, ClusterNode node, XElement element, NodeFacts facts)
     {
         _ = element;
-        void Fence(string reason, bool withDelay = false) => Fencing.Fence(state, actions, node, reason, withDelay);
+        void Fence(DueTo reason, bool withDelay = false) => Fencing.Fence(state, actions, node, reason, withDelay);
 
         if (node.ShuttingDown)
         {
@@ -145,7 +145,7 @@ internal static class NodeStates
 
         if (facts.Member < 0)
         {
-            Fence("peer has not been seen by the cluster");
+            Fence(DueTo.PeerUnseen);
             node.Online = false;
             return;
         }
@@ -153,11 +153,11 @@ internal static class NodeStates
         node.Online = facts.Member > 0;
         if (facts.Join == "banned")
         {
-            Fence("peer failed Pacemaker membership criteria");
+            Fence(DueTo.PeerRejected);
         }
         else if (IsTerminationRequested(node))
         {
-            if (facts is not { Member: <= 0, InGroup: <= 0, Join: "down" }) Fence("fencing was requested");
+            if (facts is not { Member: <= 0, InGroup: <= 0, Join: "down" }) Fence(DueTo.FencingRequest);
             else node.Online = false;
         }
         else if (facts.Expected is null or "down")
@@ -166,11 +166,11 @@ internal static class NodeStates
         }
         else if (facts.Member <= 0)
         {
-            Fence("peer is no longer part of the cluster", true);
+            Fence(DueTo.PeerLeft, true);
         }
         else if (facts.InGroup <= 0)
         {
-            Fence("peer process is no longer available");
+            Fence(DueTo.PeerProcessGone);
         }
         else if (facts.Join is "pending" or "down")
         {
@@ -179,18 +179,18 @@ internal static class NodeStates
         }
         else if (facts.Join != "member")
         {
-            Fence("peer was in an unknown state");
+            Fence(DueTo.PeerStateUnknown);
         }
     }
 
-    private static void HandlePending(ClusterState state, ClusterNode node, NodeFacts facts, Action<string, bool> fence)
+    private static void HandlePending(ClusterState state, ClusterNode node, NodeFacts facts, Action<DueTo, bool> fence)
     {
         long timeout = state.Options.NodePendingTimeout;
         if (timeout > 0 && facts is { Member: > 0, InGroup: <= 0 })
         {
             if (state.Now >= facts.Member + timeout)
             {
-                fence("peer pending timed out on joining the process group", false);
+                fence(DueTo.PeerPendingTimeout, false);
                 return;
             }
 

@@ -9,6 +9,8 @@ namespace Mainstay.Web.Language;
 /// <summary>Renders messages in one language. The code selects the text, and the arguments fill its placeholders.</summary>
 public sealed partial class MessageTranslator
 {
+    private const string PlaceCode = "list-place-and-text";
+
     private static readonly ListStyle[] s_listStyles =
         [ListStyle.Commas, ListStyle.And, ListStyle.Or, ListStyle.Clauses, ListStyle.Sentences, ListStyle.Lines];
 
@@ -38,7 +40,10 @@ public sealed partial class MessageTranslator
             values[name] = Translate(argument);
         }
 
-        return Fill(template, values);
+        // A mistake in a file keeps its code and gets its place, such as "line 3", as a further argument.
+        var text = Fill(template, values);
+        var place = message.Arguments.FirstOrDefault(argument => argument is { Name: "place", Message: not null });
+        return place is null || values.ContainsKey(place.Name) ? text : Pair(PlaceCode, Translate(place), text);
     }
 
     // The program runs without culture data, so it cannot name a culture or load a satellite assembly. Each file is
@@ -74,14 +79,15 @@ public sealed partial class MessageTranslator
         for (var index = 1; index < items.Count; index++)
         {
             var isLast = index == items.Count - 1;
-            var pair = new Dictionary<string, string>(StringComparer.Ordinal)
-            {
-                ["first"] = joined,
-                ["second"] = items[index],
-            };
-            joined = Fill(_templates[isLast ? style.Code : earlierStyle.Code], pair);
+            joined = Pair(isLast ? style.Code : earlierStyle.Code, joined, items[index]);
         }
 
         return joined;
+    }
+
+    private string Pair(string code, string first, string second)
+    {
+        var values = new Dictionary<string, string>(StringComparer.Ordinal) { ["first"] = first, ["second"] = second };
+        return Fill(_templates[code], values);
     }
 }

@@ -29,7 +29,7 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
         var node = arguments.FirstOrDefault(word => word.StartsWith("node=", StringComparison.Ordinal))?["node=".Length..];
         var named = arguments.FirstOrDefault(word => !word.Contains('=', StringComparison.Ordinal));
         var resources = named is null ? CibTree.Resources(cib) : (CibTree.FindResource(cib, named)
-            ?? throw new ApiException(ApiCodes.NotFound, $"there is no resource '{named}'", ("id", named))).DescendantsAndSelf();
+            ?? throw NoResource(named)).DescendantsAndSelf();
         var ids = resources.Where(CibTree.IsResource).Select(CibTree.Id).ToHashSet(StringComparer.Ordinal);
         var options = PlanningInput.Circumstances(session.Now / 1000, isSanitized: false);
         var failures = Planner.ReadState(Upgraded(cib), options).FailedOperations;
@@ -52,38 +52,39 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
     public List<PlannedMove> Plan(XDocument draft, IReadOnlyList<Assumption> assumptions, List<CheckedStep> passing)
     {
         List<Assumption> all = [.. Assumed, .. assumptions];
-        if (all.Exists(one => one is null)) throw new ApiException(ApiCodes.InvalidRequest, "an assumption is an object");
+        if (all.Exists(assumption => assumption is null))
+        {
+            var malformed = Message.Of("assumption-malformed", "an assumption is an object");
+            throw new ApiException(ApiCodes.InvalidRequest, malformed);
+        }
+
         var cib = Upgraded(draft);
         var now = PlanningInput.Time(cib, all.FindLast(one => one.Kind == "time-is")?.Subject, session.Context.Now, out var problem)
             ?? throw new ApiException("value-invalid", problem);
         var options = PlanningInput.Circumstances(now, isSanitized: false);
         var scenario = Scenario(all, Planner.ReadState(cib, options));
-        var hasQuorum = !all.Exists(one => one.Kind == "quorum-lost") & TellLosses(cib, options, scenario);
+        var hasQuorum = !all.Exists(one => one.Kind == "quorum-lost") & ReportLosses(cib, options, scenario);
         if (!hasQuorum) cib.Root.SetAttributeValue("have-quorum", "0");
         foreach (var leaving in scenario.Nodes.Where(one => one.Event == NodeEvent.Down)) AskToLeave(cib, leaving.Node, now);
         scenario = scenario with { Nodes = [.. scenario.Nodes.Where(one => one.Event != NodeEvent.Down)] };
         var injected = Simulation.Run(cib, new SimulationOptions { Planning = options, Scenario = scenario, Plan = false }).Input;
         var cluster = new PlannedCluster(injected, options, showsLines: false);
         var isRestart = passing.Exists(step => step.Name == "resource restart");
-        foreach (var move in passing.Where(step => step.Name == "resource move")) TellReturn(injected, options, move.Arguments[0]);
-        TellIdle(cluster, draft);
+        foreach (var move in passing.Where(step => step.Name == "resource move")) ReportReturn(injected, options, move.Arguments[0]);
+        ReportIdle(cluster, draft);
         return
         [
-            .. cluster.Plan.PlannedChanges.Nodes.Select(change => new PlannedMove(
-                change.Task.Split(' ')[0].ToLowerInvariant(), change.Node, null, null, IsBlocked: false, [change.Reason])),
+            .. cluster.Plan.PlannedChanges.Nodes.Select(Fencing),
             .. cluster.Plan.PlannedChanges.Resources.Where(change => change.Change != "Leave")
                 .Select((change, index) => isRestart && change.Change == "Stop"
-                ? new PlannedMove("restart", ResourceStatus.BaseId(change.Resource), change.Origin, change.Origin, change.IsBlocked, [])
-                : new PlannedMove(
-                    change.Change.ToLowerInvariant(), ResourceStatus.BaseId(change.Resource), change.Origin, change.Destination,
-                    change.IsBlocked,
-                    Why(cluster, change, index < ExplainedMax))),
+                    ? Restart(change)
+                    : Move(change, Why(cluster, change, index < ExplainedMax))),
         ];
     }
 
     private static CibDocument Upgraded(XDocument cib) =>
         PlanningInput.Prepare(CibDocument.FromRoot(new XElement(cib.Root!)), out var problems)
-        ?? throw new CommandFailure([.. problems.Select(problem => problem.ToString())], NativeExit.Configuration);
+        ?? throw new CommandFailure([.. problems.Select(CibReports.Error)], NativeExit.Configuration);
 
     // The simulator's "down" is a node that has left already: what runs on it would seem to start from nowhere.
     private static void AskToLeave(CibDocument cib, string node, long now)
@@ -93,47 +94,103 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
         CrmObject.Child(CrmObject.Child(state, "transient_attributes"), "instance_attributes").AddFirst(request);
     }
 
-    private static string Loss(ServiceLoss loss) =>
-        loss switch { ServiceLoss.Degraded => "have fewer instances", ServiceLoss.NotPromoted => "have no primary", _ => "not run" };
+    private static PlannedMove Fencing(PlannedNodeChange change) =>
+        new("fence", change.Node, null, null, IsBlocked: false, [change.Reason])
+        {
+            WhyDetail = [change.Cause ?? Message.Verbatim(change.Reason)],
+        };
 
-    private static List<string> Why(PlannedCluster cluster, PlannedResourceChange change, bool isFull)
+    private static PlannedMove Restart(PlannedResourceChange stop) =>
+        new("restart", ResourceStatus.BaseId(stop.Resource), stop.Origin, stop.Origin, stop.IsBlocked, []);
+
+    private static PlannedMove Move(PlannedResourceChange change, List<Message> why)
     {
-        List<string> brief = change.Reason is { } reason ? [$"Due to {reason}."] : [];
-        return isFull && cluster.Find(change.Resource) is { } resource
-            && new ResourceAnswers(cluster).Explain(resource, node: null, triesChanges: false).Why is { Count: > 0 } why ? why : brief;
+        var action = change.Change.ToLowerInvariant();
+        var resource = ResourceStatus.BaseId(change.Resource);
+        var texts = why.ConvertAll(sentence => sentence.Text);
+        return new PlannedMove(action, resource, change.Origin, change.Destination, change.IsBlocked, texts) { WhyDetail = why };
     }
+
+    private static List<Message> Why(PlannedCluster cluster, PlannedResourceChange change, bool isFull)
+    {
+        if (isFull && cluster.Find(change.Resource) is { } resource && Why(cluster, resource) is { Count: > 0 } why) return why;
+        return change.Cause is { } cause ? [Message.Of("why-due-to", $"Due to {cause:reason}.")] : [];
+    }
+
+    private static List<Message> Why(PlannedCluster cluster, ClusterResource resource) =>
+        new ResourceAnswers(cluster).Explain(resource, node: null, triesChanges: false).WhyDetail;
+
+    private static ApiException NoResource(string id) =>
+        new(ApiCodes.NotFound, Message.Of("preview-resource-not-found", $"there is no resource '{id:id}'"));
 
     private static SimulationScenario Scenario(List<Assumption> assumptions, ClusterState state)
     {
-        var (nodes, tickets, operations) = (new List<ScenarioNode>(), new List<ScenarioTicket>(), new List<string>());
+        var nodes = new List<ScenarioNode>();
+        var tickets = new List<ScenarioTicket>();
+        var operations = new List<string>();
         foreach (var (kind, subject) in assumptions)
         {
-            ApiException Missing(string what) => new(ApiCodes.NotFound, $"there is no {what} '{subject}'", ("id", subject));
             switch (kind)
             {
-                case "node-fails" or "node-stops" or "node-starts":
-                    var node = state.FindNode(subject) ?? throw Missing("node");
-                    if (node.Online == (kind == "node-starts")) break;
-                    nodes.Add(new(kind == "node-fails" ? NodeEvent.Fail : kind == "node-stops" ? NodeEvent.Down : NodeEvent.Up, node.Name));
+                case "node-fails":
+                    nodes.AddRange(NodeChange(state, subject, NodeEvent.Fail));
+                    break;
+                case "node-stops":
+                    nodes.AddRange(NodeChange(state, subject, NodeEvent.Down));
+                    break;
+                case "node-starts":
+                    nodes.AddRange(NodeChange(state, subject, NodeEvent.Up));
                     break;
                 case "ticket-granted" or "ticket-revoked":
                     tickets.Add(new(kind == "ticket-granted" ? TicketEvent.Grant : TicketEvent.Revoke, subject));
                     break;
                 case "resource-fails":
-                    var active = ResourceStatus.Find(state, subject).SelectMany(ResourceStatus.Primitives).Where(ResourceStatus.IsActive)
-                        .OrderByDescending(one => one.CurrentRole).FirstOrDefault() ?? throw Missing("running resource");
-                    operations.Add($"{ResourceStatus.Name(active)}_monitor_1@{active.ActiveNodes[0].Name}=1");
+                    operations.Add(FailedMonitor(state, subject));
                     break;
                 case not ("time-is" or "quorum-lost"):
-                    throw new ApiException(ApiCodes.InvalidRequest, $"'{kind}' is no kind of assumption: docs/api.md lists them");
+                    throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                        "assumption-unknown", $"'{kind:kind}' is no kind of assumption: docs/api.md lists them"));
             }
         }
 
         return new SimulationScenario { Nodes = nodes, Tickets = tickets, Operations = operations };
     }
 
+    // A node that is in the assumed state already needs no event.
+    private static ScenarioNode[] NodeChange(ClusterState state, string name, NodeEvent change)
+    {
+        var node = state.FindNode(name) ?? throw new ApiException(
+            ApiCodes.NotFound, Message.Of("assumption-node-not-found", $"there is no node '{name:id}'"));
+        return node.Online == (change == NodeEvent.Up) ? [] : [new ScenarioNode(change, node.Name)];
+    }
+
+    private static string FailedMonitor(ClusterState state, string id)
+    {
+        var running = ResourceStatus.Find(state, id).SelectMany(ResourceStatus.Primitives).Where(ResourceStatus.IsActive);
+        var active = running.MaxBy(instance => instance.CurrentRole) ?? throw new ApiException(
+            ApiCodes.NotFound, Message.Of(
+                "assumption-resource-not-running", $"there is no running resource '{id:id}'"));
+        return $"{ResourceStatus.Name(active)}_monitor_1@{active.ActiveNodes[0].Name}=1";
+    }
+
+    private static Message WouldNotRun(string resource, Message reason) =>
+        Message.Of("preview-would-not-run", $"{resource:resource} would not run: {reason:reason}");
+
+    private static Message Loss(LostService service) => service.Loss switch
+    {
+        ServiceLoss.Degraded => Message.Of(
+            "preview-would-degrade",
+            $"{service.Resource:resource} would have fewer instances: {service.Reason:reason}"),
+        ServiceLoss.NotPromoted => Message.Of(
+            "preview-would-lose-primary",
+            $"{service.Resource:resource} would have no primary: {service.Reason:reason}"),
+        _ => WouldNotRun(service.Resource, service.Reason),
+    };
+
+    private void Warn(string code, Message message) => reports.Add(ApiReport.Of("warning", code, message));
+
     /// <summary>Reports what would not run without the nodes that go; says whether the rest has quorum.</summary>
-    private bool TellLosses(CibDocument cib, PlannerOptions options, SimulationScenario scenario)
+    private bool ReportLosses(CibDocument cib, PlannerOptions options, SimulationScenario scenario)
     {
         List<string> lost = [.. scenario.Nodes.Where(one => one.Event != NodeEvent.Up).Select(one => one.Node)];
         if (lost.Count == 0) return true;
@@ -141,29 +198,43 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
         var check = new ResilienceCheck(cib, options, QuorumAssumption.Majority, live);
         var stopped = scenario.Nodes.Where(node => node.Event == NodeEvent.Down).Select(node => node.Node);
         var outcome = check.Evaluate(lost, [.. stopped, .. Confirmed]);
-        reports.AddRange(outcome.Doubts.Select(reason => ApiReport.Warning(
-            "outcome-unknown", $"The outcome is not certain: {reason}", ("reason", reason))));
-        if (!outcome.HasQuorum) reports.Add(ApiReport.Warning("would-lose-quorum", "The nodes that are left would have no quorum."));
-        reports.AddRange(outcome.Services.Select(service => ApiReport.Warning(
-            service.Loss == ServiceLoss.Degraded ? "would-degrade" : "would-not-run",
-            $"{service.Resource} would {Loss(service.Loss)}: {service.Reason}",
-            ("resource", service.Resource), ("reason", service.Reason))));
-        reports.AddRange(outcome.FencingGaps.Select(gap => ApiReport.Warning(
-            "would-lack-fencing", $"{gap.Device ?? gap.Node}: {gap.Reason}", ("id", gap.Device ?? gap.Node ?? ""))));
+        foreach (var doubt in outcome.Doubts)
+        {
+            Warn("outcome-unknown", Message.Of(
+                "preview-outcome-unknown", $"The outcome is not certain: {doubt:reason}"));
+        }
+
+        if (!outcome.HasQuorum)
+        {
+            Warn("would-lose-quorum", Message.Of(
+                "preview-would-lose-quorum", "The nodes that are left would have no quorum."));
+        }
+
+        foreach (var service in outcome.Services)
+        {
+            Warn(service.Loss == ServiceLoss.Degraded ? "would-degrade" : "would-not-run", Loss(service));
+        }
+
+        foreach (var gap in outcome.FencingGaps)
+        {
+            Warn("would-lack-fencing", Message.Of(
+                "preview-would-lack-fencing", $"{gap.Device ?? gap.Node:id}: {gap.Reason:reason}"));
+        }
+
         return outcome.HasQuorum;
     }
 
-    private void TellReturn(CibDocument cib, PlannerOptions options, string id)
+    private void ReportReturn(CibDocument cib, PlannerOptions options, string id)
     {
         var moved = Simulation.Run(cib, new SimulationOptions { Planning = options });
         MoveConstraints.Clear(moved.Output.Xml, id, node: null, expiredOnly: false, session.Context.Now);
         if (PlannedCluster.Outcome(moved.Plan!, id) == PlannedCluster.Outcome(Planner.Plan(moved.Output, options), id)) return;
-        reports.Add(
-            ApiReport.Warning("would-return", $"{id} would not stay there without a constraint or more stickiness.", ("resource", id)));
+        Warn("would-return", Message.Of(
+            "preview-would-return", $"{id:resource} would not stay there without a constraint or more stickiness."));
     }
 
     // A new resource that cannot start is no action of the plan: silence would look like success.
-    private void TellIdle(PlannedCluster cluster, XDocument draft)
+    private void ReportIdle(PlannedCluster cluster, XDocument draft)
     {
         var known = draft.Descendants("lrm_resource").Select(one => ResourceStatus.BaseId(CibTree.Id(one)))
             .ToHashSet(StringComparer.Ordinal);
@@ -171,9 +242,7 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
             && ResourceStatus.Primitives(resource)
             .All(one => !known.Contains(ResourceStatus.BaseId(one.Id)) && !ResourceStatus.IsDisabled(one))).Take(ExplainedMax))
         {
-            var reason = string.Join(' ', new ResourceAnswers(cluster).Explain(resource, node: null, triesChanges: false).Why);
-            reports.Add(ApiReport.Warning(
-                "would-not-run", $"{resource.Id} would not run: {reason}", ("resource", resource.Id), ("reason", reason)));
+            Warn("would-not-run", WouldNotRun(resource.Id, Message.Join(ListStyle.Sentences, Why(cluster, resource))));
         }
     }
 }

@@ -13,7 +13,13 @@ internal static class DifferenceViews
     /// <summary>Between two moments.</summary>
     public static DifferenceView Between(ApiSession session, string? from, string? to)
     {
-        var before = session.CibAt(from ?? throw new ApiException(ApiCodes.InvalidRequest, "a difference needs 'from'"));
+        if (from is null)
+        {
+            var missing = Message.Of("difference-without-start", "a difference needs 'from'");
+            throw new ApiException(ApiCodes.InvalidRequest, missing);
+        }
+
+        var before = session.CibAt(from);
         var after = session.CibAt(to);
         var (was, now) = (States(session, before), States(session, after));
         return new DifferenceView(

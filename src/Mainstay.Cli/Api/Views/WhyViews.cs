@@ -23,10 +23,30 @@ internal static class WhyViews
         return new PlannedCluster(cib.Upgraded, cib.Planning, showsLines: false);
     }
 
-    private static WhyView Of(Answer answer) => new(answer.Summary, answer.Why, answer.Changes,
-    [
-        .. answer.Scores.SelectMany(table => table.Nodes.Select(node => new ScoreView(
-            table.Resource, table.Kind, node.Node, node.Score, node.Chosen, node.Unavailable,
-            [.. node.Contributions.Select(part => new ScorePart(part.Change, part.Reason.Kind, part.Reason.Id, part.Reason.Text))]))),
-    ]);
+    private static WhyView Of(Answer answer)
+    {
+        var scores = answer.Scores.SelectMany(table => table.Nodes, Of).ToList();
+        return new WhyView(answer.Summary, answer.Why, answer.Changes, scores)
+        {
+            SummaryDetail = answer.SummaryDetail,
+            WhyDetail = answer.WhyDetail,
+            ChangesDetail = answer.ChangesDetail,
+        };
+    }
+
+    private static ScoreView Of(AnswerScores table, AnswerNode node)
+    {
+        var parts = node.Contributions.Select(Of).ToList();
+        return new ScoreView(table.Resource, table.Kind, node.Node, node.Score, node.Chosen, node.Unavailable?.Text, parts)
+        {
+            UnavailableDetail = node.Unavailable,
+        };
+    }
+
+    private static ScorePart Of(AnswerContribution part) =>
+        new(part.Change.Text, part.Reason.Kind, part.Reason.Id, part.Reason.Text.Text)
+        {
+            ChangeDetail = part.Change,
+            Detail = part.Reason.Text,
+        };
 }

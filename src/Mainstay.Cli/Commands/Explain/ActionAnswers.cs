@@ -1,4 +1,3 @@
-using System.Globalization;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Explain;
@@ -7,6 +6,7 @@ namespace Mainstay.Cli.Commands.Explain;
 internal sealed class ActionAnswers(PlannedCluster cluster)
 {
     private const int FoundMax = 10;
+    private const int InputsMax = 12;
 
     private readonly ReasonText _text = cluster.Text;
 
@@ -17,14 +17,22 @@ internal sealed class ActionAnswers(PlannedCluster cluster)
         var found = Find(all, question);
         if (found.Count == 0)
         {
-            string hint = Suggestion.For(question, all.Select(a => a.Key))?.Text ?? "";
-            throw new CommandFailure($"no action is known as '{question}'{hint}: nothing of the kind is planned or was considered",
-                NativeExit.NoSuchObject);
+            var hint = Suggestion.For(question, all.Select(a => a.Key));
+            var unknown = Message.Of(
+                "explain-action-not-found",
+                $"no action is known as '{question:action}'{hint:hint}: nothing of the kind is planned or was "
+                + $"considered");
+            throw new CommandFailure(new Report(ReportSeverity.Error, unknown), NativeExit.NoSuchObject);
         }
 
         var answer = new Answer { Subject = "action", Name = found[0].Key };
         foreach (var action in found.Take(FoundMax)) Explain(action, all, answer);
-        if (found.Count > FoundMax) answer.Summary.Add($"... and {PlannedCluster.Number(found.Count - FoundMax)} more: name the node.");
+        if (found.Count > FoundMax)
+        {
+            answer.SummaryDetail.Add(Message.Of(
+                "why-more-actions", $"... and {found.Count - FoundMax:count} more: name the node."));
+        }
+
         return answer;
     }
 
@@ -63,40 +71,49 @@ internal sealed class ActionAnswers(PlannedCluster cluster)
 
     private void Explain(ActionExplanation action, IReadOnlyList<ActionExplanation> all, Answer answer)
     {
-        string name = action.Node is { } node ? $"{action.Key} on {node}" : action.Key;
-        string what = action.IsPseudo ? "a point in the order, nothing is executed" : "executed";
-        answer.Summary.Add(action switch
+        answer.SummaryDetail.Add(Summary(action));
+        foreach (var reason in action.Reasons) Add(answer, cluster.Sentence(reason), reason);
+        foreach (var reason in action.Obstacles)
         {
-            { IsInGraph: true } => $"{name} is part of the transition ({what}).",
-            { IsRequired: true } => $"{name} would be needed, but cannot be done.",
-            { IsRunnable: true } => $"{name} is not needed.",
-            _ => $"{name} is not needed, and could not be done.",
-        });
-        foreach (var reason in action.Reasons) Add(answer, "", reason);
-        foreach (var reason in action.Obstacles) Add(answer, action.IsInGraph ? "" : "It cannot be done: ", reason);
+            var sentence = action.IsInGraph
+                ? cluster.Sentence(reason)
+                : Message.Of("why-action-impossible", $"It cannot be done: {_text.Fact(reason):reason}.");
+            Add(answer, sentence, reason);
+        }
+
         if (action is { IsInGraph: false, IsRequired: false }) AddUnneeded(action, answer);
         if (!action.IsInGraph || action.Inputs.Count == 0) return;
-        var inputs = all.Where(a => action.Inputs.Contains(a.Id)).Select(a => a.Node is { } on ? $"{a.Key} on {on}" : a.Key).ToList();
-        string rest = inputs.Count > 12 ? string.Create(CultureInfo.InvariantCulture, $" and {inputs.Count - 12} more") : "";
-        answer.Why.Add($"Before it come: {string.Join(", ", inputs.Take(12))}{rest}.");
+        var inputs = all.Where(input => action.Inputs.Contains(input.Id)).ToList();
+        var shown = Message.Join(ListStyle.Commas, inputs.Take(InputsMax).Select(Name));
+        if (inputs.Count > InputsMax) shown = PrimitiveAnswers.AndMore(shown, inputs.Count - InputsMax);
+        answer.WhyDetail.Add(Message.Of("why-action-inputs", $"Before it come: {shown:actions}."));
     }
 
-    private void AddUnneeded(ActionExplanation action, Answer answer)
+    private static Message Name(ActionExplanation action) => action.Node is { } node
+        ? Message.Of("why-action-on-node", $"{action.Key:action} on {node:node}")
+        : Message.Verbatim(action.Key);
+
+    private static Message Summary(ActionExplanation action) => action switch
+    {
+        { IsInGraph: true, IsPseudo: true } => Message.Of(
+            "why-action-pseudo",
+            $"{Name(action):action} is part of the transition (a point in the order, nothing is executed)."),
+        { IsInGraph: true } =>
+            Message.Of("why-action-executed", $"{Name(action):action} is part of the transition (executed)."),
+        { IsRequired: true } =>
+            Message.Of("why-action-blocked", $"{Name(action):action} would be needed, but cannot be done."),
+        { IsRunnable: true } => Message.Of("why-action-unneeded", $"{Name(action):action} is not needed."),
+        _ => Message.Of("why-action-unneeded-blocked", $"{Name(action):action} is not needed, and could not be done."),
+    };
+
+    private static void AddUnneeded(ActionExplanation action, Answer answer)
     {
         if (action.Resource is not { Variant: ResourceVariant.Primitive } resource) return;
-        if (Plan.WillRunOn(resource) is { } node)
-        {
-            answer.Why.Add(resource.ActiveNodes.Contains(node) ? $"{resource} runs on {node} and stays there."
-                : $"{resource} will run on {node}.");
-        }
+        if (Plan.WillRunOn(resource) is { } node) answer.WhyDetail.Add(PrimitiveAnswers.Runs(resource, node));
     }
 
-    private void Add(Answer answer, string lead, Reason reason)
+    private void Add(Answer answer, Message sentence, Reason reason)
     {
-        string fact = _text.Fact(reason);
-        string sentence = lead.Length > 0 ? $"{lead}{fact}." : $"{new PrimitiveAnswers(cluster).Capital(fact)}.";
-        if (answer.Why.Contains(sentence)) return;
-        answer.Why.Add(sentence);
-        answer.Reasons.Add(_text.Structured(reason));
+        if (answer.AddWhyOnce(sentence)) answer.Reasons.Add(_text.Structured(reason));
     }
 }

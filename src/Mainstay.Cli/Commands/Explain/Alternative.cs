@@ -7,8 +7,17 @@ namespace Mainstay.Cli.Commands.Explain;
 /// <summary>A change that an administrator (or time) could make, to be tried on a copy of the configuration.</summary>
 /// <param name="Text">The change as the beginning of a sentence: "Without location constraint loc-web".</param>
 /// <param name="Apply">Makes the change; false if it does not apply.</param>
-internal sealed record Alternative(string Text, Func<CibDocument, bool> Apply)
+internal sealed record Alternative(Message Text, Func<CibDocument, bool> Apply)
 {
+    /// <summary>The change as a clause inside a sentence.</summary>
+    public Message Clause =>
+        KeepsCapital ? Text : Text with { Text = char.ToLowerInvariant(Text.Text[0]) + Text.Text[1..] };
+
+    private bool KeepsCapital { get; init; }
+
+    /// <summary>The change and what it would lead to, as a sentence.</summary>
+    public Message Leads(Message outcome) => Message.Of("why-change-leads-to", $"{Text:change}, {outcome:outcome}.");
+
     /// <summary>The change that takes a reason away, or null if there is none to try.</summary>
     public static Alternative? Of(Reason reason, ReasonText text)
     {
@@ -18,27 +27,32 @@ internal sealed record Alternative(string Text, Func<CibDocument, bool> Apply)
                 or ReasonKind.OrderBlocks or ReasonKind.OrderRequires or ReasonKind.ColocationBlocks when reason.Attribute != "interleave":
                 return Removal(reason.Place, text);
             case ReasonKind.Ticket:
-                return new Alternative($"If ticket {reason.Attribute} were granted", cib => Grant(cib, reason.Attribute!));
+                var granted = Message.Of("why-if-ticket", $"If ticket {reason.Attribute:ticket} were granted");
+                return new Alternative(granted, cib => Grant(cib, reason.Attribute!));
             case ReasonKind.Stickiness:
-                return Setting(reason, "0", "Without resource-stickiness");
+                return Setting(reason, "0", WithoutOption("resource-stickiness"));
             case ReasonKind.TargetRole when reason.Attribute == "target-role":
-                return Setting(reason, "Started", "With target-role=Started");
+                return Setting(reason, "Started", WithOption("target-role", "Started"));
             case ReasonKind.Maintenance or ReasonKind.StopAllResources or ReasonKind.NodeHealth or ReasonKind.ShutdownLock:
                 return RemovedOption(reason);
             case ReasonKind.NodeStandby when reason.Operation is null:
-                return NodeOption(reason, $"If {reason.Node} were not in standby");
+                return NodeOption(reason, Message.Of(
+                    "why-if-no-standby", $"If {reason.Node:node} were not in standby"));
             case ReasonKind.NodeMaintenance:
-                return NodeOption(reason, $"If {reason.Node} were not in maintenance");
+                return NodeOption(reason, Message.Of(
+                    "why-if-no-maintenance", $"If {reason.Node:node} were not in maintenance"));
             case ReasonKind.NodeOffline or ReasonKind.NodeUnclean or ReasonKind.NodePending
                 when reason.Node is { Kind: NodeKind.Cluster } node:
-                return new Alternative($"If {node} were online", cib => BringUp(cib, node));
+                var online = Message.Of("why-if-online", $"If {node:node} were online");
+                return new Alternative(online, cib => BringUp(cib, node));
             case ReasonKind.NoQuorum or ReasonKind.QuorumFreeze:
-                return new Alternative("With quorum", static cib => Set(cib.Root, "have-quorum", "1"));
+                var quorum = Message.Of("why-if-quorum", "With quorum");
+                return new Alternative(quorum, static cib => Set(cib.Root, "have-quorum", "1"));
             case ReasonKind.NoFenceDevice:
-                return new Alternative("With a fence device", AddFenceDevice);
+                return new Alternative(Message.Of("why-if-fence-device", "With a fence device"), AddFenceDevice);
             case ReasonKind.InstanceLimit or ReasonKind.InstanceLimitOnNode when int.TryParse(reason.Limit, out int limit):
                 string more = PlannedCluster.Number(limit + 1);
-                return Setting(reason, more, $"With {reason.Attribute}={more}");
+                return Setting(reason, more, WithOption(reason.Attribute, more));
             case ReasonKind.Utilization:
                 return MoreCapacity(reason);
             case ReasonKind.Failure or ReasonKind.HardError or ReasonKind.FailureThreshold or ReasonKind.Blocked or ReasonKind.NodeStandby:
@@ -48,17 +62,26 @@ internal sealed record Alternative(string Text, Func<CibDocument, bool> Apply)
         }
     }
 
-    private static Alternative? Removal(ConfigurationPlace? place, ReasonText text) => place is null ? null
-        : new Alternative($"Without {text.Place(place)}", cib => Remove(PlannedCluster.Locate(cib, place)));
+    private static Message WithOption(string? option, string value) =>
+        Message.Of("why-if-option", $"With {option:option}={value:value}");
 
-    private static Alternative? Setting(Reason reason, string value, string text) => reason.Place is not { } place ? null
+    private static Message WithoutOption(string? option) => Message.Of("why-if-no-option", $"Without {option:option}");
+
+    private static Alternative? Removal(ConfigurationPlace? place, ReasonText text)
+    {
+        if (place is null) return null;
+        var without = Message.Of("why-if-no-element", $"Without {text.Place(place):element}");
+        return new Alternative(without, cib => Remove(PlannedCluster.Locate(cib, place)));
+    }
+
+    private static Alternative? Setting(Reason reason, string value, Message text) => reason.Place is not { } place ? null
         : new Alternative(text, cib =>
             Set(PlannedCluster.Locate(cib, place), place.Element == "nvpair" ? "value" : reason.Attribute!, value));
 
     private static Alternative? RemovedOption(Reason reason) => reason.Place is not { } place ? null
-        : new Alternative($"Without {reason.Attribute}", cib => Remove(PlannedCluster.Locate(cib, place)));
+        : new Alternative(WithoutOption(reason.Attribute), cib => Remove(PlannedCluster.Locate(cib, place)));
 
-    private static Alternative? NodeOption(Reason reason, string text) => reason.Place is not { } place ? null
+    private static Alternative? NodeOption(Reason reason, Message text) => reason.Place is not { } place ? null
         : new Alternative(text, cib => Remove(PlannedCluster.Locate(cib, place)));
 
     private static bool Remove(XElement? element)
@@ -120,7 +143,8 @@ internal sealed record Alternative(string Text, Func<CibDocument, bool> Apply)
             return null;
         }
 
-        return new Alternative($"With {PlannedCluster.Number(need - left)} more {name} on {node}", cib =>
+        var text = Message.Of("why-if-capacity", $"With {need - left:amount} more {name:attribute} on {node:node}");
+        return new Alternative(text, cib =>
         {
             var pair = (cib.Section("nodes")?.Elements("node") ?? []).Where(e => IsOf(e, node)).Elements("utilization").Elements("nvpair")
                 .FirstOrDefault(p => p.Value("name") == name);
@@ -134,7 +158,9 @@ internal sealed record Alternative(string Text, Func<CibDocument, bool> Apply)
     {
         if (reason is not { Node: { } node, Resource: { } resource }) return null;
         string name = PlainName(resource.Id);
-        return new Alternative($"After 'mainstay resource cleanup {name} node={node}'", cib => Forget(cib, node, name));
+        string command = $"mainstay resource cleanup {name} node={node}";
+        var text = Message.Of("why-if-cleanup", $"After '{command:command}'");
+        return new Alternative(text, cib => Forget(cib, node, name)) { KeepsCapital = true };
     }
 
     /// <summary>An id without instance number.</summary>

@@ -12,17 +12,17 @@ internal sealed class Alternatives(PlannedCluster cluster)
     /// <param name="resource">The resource.</param>
     /// <param name="reasons">The reasons, the most direct first.</param>
     /// <param name="wanted">The node that is asked about: changes that lead elsewhere are not reported; null for any change.</param>
-    public List<string> Try(ClusterResource resource, IEnumerable<Reason> reasons, string? wanted)
+    public List<Message> Try(ClusterResource resource, IEnumerable<Reason> reasons, string? wanted)
     {
         string before = PlannedCluster.Outcome(cluster.Plan, resource.Id);
-        var sentences = new List<string>();
+        var sentences = new List<Message>();
         var candidates = Candidates(reasons);
         foreach (var candidate in candidates)
         {
             if (cluster.With(candidate.Apply) is not { } plan) continue;
             string after = PlannedCluster.Outcome(plan, resource.Id);
             if (after == before || (wanted is not null && !Runs(plan, resource, wanted))) continue;
-            sentences.Add($"{candidate.Text}, {Would(resource, after)}.");
+            sentences.Add(candidate.Leads(Would(plan, resource)));
         }
 
         if (sentences.Count == 0 && candidates.Count > 1)
@@ -31,8 +31,10 @@ internal sealed class Alternatives(PlannedCluster cluster)
             string after = plan is null ? before : PlannedCluster.Outcome(plan, resource.Id);
             if (after != before && (wanted is null || Runs(plan!, resource, wanted)))
             {
-                string all = string.Join("; ", candidates.Select(c => Lower(c.Text)));
-                sentences.Add($"No single change is enough; with all of these {Would(resource, after)}: {all}.");
+                var all = Message.Join(ListStyle.Clauses, candidates.Select(candidate => candidate.Clause));
+                sentences.Add(Message.Of(
+                    "why-all-changes",
+                    $"No single change is enough; with all of these {Would(plan!, resource):outcome}: {all:changes}."));
             }
         }
 
@@ -40,7 +42,7 @@ internal sealed class Alternatives(PlannedCluster cluster)
     }
 
     /// <summary>The least location preference that brings a resource to a node, if there is one, tried on a copy.</summary>
-    public string? Preference(ClusterResource resource, ClusterNode node, int gap)
+    public Message? Preference(ClusterResource resource, ClusterNode node, int gap)
     {
         var target = resource;
         while (target.Parent is { Variant: not ResourceVariant.Bundle } parent) target = parent;
@@ -49,9 +51,11 @@ internal sealed class Alternatives(PlannedCluster cluster)
         {
             if (score == 0 || cluster.With(copy => AddPreference(copy, target.Id, node, score)) is not { } plan) continue;
             if (!Runs(plan, resource, node.Name)) continue;
-            string number = PlannedCluster.Number(score);
-            return $"A location preference of at least {number} would bring {resource} to {node}"
-                + $" ('mainstay constraint location {target.Id} prefers {node}={number}').";
+            string command = $"mainstay constraint location {target.Id} prefers {node}={PlannedCluster.Number(score)}";
+            return Message.Of(
+                "why-if-preference",
+                $"A location preference of at least {score:score} would bring {resource:resource} to {node:node} "
+                + $"('{command:command}').");
         }
 
         return null;
@@ -72,7 +76,7 @@ internal sealed class Alternatives(PlannedCluster cluster)
     private List<Alternative> Candidates(IEnumerable<Reason> reasons)
     {
         var found = new List<Alternative>();
-        var seen = new HashSet<string>(StringComparer.Ordinal);
+        var seen = new HashSet<Message>();
         var visited = new HashSet<ClusterResource>();
         foreach (var reason in reasons.SelectMany(r => Followed(r, visited, 0)))
         {
@@ -103,9 +107,11 @@ internal sealed class Alternatives(PlannedCluster cluster)
         plan.State.FindResource(resource.Id) is { } again
         && ResourceStatus.Primitives(again).Any(p => Plan.WillRunOn(p)?.Name == node);
 
-    private static string Would(ClusterResource resource, string outcome) =>
-        outcome.Length == 0 ? $"{resource} would not run" : $"{resource} would run on {outcome}";
-
-    private static string Lower(string text) => text.StartsWith("After '", StringComparison.Ordinal) ? text
-        : char.ToLowerInvariant(text[0]) + text[1..];
+    private static Message Would(Plan plan, ClusterResource resource)
+    {
+        var places = PlannedCluster.Places(plan, resource.Id);
+        return places.Arguments.Count == 0
+            ? Message.Of("why-would-not-run", $"{resource:resource} would not run")
+            : Message.Of("why-would-run", $"{resource:resource} would run on {places:nodes}");
+    }
 }

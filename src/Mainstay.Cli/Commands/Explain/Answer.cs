@@ -13,19 +13,40 @@ internal sealed record Answer
     public required string Name { get; init; }
 
     /// <summary>What is and what will be, in one or a few sentences.</summary>
-    public List<string> Summary { get; } = [];
+    [JsonIgnore]
+    public List<Message> SummaryDetail { get; } = [];
 
     /// <summary>Why, in sentences.</summary>
-    public List<string> Why { get; } = [];
+    [JsonIgnore]
+    public List<Message> WhyDetail { get; } = [];
 
     /// <summary>What would have to change, in sentences.</summary>
-    public List<string> Changes { get; } = [];
+    [JsonIgnore]
+    public List<Message> ChangesDetail { get; } = [];
+
+    /// <summary>The English of <see cref="SummaryDetail"/>.</summary>
+    public IReadOnlyList<string> Summary => SummaryDetail.ConvertAll(sentence => sentence.Text);
+
+    /// <summary>The English of <see cref="WhyDetail"/>.</summary>
+    public IReadOnlyList<string> Why => WhyDetail.ConvertAll(sentence => sentence.Text);
+
+    /// <summary>The English of <see cref="ChangesDetail"/>.</summary>
+    public IReadOnlyList<string> Changes => ChangesDetail.ConvertAll(sentence => sentence.Text);
 
     /// <summary>The facts behind the sentences.</summary>
     public List<AnswerReason> Reasons { get; } = [];
 
     /// <summary>The scores, node by node.</summary>
     public List<AnswerScores> Scores { get; } = [];
+
+    /// <summary>Adds a sentence to <see cref="WhyDetail"/>, unless the answer has it already.</summary>
+    /// <returns>Whether the sentence is new.</returns>
+    public bool AddWhyOnce(Message sentence)
+    {
+        if (WhyDetail.Contains(sentence)) return false;
+        WhyDetail.Add(sentence);
+        return true;
+    }
 }
 
 /// <summary>The scores of one resource.</summary>
@@ -41,13 +62,13 @@ internal sealed record AnswerScores(string Resource, string Kind, IReadOnlyList<
 /// <param name="Unavailable">Why nothing may run there, or null.</param>
 /// <param name="Contributions">The contributions in order.</param>
 internal sealed record AnswerNode(
-    string Node, string? Score, bool Chosen, string? Unavailable, IReadOnlyList<AnswerContribution> Contributions);
+    string Node, string? Score, bool Chosen, Message? Unavailable, IReadOnlyList<AnswerContribution> Contributions);
 
 /// <summary>One contribution to a score.</summary>
 /// <param name="Change">What it does: <c>start 0</c>, <c>+100</c>, <c>ban</c>, <c>= 0</c>.</param>
 /// <param name="Score">Score after it, or null if the node is not possible any more.</param>
 /// <param name="Reason">The fact behind it.</param>
-internal sealed record AnswerContribution(string Change, string? Score, AnswerReason Reason);
+internal sealed record AnswerContribution(Message Change, string? Score, AnswerReason Reason);
 
 /// <summary>A fact, with names instead of objects.</summary>
 internal sealed record AnswerReason
@@ -56,7 +77,7 @@ internal sealed record AnswerReason
     public required string Kind { get; init; }
 
     /// <summary>The fact in words.</summary>
-    public required string Text { get; init; }
+    public required Message Text { get; init; }
 
     /// <summary>Name of the element that causes it.</summary>
     public string? Element { get; init; }
@@ -94,6 +115,7 @@ internal sealed record AnswerReason
 
 /// <summary>JSON of answers, without reflection.</summary>
 [JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(Answer))]
@@ -105,8 +127,19 @@ internal sealed partial class AnswerJson : JsonSerializerContext
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
         Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        Converters = { new EnglishText() },
     });
 
     /// <summary>The answer as indented text with a line feed at its end.</summary>
     public static string Print(Answer answer) => JsonSerializer.Serialize(answer, Readable.Answer) + "\n";
+
+    /// <summary>The output of the command has a plain string for each message.</summary>
+    private sealed class EnglishText : JsonConverter<Message>
+    {
+        public override Message Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            Mainstay.Reports.Message.Verbatim(reader.GetString() ?? "");
+
+        public override void Write(Utf8JsonWriter writer, Message value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.Text);
+    }
 }

@@ -41,7 +41,7 @@ internal sealed record ExplainOptions
     public bool Help { get; init; }
 
     /// <summary>Reads the arguments; null with a problem if they are wrong.</summary>
-    public static ExplainOptions? Parse(IReadOnlyList<string> args, out string? problem)
+    public static ExplainOptions? Parse(IReadOnlyList<string> args, out Message? problem)
     {
         Option[] known =
         [
@@ -50,7 +50,12 @@ internal sealed record ExplainOptions
         ];
         var given = OptionReader.Read(known, args, new ExplainDialect());
         var format = given["output-format"] ?? "text";
-        problem = given.Error ?? (format is "text" or "json" ? null : $"--output-format is text or json, not '{format}'");
+        problem = given.Error is { } error ? Message.Verbatim(error) : null;
+        if (format is not ("text" or "json"))
+        {
+            problem ??= Message.Of("explain-format-invalid", $"--output-format is text or json, not '{format:value}'");
+        }
+
         var options = new ExplainOptions
         {
             Help = given.Has("help"),
@@ -63,7 +68,7 @@ internal sealed record ExplainOptions
         return problem is null ? WithSubject(options, given.Rest, out problem) : null;
     }
 
-    private static ExplainOptions? WithSubject(ExplainOptions options, List<string> words, out string? problem)
+    private static ExplainOptions? WithSubject(ExplainOptions options, List<string> words, out Message? problem)
     {
         problem = null;
         switch (words)
@@ -80,9 +85,15 @@ internal sealed record ExplainOptions
                 return options with { Name = resource };
             case [var resource, "on", var node]:
                 return options with { Name = resource, OnNode = node };
+            case []:
+                problem = Message.Of(
+                    "explain-subject-missing", "say what to explain: a resource, 'action ACTION' or 'node NODE'");
+                return null;
             default:
-                problem = words.Count == 0 ? "say what to explain: a resource, 'action ACTION' or 'node NODE'"
-                    : $"'{string.Join(' ', words)}' is not 'RESOURCE', 'RESOURCE on NODE', 'action ACTION' or 'node NODE'";
+                problem = Message.Of(
+                    "explain-subject-invalid",
+                    $"'{string.Join(' ', words):words}' is not 'RESOURCE', 'RESOURCE on NODE', 'action ACTION' or "
+                    + $"'node NODE'");
                 return null;
         }
     }

@@ -36,7 +36,7 @@ internal sealed class ExplainTool : ITool
     {
         if (ExplainOptions.Parse(args, out var problem) is not { } options)
         {
-            context.Error.WriteLine($"Error: {problem}");
+            context.Emit(new Report(ReportSeverity.Error, problem!, ReportCategory.Usage));
             context.Error.Write(Usage);
             return NativeExit.Usage;
         }
@@ -55,7 +55,7 @@ internal sealed class ExplainTool : ITool
         }
         catch (CommandFailure failure)
         {
-            foreach (var message in failure.Messages) context.Error.WriteLine($"Error: {message}");
+            foreach (var report in failure.Reports) context.Emit(report);
             return failure.ExitCode;
         }
     }
@@ -74,15 +74,22 @@ internal sealed class ExplainTool : ITool
     /// <summary>The answer about a resource, or about it on a node.</summary>
     internal static Answer Resource(PlannedCluster cluster, string id, string? onNode, bool triesChanges)
     {
-        var resource = cluster.Find(id) ?? throw new CommandFailure(
-            $"there is no resource '{id}'{Suggestion.For(id, cluster.ResourceNames)}", NativeExit.NoSuchObject);
+        var resource = cluster.Find(id) ?? throw CommandFailure.Of(
+            "explain-resource-not-found",
+            $"there is no resource '{id:id}'{Suggestion.For(id, cluster.ResourceNames):hint}",
+            ReportCategory.NotFound,
+            NativeExit.NoSuchObject);
         var node = onNode is { } name ? Node(cluster, name) : null;
         return new ResourceAnswers(cluster).Explain(resource, node, triesChanges);
     }
 
     /// <summary>A node by its name.</summary>
-    internal static ClusterNode Node(PlannedCluster cluster, string name) => cluster.State.FindNode(name) ?? throw new CommandFailure(
-        $"there is no node '{name}'{Suggestion.ForNode(name, cluster.State.Nodes.Select(n => n.Name))}", NativeExit.NoSuchObject);
+    internal static ClusterNode Node(PlannedCluster cluster, string name) =>
+        cluster.State.FindNode(name) ?? throw CommandFailure.Of(
+            "explain-node-not-found",
+            $"there is no node '{name:id}'{Suggestion.ForNode(name, cluster.State.Nodes.Select(node => node.Name)):hint}",
+            ReportCategory.NotFound,
+            NativeExit.NoSuchObject);
 
     private static PlannedCluster Load(ToolContext context, ExplainOptions options)
     {
@@ -102,7 +109,7 @@ internal sealed class ExplainTool : ITool
         return text.ToString();
     }
 
-    private static void Section(StringBuilder text, string title, List<string> sentences)
+    private static void Section(StringBuilder text, string title, IReadOnlyList<string> sentences)
     {
         if (sentences.Count == 0) return;
         text.Append(CultureInfo.InvariantCulture, $"\n{title}\n");

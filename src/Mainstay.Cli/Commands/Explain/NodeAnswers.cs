@@ -14,17 +14,20 @@ internal sealed class NodeAnswers(PlannedCluster cluster)
     {
         var answer = new Answer { Subject = "node", Name = node.Name };
         var staying = Primitives().Where(p => Plan.WillRunOn(p) == node).ToList();
-        answer.Summary.Add($"{node} is {State(node)}; {Resources(staying)} will run there.");
+        answer.SummaryDetail.Add(Message.Of(
+            "why-node-summary", $"{node:node} is {State(node):state}; {Resources(staying):resources} will run there."));
         AddFencing(node, answer);
         var unavailable = cluster.Explanation.Unavailability(node);
         if (unavailable is not null)
         {
             Add(answer, unavailable);
-            answer.Why.Add("Nothing may be started there until that changes.");
+            answer.WhyDetail.Add(Message.Of(
+                "why-node-unavailable", "Nothing may be started there until that changes."));
             if (triesChanges && Alternative.Of(unavailable, _text) is { } change && cluster.With(change.Apply) is { } plan)
             {
                 var there = Primitives(plan.State).Where(p => Plan.WillRunOn(p)?.Name == node.Name).ToList();
-                answer.Changes.Add($"{change.Text}, {Resources(there)} would run there.");
+                var outcome = Message.Of("why-would-run-there", $"{Resources(there):resources} would run there");
+                answer.ChangesDetail.Add(change.Leads(outcome));
             }
         }
 
@@ -37,23 +40,32 @@ internal sealed class NodeAnswers(PlannedCluster cluster)
 
     private static IEnumerable<ClusterResource> Primitives(ClusterState state) => state.Resources.SelectMany(ResourceStatus.Primitives);
 
-    private static string Resources(List<ClusterResource> resources) => resources.Count switch
+    private static Message Resources(List<ClusterResource> resources) => resources.Count switch
     {
-        0 => "nothing",
-        <= ResourcesMax => string.Join(", ", resources.Select(r => r.Id)),
-        _ => $"{PlannedCluster.Number(resources.Count)} resources",
+        0 => Message.Of("why-no-resources", "nothing"),
+        <= ResourcesMax => Message.Join(ListStyle.Commas, resources.Select(resource => resource.Id)),
+        _ => Message.Of("why-resource-count", $"{resources.Count:count} resources"),
     };
 
-    private static string State(ClusterNode node)
+    private static Message State(ClusterNode node)
     {
-        var words = new List<string>();
-        if (node.Unclean) words.Add("unclean");
-        words.Add(node.Online ? "online" : "offline");
-        if (node.Pending) words.Add("joining");
-        else if (node.Standby) words.Add("in standby");
-        if (node.Maintenance) words.Add("in maintenance");
-        if (node.ShuttingDown) words.Add("shutting down");
-        return string.Join(", ", words);
+        var words = new List<Message>();
+        if (node.Unclean) words.Add(Message.Of("why-state-unclean", "unclean"));
+        words.Add(node.Online ? Message.Of("why-state-online", "online") : Message.Of("why-state-offline", "offline"));
+        if (node.Pending) words.Add(Message.Of("why-state-joining", "joining"));
+        else if (node.Standby) words.Add(Message.Of("why-state-standby", "in standby"));
+        if (node.Maintenance) words.Add(Message.Of("why-state-maintenance", "in maintenance"));
+        if (node.ShuttingDown) words.Add(Message.Of("why-state-shutting-down", "shutting down"));
+        return Message.Join(ListStyle.Commas, words);
+    }
+
+    private static Message Fate(ActionExplanation fencing)
+    {
+        var done = fencing.Reasons[0].Kind == ReasonKind.Unfencing
+            ? Message.Of("why-done-unfenced", "unfenced (given access again)")
+            : Message.Of("why-done-fenced", "fenced");
+        var change = ChangeSentences.Will(done, isBlocked: !fencing.IsInGraph);
+        return Message.Of("why-node-fate", $"It {change:change}.");
     }
 
     private void AddFencing(ClusterNode node, Answer answer)
@@ -63,9 +75,7 @@ internal sealed class NodeAnswers(PlannedCluster cluster)
             .ToList();
         foreach (var action in fence)
         {
-            bool isUnfencing = action.Reasons[0].Kind == ReasonKind.Unfencing;
-            string what = isUnfencing ? "unfenced (given access again)" : "fenced";
-            answer.Summary.Add(action.IsInGraph ? $"It will be {what}." : $"It should be {what}, but cannot be.");
+            answer.SummaryDetail.Add(Fate(action));
             foreach (var reason in action.Reasons) Add(answer, reason);
         }
 
@@ -79,7 +89,8 @@ internal sealed class NodeAnswers(PlannedCluster cluster)
         if (cluster.Explanation.FencingObstacle(node) is { } obstacle)
         {
             answer.Reasons.Add(_text.Structured(obstacle));
-            answer.Why.Add($"It cannot be fenced: {_text.Fact(obstacle)}.");
+            answer.WhyDetail.Add(Message.Of(
+                "why-cannot-fence", $"It cannot be fenced: {_text.Fact(obstacle):reason}."));
         }
     }
 
@@ -87,7 +98,9 @@ internal sealed class NodeAnswers(PlannedCluster cluster)
     {
         foreach (var primitive in Primitives().Where(p => p.ActiveNodes.Contains(node) && Plan.WillRunOn(p) != node).Take(ResourcesMax))
         {
-            answer.Why.Add(Plan.WillRunOn(primitive) is { } next ? $"{primitive} leaves it for {next}." : $"{primitive} will be stopped.");
+            answer.WhyDetail.Add(Plan.WillRunOn(primitive) is { } next
+                ? Message.Of("why-leaves-node", $"{primitive:resource} leaves it for {next:node}.")
+                : Message.Of("why-will-be-stopped", $"{primitive:resource} will be stopped."));
         }
     }
 
@@ -100,21 +113,22 @@ internal sealed class NodeAnswers(PlannedCluster cluster)
             if (trace.Obstacle(node) is { } obstacle)
             {
                 answer.Reasons.Add(_text.Structured(obstacle));
-                answer.Why.Add($"{primitive}: {_text.Obstacle(obstacle, primitive, node)}.");
+                answer.WhyDetail.Add(Message.Of(
+                    "why-resource-absent",
+                    $"{primitive:resource}: {_text.Obstacle(obstacle, primitive, node):reason}."));
             }
             else if (trace.Chosen is { } chosen && trace.Standing(node)?.Score is { } own && trace.Standing(chosen)?.Score is { } best)
             {
-                string scores = $"{ReasonText.Score(best)} against {ReasonText.Score(own)}";
-                answer.Why.Add($"{primitive}: {chosen} was chosen, with a score of {scores}.");
+                answer.WhyDetail.Add(Message.Of(
+                    "why-other-chosen",
+                    $"{primitive:resource}: {chosen:node} was chosen, with a score of "
+                    + $"{ReasonText.Score(best):best} against {ReasonText.Score(own):score}."));
             }
         }
     }
 
     private void Add(Answer answer, Reason reason)
     {
-        string sentence = $"{_text.Fact(reason)}.";
-        if (answer.Why.Contains(sentence)) return;
-        answer.Why.Add(sentence);
-        answer.Reasons.Add(_text.Structured(reason));
+        if (answer.AddWhyOnce(ReasonText.Sentence(_text.Fact(reason)))) answer.Reasons.Add(_text.Structured(reason));
     }
 }

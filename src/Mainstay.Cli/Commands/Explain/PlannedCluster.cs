@@ -59,18 +59,33 @@ internal sealed class PlannedCluster
     private static IEnumerable<ClusterResource> Descendants(ClusterResource resource) =>
         resource.Children.SelectMany(Descendants).Prepend(resource);
 
-    /// <summary>Where the primitives of a resource will run, and which are promoted: sorted text to compare and to print.</summary>
-    public static string Outcome(Plan plan, string resourceId)
+    /// <summary>Where the primitives of a resource will run, as a text to compare. It is empty if none will run.</summary>
+    public static string Outcome(Plan plan, string resourceId) => Places(plan, resourceId).Text;
+
+    /// <summary>The sorted list of the nodes where a resource will run, with a mark where it is promoted.</summary>
+    public static Message Places(Plan plan, string resourceId)
     {
-        if (plan.State.FindResource(resourceId) is not { } resource) return "";
-        var places = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var primitive in ResourceStatus.Primitives(resource))
+        var places = new SortedDictionary<string, Message>(StringComparer.Ordinal);
+        var resource = plan.State.FindResource(resourceId);
+        foreach (var primitive in resource is null ? [] : ResourceStatus.Primitives(resource))
         {
             if (Plan.WillRunOn(primitive) is not { } node) continue;
-            places.Add(primitive.NextRole == Role.Promoted ? $"{node.Name} (promoted)" : node.Name);
+            var place = primitive.NextRole == Role.Promoted
+                ? Message.Of("why-node-with-primary", $"{node:node} (promoted)")
+                : Message.Verbatim(node.Name);
+            places[place.Text] = place;
         }
 
-        return string.Join(", ", places);
+        return Message.Join(ListStyle.Commas, places.Values);
+    }
+
+    /// <summary>A fact as a sentence. A name at its beginning keeps its case.</summary>
+    public Message Sentence(Reason reason)
+    {
+        var sentence = ReasonText.Sentence(Text.Fact(reason));
+        string first = sentence.Text[..^1].Split(' ', ':', ',')[0];
+        bool isWord = first.All(char.IsAsciiLetterLower) && State.FindResource(first) is null && State.FindNode(first) is null;
+        return isWord ? sentence with { Text = char.ToUpperInvariant(sentence.Text[0]) + sentence.Text[1..] } : sentence;
     }
 
     /// <summary>The element of a copy that is the one named.</summary>

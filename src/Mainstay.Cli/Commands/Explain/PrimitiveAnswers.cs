@@ -11,50 +11,60 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
     private readonly Alternatives _alternatives = new(cluster);
 
     /// <summary>What is and what will be, in one sentence.</summary>
-    public string Summary(ClusterResource resource)
+    public Message Summary(ClusterResource resource)
     {
-        string where = string.Join(" and ", resource.ActiveNodes.Select(n => n.Name));
-        if (!resource.IsManaged)
+        if (!resource.IsManaged) return LeftAlone(resource);
+        var changes = cluster.Explanation.Changes(resource);
+        if (changes.Count == 1) return ChangeSentences.Of(resource, changes[0]);
+        if (changes.Count > 1)
         {
-            string why = resource.IsBlocked ? "blocked" : "not managed";
-            return $"{resource} {(where.Length == 0 ? "is stopped" : $"runs on {where}")} and is left as it is: it is {why}.";
+            return Message.Join(ListStyle.Sentences, changes.Select(change => ChangeSentences.Of(resource, change)));
         }
 
-        var changes = cluster.Explanation.Changes(resource);
-        if (changes.Count > 0) return string.Join(" ", changes.Select(c => Sentence(resource, c)));
         if (Plan.WillRunOn(resource) is { } node)
         {
-            string role = resource.NextRole == Role.Promoted ? ", promoted," : "";
-            return resource.ActiveNodes.Contains(node) ? $"{resource} runs on {node}{role} and stays there."
-                : $"{resource} will run on {node}{role}.";
+            return resource.NextRole == Role.Promoted ? RunsPromoted(resource, node) : Runs(resource, node);
         }
 
-        return where.Length == 0 ? $"{resource} is stopped and stays stopped."
-            : $"{resource} runs on {where}, should be stopped, but cannot be.";
+        if (ActiveNodes(resource) is not { } nodes)
+        {
+            return Message.Of("why-stays-stopped", $"{resource:resource} is stopped and stays stopped.");
+        }
+
+        return Message.Of(
+            "why-cannot-stop", $"{resource:resource} runs on {nodes:nodes}, should be stopped, but cannot be.");
     }
 
-    private static string Sentence(ClusterResource resource, PlannedChange change)
+    /// <summary>That a resource stays on a node, or will run there.</summary>
+    public static Message Runs(ClusterResource resource, ClusterNode node) => resource.ActiveNodes.Contains(node)
+        ? Message.Of("why-stays", $"{resource:resource} runs on {node:node} and stays there.")
+        : Message.Of("why-will-run", $"{resource:resource} will run on {node:node}.");
+
+    /// <summary>The beginning of a long list, and the number of the items that are left out.</summary>
+    public static Message AndMore(Message shown, int count) =>
+        Message.Of("why-and-more", $"{shown:items} and {count:count} more");
+
+    private static Message RunsPromoted(ClusterResource resource, ClusterNode node) => resource.ActiveNodes.Contains(node)
+        ? Message.Of("why-stays-promoted", $"{resource:resource} runs on {node:node}, promoted, and stays there.")
+        : Message.Of("why-will-run-promoted", $"{resource:resource} will run on {node:node}, promoted,.");
+
+    private static Message? ActiveNodes(ClusterResource resource) => resource.ActiveNodes.Count == 0
+        ? null
+        : Message.Join(ListStyle.And with { Separator = " and " }, resource.ActiveNodes.Select(node => node.Name));
+
+    private static Message LeftAlone(ClusterResource resource)
     {
-        var (from, to) = (change.From, change.To);
-        string cannot = change.IsBlocked ? ", but cannot be" : "";
-        string will = change.IsBlocked ? "should be" : "will be";
-        string there = to is null || to == from ? "there" : $"on {to}";
-        return change.Change switch
+        var state = ActiveNodes(resource) is { } nodes
+            ? Message.Of("why-runs-on", $"runs on {nodes:nodes}")
+            : Message.Of("why-is-stopped", "is stopped");
+        if (resource.IsBlocked)
         {
-            "Start" => $"{resource} is stopped and {will} started on {to}{cannot}.",
-            "Stop" => $"{resource} runs on {from} and {will} stopped{cannot}.",
-            "Move" when change.IsBlocked => $"{resource} should move from {from} to {to}, but cannot.",
-            "Move" => $"{resource} will move from {from} to {to}.",
-            "Migrate" => $"{resource} {will} migrated live from {from} to {to}{cannot}.",
-            "Recover" => $"{resource} failed on {from} and {will} recovered {there}{cannot}.",
-            "Restart" => $"{resource} runs on {from} and {will} restarted {there}{cannot}.",
-            "Reload" => $"{resource} runs on {from} and {will} reloaded there{cannot}.",
-            "Promote" => from is null ? $"{resource} is stopped and {will} started and promoted on {to}{cannot}."
-                : $"{resource} runs on {from} and {will} promoted {there}{cannot}.",
-            "Demote" => $"{resource} is promoted on {from} and {will} demoted {there}{cannot}.",
-            "Re-promote" => $"{resource} is promoted on {from} and {will} demoted and promoted again{cannot}.",
-            _ => $"{resource}: {change.Change}.",
-        };
+            return Message.Of(
+                "why-left-blocked", $"{resource:resource} {state:state} and is left as it is: it is blocked.");
+        }
+
+        return Message.Of(
+            "why-left-unmanaged", $"{resource:resource} {state:state} and is left as it is: it is not managed.");
     }
 
     /// <summary>The whole answer: why it runs, moves or does not run, and what would have to change.</summary>
@@ -66,7 +76,7 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         if (cluster.Explanation.Unmanaged(resource) is { } unmanaged)
         {
             reasons.Add(unmanaged);
-            answer.Why.Add($"{Capital(_text.Fact(unmanaged))}.");
+            answer.WhyDetail.Add(cluster.Sentence(unmanaged));
         }
         else if (runsOn is null)
         {
@@ -82,12 +92,14 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         if (trace is not null) answer.Scores.Add(ScoreTables.Of(trace, _text, null));
         answer.Reasons.AddRange(reasons.Select(_text.Structured));
         if (!triesChanges) return;
-        answer.Changes.AddRange(_alternatives.Try(resource, reasons.Concat(Contributions(trace, runsOn)), null));
-        if (answer.Changes.Count == 0 && runsOn is null) answer.Changes.Add(NoSimpleChange(resource));
+        answer.ChangesDetail.AddRange(_alternatives.Try(resource, reasons.Concat(Contributions(trace, runsOn)), null));
+        if (answer.ChangesDetail.Count == 0 && runsOn is null) answer.ChangesDetail.Add(NoSimpleChange(resource));
     }
 
-    private static string NoSimpleChange(ClusterResource resource) =>
-        $"None of the changes that were tried (constraints, options, node states, failures) would make {resource} run.";
+    private static Message NoSimpleChange(ClusterResource resource) => Message.Of(
+        "why-no-change-helps",
+        $"None of the changes that were tried (constraints, options, node states, failures) would make "
+        + $"{resource:resource} run.");
 
     private static IEnumerable<Reason> Contributions(PlacementTrace? trace, ClusterNode? runsOn) => trace is null ? []
         : trace.Changes.Where(c => c.Amount != 0 && (runsOn is null || c.Node == runsOn || c.Amount < 0)).Select(c => c.Reason);
@@ -100,12 +112,16 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         bool isByNode = found is [{ Kind: ReasonKind.NoNode or ReasonKind.OnlyNode }, ..] && trace is not null;
         if (!isByNode)
         {
-            foreach (var reason in found.Where(r => r.Kind != ReasonKind.NotToRun)) answer.Why.Add($"{Capital(_text.Fact(reason))}.");
+            foreach (var reason in found.Where(r => r.Kind != ReasonKind.NotToRun))
+            {
+                answer.WhyDetail.Add(cluster.Sentence(reason));
+            }
+
             AddDeeper(found, answer, reasons);
             return;
         }
 
-        answer.Why.Add($"No node is possible for {resource}.");
+        answer.WhyDetail.Add(Message.Of("why-no-node-for", $"No node is possible for {resource:resource}."));
         AddObstacles(trace!, answer, [.. trace!.Nodes.Select(n => n.Node)]);
         AddDeeper(found, answer, reasons);
     }
@@ -123,9 +139,9 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
             var deeper = cluster.Explanation.NotRunning(primitive);
             foreach (var reason in deeper.Where(r => r.Kind is not (ReasonKind.NoNode or ReasonKind.OnlyNode or ReasonKind.Bundle)).Take(6))
             {
-                string sentence = reason.Node is { } node ? _text.Obstacle(reason, primitive, node) : _text.Fact(reason);
-                sentence = $"{primitive} does not run: {sentence}.";
-                if (!answer.Why.Contains(sentence)) answer.Why.Add(sentence);
+                var cause = reason.Node is { } node ? _text.Obstacle(reason, primitive, node) : _text.Fact(reason);
+                answer.AddWhyOnce(Message.Of(
+                    "why-other-stopped", $"{primitive:resource} does not run: {cause:reason}."));
                 if (!reasons.Contains(reason)) reasons.Add(reason);
             }
         }
@@ -134,12 +150,12 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
     /// <summary>Nodes with the same obstacle share a sentence.</summary>
     private void AddObstacles(PlacementTrace trace, Answer answer, List<ClusterNode> nodes)
     {
-        var sentences = new List<(string General, string Text, List<ClusterNode> Nodes)>();
+        var sentences = new List<(Message General, Message Text, List<ClusterNode> Nodes)>();
         foreach (var node in nodes)
         {
             if (trace.Obstacle(node) is not { Kind: not ReasonKind.Bundle } obstacle) continue;
-            string text = _text.Obstacle(obstacle, trace.Resource, node);
-            string general = text.Replace($" on {node}", " there", StringComparison.Ordinal);
+            var text = _text.Obstacle(obstacle, trace.Resource, node);
+            var general = _text.SeenFrom(node).Obstacle(obstacle, trace.Resource, node);
             int index = sentences.FindIndex(s => s.General == general || s.Text == text);
             if (index < 0) sentences.Add((general, text, [node]));
             else sentences[index].Nodes.Add(node);
@@ -147,20 +163,24 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
 
         foreach (var (general, text, where) in sentences.Take(NodesMax))
         {
-            string names = Names(where.ConvertAll(n => n.Name));
-            bool isAboutItself = where.Count == 1 && text.StartsWith(where[0].Name + " ", StringComparison.Ordinal);
-            string sentence = isAboutItself ? $"{text}." : $"Not on {names}: {(where.Count == 1 ? text : general)}.";
-            if (!answer.Why.Contains(sentence)) answer.Why.Add(sentence);
+            var cause = where.Count == 1 ? text : general;
+
+            // A sentence that begins with the name of its node needs no introduction.
+            bool isAboutItself = where.Count == 1 && text.Text.StartsWith(where[0].Name + " ", StringComparison.Ordinal);
+            answer.AddWhyOnce(isAboutItself
+                ? ReasonText.Sentence(cause)
+                : Message.Of("why-not-on", $"Not on {Names(where):nodes}: {cause:reason}."));
         }
     }
 
-    private static string Names(List<string> names) => names.Count switch
+    private static Message Names(List<ClusterNode> nodes)
     {
-        1 => names[0],
-        2 => $"{names[0]} and {names[1]}",
-        <= NodesMax => string.Join(", ", names.Take(names.Count - 1)) + " and " + names[^1],
-        _ => string.Join(", ", names.Take(4)) + $" and {PlannedCluster.Number(names.Count - 4)} more",
-    };
+        const int Shown = 4;
+        var names = nodes.Select(node => node.Name);
+        return nodes.Count <= NodesMax
+            ? Message.Join(ListStyle.And, names)
+            : AndMore(Message.Join(ListStyle.Commas, names.Take(Shown)), nodes.Count - Shown);
+    }
 
     /// <summary>Why something is done about a resource that goes on running.</summary>
     private void AddCauses(ClusterResource resource, Answer answer, List<Reason> reasons)
@@ -173,8 +193,7 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
                 or ReasonKind.ToPromote or ReasonKind.Restart;
             if (isPlain || reasons.Contains(reason)) continue;
             reasons.Add(reason);
-            string sentence = $"{Capital(_text.Fact(reason))}.";
-            if (!answer.Why.Contains(sentence)) answer.Why.Add(sentence);
+            answer.AddWhyOnce(cluster.Sentence(reason));
         }
     }
 
@@ -189,32 +208,45 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         switch (why.Kind)
         {
             case ReasonKind.HighestScore:
-                answer.Why.Add($"{node} has the highest score, {score}; next is {why.Node} with {rivalScore}.");
+                answer.WhyDetail.Add(Message.Of(
+                    "why-highest-score",
+                    $"{node:node} has the highest score, {score:score}; next is {why.Node:rival} with "
+                    + $"{rivalScore:rivalScore}."));
                 AddDifference(trace, node, why.Node!, answer, reasons);
                 break;
             case ReasonKind.OnlyNode:
-                answer.Why.Add($"{node} is the only node where {trace.Resource} can run.");
+                answer.WhyDetail.Add(Message.Of(
+                    "why-only-node", $"{node:node} is the only node where {trace.Resource:resource} can run."));
                 break;
             case ReasonKind.Preferred:
-                answer.Why.Add($"{node} was looked at first (it runs there, or its partners do); no node has more than {score}.");
+                answer.WhyDetail.Add(Message.Of(
+                    "why-looked-at-first",
+                    $"{node:node} was looked at first (it runs there, or its partners do); no node has more than "
+                    + $"{score:score}."));
                 break;
             default:
-                answer.Why.Add($"{node} and {why.Node} have the same score, {score}; {Tie(trace, node, why)}.");
+                answer.WhyDetail.Add(SameScore(node, why.Node, score, Tie(trace, node, why)));
                 break;
         }
 
         AddObstacles(trace, answer, [.. trace.Nodes.Select(n => n.Node).Where(n => n != node)]);
     }
 
-    private static string Tie(PlacementTrace trace, ClusterNode node, Reason why)
+    private static Message SameScore(ClusterNode node, ClusterNode? rival, string score, Message tie) => Message.Of(
+        "why-same-score", $"{node:node} and {rival:rival} have the same score, {score:score}; {tie:reason}.");
+
+    private static Message Tie(PlacementTrace trace, ClusterNode node, Reason why)
     {
         string Count(ClusterNode n) => PlannedCluster.Number(trace.Standing(n)?.AssignedCount ?? 0);
         return why.Kind switch
         {
-            ReasonKind.TieCurrentNode => $"it stays on {node}, where it runs",
-            ReasonKind.TieCapacity => $"{node} has more capacity left",
-            ReasonKind.TieFewerResources => $"{node} has fewer resources at this point ({Count(node)} against {Count(why.Node!)})",
-            _ => $"the name of {node} comes first",
+            ReasonKind.TieCurrentNode => Message.Of("why-tie-current", $"it stays on {node:node}, where it runs"),
+            ReasonKind.TieCapacity => Message.Of("why-tie-capacity", $"{node:node} has more capacity left"),
+            ReasonKind.TieFewerResources => Message.Of(
+                "why-tie-resources",
+                $"{node:node} has fewer resources at this point ({Count(node):count} against "
+                + $"{Count(why.Node!):rivalCount})"),
+            _ => Message.Of("why-tie-name", $"the name of {node:node} comes first"),
         };
     }
 
@@ -222,18 +254,21 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
     {
         var won = trace.ChangesFor(winner).Where(IsContribution).ToList();
         var lost = trace.ChangesFor(loser).Where(IsContribution).ToList();
-        var parts = new List<string>();
+        var parts = new List<Message>();
         AddParts(won, lost, winner);
         AddParts(lost, won, loser);
-        if (parts.Count > 0) answer.Why.Add($"The difference: {string.Join("; ", parts)}.");
+        if (parts.Count == 0) return;
+        answer.WhyDetail.Add(Message.Of(
+            "why-difference", $"The difference: {Message.Join(ListStyle.Clauses, parts):parts}."));
 
         void AddParts(List<ScoreChange> own, List<ScoreChange> other, ClusterNode node)
         {
             foreach (var change in own)
             {
-                string cause = _text.Cause(change);
+                var cause = _text.Cause(change);
                 if (other.Exists(o => o.Amount == change.Amount && _text.Cause(o) == cause)) continue;
-                parts.Add($"{cause} ({ScoreTables.Amount(change)} on {node})");
+                parts.Add(Message.Of(
+                    "why-difference-part", $"{cause:cause} ({ScoreTables.Amount(change):amount} on {node:node})"));
                 reasons.Add(change.Reason);
             }
         }
@@ -256,7 +291,9 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         if (trace.Obstacle(node) is { } obstacle)
         {
             reasons.Add(obstacle);
-            answer.Why.Add($"{resource} cannot run on {node}: {_text.Obstacle(obstacle, resource, node)}.");
+            answer.WhyDetail.Add(Message.Of(
+                "why-cannot-run-on",
+                $"{resource:resource} cannot run on {node:node}: {_text.Obstacle(obstacle, resource, node):reason}."));
             AddFurtherBans(trace, node, obstacle, answer, reasons);
         }
         else if (trace.Chosen is { } chosen && chosen != node)
@@ -274,9 +311,11 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         if (!triesChanges) return;
         var all = reasons.Concat(trace.ChangesFor(node).Where(c => c.Amount < 0).Select(c => c.Reason))
             .Concat(trace.Chosen is null ? [] : trace.ChangesFor(trace.Chosen).Where(c => c.Amount != 0).Select(c => c.Reason));
-        answer.Changes.AddRange(_alternatives.Try(resource, all, node.Name));
-        if (gap >= 0 && _alternatives.Preference(resource, node, gap) is { } preference) answer.Changes.Add(preference);
-        if (answer.Changes.Count == 0) answer.Changes.Add($"No change that was tried would bring {resource} to {node}.");
+        answer.ChangesDetail.AddRange(_alternatives.Try(resource, all, node.Name));
+        if (gap >= 0 && _alternatives.Preference(resource, node, gap) is { } preference) answer.ChangesDetail.Add(preference);
+        if (answer.ChangesDetail.Count > 0) return;
+        answer.ChangesDetail.Add(Message.Of(
+            "why-no-change-moves", $"No change that was tried would bring {resource:resource} to {node:node}."));
     }
 
     private void AddFurtherBans(PlacementTrace trace, ClusterNode node, Reason first, Answer answer, List<Reason> reasons)
@@ -284,8 +323,8 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         foreach (var change in trace.ChangesFor(node).Where(c => c.Amount < 0 && c.Reason != first && !reasons.Contains(c.Reason)))
         {
             reasons.Add(change.Reason);
-            string also = $"Also: {_text.Obstacle(change.Reason, trace.Resource, node)}.";
-            if (!answer.Why.Contains(also)) answer.Why.Add(also);
+            var cause = _text.Obstacle(change.Reason, trace.Resource, node);
+            answer.AddWhyOnce(Message.Of("why-also", $"Also: {cause:reason}."));
         }
     }
 
@@ -295,15 +334,23 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         int best = trace.Standing(chosen)?.Score ?? 0;
         if (own < best)
         {
-            string less = best >= 1_000_000 ? "" : $", {PlannedCluster.Number(best - own)} less";
-            answer.Why.Add($"{node} has a score of {ReasonText.Score(own)}, {chosen} has {ReasonText.Score(best)}{less}.");
+            var less = best >= 1_000_000 ? null : Message.Of("why-less", $", {best - own:gap} less");
+            answer.WhyDetail.Add(Message.Of(
+                "why-lower-score",
+                $"{node:node} has a score of {ReasonText.Score(own):score}, {chosen:chosen} has "
+                + $"{ReasonText.Score(best):best}{less:gap}."));
             AddDifference(trace, chosen, node, answer, reasons);
+        }
+        else if (trace.Why.Node == node && trace.Why.Kind != ReasonKind.Preferred)
+        {
+            answer.WhyDetail.Add(SameScore(node, chosen, ReasonText.Score(own), Tie(trace, chosen, trace.Why)));
         }
         else
         {
-            answer.Why.Add(trace.Why.Node == node && trace.Why.Kind != ReasonKind.Preferred
-                ? $"{node} and {chosen} have the same score, {ReasonText.Score(own)}; {Tie(trace, chosen, trace.Why)}."
-                : $"{node} has the score of {chosen}, {ReasonText.Score(own)}, but comes after it in order.");
+            answer.WhyDetail.Add(Message.Of(
+                "why-later-in-order",
+                $"{node:node} has the score of {chosen:chosen}, {ReasonText.Score(own):score}, but comes after it "
+                + $"in order."));
         }
 
         return best >= 1_000_000 ? -1 : best - own;
@@ -313,20 +360,28 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
     {
         var instance = cluster.Explanation.Promotion(resource) is not null ? resource : resource.Parent;
         if (instance is null || cluster.Explanation.Promotion(instance) is not { Node: { } node } trace) return;
-        string score = ReasonText.Score(trace.Score);
-        bool isPromoted = resource.NextRole == Role.Promoted;
-        answer.Why.Add(isPromoted ? $"It is promoted: its promotion score on {node} is {score}."
-            : trace.Score < 0 ? $"It is not promoted: its promotion score on {node} is {score}, which is below 0."
-            : $"It is not promoted: its promotion score on {node} is {score}, and as many are promoted as may be.");
+        answer.WhyDetail.Add(Promotion(resource, node, trace.Score));
         answer.Scores.Add(ScoreTables.Of(trace, _text));
     }
 
-    /// <summary>A clause as the beginning of a sentence; names of resources and nodes keep their case.</summary>
-    public string Capital(string clause)
+    private static Message Promotion(ClusterResource resource, ClusterNode node, int promotionScore)
     {
-        string first = clause.Split(' ', ':', ',')[0];
-        bool isName = first.Any(c => !char.IsAsciiLetterLower(c)) || cluster.State.FindResource(first) is not null
-            || cluster.State.FindNode(first) is not null || first.Contains('-', StringComparison.Ordinal);
-        return isName || clause.Length == 0 ? clause : char.ToUpperInvariant(clause[0]) + clause[1..];
+        string score = ReasonText.Score(promotionScore);
+        if (resource.NextRole == Role.Promoted)
+        {
+            return Message.Of("why-promoted", $"It is promoted: its promotion score on {node:node} is {score:score}.");
+        }
+
+        if (promotionScore < 0)
+        {
+            return Message.Of(
+                "why-promotion-negative",
+                $"It is not promoted: its promotion score on {node:node} is {score:score}, which is below 0.");
+        }
+
+        return Message.Of(
+            "why-promotion-limit",
+            $"It is not promoted: its promotion score on {node:node} is {score:score}, and as many are promoted as "
+            + $"may be.");
     }
 }

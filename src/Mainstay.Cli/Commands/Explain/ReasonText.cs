@@ -4,7 +4,9 @@ using Mainstay.Scheduler;
 namespace Mainstay.Cli.Commands.Explain;
 
 /// <summary>Reasons in words. A cause is a noun phrase ("location constraint loc-web (line 34)").</summary>
-internal sealed partial class ReasonText(bool showsLines)
+/// <param name="showsLines">Whether the configuration is a file, so that its line numbers mean something.</param>
+/// <param name="there">The node that the texts call "there", or null.</param>
+internal sealed partial class ReasonText(bool showsLines, ClusterNode? there = null)
 {
     private const int Infinity = 1_000_000;
 
@@ -16,162 +18,33 @@ internal sealed partial class ReasonText(bool showsLines)
         _ => score.ToString(CultureInfo.InvariantCulture),
     };
 
+    /// <summary>A clause with a full stop.</summary>
+    public static Message Sentence(Message clause) => Message.Of("why-sentence", $"{clause:clause}.");
+
+    /// <summary>The same texts with "there" in place of a node, so that several nodes can share a sentence.</summary>
+    public ReasonText SeenFrom(ClusterNode node) => new(showsLines, node);
+
+    /// <summary>"on NODE", or "there".</summary>
+    public Message On(ClusterNode? node) => node is not null && node == there
+        ? Message.Of("why-there", "there")
+        : Message.Of("why-on-node", $"on {node:node}");
+
     /// <summary>An element of the configuration in words, with its line where the configuration is a file.</summary>
-    public string Place(ConfigurationPlace place)
-    {
-        string name = place.Element switch
-        {
-            "rsc_location" => "location constraint ",
-            "rsc_colocation" => "colocation ",
-            "rsc_order" => "order ",
-            "rsc_ticket" => "ticket constraint ",
-            "resource_set" => "set ",
-            "nvpair" => "",
-            "op" => "operation ",
-            _ => place.Element + " ",
-        };
-        return $"{name}{place.Id}{Line(place)}";
-    }
-
-    private string Line(ConfigurationPlace place) =>
-        showsLines && place.Line > 0 ? string.Create(CultureInfo.InvariantCulture, $" (line {place.Line})") : "";
-
-    private string In(ConfigurationPlace? place)
-    {
-        if (place is null) return "";
-        string line = showsLines && place.Line > 0 ? string.Create(CultureInfo.InvariantCulture, $", line {place.Line}") : "";
-        return $" ({place.Id}{line})";
-    }
-
-    private string Constraint(Reason reason, string fallback)
-    {
-        if (reason.Place is not { } place) return fallback;
-        string text = Place(place);
-        if (reason.Part is not { } part || part.Id == place.Id) return text;
-        return $"{text}, {(part.Element == "resource_set" ? "set" : part.Element)} {part.Id}";
-    }
+    public Message Place(ConfigurationPlace place) => HasLine(place)
+        ? Message.Of("why-element-in-line", $"{Element(place):element} (line {place.Line:line})")
+        : Element(place);
 
     /// <summary>What changes a score, as a noun phrase.</summary>
-    public string Cause(ScoreChange change) =>
-        change is { Reason.Kind: ReasonKind.Start, Amount: not 0 } ? "score of the node itself" : Cause(change.Reason);
+    public Message Cause(ScoreChange change) => change is { Reason.Kind: ReasonKind.Start, Amount: not 0 }
+        ? Message.Of("why-node-score", "score of the node itself")
+        : Cause(change.Reason);
 
     /// <summary>What a fact is, as a noun phrase.</summary>
-    public string Cause(Reason reason) => reason.Kind switch
-    {
-        ReasonKind.Start => "possible",
-        ReasonKind.Location => Constraint(reason, "a location constraint") + (reason.Detail is { } role ? $" for role {role}" : ""),
-        ReasonKind.Stickiness => $"resource-stickiness{In(reason.Place)}",
-        ReasonKind.FailureThreshold => $"{Failures(reason)} on {reason.Node}, migration-threshold is {reason.Limit}{In(reason.Place)}",
-        ReasonKind.NodeHealth => $"health of {reason.Node} ({reason.Attribute}={reason.Value})",
-        ReasonKind.ShutdownLock => $"shutdown lock: reserved for {reason.Node}, which was shut down",
-        ReasonKind.ExclusiveDiscovery => $"{Constraint(reason, "a location constraint")} allows only the nodes it names (exclusive)",
-        ReasonKind.Colocation => Constraint(reason, "a colocation") + " with " + reason.Resource
-            + (reason.Detail is { } primaryRole ? $" ({primaryRole})" : "") + At(reason),
-        ReasonKind.DependentWishes => $"{Constraint(reason, "a colocation")}: {reason.Resource} is to be with it",
-        ReasonKind.Group => $"group: together with {reason.Resource}{At(reason)}",
-        ReasonKind.Container => $"together with {reason.Resource}{At(reason)}",
-        ReasonKind.Bundle => "inside a bundle: only in its own container",
-        ReasonKind.NotOnRemoteNodes => "connections and fence devices do not run on remote nodes",
-        ReasonKind.InstanceLimit when (reason.Limit ?? reason.Value) is null => $"the instance is one too many ({reason.Attribute})",
-        ReasonKind.InstanceLimit => $"no more than {reason.Limit ?? reason.Value} instances ({reason.Attribute}){In(reason.Place)}",
-        ReasonKind.InstanceLimitOnNode => $"no more than {reason.Limit} per node ({reason.Attribute}){In(reason.Place)}",
-        ReasonKind.CollectiveBanned => $"{reason.Resource} may not run there",
-        ReasonKind.Utilization => $"{reason.Attribute}: {reason.Value} needed, {reason.Limit} left",
-        ReasonKind.PromotionScore when reason.Attribute is null => $"promotion score of {reason.Resource}",
-        ReasonKind.PromotionScore => $"promotion score {reason.Attribute}{In(reason.Place)}",
-        ReasonKind.NoPromotionScore => "no promotion score is set",
-        _ => OwnFact(reason) ?? reason.Kind.ToString(),
-    };
-
-    private static string Failures(Reason reason) =>
-        reason.Value == "INFINITY" ? $"a fatal failure of {reason.Resource}"
-        : reason.Value == "1" ? $"1 failure of {reason.Resource}" : $"{reason.Value} failures of {reason.Resource}";
-
-    private static string At(Reason reason) => reason.Node is { } node ? $" on {node}" : "";
+    public Message Cause(Reason reason) =>
+        ScoreCause(reason) ?? InstanceCause(reason) ?? OwnFact(reason) ?? Message.Verbatim(reason.Kind.ToString());
 
     /// <summary>A fact as a clause without full stop.</summary>
-    public string Fact(Reason reason) => OwnFact(reason) ?? Cause(reason);
-
-    private string? OwnFact(Reason reason) => reason.Kind switch
-    {
-        ReasonKind.TargetRole => $"{reason.Attribute} is {reason.Value}{In(reason.Place)}",
-        ReasonKind.Ticket => TicketFact(reason),
-        ReasonKind.Failure => FailureFact(reason),
-        ReasonKind.HardError => $"{Operation(reason)} on {reason.Node} ended with exit status {Exit(reason)}, which rules it out there",
-        ReasonKind.MultipleActive => $"{reason.Resource} is active on more nodes than one (multiple-active={reason.Value ?? "stop_start"})",
-        ReasonKind.Unmanaged => $"{reason.Resource} is not managed",
-        ReasonKind.Removed => $"{reason.Resource} is no longer in the configuration",
-        ReasonKind.NotAllowed => "the cluster is opt-in (symmetric-cluster=false) and no location constraint allows it there",
-        ReasonKind.StopAllResources => $"stop-all-resources is set{In(reason.Place)}",
-        ReasonKind.Maintenance => $"{reason.Attribute}={reason.Value ?? "true"}{In(reason.Place)} keeps the cluster from acting",
-        ReasonKind.Blocked =>
-            reason.Operation is null ? $"{reason.Resource} is blocked" : $"{FailureFact(reason)}, and nothing more is done",
-        ReasonKind.NoFenceDevice => reason.Value == "false" ? $"fencing is switched off{In(reason.Place)}"
-            : "fencing is enabled, but there is no fence device",
-        ReasonKind.NoQuorum => $"the partition has no quorum (no-quorum-policy={reason.Value}{In(reason.Place)})",
-        ReasonKind.QuorumFreeze => $"the partition has no quorum and is frozen (no-quorum-policy=freeze{In(reason.Place)})",
-        ReasonKind.NoNode => "no node is possible",
-        ReasonKind.HighestScore => $"the score is higher than that of {reason.Node}",
-        ReasonKind.TieCurrentNode => $"the score is that of {reason.Node}, and it runs there already",
-        ReasonKind.TieCapacity => $"the score is that of {reason.Node}, which has less capacity left",
-        ReasonKind.TieFewerResources => $"the score is that of {reason.Node}, which has more resources",
-        ReasonKind.TieName => $"the score is that of {reason.Node}, whose name comes later",
-        ReasonKind.OnlyNode => "no other node is possible",
-        ReasonKind.Preferred => $"the score is not less than that of {reason.Node}, and the node was looked at first",
-        _ => NodeFact(reason) ?? ActionFact(reason),
-    };
-
-    private string TicketFact(Reason reason)
-    {
-        string state = reason.Value == "standby" ? "is in standby" : "is not granted";
-        return $"ticket {reason.Attribute} {state}, and {Constraint(reason, "a ticket constraint")} needs it";
-    }
-
-    private string FailureFact(Reason reason)
-    {
-        if (reason.Operation is null) return $"{reason.Resource} failed{At(reason)}";
-        string onFail = reason.Attribute == "on-fail" ? $" (on-fail={reason.Limit})" : "";
-        return $"{Operation(reason)} failed on {reason.Node} with exit status {Exit(reason)}{onFail}";
-    }
-
-    private static string Exit(Reason reason)
-    {
-        string name = reason.Value switch
-        {
-            "0" => " (ok)",
-            "1" => " (error)",
-            "2" => " (invalid parameter)",
-            "3" => " (unimplemented)",
-            "4" => " (insufficient privileges)",
-            "5" => " (not installed)",
-            "6" => " (not configured)",
-            "7" => " (not running)",
-            "8" => " (promoted)",
-            "9" => " (promoted, failed)",
-            "193" => " (unknown)",
-            _ => "",
-        };
-        return reason.Value + name + (string.IsNullOrEmpty(reason.Detail) ? "" : $": {reason.Detail}");
-    }
-
-    private static string Operation(Reason reason) => reason.Operation ?? "an operation";
-
-    private string? NodeFact(Reason reason) => reason.Kind switch
-    {
-        ReasonKind.NodeOffline when reason.Resource is { } connection => $"{reason.Node} is not connected ({connection} is not running)",
-        ReasonKind.NodeOffline => $"{reason.Node} is offline",
-        ReasonKind.NodeUnclean => $"{reason.Node} is unclean: it has to be fenced first",
-        ReasonKind.NodeStandby when reason.Operation is not null => $"{reason.Node} is in standby because {FailureFact(reason)}",
-        ReasonKind.NodeStandby => $"{reason.Node} is in standby{In(reason.Place)}",
-        ReasonKind.NodeMaintenance => $"{reason.Node} is in maintenance{In(reason.Place)}",
-        ReasonKind.NodeShutdown => $"{reason.Node} is shutting down",
-        ReasonKind.NodePending => $"{reason.Node} is joining and not ready yet",
-        ReasonKind.Fencing => $"{reason.Node} has to be fenced: {reason.Detail}",
-        ReasonKind.Unfencing => $"{reason.Node} has to be unfenced first: {reason.Detail}",
-        ReasonKind.MaintenanceNotice => $"{reason.Node} has to be told whether it is in maintenance",
-        ReasonKind.LoadOrder => $"what leaves {reason.Node} has to stop before more starts there (placement-strategy)",
-        _ => null,
-    };
+    public Message Fact(Reason reason) => OwnFact(reason) ?? Cause(reason);
 
     /// <summary>The fact with names instead of objects, for JSON.</summary>
     public AnswerReason Structured(Reason reason) => new()
@@ -180,7 +53,7 @@ internal sealed partial class ReasonText(bool showsLines)
         Text = Fact(reason),
         Element = reason.Place?.Element,
         Id = reason.Place?.Id,
-        Line = showsLines && reason.Place is { Line: > 0 } place ? place.Line : null,
+        Line = reason.Place is { } place && HasLine(place) ? place.Line : null,
         Part = reason.Part?.Id,
         Resource = reason.Resource?.Id,
         Node = reason.Node?.Name,
@@ -189,5 +62,119 @@ internal sealed partial class ReasonText(bool showsLines)
         Value = reason.Value,
         Limit = reason.Limit,
         Score = reason.Score,
+    };
+
+    private static Message Element(ConfigurationPlace place) => place.Element switch
+    {
+        "rsc_location" => Message.Of("why-element-location", $"location constraint {place.Id:id}"),
+        "rsc_colocation" => Message.Of("why-element-colocation", $"colocation {place.Id:id}"),
+        "rsc_order" => Message.Of("why-element-order", $"order {place.Id:id}"),
+        "rsc_ticket" => Message.Of("why-element-ticket", $"ticket constraint {place.Id:id}"),
+        "resource_set" => Message.Of("why-element-set", $"set {place.Id:id}"),
+        "op" => Message.Of("why-element-operation", $"operation {place.Id:id}"),
+        "rule" => Message.Of("why-element-rule", $"rule {place.Id:id}"),
+        "group" => Message.Of("why-element-group", $"group {place.Id:id}"),
+        "clone" => Message.Of("why-element-clone", $"clone {place.Id:id}"),
+        "bundle" => Message.Of("why-element-bundle", $"bundle {place.Id:id}"),
+        "primitive" => Message.Of("why-element-primitive", $"primitive {place.Id:id}"),
+        "nvpair" => Message.Verbatim(place.Id),
+        _ => Message.Of("why-element", $"{place.Element:element} {place.Id:id}"),
+    };
+
+    private bool HasLine(ConfigurationPlace place) => showsLines && place.Line > 0;
+
+    /// <summary>The id of the element that sets an option, in parentheses.</summary>
+    private Message? In(Reason reason) => reason.Place switch
+    {
+        null => null,
+        var place when HasLine(place) => Message.Of("why-source-in-line", $" ({place.Id:id}, line {place.Line:line})"),
+        var place => Message.Of("why-source", $" ({place.Id:id})"),
+    };
+
+    /// <summary>The node of a reason as an addition to a clause, if the reason has one.</summary>
+    private Message? At(Reason reason)
+    {
+        if (reason.Node is null) return null;
+        var place = On(reason.Node);
+        return place with { Text = " " + place.Text };
+    }
+
+    private Message? Constraint(Reason reason)
+    {
+        if (reason.Place is not { } place) return null;
+        if (reason.Part is not { } part || part.Id == place.Id) return Place(place);
+        return Message.Of("why-constraint-part", $"{Place(place):constraint}, {Element(part):part}");
+    }
+
+    private Message Location(Reason reason) =>
+        Constraint(reason) ?? Message.Of("why-some-location", "a location constraint");
+
+    private Message Colocation(Reason reason) => Constraint(reason) ?? Message.Of(
+        "why-some-colocation", "a colocation");
+
+    private Message Ordering(Reason reason) => Constraint(reason) ?? Message.Of("why-some-order", "an order");
+
+    private static Message Primary(Reason reason) => reason.Detail is { } role
+        ? Message.Of("why-resource-in-role", $"{reason.Resource:resource} ({role:role})")
+        : Message.Verbatim(reason.Resource?.Id ?? "");
+
+    private Message? ScoreCause(Reason reason) => reason.Kind switch
+    {
+        ReasonKind.Start => Message.Of("why-possible", "possible"),
+        ReasonKind.Location when reason.Detail is { } role =>
+            Message.Of("why-location-for-role", $"{Location(reason):constraint} for role {role:role}"),
+        ReasonKind.Location => Location(reason),
+        ReasonKind.Stickiness => Message.Of("why-stickiness", $"resource-stickiness{In(reason):source}"),
+        ReasonKind.FailureThreshold => Message.Of(
+            "why-failure-threshold",
+            $"{Failures(reason):failures} {On(reason.Node):where}, migration-threshold is "
+            + $"{reason.Limit:limit}{In(reason):source}"),
+        ReasonKind.NodeHealth => Message.Of(
+            "why-node-health", $"health of {reason.Node:node} ({reason.Attribute:attribute}={reason.Value:value})"),
+        ReasonKind.ShutdownLock =>
+            Message.Of("why-shutdown-lock", $"shutdown lock: reserved for {reason.Node:node}, which was shut down"),
+        ReasonKind.ExclusiveDiscovery =>
+            Message.Of("why-exclusive", $"{Location(reason):constraint} allows only the nodes it names (exclusive)"),
+        ReasonKind.Colocation => Message.Of(
+            "why-colocation", $"{Colocation(reason):constraint} with {Primary(reason):resource}{At(reason):where}"),
+        ReasonKind.DependentWishes => Message.Of(
+            "why-dependent", $"{Colocation(reason):constraint}: {reason.Resource:resource} is to be with it"),
+        ReasonKind.Group =>
+            Message.Of("why-group", $"group: together with {reason.Resource:resource}{At(reason):where}"),
+        ReasonKind.Container =>
+            Message.Of("why-container", $"together with {reason.Resource:resource}{At(reason):where}"),
+        ReasonKind.Bundle => Message.Of("why-bundle", "inside a bundle: only in its own container"),
+        ReasonKind.NotOnRemoteNodes =>
+            Message.Of("why-not-on-remote-nodes", "connections and fence devices do not run on remote nodes"),
+        ReasonKind.Utilization => Message.Of(
+            "why-utilization", $"{reason.Attribute:attribute}: {reason.Value:needed} needed, {reason.Limit:left} left"),
+        _ => null,
+    };
+
+    private Message? InstanceCause(Reason reason) => reason.Kind switch
+    {
+        ReasonKind.InstanceLimit when (reason.Limit ?? reason.Value) is { } limit => Message.Of(
+            "why-instance-limit",
+            $"no more than {limit:limit} instances ({reason.Attribute:attribute}){In(reason):source}"),
+        ReasonKind.InstanceLimit =>
+            Message.Of("why-surplus-instance", $"the instance is one too many ({reason.Attribute:attribute})"),
+        ReasonKind.InstanceLimitOnNode => Message.Of(
+            "why-node-instance-limit",
+            $"no more than {reason.Limit:limit} per node ({reason.Attribute:attribute}){In(reason):source}"),
+        ReasonKind.CollectiveBanned =>
+            Message.Of("why-collective-banned", $"{reason.Resource:resource} may not run there"),
+        ReasonKind.PromotionScore when reason.Attribute is null =>
+            Message.Of("why-promotion-score-of", $"promotion score of {reason.Resource:resource}"),
+        ReasonKind.PromotionScore =>
+            Message.Of("why-promotion-score", $"promotion score {reason.Attribute:attribute}{In(reason):source}"),
+        ReasonKind.NoPromotionScore => Message.Of("why-no-promotion-score", "no promotion score is set"),
+        _ => null,
+    };
+
+    private static Message Failures(Reason reason) => reason.Value switch
+    {
+        "INFINITY" => Message.Of("why-fatal-failure", $"a fatal failure of {reason.Resource:resource}"),
+        "1" => Message.Of("why-one-failure", $"1 failure of {reason.Resource:resource}"),
+        _ => Message.Of("why-failures", $"{reason.Value:count} failures of {reason.Resource:resource}"),
     };
 }

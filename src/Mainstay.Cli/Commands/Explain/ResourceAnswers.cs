@@ -15,20 +15,21 @@ internal sealed class ResourceAnswers(PlannedCluster cluster)
         var answer = new Answer { Subject = "resource", Name = resource.Id };
         if (resource.Variant == ResourceVariant.Primitive)
         {
-            answer.Summary.Add(_primitives.Summary(resource));
+            answer.SummaryDetail.Add(_primitives.Summary(resource));
             if (node is null) _primitives.Explain(resource, answer, triesChanges);
             else _primitives.ExplainOn(resource, node, answer, triesChanges);
             return answer;
         }
 
         var members = ResourceStatus.Primitives(resource).ToList();
-        var running = members.FindAll(m => Plan.WillRunOn(m) is not null);
-        string places = PlannedCluster.Outcome(cluster.Plan, resource.Id);
-        string kind = resource.Variant.ToString().ToLowerInvariant();
-        answer.Summary.Add(running.Count == 0 ? $"{resource} is a {kind} of {Count(members)}; none will run."
-            : $"{resource} is a {kind} of {Count(members)}; {PlannedCluster.Number(running.Count)} will run: {places}.");
-        foreach (var member in members.Take(MembersMax)) answer.Summary.Add("  " + _primitives.Summary(member));
-        if (members.Count > MembersMax) answer.Summary.Add($"  ... and {PlannedCluster.Number(members.Count - MembersMax)} more.");
+        answer.SummaryDetail.Add(Summary(resource, members));
+        foreach (var member in members.Take(MembersMax)) answer.SummaryDetail.Add(Indented(_primitives.Summary(member)));
+        if (members.Count > MembersMax)
+        {
+            var rest = Message.Of("why-more-members", $"... and {members.Count - MembersMax:count} more.");
+            answer.SummaryDetail.Add(Indented(rest));
+        }
+
         foreach (var (member, on) in Chosen(resource, members, node))
         {
             if (on is null) _primitives.Explain(member, answer, triesChanges);
@@ -38,8 +39,31 @@ internal sealed class ResourceAnswers(PlannedCluster cluster)
         return answer;
     }
 
-    private static string Count(List<ClusterResource> members) =>
-        members.Count == 1 ? "1 primitive" : $"{PlannedCluster.Number(members.Count)} primitives";
+    private static Message Indented(Message sentence) => sentence with { Text = "  " + sentence.Text };
+
+    private Message Summary(ClusterResource resource, List<ClusterResource> members)
+    {
+        var kind = resource.Variant switch
+        {
+            ResourceVariant.Group => Message.Of("why-kind-group", "group"),
+            ResourceVariant.Clone => Message.Of("why-kind-clone", "clone"),
+            _ => Message.Of("why-kind-bundle", "bundle"),
+        };
+        string plural = members.Count == 1 ? "" : "s";
+        int running = members.Count(member => Plan.WillRunOn(member) is not null);
+        if (running == 0)
+        {
+            return Message.Of(
+                "why-collective-stopped",
+                $"{resource:resource} is a {kind:kind} of {members.Count:count} primitive{plural:_}; none will run.");
+        }
+
+        var places = PlannedCluster.Places(cluster.Plan, resource.Id);
+        return Message.Of(
+            "why-collective-runs",
+            $"{resource:resource} is a {kind:kind} of {members.Count:count} primitive{plural:_}; {running:running} "
+            + $"will run: {places:nodes}.");
+    }
 
     /// <summary>The members whose explanation tells most.</summary>
     private static IEnumerable<(ClusterResource Member, ClusterNode? Node)> Chosen(

@@ -37,7 +37,8 @@ internal static class ScoreTables
     private static AnswerContribution OfClone(ScoreChange change, ReasonText text)
     {
         var contribution = Contribution(change, text);
-        return contribution with { Reason = contribution.Reason with { Text = "clone: " + contribution.Reason.Text } };
+        var cause = Message.Of("why-of-clone", $"clone: {contribution.Reason.Text:cause}");
+        return contribution with { Reason = contribution.Reason with { Text = cause } };
     }
 
     private static AnswerContribution Contribution(ScoreChange change, ReasonText text)
@@ -47,14 +48,14 @@ internal static class ScoreTables
     }
 
     /// <summary>A change in words: INFINITY is a ban or a force, whatever was before.</summary>
-    public static string Amount(ScoreChange change) => change.Operation switch
+    public static Message Amount(ScoreChange change) => change.Operation switch
     {
-        ScoreOperation.Leave => "gone",
-        ScoreOperation.Enter => "start " + ReasonText.Score(change.Amount),
-        _ when change.Amount <= -Infinity => "ban",
-        ScoreOperation.Set => "= " + ReasonText.Score(change.Amount),
-        _ when change.Amount >= Infinity => "force",
-        _ => change.Amount.ToString("+0;-0;+0", CultureInfo.InvariantCulture),
+        ScoreOperation.Leave => Message.Of("why-amount-gone", "gone"),
+        ScoreOperation.Enter => Message.Of("why-amount-start", $"start {ReasonText.Score(change.Amount):score}"),
+        _ when change.Amount <= -Infinity => Message.Of("why-amount-ban", "ban"),
+        ScoreOperation.Set => Message.Verbatim("= " + ReasonText.Score(change.Amount)),
+        _ when change.Amount >= Infinity => Message.Of("why-amount-force", "force"),
+        _ => Message.Verbatim(change.Amount.ToString("+0;-0;+0", CultureInfo.InvariantCulture)),
     };
 
     /// <summary>In a large table, nodes with the same contributions as one before are only counted.</summary>
@@ -68,7 +69,7 @@ internal static class ScoreTables
     private static string Signature(AnswerNode node)
     {
         var lines = node.Contributions.Select(c => $"{c.Change} {c.Score} {c.Reason.Text}");
-        string verdict = node.Chosen ? node.Node : node.Unavailable?.Replace(node.Node, "", StringComparison.Ordinal) ?? "";
+        string verdict = node.Chosen ? node.Node : node.Unavailable?.Text.Replace(node.Node, "", StringComparison.Ordinal) ?? "";
         return string.Join('\n', lines.Append(verdict));
     }
 
@@ -81,13 +82,13 @@ internal static class ScoreTables
         foreach (var (node, others) in Folded(scores.Nodes))
         {
             string name = others == 0 ? node.Node : $"{node.Node} +{PlannedCluster.Number(others)}";
-            foreach (var each in node.Contributions.Where(c => c.Change != "+0"))
+            foreach (var each in node.Contributions.Where(c => c.Change.Text != "+0"))
             {
-                rows.Add((name, each.Change, each.Score ?? "-", each.Reason.Text));
+                rows.Add((name, each.Change.Text, each.Score ?? "-", each.Reason.Text.Text));
                 name = "";
             }
 
-            string verdict = node.Unavailable ?? (node.Chosen ? "chosen" : "");
+            string verdict = node.Unavailable?.Text ?? (node.Chosen ? "chosen" : "");
             rows.Add((name, "sum", node.Score ?? "-", verdict));
         }
 

@@ -71,7 +71,11 @@ public static class TransitionSteps
             return;
         }
 
-        var step = new TransitionStep(0, KindOf(action), action.Node?.Name) { Text = TextOf(state, action), Reason = action.Reason };
+        var step = new TransitionStep(0, KindOf(action), action.Node?.Name)
+        {
+            Text = TextOf(state, action),
+            Reason = action.Reason?.Message.Text,
+        };
         steps.Add(step);
         Join(step, action, byAction);
     }

@@ -27,8 +27,9 @@ internal static class DeviceQuestions
         }
         catch (CommandFailure failure)
         {
-            return new DeviceTargets(
-                [], $"it has no pcmk_host_list, and its secrets cannot be read: {failure.Message}");
+            var reasons = Message.Join(ListStyle.Clauses, failure.Reports.Select(report => report.Message));
+            return new DeviceTargets([], Message.Of(
+                "loss-device-secrets", $"it has no pcmk_host_list, and its secrets cannot be read: {reasons:reason}"));
         }
 
         return AskAsync(context, device, parameters, nodes).GetAwaiter().GetResult();
@@ -50,8 +51,10 @@ internal static class DeviceQuestions
         var call = new DeviceCall { DeviceId = device.Id, Action = "list", TimeoutMs = TimeoutMs };
         var list = await fencer.RunAsync(call, context.Cancellation);
         if (list.IsSuccess) return new DeviceTargets(covered, Problem: null);
-        var remedy = $"'mainstay stonith test {device.Id}' says why";
-        return new DeviceTargets(covered, $"it has no pcmk_host_list, and does not say which nodes it covers; {remedy}");
+        return new DeviceTargets(covered, Message.Of(
+            "loss-device-silent",
+            $"it has no pcmk_host_list, and does not say which nodes it covers; 'mainstay stonith test "
+            + $"{device.Id:device}' says why"));
     }
 
     private static string Reveal(ToolContext context, string device, string name, string value) => value == "lrm://"

@@ -28,16 +28,17 @@ internal static class ResilienceJson
             ("instancesBefore", s.Before),
             ("instancesAfter", s.After),
             ("cause", Word(s.Cause.ToString())),
-            ("reason", s.Reason))))),
+            ("reason", s.Reason.Text))))),
         ("overflows", Json.Array(outcome.Overflows.Select(Overflow))),
         ("fencingGaps", Json.Array(outcome.FencingGaps.Select(Gap))),
-        ("unknown", Texts(outcome.Doubts)),
+        ("unknown", Texts(outcome.Doubts.Select(doubt => doubt.Text))),
         ("safe", outcome.IsHarmless));
 
     private static JsonObject Overflow(NodeOverflow overflow) => Json.Object(
         ("node", overflow.Node), ("attribute", overflow.Attribute), ("capacity", overflow.Capacity), ("used", overflow.Used));
 
-    private static JsonObject Gap(FencingGap gap) => Json.Object(("device", gap.Device), ("node", gap.Node), ("reason", gap.Reason));
+    private static JsonObject Gap(FencingGap gap) =>
+        Json.Object(("device", gap.Device), ("node", gap.Node), ("reason", gap.Reason.Text));
 
     private static JsonArray Texts(IEnumerable<string> texts) => Json.Array(texts.Select(t => (JsonNode?)JsonValue.Create(t)));
 

@@ -27,7 +27,7 @@ internal sealed class ResilienceOptions
     public bool Help { get; private set; }
 
     /// <summary>Reads the arguments; a message instead of options if they are wrong.</summary>
-    public static ResilienceOptions? Parse(IReadOnlyList<string> args, out string problem)
+    public static ResilienceOptions? Parse(IReadOnlyList<string> args, out Message? problem)
     {
         Option[] known =
         [
@@ -36,13 +36,13 @@ internal sealed class ResilienceOptions
         ];
         var given = OptionReader.ReadWithoutOperands(known, args);
         var options = new ResilienceOptions { Help = given.Has("help"), Pairs = given.Has("pairs"), Full = given.Has("full") };
-        string? wrong = null;
-        foreach (var (name, value) in given.Given) wrong ??= options.Apply(name, value);
-        problem = wrong ?? given.Error ?? "";
-        return problem.Length == 0 ? options : null;
+        problem = null;
+        foreach (var (name, value) in given.Given) problem ??= options.Apply(name, value);
+        if (given.Error is { } error) problem ??= Message.Verbatim(error);
+        return problem is null ? options : null;
     }
 
-    private string? Apply(string name, string value)
+    private Message? Apply(string name, string value)
     {
         switch (name)
         {
@@ -54,7 +54,8 @@ internal sealed class ResilienceOptions
                 return null;
             case "output-format":
                 IsJson = value == "json";
-                return value is "text" or "json" ? null : $"'{value}' is no output format: text or json";
+                if (value is "text" or "json") return null;
+                return Message.Of("resilience-format-invalid", $"'{value:value}' is no output format: text or json");
             case "quorum":
                 QuorumAssumption? quorum = value switch
                 {
@@ -64,7 +65,10 @@ internal sealed class ResilienceOptions
                     _ => null,
                 };
                 Quorum = quorum ?? QuorumAssumption.Majority;
-                return quorum is null ? $"'{value}' is no assumption about quorum: majority, kept or lost" : null;
+                if (quorum is not null) return null;
+                return Message.Of(
+                    "resilience-quorum-invalid",
+                    $"'{value:value}' is no assumption about quorum: majority, kept or lost");
             default:
                 return null;
         }

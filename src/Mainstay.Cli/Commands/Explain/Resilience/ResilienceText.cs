@@ -98,12 +98,12 @@ internal static class ResilienceText
         foreach (var alike in outcome.Services.GroupBy(s => (What(s), s.Reason)))
         {
             text.Append("  ").AppendJoin(", ", alike.Select(s => s.Resource)).Append(": ").Append(alike.Key.Item1).Append(", because ")
-                .Append(alike.Key.Reason).Append('\n');
+                .Append(alike.Key.Reason.Text).Append('\n');
         }
 
         foreach (var overflow in outcome.Overflows) text.Append("  ").Append(Overflow(overflow)).Append('\n');
         foreach (var gap in outcome.FencingGaps) text.Append("  ").Append(Gap(gap)).Append('\n');
-        foreach (var doubt in outcome.Doubts) text.Append("  unknown: ").Append(doubt).Append('\n');
+        foreach (var doubt in outcome.Doubts) text.Append("  unknown: ").Append(doubt.Text).Append('\n');
         if (outcome.IsHarmless)
         {
             text.Append(CultureInfo.InvariantCulture, $"  every service runs; {outcome.Recovered} taken over by other nodes\n");

@@ -32,21 +32,18 @@ internal sealed class ResilienceTool : ITool
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
+        if (args is ["--help" or "-h"])
+        {
+            context.Out.Write(Usage);
+            return 0;
+        }
+
         if (args is not ["resilience", ..])
         {
-            bool isHelp = args is ["--help" or "-h"];
-            if (!isHelp) context.Error.WriteLine("Error: say what to check: mainstay check resilience");
-            (isHelp ? context.Out : context.Error).Write(Usage);
-            return isHelp ? 0 : NativeExit.Usage;
+            return Refuse(context, Message.Of("check-subject-missing", "say what to check: mainstay check resilience"));
         }
 
-        if (ResilienceOptions.Parse([.. args.Skip(1)], out var problem) is not { } options)
-        {
-            context.Error.WriteLine($"Error: {problem}");
-            context.Error.Write(Usage);
-            return NativeExit.Usage;
-        }
-
+        if (ResilienceOptions.Parse([.. args.Skip(1)], out var problem) is not { } options) return Refuse(context, problem!);
         if (options.Help)
         {
             context.Out.Write(Usage);
@@ -59,9 +56,16 @@ internal sealed class ResilienceTool : ITool
         }
         catch (CommandFailure failure)
         {
-            foreach (var message in failure.Messages) context.Error.WriteLine($"Error: {message}");
+            foreach (var report in failure.Reports) context.Emit(report);
             return failure.ExitCode;
         }
+    }
+
+    private static int Refuse(ToolContext context, Message problem)
+    {
+        context.Emit(new Report(ReportSeverity.Error, problem, ReportCategory.Usage));
+        context.Error.Write(Usage);
+        return NativeExit.Usage;
     }
 
     private static int Check(ToolContext context, ResilienceOptions options)
@@ -89,15 +93,21 @@ internal sealed class ResilienceTool : ITool
     {
         if (check.Nodes.Count == 0)
         {
-            throw new CommandFailure("no node of the cluster is online, so none can be lost: give a CIB with the status of a running "
-                + "cluster ('mainstay cluster cib' writes one)", NativeExit.Data);
+            throw CommandFailure.Of(
+                "resilience-no-node-online",
+                "no node of the cluster is online, so none can be lost: give a CIB with the status of a running "
+                + "cluster ('mainstay cluster cib' writes one)",
+                exitCode: NativeExit.Data);
         }
 
         foreach (var node in options.Sets.SelectMany(s => s))
         {
             if (!check.Nodes.Contains(node, StringComparer.OrdinalIgnoreCase))
             {
-                throw new CommandFailure($"'{node}' is no node that is online{Suggestion.ForNode(node, check.Nodes)}", NativeExit.Usage);
+                throw CommandFailure.Of(
+                    "resilience-node-not-online",
+                    $"'{node:node}' is no node that is online{Suggestion.ForNode(node, check.Nodes):hint}",
+                    exitCode: NativeExit.Usage);
             }
         }
 
