@@ -11,6 +11,9 @@ internal sealed class WorkCounter
     /// <summary>Inputs looked at while the actions' flags were brought into line.</summary>
     public long Inputs { get; set; }
 
+    /// <summary>Synapses, inputs and histories looked at while the plan was carried out in a simulation.</summary>
+    public long Simulated { get; set; }
+
     /// <summary>The sum.</summary>
-    public long Total => Scores + Inputs;
+    public long Total => Scores + Inputs + Simulated;
 }

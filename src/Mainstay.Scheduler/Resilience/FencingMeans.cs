@@ -77,11 +77,10 @@ public sealed class FencingMeans
 
     private static IEnumerable<EnabledFenceDevice> EnabledDevices(XElement? resources)
     {
+        var templates = (resources?.Elements("template") ?? []).ToLookup(template => template.Id(), StringComparer.Ordinal);
         foreach (var primitive in resources?.Descendants("primitive") ?? [])
         {
-            var template = primitive.Value("template") is { } id
-                ? resources!.Elements("template").FirstOrDefault(element => element.Id() == id)
-                : null;
+            var template = primitive.Value("template") is { } id ? templates[id].FirstOrDefault() : null;
             var definition = template ?? primitive;
             if (definition.Value("class") != "stonith" || IsDisabled(primitive)) continue;
             var parameters = new Dictionary<string, string>(StringComparer.Ordinal);

@@ -4,9 +4,8 @@ namespace Mainstay.Scheduler;
 internal static class LossReason
 {
     public static (LossCause Cause, Message Text) Of(
-        ClusterState state, string id, ServiceLoss loss, List<ClusterNode> lost)
+        ClusterState state, List<ClusterResource> instances, ServiceLoss loss, List<ClusterNode> lost)
     {
-        var instances = state.AllResources.FindAll(r => r.IsPrimitive && !r.IsRemoved && ServiceCensus.NameOf(r) == id);
         var resource = instances.Find(r => r.AssignedNode is null) ?? instances.FirstOrDefault();
         if (resource is null)
         {

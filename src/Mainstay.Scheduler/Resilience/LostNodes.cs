@@ -70,16 +70,16 @@ internal static class LostNodes
                     new XAttribute("id", $"lost-{node.Name}-any"),
                     new XAttribute("attribute", "#uname"),
                     new XAttribute("operation", "defined")))));
-        if (!node.IsGuest) Fail(cib, carrier, now);
+        if (!node.IsGuest) Fail(new SimulatedStatus(cib, now, new WorkCounter()), carrier, now);
     }
 
-    private static void Fail(CibDocument cib, ClusterResource carrier, long now)
+    private static void Fail(SimulatedStatus status, ClusterResource carrier, long now)
     {
         foreach (var host in carrier.Active)
         {
-            var nodeState = new SimulatedStatus(cib, now).NodeState(host.Name, host.Id);
+            var nodeState = status.NodeState(host.Name, host.Id);
             var described = new GraphResource(carrier.Id, null, carrier.AgentClass, carrier.Provider, carrier.AgentType);
-            var history = SimulatedStatus.History(nodeState, carrier.Id, described, out int callId);
+            var history = status.History(nodeState, carrier.Id, described, out int callId);
             var failure = new SimulatedResult
             {
                 Resource = history.Id() ?? carrier.Id,

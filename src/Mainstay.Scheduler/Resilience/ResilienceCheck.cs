@@ -80,6 +80,9 @@ public sealed class ResilienceCheck
     /// </summary>
     public IReadOnlyList<string> AssumedDevices { get; }
 
+    /// <summary>The work that it took to bring the cluster to rest, as <see cref="WorkCounter"/> counts it.</summary>
+    internal long Steps => _before.Steps;
+
     /// <summary>Plays one scenario through.</summary>
     /// <param name="lost">Names out of <see cref="Nodes"/>.</param>
     /// <param name="knownDown">Those of them that need no fencing: they stop in order, or a person confirms it.</param>
@@ -106,7 +109,7 @@ public sealed class ResilienceCheck
         {
             // That the connection is gone, or the machine a guest node runs in, is the loss itself.
             if (carriers.Contains(id, StringComparer.Ordinal)) continue;
-            var has = left.Services.GetValueOrDefault(id) ?? new ServiceCount();
+            var has = left.CountOf(id);
             if (Compare(after.State, id, had, has, nodes) is { } loss) services.Add(loss);
             else if (had.Nodes.Exists(nodes.Contains) && has.Active >= had.Active) recovered++;
         }
@@ -121,6 +124,7 @@ public sealed class ResilienceCheck
             FencingGaps = [.. unfenced.Select(name => new FencingGap(null, name, FenceCoverage.Uncovered)).Union(gaps)],
             Doubts = doubts,
             Recovered = recovered,
+            Steps = after.Steps,
             Unsettled = [.. after.RemainingWithout(nodes).Except(_before.Remaining, StringComparer.Ordinal)],
         };
     }
@@ -151,7 +155,7 @@ public sealed class ResilienceCheck
         else if (had.Promoted > 0 && has.Promoted == 0) loss = ServiceLoss.NotPromoted;
         else if (has.Active < had.Active && had.Active - has.Active > had.Nodes.Count(lost.Contains)) loss = ServiceLoss.Degraded;
         else return null;
-        var (cause, reason) = LossReason.Of(after, id, loss, lost);
+        var (cause, reason) = LossReason.Of(after, has.Instances, loss, lost);
         return new LostService(id, loss, had.Active, has.Active, cause, reason);
     }
 

@@ -89,6 +89,9 @@ public sealed record ScenarioOutcome
     /// <summary>What the outcome rests on and could not be found out, each with the reason.</summary>
     public IReadOnlyList<Message> Doubts { get; init; } = [];
 
+    /// <summary>The work that the scenario took, as <see cref="WorkCounter"/> counts it.</summary>
+    internal long Steps { get; init; }
+
     /// <summary>Whether something is known to go wrong.</summary>
     public bool HasConsequences =>
         Unsettled.Count > 0 || Services.Count > 0 || Overflows.Count > 0 || FencingGaps.Count > 0;

@@ -8,6 +8,9 @@ internal sealed class ServiceCount
     public int Promoted { get; set; }
 
     public List<ClusterNode> Nodes { get; } = [];
+
+    /// <summary>The primitives of the service, whether they run or not.</summary>
+    public List<ClusterResource> Instances { get; } = [];
 }
 
 /// <summary>The services of a cluster: primitives, the instances of an anonymous clone taken together.</summary>
@@ -37,6 +40,9 @@ internal sealed class ServiceCensus
         return census;
     }
 
+    /// <summary>How much of a service runs. A service that is not configured has no instances.</summary>
+    public ServiceCount CountOf(string id) => _services.GetValueOrDefault(id) ?? new ServiceCount();
+
     /// <summary>The name of the service that a primitive is, or is an instance of.</summary>
     public static string NameOf(ClusterResource primitive) => primitive.IsUnique ? primitive.Id : primitive.BaseName;
 
@@ -51,6 +57,7 @@ internal sealed class ServiceCensus
             _order.Add(id);
         }
 
+        count.Instances.Add(primitive);
         foreach (var node in primitive.Active)
         {
             if (!node.Online) continue;

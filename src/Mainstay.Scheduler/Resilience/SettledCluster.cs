@@ -3,7 +3,7 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>The cluster once everything that was planned has been carried out, every action with the result it should have.</summary>
-internal sealed record SettledCluster(CibDocument Cib, Plan LastPlan, TransitionGraph LastGraph)
+internal sealed record SettledCluster(CibDocument Cib, Plan LastPlan, TransitionGraph LastGraph, long Steps)
 {
     // Fencing, then recovery, then what depends on it: a few transitions; more means that the plans go in circles.
     private const int TransitionsMax = 10;
@@ -28,13 +28,19 @@ internal sealed record SettledCluster(CibDocument Cib, Plan LastPlan, Transition
     public static SettledCluster From(CibDocument cib, PlannerOptions options, IReadOnlyList<string>? unfenced = null)
     {
         var current = cib;
+        long steps = 0;
         for (int i = 0; ; i++)
         {
             var plan = Planner.Plan(current, options);
             var graph = unfenced is { Count: > 0 } ? WithoutFencing(plan.Graph, unfenced) : plan.Graph;
-            if (i == TransitionsMax || !Work(graph).Any()) return new SettledCluster(current, plan, graph);
+            if (i == TransitionsMax || !Work(graph).Any())
+            {
+                return new SettledCluster(current, plan, graph, steps + plan.State.Work.Total);
+            }
+
             current = current.Clone();
             new SimulatedExecution(current, plan.State, options.Now).Run(graph, []);
+            steps += plan.State.Work.Total;
         }
     }
 

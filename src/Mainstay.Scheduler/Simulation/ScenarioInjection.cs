@@ -6,7 +6,7 @@ namespace Mainstay.Scheduler;
 /// <summary>Applies a scenario to a CIB, which is changed (spec/scheduler-output.md section 8).</summary>
 internal sealed class ScenarioInjection(CibDocument cib, ClusterState state, long now)
 {
-    private readonly SimulatedStatus _status = new(cib, now);
+    private readonly SimulatedStatus _status = new(cib, now, state.Work);
     private readonly List<SimulationEvent> _events = [];
     private readonly HashSet<string> _added = new(StringComparer.Ordinal);
 
@@ -130,7 +130,7 @@ internal sealed class ScenarioInjection(CibDocument cib, ClusterState state, lon
         }
 
         var described = new GraphResource(spec.Resource, null, resource.AgentClass, resource.Provider, resource.AgentType);
-        var history = SimulatedStatus.History(nodeState, spec.Resource, described, out int callId);
+        var history = _status.History(nodeState, spec.Resource, described, out int callId);
         var result = new SimulatedResult
         {
             Resource = history.Id() ?? spec.Resource,

@@ -9,7 +9,7 @@ namespace Mainstay.Scheduler;
 /// </summary>
 internal sealed class SimulatedExecution(CibDocument cib, ClusterState state, long now)
 {
-    private readonly SimulatedStatus _status = new(cib, now);
+    private readonly SimulatedStatus _status = new(cib, now, state.Work);
     private readonly List<SimulationEvent> _events = [];
     private readonly List<OperationSpec> _failures = [];
     private bool _isAborted;
@@ -32,39 +32,17 @@ internal sealed class SimulatedExecution(CibDocument cib, ClusterState state, lo
             else _events.Add(new SimulationEvent.Refused(problem));
         }
 
-        var confirmed = new HashSet<int>();
-        var failed = new HashSet<int>();
-        var pending = graph.Synapses.ToList();
-        int skipped = 0;
-        bool hasFired = true;
-        while (hasFired)
+        var queue = new SynapseQueue(graph.Synapses, state.Work);
+        while (queue.Next() is { } synapse)
         {
-            hasFired = false;
-            skipped = 0;
-            var left = new List<Synapse>();
-            foreach (var synapse in pending)
-            {
-                // Only completions see a failed action as done.
-                bool isReady = synapse.Inputs.All(id =>
-                    confirmed.Contains(id) || (failed.Contains(id) && synapse.Priority >= Scores.Infinity));
-                bool isHeld = _isAborted && synapse.Priority < Scores.Infinity
-                    && synapse.Actions.Any(a => a.Kind != GraphActionKind.PseudoEvent);
-                if (!isReady || isHeld)
-                {
-                    if (isReady) skipped++;
-                    left.Add(synapse);
-                    continue;
-                }
-
-                foreach (var action in synapse.Actions) (Execute(action, graph) ? confirmed : failed).Add(action.Id);
-                hasFired = true;
-            }
-
-            pending = left;
+            bool isHeld = _isAborted && synapse.Priority < Scores.Infinity
+                && synapse.Actions.Any(a => a.Kind != GraphActionKind.PseudoEvent);
+            if (isHeld) continue;
+            foreach (var action in synapse.Actions) queue.Finish(action.Id, isSuccess: Execute(action, graph));
         }
 
-        bool isComplete = pending.Count == 0 || _isAborted || skipped > 0;
-        if (!isComplete) Unfinished = [.. pending.SelectMany(synapse => synapse.Actions)];
+        bool isComplete = _isAborted || !queue.Waiting.Any();
+        if (!isComplete) Unfinished = [.. queue.Waiting.SelectMany(synapse => synapse.Actions)];
         return isComplete;
     }
 
@@ -112,7 +90,7 @@ internal sealed class SimulatedExecution(CibDocument cib, ClusterState state, lo
 
         string nodeId = action.RouterNode is null ? action.NodeId! : action.NodeName!;
         var nodeState = _status.FindNodeState(action.NodeName, action.NodeId) ?? _status.NodeState(action.NodeName!, nodeId);
-        var history = SimulatedStatus.History(nodeState, name, described, out int callId);
+        var history = _status.History(nodeState, name, described, out int callId);
         string recorded = history.Id()!; // found or made by its id
         int outcome = action.Task == "notify" ? action.TargetResult : Outcome(action, recorded);
         bool isFailure = outcome != action.TargetResult;

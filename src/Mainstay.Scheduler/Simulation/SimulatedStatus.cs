@@ -35,13 +35,15 @@ internal sealed record SimulatedResult
 /// Edits the status section as the nodes of a cluster would: node states, operation histories, fail counts, tickets
 /// (spec/scheduler-output.md sections 7.2 and 8; the attributes and their order as observed of the reference's simulator).
 /// </summary>
-internal sealed class SimulatedStatus(CibDocument cib, long now)
+internal sealed class SimulatedStatus(CibDocument cib, long now, WorkCounter work)
 {
     private const string Uuid = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
     private const string Origin = "crm_simulate";
 
     /// <summary>The reason recorded for a result other than the expected one.</summary>
     private const string FailureReason = "Simulated action result";
+
+    private readonly Dictionary<XElement, HistoryIndex> _histories = [];
 
     private XElement Status => cib.Status!; // an input without status gets an empty one before it is simulated
 
@@ -133,19 +135,23 @@ internal sealed class SimulatedStatus(CibDocument cib, long now)
     /// <param name="name">The name in the history.</param>
     /// <param name="described">The agent, if the history has to be made.</param>
     /// <param name="callId">The number of the next call.</param>
-    public static XElement History(XElement nodeState, string name, GraphResource described, out int callId)
+    public XElement History(XElement nodeState, string name, GraphResource described, out int callId)
     {
         if (nodeState.Element("lrm") is not { } lrm) nodeState.Add(lrm = new XElement("lrm", new XAttribute("id", nodeState.Id() ?? "")));
         if (lrm.Element("lrm_resources") is not { } resources) lrm.Add(resources = new XElement("lrm_resources"));
-        var found = resources.Elements("lrm_resource").Where(e => e.Id() == name).ToList();
-        if (found.Count == 0) found = resources.Elements("lrm_resource").Where(e => e.Id() == described.Id).ToList();
-        if (found.Count == 0)
+        if (!_histories.TryGetValue(resources, out var index))
+        {
+            index = new HistoryIndex(resources, work);
+            _histories.Add(resources, index);
+        }
+
+        if ((index.Find(name) ?? index.Find(described.Id)) is not { } found)
         {
             var made = new XElement("lrm_resource", new XAttribute("id", described.Id));
             made.SetAttributeValue("class", described.Class);
             made.SetAttributeValue("provider", described.Provider);
             made.SetAttributeValue("type", described.Type);
-            resources.Add(made);
+            index.Add(made);
             callId = 1;
             return made;
         }
