@@ -5,10 +5,14 @@ internal sealed partial class SimulationStatusText(ClusterState state, TextList 
 {
     public void Write()
     {
-        output.Heading("Node List");
-        WriteNodes();
-        output.End();
-        output.Blank();
+        if (state.NodeList.Count > 0)
+        {
+            output.Heading("Node List");
+            WriteNodes();
+            output.End();
+            output.Blank();
+        }
+
         output.Heading("Full List of Resources");
         var text = new ResourceText(state, new() { ShowInactive = true, ShowPending = showPending }, new ResourceFilter());
         var shown = state.ResourceList.Where(r => !r.IsImplicit && (!r.IsRemoved || ResourceStatus.IsActive(r)));

@@ -23,9 +23,13 @@ public sealed record SimulationTextOptions
     public bool ShowFailCounts { get; init; }
 
     /// <summary>
-    /// Whether scores or utilization are shown, as far as the plan recorded them; then the output is plain, as the reference's is.
+    /// Whether scores or utilization are shown, as far as the plan recorded them. Without a
+    /// <see cref="PlacementTitle"/> the whole output is then plain, as that of Pacemaker 2.1 is.
     /// </summary>
     public bool ShowPlacement { get; init; }
+
+    /// <summary>The heading of the scores and the utilization, or null for plain output.</summary>
+    public string? PlacementTitle { get; init; }
 }
 
 /// <summary>The text of a simulation (spec/scheduler-output.md section 4).</summary>
@@ -38,7 +42,7 @@ public static class SimulationText
     public static string Of(SimulationResult result, SimulationTextOptions options)
     {
         var text = new StringBuilder();
-        var output = new TextList(text, isFancy: !options.ShowPlacement);
+        var output = new TextList(text, isFancy: !options.ShowPlacement || options.PlacementTitle is not null);
         WriteTime(output, result.Input, options);
         WriteCounts(output, result.Before);
         WriteStatus(output, "Current cluster status", result.Before, options, showPending: true);
@@ -52,7 +56,7 @@ public static class SimulationText
         }
 
         if (result.Plan is not { } plan) return text.ToString();
-        if (options.ShowPlacement) WritePlacement(output, plan);
+        if (options.ShowPlacement) WritePlacement(output, plan, options.PlacementTitle ?? "");
         if (options.ShowChanges) WriteChanges(output, plan);
         if (result.After is { } after) WriteExecution(output, result, after, options);
         return text.ToString();
@@ -68,11 +72,13 @@ public static class SimulationText
         output.End();
     }
 
-    private static void WritePlacement(TextList output, Plan plan)
+    private static void WritePlacement(TextList output, Plan plan, string title)
     {
         output.Blank();
         foreach (string notice in plan.Notices) output.Info(notice);
-        foreach (var record in plan.Placement) output.Info(record.Text);
+        output.Heading(title);
+        foreach (var record in plan.Placement) output.Item(record.Text);
+        output.End();
     }
 
     private static void WriteChanges(TextList output, Plan plan)

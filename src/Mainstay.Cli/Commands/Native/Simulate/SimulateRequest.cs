@@ -118,7 +118,11 @@ internal sealed class SimulateRequest(GivenOptions options)
         ShowAttributes = Has("show-attrs"),
         ShowFailCounts = Has("show-failcounts"),
         ShowPlacement = ShowsPlacement,
+        PlacementTitle = Has("show-utilization") ? UtilizationTitle : null,
     };
+
+    private string UtilizationTitle =>
+        Has("show-scores") ? "Assignment Scores and Utilization Information" : "Utilization Information";
 
     private SimulationScenario Scenario() => new()
     {
