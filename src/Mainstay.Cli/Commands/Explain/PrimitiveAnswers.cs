@@ -52,7 +52,7 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         ? null
         : Message.Join(ListStyle.And with { Separator = " and " }, resource.ActiveNodes.Select(node => node.Name));
 
-    private static Message LeftAlone(ClusterResource resource)
+    private Message LeftAlone(ClusterResource resource)
     {
         var state = ActiveNodes(resource) is { } nodes
             ? Message.Of("why-runs-on", $"runs on {nodes:nodes}")
@@ -61,6 +61,13 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         {
             return Message.Of(
                 "why-left-blocked", $"{resource:resource} {state:state} and is left as it is: it is blocked.");
+        }
+
+        if (cluster.Explanation.Unmanaged(resource) is { Kind: ReasonKind.NoFenceDevice })
+        {
+            return Message.Of(
+                "why-left-without-fencing",
+                $"{resource:resource} {state:state} and is left as it is until the cluster has a fence device.");
         }
 
         return Message.Of(
