@@ -44,9 +44,32 @@ internal static class ListedAttributes
         (_, var value) => value,
     };
 
-    /// <summary>Pairs for reading: what has a blank or an equals sign stands in quotes.</summary>
+    /// <summary>Pairs for reading: what has a blank or an equals sign, or looks quoted, stands in quotes.</summary>
     public static string Words(IEnumerable<KeyValuePair<string, string>> pairs) =>
         string.Join(' ', pairs.Select(pair => $"{Quote(pair.Key)}={Quote(pair.Value)}"));
 
-    private static string Quote(string text) => text.Any(c => c == '=' || char.IsWhiteSpace(c)) ? $"\"{text}\"" : text;
+    private static string Quote(string text)
+    {
+        var looksQuoted = text is ['"' or '\'', ..] or ['$', '\'', ..];
+        var hasControls = text.Any(char.IsControl);
+        if (!looksQuoted && !hasControls && !text.Any(character => character == '=' || char.IsWhiteSpace(character)))
+        {
+            return text;
+        }
+
+        if (!hasControls && !text.Contains('"', StringComparison.Ordinal)) return $"\"{text}\"";
+        if (!hasControls && !text.Contains('\'', StringComparison.Ordinal)) return $"'{text}'";
+        return $"$'{string.Concat(text.Select(Escaped))}'";
+    }
+
+    // As in the $'...' of a shell, so that a value stays on its line.
+    private static string Escaped(char character) => character switch
+    {
+        '\\' or '\'' => $"\\{character}",
+        '\n' => "\\n",
+        '\r' => "\\r",
+        '\t' => "\\t",
+        _ when char.IsControl(character) => $"\\u{(int)character:x4}",
+        _ => character.ToString(),
+    };
 }

@@ -6,6 +6,8 @@ namespace Mainstay.Cli.Text.Constraints;
 /// <summary>Printing of rules: as an indented block, and as an expression that can be typed again.</summary>
 internal static class RuleText
 {
+    private static readonly string[] s_keywords = ["and", "or", "lt", "gt", "lte", "gte", "eq", "ne"];
+
     /// <summary>The lines of a rule; inner lines are indented by two blanks.</summary>
     public static IEnumerable<string> Lines(XElement rule, bool withIds, DateTimeOffset? now = null)
     {
@@ -23,6 +25,13 @@ internal static class RuleText
         var operation = rule.Text("boolean-op") ?? "and";
         return string.Join($" {operation} ", rule.Elements().Select(e => e.Name == "rule" ? $"({Expression(e)})" : Simple(e)));
     }
+
+    /// <summary>A word of an expression, in quotes if the parser would otherwise split or change it.</summary>
+    public static string Quote(string word) =>
+        word.Length == 0
+            || word.Any(character => char.IsWhiteSpace(character) || character is '"' or '\'' or '(' or ')')
+            ? InQuotes(word)
+            : word;
 
     private static string[] Test(XElement test, bool withIds)
     {
@@ -46,14 +55,23 @@ internal static class RuleText
 
     private static string Simple(XElement e) => e.Name.LocalName switch
     {
-        "expression" when e.Attribute("value") is null => $"{e.Text("operation")} {e.Text("attribute")}",
-        "expression" => string.Join(' ',
-            new[] { e.Text("attribute"), e.Text("operation"), e.Text("type"), Quote(e.Text("value")!) }.OfType<string>()),
+        "expression" when e.Attribute("value") is null => $"{e.Text("operation")} {Name(e.Text("attribute") ?? "")}",
+        "expression" => Comparison(e),
         "date_expression" => Date(e),
-        "op_expression" => $"op {e.Text("name")}{(e.Text("interval") is { } i ? $" interval={i}" : "")}",
-        "rsc_expression" => $"resource {e.Text("class")}:{e.Text("provider")}:{e.Text("type")}",
+        "op_expression" => $"op {Name(e.Text("name") ?? "")}{(e.Text("interval") is { } i ? $" interval={i}" : "")}",
+        "rsc_expression" => "resource " + Quote($"{e.Text("class")}:{e.Text("provider")}:{e.Text("type")}"),
         var other => other,
     };
+
+    private static string Comparison(XElement test)
+    {
+        // Without quotes, "date lt" and "date gt" would begin a test of the time.
+        var attribute = test.Text("attribute") ?? "";
+        var operation = test.Text("operation");
+        var name = attribute == "date" && operation is "lt" or "gt" ? InQuotes(attribute) : Name(attribute);
+        return string.Join(
+            ' ', new[] { name, operation, test.Text("type"), Value(test.Text("value")!) }.OfType<string>());
+    }
 
     private static string Date(XElement e)
     {
@@ -71,6 +89,18 @@ internal static class RuleText
 
     private static string Numbers(XElement? element) => element is null ? "" : ListedAttributes.Words(ListedAttributes.Of(element, "id"));
 
-    private static string Quote(string value) =>
-        value.Length == 0 || value.Any(char.IsWhiteSpace) ? $"\"{value}\"" : value;
+    private static string Name(string name) =>
+        s_keywords.Contains(name, StringComparer.Ordinal) || name.Contains('=', StringComparison.Ordinal)
+            ? InQuotes(name)
+            : Quote(name);
+
+    private static string Value(string value) => value is "and" or "or" ? InQuotes(value) : Quote(value);
+
+    // There is no escape character. A text with both kinds of quotes is written in parts that touch.
+    private static string InQuotes(string text)
+    {
+        if (!text.Contains('"', StringComparison.Ordinal)) return $"\"{text}\"";
+        if (!text.Contains('\'', StringComparison.Ordinal)) return $"'{text}'";
+        return $"\"{text.Replace("\"", "\"'\"'\"", StringComparison.Ordinal)}\"";
+    }
 }

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Mainstay.Cli.Commands.Pcs.Rules;
 
 /// <summary>Parser of rule expressions (spec/cli-pcs.md section 9): <c>and</c> and <c>or</c> bind equally, from the left.</summary>
@@ -16,30 +14,32 @@ internal sealed class RuleParser
     private static readonly string[] s_dateSpecNames =
         ["years", "weekyears", "months", "weeks", "yeardays", "monthdays", "weekdays", "hours", "minutes", "seconds"];
 
-    private readonly List<string> _tokens;
+    private readonly List<RuleToken> _tokens;
     private int _position;
 
-    private RuleParser(List<string> tokens) => _tokens = tokens;
+    private RuleParser(List<RuleToken> tokens) => _tokens = tokens;
 
     /// <summary>Parses an expression, given as one word or as several.</summary>
     /// <exception cref="CommandFailure">It is no expression; the message points at the place.</exception>
     public static RuleNode Parse(IReadOnlyList<string> words)
     {
-        var parser = new RuleParser(words.Count == 1 ? Tokens(words[0]) : [.. words.SelectMany(SplitBrackets)]);
+        var parser = new RuleParser(RuleTokens.Of(words));
         if (parser._tokens.Count == 0)
         {
-            throw new CommandFailure("no rule expression was specified");
+            throw CommandFailure.Of("rule-expression-missing", "no rule expression was specified");
         }
 
         var result = parser.Expression(0);
-        return parser._position == parser._tokens.Count ? result : throw parser.Fail("unexpected text");
+        return parser._position == parser._tokens.Count ? result : throw parser.Fail(Message.Of(
+            "rule-text-unexpected",
+            "unexpected text"));
     }
 
     private RuleNode Expression(int depth)
     {
         if (depth > NestingMax)
         {
-            throw Fail($"more than {NestingMax} brackets inside each other");
+            throw Fail(Message.Of("rule-too-deep", $"more than {NestingMax:limit} brackets inside each other"));
         }
 
         var left = Term(depth);
@@ -69,7 +69,7 @@ internal sealed class RuleParser
         var inner = Expression(depth + 1);
         if (Peek() != ")")
         {
-            throw Fail("')' is missing");
+            throw Fail(Message.Of("rule-bracket-missing", "')' is missing"));
         }
 
         _position++;
@@ -79,8 +79,14 @@ internal sealed class RuleParser
 
     private RuleNode Simple()
     {
+        var keyword = Peek();
+        if (keyword is ")" or "and" or "or")
+        {
+            throw Fail(Message.Of("rule-expects-expression", "an expression is expected"));
+        }
+
         var first = Next();
-        switch (first)
+        switch (keyword)
         {
             case "defined" or "not_defined" when !s_comparisons.Contains(Peek(), StringComparer.Ordinal):
                 return new AttributeTest(Next(), first, null, null);
@@ -91,10 +97,10 @@ internal sealed class RuleParser
                 return Range();
             case "date-spec" when Peek()?.Contains('=', StringComparison.Ordinal) == true:
                 return new DateSpecTest(NamedNumbers(s_dateSpecNames));
-            case "op" when Peek() is { } name && !s_comparisons.Contains(name, StringComparer.Ordinal):
+            case "op" when PeekText() is { } name && !s_comparisons.Contains(Peek(), StringComparer.Ordinal):
                 _position++;
                 return new OperationTest(name, Peek()?.StartsWith("interval=", StringComparison.Ordinal) == true ? Next()[9..] : null);
-            case "resource" when Peek()?.Contains(':', StringComparison.Ordinal) == true:
+            case "resource" when PeekText()?.Contains(':', StringComparison.Ordinal) == true:
                 return Resource(Next());
             default:
                 return Comparison(first);
@@ -103,21 +109,17 @@ internal sealed class RuleParser
 
     private AttributeTest Comparison(string attribute)
     {
-        if (attribute is ")" or "and" or "or")
-        {
-            _position--;
-            throw Fail("an expression is expected");
-        }
-
         var operation = Peek();
         if (!s_comparisons.Contains(operation, StringComparer.Ordinal))
         {
-            throw Fail($"one of {string.Join(", ", s_comparisons)} is expected");
+            throw Fail(Message.Of(
+                "rule-expects-comparison",
+                $"one of {string.Join(", ", s_comparisons):allowed} is expected"));
         }
 
         _position++;
         var type = s_types.Contains(Peek(), StringComparer.Ordinal) && _position + 1 < _tokens.Count
-            && _tokens[_position + 1] is not ("and" or "or" or ")") ? Next() : null;
+            && _tokens[_position + 1].Syntax is not ("and" or "or" or ")") ? Next() : null;
         return new AttributeTest(attribute, operation!, type, Next());
     }
 
@@ -126,7 +128,7 @@ internal sealed class RuleParser
         var start = Peek() == "to" ? null : Next();
         if (Peek() != "to")
         {
-            throw Fail("'to' is expected");
+            throw Fail(Message.Of("rule-expects-to", "'to' is expected"));
         }
 
         _position++;
@@ -147,20 +149,26 @@ internal sealed class RuleParser
             var name = word[..equals];
             if (!names.Contains(name, StringComparer.Ordinal))
             {
-                throw Fail($"unknown name '{name}', allowed are {string.Join(", ", names)}");
+                throw Fail(Message.Of(
+                    "rule-date-part-unknown",
+                    $"unknown name '{name:name}', allowed are {string.Join(", ", names):allowed}"));
             }
 
             if (!word[(equals + 1)..].All(c => char.IsAsciiDigit(c) || c == '-') || word.Length == equals + 1)
             {
-                throw Fail("a number (or a range a-b in a date-spec) is expected");
+                throw Fail(Message.Of("rule-expects-number", "a number (or a range a-b in a date-spec) is expected"));
             }
 
-            if (result.Exists(pair => pair.Key == name)) throw Fail($"'{name}' is given twice");
+            if (result.Exists(pair => pair.Key == name)) throw Fail(Message.Of(
+                "rule-date-part-twice",
+                $"'{name:name}' is given twice"));
             result.Add(KeyValuePair.Create(name, word[(equals + 1)..]));
             _position++;
         }
 
-        return result.Count > 0 ? result : throw Fail("name=number is expected");
+        return result.Count > 0 ? result : throw Fail(Message.Of(
+            "rule-expects-date-part",
+            "name=number is expected"));
     }
 
     private ResourceTest Resource(string text)
@@ -170,90 +178,30 @@ internal sealed class RuleParser
         {
             2 => new ResourceTest(Text(parts[0]), null, Text(parts[1])),
             3 => new ResourceTest(Text(parts[0]), Text(parts[1]), Text(parts[2])),
-            _ => throw Fail("[standard]:[provider]:[type] is expected"),
+            _ => throw Fail(Message.Of("rule-expects-agent", "[standard]:[provider]:[type] is expected")),
         };
         return test;
 
         static string? Text(string part) => part.Length == 0 ? null : part;
     }
 
-    private string? Peek() => _position < _tokens.Count ? _tokens[_position] : null;
+    private string? Peek() => _position < _tokens.Count ? _tokens[_position].Syntax : null;
 
-    private string Next() => _position < _tokens.Count ? _tokens[_position++] : throw Fail("the expression ends too early");
+    private string? PeekText() => _position < _tokens.Count ? _tokens[_position].Text : null;
 
-    private CommandFailure Fail(string reason)
+    private string Next() => _position < _tokens.Count
+        ? _tokens[_position++].Text
+        : throw Fail(Message.Of("rule-ends-early", "the expression ends too early"));
+
+    private CommandFailure Fail(Message reason)
     {
-        var before = string.Join(' ', _tokens.Take(_position));
-        var mark = new string('-', before.Length + (before.Length > 0 ? 1 : 0));
-        return new CommandFailure($"'{string.Join(' ', _tokens)}' is not a valid rule expression: {reason}, at word {_position + 1}\n"
-            + $"  {string.Join(' ', _tokens)}\n  {mark}^");
-    }
-
-    private static List<string> SplitBrackets(string word)
-    {
-        var start = word.TakeWhile(c => c == '(').Count();
-        var end = start == word.Length ? 0 : word.Reverse().TakeWhile(c => c == ')').Count();
-        var middle = word[start..(word.Length - end)];
-        List<string> result = [.. Enumerable.Repeat("(", start)];
-        if (middle.Length > 0)
-        {
-            result.Add(middle);
-        }
-
-        result.AddRange(Enumerable.Repeat(")", end));
-        return result;
-    }
-
-    // One word holds the whole expression: blanks separate, quotes join.
-    private static List<string> Tokens(string text)
-    {
-        var result = new List<string>();
-        var current = new StringBuilder();
-        var quote = '\0';
-        var quoted = false;
-        foreach (var c in text)
-        {
-            if (quote != '\0')
-            {
-                if (c == quote)
-                {
-                    quote = '\0';
-                }
-                else
-                {
-                    current.Append(c);
-                }
-            }
-            else if (c is '"' or '\'')
-            {
-                (quote, quoted) = (c, true);
-            }
-            else if (char.IsWhiteSpace(c) || c is '(' or ')')
-            {
-                Flush();
-                if (!char.IsWhiteSpace(c))
-                {
-                    result.Add(c.ToString());
-                }
-            }
-            else
-            {
-                current.Append(c);
-            }
-        }
-
-        Flush();
-        return result;
-
-        void Flush()
-        {
-            if (current.Length > 0 || quoted)
-            {
-                result.Add(current.ToString());
-            }
-
-            current.Clear();
-            quoted = false;
-        }
+        var expression = string.Join(' ', _tokens.Select(token => token.Text));
+        var mark = new string('-', _tokens.Take(_position).Sum(token => token.Text.Length + 1));
+        return CommandFailure.Of(
+            "rule-expression-invalid",
+            $"'{expression:expression}' is not a valid rule expression: {reason:reason}, "
+            + $"at word {_position + 1:position}\n"
+            + $"  {expression:_}\n  {mark:_}^",
+            ReportCategory.RuleInvalid);
     }
 }

@@ -66,28 +66,33 @@ internal static class RuleWriter
             case RuleGroup group:
                 return Write(group, ids.Take(ruleId + "-rule"), place, ids);
             case AttributeTest test:
-                Allow(place != RulePlace.ResourceDefaults, "node attribute", "location constraints and operation defaults");
+                Allow(place != RulePlace.ResourceDefaults, "node attribute", Message.Of(
+                    "rule-places-of-attribute", "location constraints and operation defaults"));
                 return Attribute(test, ids.Take(ruleId + "-expr"));
             case DateTest test:
                 return Date(test, ids.Take(ruleId + "-expr"), ids);
             case DateSpecTest test:
                 return DateSpec(test, ids.Take(ruleId + "-expr"), ids);
             case OperationTest test:
-                Allow(place == RulePlace.OperationDefaults, "op", "operation defaults");
+                Allow(
+                    place == RulePlace.OperationDefaults, "op", Message.Of("rule-places-of-op", "operation defaults"));
                 return Operation(test, ids.Take($"{ruleId}-op-{CibTree.CleanId(test.Name)}"));
             case ResourceTest test:
-                Allow(place != RulePlace.Location, "resource", "resource and operation defaults");
+                Allow(place != RulePlace.Location, "resource", Message.Of(
+                    "rule-places-of-resource", "resource and operation defaults"));
                 return Resource(test, ruleId, ids);
             default:
                 throw new InvalidOperationException(node.GetType().Name);
         }
     }
 
-    private static void Allow(bool condition, string kind, string where)
+    private static void Allow(bool condition, string kind, Message where)
     {
         if (!condition)
         {
-            throw new CommandFailure($"'{kind}' expressions cannot be used in this rule: they belong into {where}");
+            throw CommandFailure.Of(
+                "rule-expression-misplaced",
+                $"'{kind:kind}' expressions cannot be used in this rule: they belong into {where:places}");
         }
     }
 
@@ -95,10 +100,14 @@ internal static class RuleWriter
     {
         var rule = test.Type switch
         {
-            "integer" => new ValueRule("an integer", value => long.TryParse(value, out _)),
-            "number" => new ValueRule("a floating-point number", value => double.TryParse(value, NumberStyles.Float, null, out _)),
-            "version" =>
-                new ValueRule("a version number (e.g. 1, 1.2, 1.23.45, ...)", value => value.Split('.').All(ValueRule.Count.Accepts)),
+            "integer" =>
+                new ValueRule(Message.Of("expect-whole-number", "an integer"), value => long.TryParse(value, out _)),
+            "number" => new ValueRule(
+                Message.Of("expect-floating-point", "a floating-point number"),
+                value => double.TryParse(value, NumberStyles.Float, null, out _)),
+            "version" => new ValueRule(
+                Message.Of("expect-version-number", "a version number (e.g. 1, 1.2, 1.23.45, ...)"),
+                value => value.Split('.').All(ValueRule.Count.Accepts)),
             _ => ValueRule.Any,
         };
         if (rule.Problem(test.Type + " attribute", test.Value ?? "") is { } problem) throw new CommandFailure(problem);
