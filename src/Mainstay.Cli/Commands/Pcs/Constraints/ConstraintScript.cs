@@ -32,7 +32,8 @@ internal static class ConstraintScript
                 $"pcs -- constraint colocation add {Word(e.Shown("rsc-role"))}{e.Text("rsc")} with "
                     + $"{Word(e.Shown("with-rsc-role"))}{e.Text("with-rsc")} \\\n  {Options(e)}",
             "rsc_order" =>
-                $"pcs -- constraint order {e.Text("first-action") ?? "start"} {e.Text("first")} then {e.Text("then-action") ?? "start"} "
+                $"pcs -- constraint order {e.Text("first-action") ?? "start"} {e.Text("first")} "
+                    + $"then {e.Text("then-action") ?? e.Text("first-action") ?? "start"} "
                     + $"{e.Text("then")} \\\n  {Options(e)}",
             _ => $"pcs -- constraint ticket add {ShellScript.Quote(e.Text("ticket") ?? "")} "
                 + $"{Word(e.Shown("rsc-role"))}{e.Text("rsc")} \\\n  {Options(e)}",
@@ -42,6 +43,7 @@ internal static class ConstraintScript
     private static string Location(XElement e)
     {
         var target = ShellScript.Quote(e.Text("rsc-pattern") is { } pattern ? $"regexp%{pattern}" : $"resource%{e.Text("rsc")}");
+        if (e.Element("rule") is null && e.Shown("role") is not (null or "Started")) return PreferenceOfRole(e, target);
         if (e.Element("rule") is null)
         {
             var discovery = e.Text("resource-discovery") is { } d ? $" \\\n  resource-discovery={d}" : "";
@@ -52,6 +54,24 @@ internal static class ConstraintScript
         return string.Join(";\n", e.Elements("rule").Select(rule => Rule(e, rule, target)));
     }
 
+    // Only a rule can be typed with a role. This one has the effect of the preference.
+    private static string PreferenceOfRole(XElement preference, string target)
+    {
+        var test = new XElement(
+            "expression",
+            new XAttribute("attribute", "#uname"),
+            new XAttribute("operation", "eq"),
+            new XAttribute("value", preference.Text("node") ?? ""));
+        var rule = new XElement(
+            "rule",
+            new XAttribute("id", preference.Id() + "-rule"),
+            new XAttribute("score", preference.Text("score") ?? "INFINITY"),
+            test);
+        var constraint = new XElement(preference);
+        constraint.Add(rule);
+        return Rule(constraint, rule, target);
+    }
+
     // A constraint has one rule now: further ones become constraints of their own.
     private static string Rule(XElement e, XElement rule, string target)
     {
@@ -59,6 +79,7 @@ internal static class ConstraintScript
         if (rule == e.Element("rule")) options.Add(new("constraint-id", e.Id()));
         options.AddRange(new[] { "role", "score", "score-attribute" }.Where(n => rule.Text(n) is not null)
             .Select(n => KeyValuePair.Create(n, rule.Shown(n)!)));
+        if (rule.Text("role") is null && e.Shown("role") is { } role and not "Started") options.Add(new("role", role));
         if (e.Text("resource-discovery") is { } ruleDiscovery)
         {
             options.Add(new("resource-discovery", ruleDiscovery));

@@ -46,16 +46,19 @@ internal static class ResourceScript
     private static IEnumerable<string> Group(XElement e)
     {
         yield return Continued([$"pcs resource group add {e.Id()}", string.Join(' ', e.Elements("primitive").Select(p => p.Id()))]);
-        if (Pairs(e, "meta_attributes", "") is { Length: > 0 } meta) yield return Continued([$"pcs resource meta {e.Id()}", meta]);
+        if (Pairs(e, "meta_attributes", "") is { Length: > 0 } meta)
+        {
+            yield return Command($"resource meta {e.Id()}", meta);
+        }
     }
 
-    private static string Clone(XElement e) =>
-        Continued(
-            [$"pcs resource clone {e.Elements().FirstOrDefault(CibTree.IsResource)?.Id()} {e.Id()}", Pairs(e, "meta_attributes", "meta ")]);
+    private static string Clone(XElement e) => Command(
+        $"resource clone {e.Elements().FirstOrDefault(CibTree.IsResource)?.Id()} {e.Id()}",
+        Pairs(e, "meta_attributes", "meta "));
 
     private static IEnumerable<string> Bundle(XElement e)
     {
-        yield return $"pcs resource bundle create {e.Id()}";
+        yield return $"{Program(Pairs(e, "meta_attributes", ""))} resource bundle create {e.Id()}";
         foreach (var runtime in e.Elements().Where(part => part.Name.LocalName is "docker" or "podman"))
         {
             yield return $"container {runtime.Name.LocalName}";
@@ -71,8 +74,14 @@ internal static class ResourceScript
     /// <summary>What the command that makes a resource cannot say.</summary>
     private static IEnumerable<string> Further(XElement e)
     {
-        if (Pairs(e, "utilization", "") is { Length: > 0 } needs) yield return Continued([$"pcs resource utilization {e.Id()}", needs]);
-        if (e.Text("description") is { } text) yield return $"pcs cib element description {e.Id()} {ShellScript.Quote(text)}";
+        if (Pairs(e, "utilization", "") is { Length: > 0 } needs)
+        {
+            yield return Command($"resource utilization {e.Id()}", needs);
+        }
+
+        if (e.Text("description") is not { } text) yield break;
+        var description = ShellScript.Quote(text);
+        yield return $"{Program(description)} cib element description {e.Id()} {description}";
     }
 
     private static string Attributes(XElement element) => ShellScript.Pairs(ListedAttributes.Of(element, "id"));
@@ -82,6 +91,13 @@ internal static class ResourceScript
         var sorted = new XElement(kind, owner.Elements(kind).Elements("nvpair").OrderBy(pair => pair.Id(), StringComparer.Ordinal));
         return sorted.HasElements ? keyword + ShellScript.Pairs(NvSetEditor.Pairs(sorted)) : "";
     }
+
+    private static string Command(string words, string arguments) =>
+        Continued([$"{Program(arguments)} {words}", arguments]);
+
+    // Without "--", an argument that begins with a dash would be read as an option.
+    private static string Program(string arguments) =>
+        arguments.Split(' ').Any(word => word.TrimStart('\'').StartsWith('-')) ? "pcs --" : "pcs";
 
     private static string Continued(IEnumerable<string> lines) => string.Join(" \\\n  ", lines.Where(line => line.Length > 0));
 }
