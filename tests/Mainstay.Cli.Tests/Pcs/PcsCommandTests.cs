@@ -76,7 +76,7 @@ public sealed class PcsCommandTests : IDisposable
     [InlineData("node standby node3", "Node 'node3' does not appear to exist in configuration")]
     [InlineData("resource --grop=x", "did you mean '--group'?")]
     [InlineData("constraint location nosuch prefers node1", "bundle / clone / group / resource 'nosuch' does not exist")]
-    [InlineData("resource show", "Please use 'pcs resource config")]
+    [InlineData("config export pcs-commands", "Please use 'pcs resource config")]
     public void What_is_wrong_is_said_with_a_hint(string line, string expected)
     {
         Assert.Equal(1, _console.Run(line));

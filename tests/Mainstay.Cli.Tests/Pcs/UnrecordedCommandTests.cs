@@ -85,7 +85,7 @@ public sealed class UnrecordedCommandTests : IDisposable
         using var run = ToolRun.OnFile();
         Assert.Equal(0, run.Run("pcs", "resource", "create", "--force", "kept", "ocf:x:y"));
         string[] old = ["constraint", "ticket", "add", "T", "Master", "kept"];
-        Assert.Equal((1, 0), (run.Run("pcs", old), run.Run("mainstay", old)));
+        Assert.Equal(0, run.Run("mainstay", old));
         Assert.Equal(0, run.Run("pcs", "tag", "create", "t", "kept"));
         Assert.Equal(0, run.Run("mainstay", "tag", "--output-format=json"));
         Assert.Contains("\"idrefs\"", run.Out);

@@ -1,3 +1,5 @@
+using Mainstay.Cli.Commands.Pcs.OldForms;
+
 namespace Mainstay.Cli.Commands.Pcs;
 
 /// <summary>The options of a command line of the pcs grammar, split from its words (spec/cli-pcs.md section 2).</summary>
@@ -18,9 +20,22 @@ internal sealed class PcsOptions
         "without-watchdog", "yes",
     ];
 
+    // Options of older versions. No command has them: OldSyntax turns them into today's.
+    private static readonly string[] s_oldWithValue =
+    [
+        "addr0", "addr1", "auto_tie_breaker", "consensus", "device", "encryption", "fail_recv_const", "join",
+        "last_man_standing", "last_man_standing_window", "mcast0", "mcast1", "mcastport0", "mcastport1",
+        "miss_count_const",
+        "node", "rrpmode", "token_coefficient", "transport", "ttl0", "ttl1", "wait_for_all", "watchdog",
+    ];
+
+    private static readonly string[] s_oldFlags =
+        ["broadcast0", "broadcast1", "groups", "ipv6", "no-check-expired", "remote"];
+
     private static readonly Option[] s_known =
     [
         .. s_withValue.Select(name => Option.Valued(name)), .. s_flags.Select(name => Option.Flag(name)),
+        .. s_oldWithValue.Select(name => Option.Valued(name)), .. s_oldFlags.Select(name => Option.Flag(name)),
         Option.Valued("wait") with { IsOptional = true }, Option.Valued("", 'f'), Option.Valued("", 'u'), Option.Valued("", 'p'),
         new('h', "", AliasOf: "help"), new('V', "", AliasOf: "full"),
     ];
@@ -29,14 +44,29 @@ internal sealed class PcsOptions
     private static readonly string[] s_everywhere =
         ["f", "corosync_conf", "force", "skip-offline", "debug", "help", "version", "request-timeout", "yes", "future", "full"];
 
-    private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
+    private readonly List<KeyValuePair<string, string>> _given;
 
-    private PcsOptions()
+    /// <summary>A line that is split already.</summary>
+    public PcsOptions(IEnumerable<string> words, IEnumerable<KeyValuePair<string, string>> options)
     {
+        Words = [.. words];
+        _given = [.. options];
     }
 
     /// <summary>The words that are no options, in order.</summary>
-    public List<string> Words { get; } = [];
+    public List<string> Words { get; }
+
+    /// <summary>The options in order, by their names without dashes. A flag has an empty value.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Given => _given;
+
+    /// <summary>Where <c>--clone</c> or <c>--master</c> stood. In pcs 0.9, the clone's options followed it.</summary>
+    public int? WordsBeforeCloneFlag { get; private init; }
+
+    /// <summary>Whether the line was typed in the syntax of an older pcs and has been rewritten.</summary>
+    public bool IsRewritten { get; set; }
+
+    /// <summary>Whether the user has been shown today's form of the line.</summary>
+    public bool HasShownTodaysForm { get; set; }
 
     /// <summary>File of <c>-f</c>.</summary>
     public string? CibFile => this["f"];
@@ -45,27 +75,56 @@ internal sealed class PcsOptions
     public bool Force => Has("force");
 
     /// <summary>The value of an option; <see langword="null"/> where it was not given, empty for a flag.</summary>
-    public string? this[string name] => _values.GetValueOrDefault(name);
+    public string? this[string name] => _given.Find(option => option.Key == name).Value;
 
     /// <summary>The options as they can be typed again.</summary>
-    public IEnumerable<string> Typed => _values.Select(option => Dashed(option.Key) + (option.Value.Length > 0 ? "=" + option.Value : ""));
+    public IEnumerable<string> Typed =>
+        _given.Select(option => Dashed(option.Key) + (option.Value.Length > 0 ? "=" + option.Value : ""));
 
     /// <summary>Whether the option was given.</summary>
-    public bool Has(string name) => _values.ContainsKey(name);
+    public bool Has(string name) => _given.Exists(option => option.Key == name);
 
-    /// <summary>Splits a command line.</summary>
+    /// <summary>Gives an option a value.</summary>
+    public void Set(string name, string value)
+    {
+        Remove(name);
+        _given.Add(KeyValuePair.Create(name, value));
+    }
+
+    /// <summary>Removes an option.</summary>
+    /// <returns>Whether it was given.</returns>
+    public bool Remove(string name) => _given.RemoveAll(option => option.Key == name) > 0;
+
+    /// <summary>Removes an option.</summary>
+    /// <returns>Its values, one for each time that it was given.</returns>
+    public string[] Take(string name)
+    {
+        string[] values = [.. _given.Where(option => option.Key == name).Select(option => option.Value)];
+        Remove(name);
+        return values;
+    }
+
+    /// <summary>Splits a command line. A line in the syntax of an older pcs comes back in today's.</summary>
     /// <exception cref="CommandFailure">An option is unknown, lacks its value, or was given twice.</exception>
     public static PcsOptions Parse(IReadOnlyList<string> args)
     {
-        var result = new PcsOptions();
         var given = OptionReader.Read(s_known, args, new PcsDialect());
+        List<KeyValuePair<string, string>> options = [];
         foreach (var (name, value) in given.Given)
         {
-            if (!result._values.TryAdd(name, value)) throw new CommandFailure($"{Dashed(name)} can only be used once");
+            // Only the old options for sbd were given once for each node.
+            if (name is not ("device" or "watchdog") && options.Exists(option => option.Key == name))
+            {
+                throw CommandFailure.Of("pcs-option-twice", $"{Dashed(name):option} can only be used once");
+            }
+
+            options.Add(KeyValuePair.Create(name, value));
         }
 
-        result.Words.AddRange(given.Rest);
-        return given.Error is null ? result : throw new CommandFailure(given.Error);
+        if (given.Error is { } mistake) throw new CommandFailure(mistake);
+        var result = new PcsOptions(given.Rest, options) { WordsBeforeCloneFlag = CountWordsBeforeCloneFlag(args) };
+        OldSyntax.Rewrite(result);
+        return result;
     }
 
     /// <summary>Refuses options that the command does not know.</summary>
@@ -73,12 +132,16 @@ internal sealed class PcsOptions
     public void CheckAgainst(string known)
     {
         var allowed = known.Split(' ', StringSplitOptions.RemoveEmptyEntries).Concat(s_everywhere).ToHashSet(StringComparer.Ordinal);
-        var unknown = _values.Keys.Where(k => !allowed.Contains(k)).Order(StringComparer.Ordinal).ToList();
+        var unknown = _given.Select(option => option.Key).Except(allowed, StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal).ToList();
         if (unknown.Count > 0)
         {
-            throw new CommandFailure(
-                $"Specified option{(unknown.Count > 1 ? "s" : "")} {string.Join(", ", unknown.Select(Dashed))} "
-                + $"{(unknown.Count > 1 ? "are" : "is")} not supported in this command");
+            var plural = unknown.Count > 1 ? "s" : "";
+            var verb = unknown.Count > 1 ? "are" : "is";
+            throw CommandFailure.Of(
+                "pcs-option-of-other-command",
+                $"Specified option{plural:_} {string.Join(", ", unknown.Select(Dashed)):options} {verb:_} "
+                + $"not supported in this command");
         }
     }
 
@@ -88,10 +151,18 @@ internal sealed class PcsOptions
         var given = names.Where(Has).ToList();
         if (given.Count > 1)
         {
-            throw new CommandFailure($"Only one of {string.Join(", ", given.Select(Dashed))} can be used");
+            throw CommandFailure.Of(
+                "pcs-options-exclusive",
+                $"Only one of {string.Join(", ", given.Select(Dashed)):options} can be used");
         }
     }
 
     /// <summary>The option as the user types it.</summary>
     public static string Dashed(string name) => name.Length == 1 ? "-" + name : "--" + name;
+
+    private static int? CountWordsBeforeCloneFlag(IReadOnlyList<string> args)
+    {
+        List<string> before = [.. args.TakeWhile(word => word is not ("--clone" or "--master"))];
+        return before.Count < args.Count ? OptionReader.Read(s_known, before, new PcsDialect()).Rest.Count : null;
+    }
 }

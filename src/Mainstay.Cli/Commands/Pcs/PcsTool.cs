@@ -1,4 +1,5 @@
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Commands.Pcs.OldForms;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Calls;
 
@@ -27,7 +28,7 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         }
         catch (HostException failure)
         {
-            context.Error.WriteLine("Error: " + failure.Message);
+            context.Emit(new Report(ReportSeverity.Error, failure.Detail));
             return 1;
         }
     }
@@ -56,9 +57,11 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         var table = PcsCommandTable.Group(words[0]);
         if (table is null)
         {
-            throw new CommandFailure(
-                $"unknown command '{words[0]}'{Suggestion.For(words[0], PcsCommandTable.GroupNames)}; "
-                + $"'{context.InvokedName} --help' lists the commands");
+            var hint = Suggestion.For(words[0], PcsCommandTable.GroupNames);
+            throw CommandFailure.Of(
+                "pcs-group-unknown",
+                $"unknown command '{words[0]:word}'{hint:hint}; "
+                + $"'{context.InvokedName:program} --help' lists the commands");
         }
 
         if (options.Has("help") || (words.Count > 1 && words[1] == "help"))
@@ -77,29 +80,24 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         options.CheckAgainst(command.Options);
         try
         {
-            if (command.Usage.Length == 0 && rest.Count > 0 && context.InvokedName == "pcs")
+            // "cluster kill node2" must not kill this node.
+            if (command.Usage.Length == 0 && rest.Count > 0)
             {
-                throw new UsageFailure($"unexpected '{rest[0]}'");
+                throw new UsageFailure(Message.Of("word-unexpected", $"unexpected '{rest[0]:word}'"));
             }
 
-            return RunOnPresentCib(command, context, options, rest);
+            return RunOnPresentCib(command, context, options);
         }
         catch (UsageFailure failure)
         {
-            if (failure.HasMessage)
-            {
-                context.Error.WriteLine("Error: " + failure.Message);
-            }
-
-            context.Error.Write(PcsUsage.Of(context.InvokedName, [command]));
-            return 1;
+            return FailWithUsage(context, failure.Reason, PcsUsage.Of(context.InvokedName, [command]));
         }
     }
 
     /// <summary>
     /// The cluster changes its configuration too, as nodes join. A command that was overtaken is checked and made again on what is there.
     /// </summary>
-    private int RunOnPresentCib(PcsCommand command, ToolContext context, PcsOptions options, List<string> words)
+    private int RunOnPresentCib(PcsCommand command, ToolContext context, PcsOptions options)
     {
         const int TriesMax = 5;
         const int Overtaken = 103;
@@ -108,35 +106,62 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
             using var session = new PcsSession(context, options) { Toolbox = toolbox, MayCreateFile = command.IsEdit };
             try
             {
-                return CommandRelay.TryRun(session) ?? command.Run(session, words);
+                if (tries == 1) command = FinishOldForm(session, command);
+                return CommandRelay.TryRun(session) ?? command.Run(session, options.Words[command.Pattern.Length..]);
             }
             catch (CommandFailure failure) when (failure.ExitCode == Overtaken && session.IsAtFirstChange && tries < TriesMax)
             {
-                session.Warn("the configuration has changed meanwhile; trying again");
+                session.Emit(Report.Warning(
+                    "pcs-trying-again",
+                    "the configuration has changed meanwhile; trying again"));
             }
         }
     }
 
+    /// <summary>
+    /// Rewrites the old forms that depend on the configuration, and shows today's form of an old line.
+    /// </summary>
+    /// <returns>The command that the line names now.</returns>
+    private static PcsCommand FinishOldForm(PcsSession session, PcsCommand command)
+    {
+        var options = session.Options;
+        var context = session.Context;
+        OldSyntax.Rewrite(options, () => session.Cib);
+        if (OldSyntax.NoticeOf(options, context.InvokedName, () => session.Cib) is not { } notice) return command;
+        context.Emit(notice, "Deprecation Warning: " + notice.Text, context.Error);
+        options.HasShownTodaysForm = true;
+        return PcsCommandTable.Find(PcsCommandTable.Group(options.Words[0])!, options.Words)!;
+    }
+
     private static int Unknown(ToolContext context, IReadOnlyList<PcsCommand> table, List<string> words)
     {
-        if (PcsRemovedCommands.ReplacementOf(words) is { } replacement)
+        if (PcsRemovedCommands.ReplacementsOf(words) is [_, ..] replacements)
         {
-            throw new CommandFailure(
-                $"This command has been removed. Please use '{context.InvokedName} {replacement}' instead.");
+            var lines = Message.Join(ListStyle.Or, replacements.Select(line => $"'{context.InvokedName} {line}'"));
+            throw CommandFailure.Of(
+                "pcs-command-removed", $"This command has been removed. Please use {lines:commands} instead.");
         }
 
         var depth = table.Max(command => command.Pattern.Zip(words).TakeWhile(pair => pair.First.Contains(pair.Second)).Count());
-        if (words.Count <= depth)
-        {
-            context.Error.Write(PcsUsage.Of(context.InvokedName, table, words));
-            return 1;
-        }
+        if (words.Count <= depth) return FailWithUsage(context, null, PcsUsage.Of(context.InvokedName, table, words));
 
         var known = table.Where(c => c.Pattern.Length > depth && c.Pattern[..depth].Index().All(p => p.Item.Contains(words[p.Index])))
             .SelectMany(c => c.Pattern[depth]);
-        context.Error.WriteLine(
-            $"Error: unknown sub-command '{words[depth]}' of '{string.Join(' ', words[..depth])}'{Suggestion.For(words[depth], known)}");
-        context.Error.Write(PcsUsage.Of(context.InvokedName, table, words[..depth]));
+        var reason = Message.Of(
+            "pcs-sub-command-unknown",
+            $"unknown sub-command '{words[depth]:word}' of '{string.Join(' ', words[..depth]):command}'"
+            + $"{Suggestion.For(words[depth], known):hint}");
+        return FailWithUsage(context, reason, PcsUsage.Of(context.InvokedName, table, words[..depth]));
+    }
+
+    private static int FailWithUsage(ToolContext context, Message? reason, string usage)
+    {
+        if (reason is not null) context.Emit(new Report(ReportSeverity.Error, reason));
+
+        // The first line of a usage text is its heading.
+        var lines = usage.Trim().Split('\n', 2)[^1].Trim();
+        var report = Report.Error("pcs-usage", $"usage: {lines:usage}", ReportCategory.Usage);
+        context.Emit(report, usage.TrimEnd('\n'), context.Error);
         return 1;
     }
 }

@@ -12,7 +12,4 @@ internal sealed class UsageFailure(Message? reason = null) : Exception(reason?.T
 
     /// <summary>What is wrong, if there is something to say besides the usage.</summary>
     public Message? Reason { get; } = reason;
-
-    /// <summary>Whether there is something to say besides the usage.</summary>
-    public bool HasMessage => Reason is not null;
 }

@@ -106,7 +106,9 @@ internal static class AclCommands
         Find(session, "acl_role", role);
         if (target.Elements("role").Any(r => r.Id() == role))
         {
-            throw new CommandFailure($"Role '{role}' is already assigned to '{target.Id()}'");
+            throw CommandFailure.Of(
+                "acl-role-assigned",
+                $"Role '{role:role}' is already assigned to '{target.Id():target}'");
         }
 
         target.Add(new XElement("role", new XAttribute("id", role)));
@@ -119,7 +121,9 @@ internal static class AclCommands
     {
         var (role, target) = RoleAndTarget(session, args, "from");
         var reference = target.Elements("role").FirstOrDefault(r => r.Id() == role)
-            ?? throw new CommandFailure($"Role '{role}' is not assigned to '{target.Id()}'");
+            ?? throw CommandFailure.Of(
+                "acl-role-not-assigned",
+                $"Role '{role:role}' is not assigned to '{target.Id():target}'");
         RemoveRole(session, reference);
         session.Push();
         return 0;
@@ -146,7 +150,10 @@ internal static class AclCommands
 
         if (Elements(session, kind).Any(t => t.Id() == args[0]))
         {
-            throw new CommandFailure($"'{args[0]}' already exists");
+            throw CommandFailure.Of(
+                "acl-target-exists",
+                $"'{args[0]:id}' already exists",
+                ReportCategory.AlreadyExists);
         }
 
         foreach (var role in args.Skip(1))
@@ -203,8 +210,11 @@ internal static class AclCommands
         }
 
         var all = Elements(session, "acl_role").Elements("acl_permission").ToList();
-        (all.FirstOrDefault(p => p.Id() == id)
-            ?? throw new CommandFailure($"ACL permission '{id}' does not exist{Suggestion.For(id, all.Select(p => p.Id()))}")).Remove();
+        var permission = all.Find(found => found.Id() == id) ?? throw CommandFailure.Of(
+            "acl-permission-not-found",
+            $"ACL permission '{id:id}' does not exist{Suggestion.For(id, all.Select(found => found.Id())):hint}",
+            ReportCategory.NotFound);
+        permission.Remove();
         session.Push();
         return 0;
     }
@@ -216,14 +226,19 @@ internal static class AclCommands
         {
             if (index + 3 > words.Count || words[index] is not ("read" or "write" or "deny") || words[index + 1] is not ("xpath" or "id"))
             {
-                throw new UsageFailure(
-                    $"a permission is written 'read|write|deny xpath QUERY' or 'read|write|deny id ID', at '{words[index]}'");
+                throw new UsageFailure(Message.Of(
+                    "acl-permission-malformed",
+                    $"a permission is written 'read|write|deny xpath QUERY' or 'read|write|deny id ID', at "
+                    + $"'{words[index]:word}'"));
             }
 
             var isXPath = words[index + 1] == "xpath";
             if (!isXPath && CibTree.FindById(session.Cib, words[index + 2]) is null)
             {
-                throw new CommandFailure($"id '{words[index + 2]}' does not exist");
+                throw CommandFailure.Of(
+                    "acl-reference-not-found",
+                    $"id '{words[index + 2]:id}' does not exist",
+                    ReportCategory.NotFound);
             }
 
             result.Add(new XElement(
@@ -252,8 +267,17 @@ internal static class AclCommands
     private static IEnumerable<XElement> Elements(PcsSession session, string kind) =>
         CibTree.FindSection(session.Cib, "acls")?.Elements(kind) ?? [];
 
-    private static XElement Find(PcsSession session, string kind, string id) => Elements(session, kind).FirstOrDefault(e => e.Id() == id)
-        ?? throw new CommandFailure(
-            $"{kind switch { "acl_role" => "ACL role", "acl_group" => "ACL group", _ => "ACL user" }} '{id}' does not exist"
-            + Suggestion.For(id, Elements(session, kind).Select(e => e.Id())));
+    private static XElement Find(PcsSession session, string kind, string id)
+    {
+        if (Elements(session, kind).FirstOrDefault(element => element.Id() == id) is { } found) return found;
+        var what = kind switch
+        {
+            "acl_role" => Message.Of("acl-kind-role", "ACL role"),
+            "acl_group" => Message.Of("acl-kind-group", "ACL group"),
+            _ => Message.Of("acl-kind-user", "ACL user"),
+        };
+        var hint = Suggestion.For(id, Elements(session, kind).Select(element => element.Id()));
+        throw CommandFailure.Of(
+            "acl-not-found", $"{what:kind} '{id:id}' does not exist{hint:hint}", ReportCategory.NotFound);
+    }
 }

@@ -50,6 +50,7 @@ internal static class AlertCommands
         {
             var all = CibTree.FindSection(session.Cib, "alerts")?.Descendants().Where(e => e.Name.LocalName is "alert" or "recipient")
                 ?? [];
+            ScriptLimits.Warn(session, all.Where(part => part.Name == "alert"));
             session.Out.Write(ShellScript.Join(all.Select(Command)));
             return 0;
         }
@@ -80,11 +81,7 @@ internal static class AlertCommands
     public static int Create(PcsSession session, IReadOnlyList<string> args)
     {
         var (main, options, meta) = Words(args, "description", "id", "path");
-        if (!main.TryGetValue("path", out var path) || path.Length == 0)
-        {
-            throw new CommandFailure("required option 'path' is missing");
-        }
-
+        var path = Required(main, "path");
         var id = main.TryGetValue("id", out var named) ? session.Ids.TakeNamed(named, "alert-id") : session.Ids.Take("alert");
         var alert = new XElement("alert", new XAttribute("id", id), new XAttribute("path", path));
         Apply(session, alert, main, options, meta, "path");
@@ -134,14 +131,13 @@ internal static class AlertCommands
 
         var alert = Find(session, args[0]);
         var (main, options, meta) = Words(args.Skip(1), "description", "id", "value");
-        if (!main.TryGetValue("value", out var value) || value.Length == 0)
-        {
-            throw new CommandFailure("required option 'value' is missing");
-        }
-
+        var value = Required(main, "value");
         if (alert.Elements("recipient").Any(r => r.Text("value") == value))
         {
-            session.Overridable($"Recipient '{value}' in alert '{alert.Id()}' already exists");
+            session.Overridable(Report.Error(
+                "alert-recipient-exists",
+                $"Recipient '{value:value}' in alert '{alert.Id():id}' already exists",
+                ReportCategory.AlreadyExists));
         }
 
         var id = main.TryGetValue("id", out var named) ? session.Ids.TakeNamed(named, "recipient-id")
@@ -166,7 +162,10 @@ internal static class AlertCommands
         if (main.TryGetValue("value", out var value)
             && recipient.Parent!.Elements("recipient").Any(r => r != recipient && r.Text("value") == value))
         {
-            session.Overridable($"Recipient '{value}' in alert '{recipient.Parent.Id()}' already exists");
+            session.Overridable(Report.Error(
+                "alert-recipient-exists",
+                $"Recipient '{value:value}' in alert '{recipient.Parent.Id():id}' already exists",
+                ReportCategory.AlreadyExists));
         }
 
         Apply(session, recipient, main, options, meta, "value");
@@ -202,6 +201,13 @@ internal static class AlertCommands
             PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []));
     }
 
+    private static string Required(Dictionary<string, string> options, string name)
+    {
+        if (options.GetValueOrDefault(name) is [_, ..] value) return value;
+        throw CommandFailure.Of(
+            "required-option-missing", $"required option '{name:option}' is missing", ReportCategory.OptionMissing);
+    }
+
     private static void Apply(
         PcsSession session,
         XElement element,
@@ -212,7 +218,12 @@ internal static class AlertCommands
     {
         if (main.TryGetValue(required, out var value))
         {
-            element.SetAttributeValue(required, value.Length > 0 ? value : throw new CommandFailure($"'{required}' cannot be empty"));
+            if (value.Length == 0)
+            {
+                throw CommandFailure.Of("alert-option-empty", $"'{required:option}' cannot be empty");
+            }
+
+            element.SetAttributeValue(required, value);
         }
 
         if (main.TryGetValue("description", out var description))
@@ -254,13 +265,19 @@ internal static class AlertCommands
     {
         var alerts = CibTree.FindSection(session.Cib, "alerts")?.Elements("alert").ToList() ?? [];
         return alerts.FirstOrDefault(a => a.Id() == id)
-            ?? throw new CommandFailure($"alert '{id}' does not exist{Suggestion.For(id, alerts.Select(a => a.Id()))}");
+            ?? throw CommandFailure.Of(
+                "alert-not-found",
+                $"alert '{id:id}' does not exist{Suggestion.For(id, alerts.Select(a => a.Id())):hint}",
+                ReportCategory.NotFound);
     }
 
     private static XElement FindRecipient(PcsSession session, string id)
     {
         var recipients = CibTree.FindSection(session.Cib, "alerts")?.Descendants("recipient").ToList() ?? [];
         return recipients.FirstOrDefault(r => r.Id() == id)
-            ?? throw new CommandFailure($"recipient '{id}' does not exist{Suggestion.For(id, recipients.Select(r => r.Id()))}");
+            ?? throw CommandFailure.Of(
+                "alert-recipient-not-found",
+                $"recipient '{id:id}' does not exist{Suggestion.For(id, recipients.Select(r => r.Id())):hint}",
+                ReportCategory.NotFound);
     }
 }

@@ -6,32 +6,34 @@ namespace Mainstay.Cli.Commands.Pcs.Constraints;
 /// <summary><c>constraint colocation</c>.</summary>
 internal static class Colocation
 {
-    /// <summary><c>constraint colocation add [ROLE] A with [ROLE] B [score] [options]</c>.</summary>
+    private const string Keyword = "with";
+
+    /// <summary><c>constraint colocation add [ROLE] A with [ROLE] B [options]</c>.</summary>
     public static int Add(PcsSession session, IReadOnlyList<string> args)
     {
-        var with = args.IndexOf("with");
+        var with = args.IndexOf(Keyword);
         if (with < 1 || with + 1 >= args.Count)
         {
             throw new UsageFailure();
         }
 
-        var (role, resource, before) = Side(session, [.. args.Take(with)]);
+        var (role, resource, before) = Side([.. args.Take(with)]);
         if (before.Count > 0)
         {
-            throw new UsageFailure($"unexpected '{before[0]}' before 'with'");
+            throw new UsageFailure(Message.Of(
+                "word-before-keyword",
+                $"unexpected '{before[0]:word}' before '{Keyword:keyword}'"));
         }
 
-        var (withRole, withResource, rest) = Side(session, [.. args.Skip(with + 1)]);
-        var score = ConstraintParts.TakeStandaloneScore(session, rest);
+        var (withRole, withResource, rest) = Side([.. args.Skip(with + 1)]);
         var options = PcsArguments.Pairs(rest);
         PcsArguments.CheckNames(options.Keys, ["id", "influence", "node-attribute", "rsc-role", "score", "with-rsc-role"], "");
         foreach (var name in options.Keys.Where(name => name is "rsc-role" or "with-rsc-role").ToList())
         {
-            options[name] = ConstraintParts.Role(session, options[name]) ?? throw new CommandFailure(
-                $"'{options[name]}' is not a valid {name} value, use 'Promoted', 'Started', 'Stopped', 'Unpromoted'");
+            options[name] = ConstraintParts.RequireRole(options[name], name);
         }
 
-        score = options.Remove("score", out var named) ? ConstraintParts.Score(named) : score;
+        var score = options.Remove("score", out var named) ? ConstraintParts.Score(named) : "INFINITY";
         if (options.TryGetValue("influence", out var influence))
         {
             ConstraintParts.Boolean("influence", influence);
@@ -81,7 +83,9 @@ internal static class Colocation
             .ToList();
         if (found.Count == 0)
         {
-            throw new CommandFailure($"No matching resources found in colocation list: '{left}' with '{right}'");
+            throw CommandFailure.Of(
+                "colocation-without-resources",
+                $"No matching resources found in colocation list: '{left:resource}' with '{right:partner}'");
         }
 
         found.ForEach(e => e.Remove());
@@ -89,10 +93,10 @@ internal static class Colocation
         return 0;
     }
 
-    private static (string? Role, string Resource, List<string> Remainder) Side(PcsSession session, List<string> words) => words switch
+    private static (string? Role, string Resource, List<string> Remainder) Side(List<string> words) => words switch
     {
         [var word, var resource, .. var rest] when !resource.Contains('=', StringComparison.Ordinal)
-            && ConstraintParts.Role(session, word) is { } role =>
+            && ConstraintParts.Role(word) is { } role =>
             (role, resource, rest),
         [var resource, .. var rest] => (null, resource, rest),
         _ => throw new UsageFailure(),

@@ -60,7 +60,7 @@ internal static class ConstraintListing
     {
         if (args.Count > 0)
         {
-            throw new UsageFailure($"unexpected '{args[0]}'");
+            throw new UsageFailure(Message.Of("word-unexpected", $"unexpected '{args[0]:word}'"));
         }
     }
 
@@ -79,6 +79,7 @@ internal static class ConstraintListing
                 session.Out.WriteLine(new ConstraintJson(session).Document(constraints));
                 break;
             case "cmd":
+                ScriptLimits.Warn(session, constraints);
                 session.Out.Write(ConstraintScript.Commands(constraints));
                 break;
             default:
@@ -98,7 +99,12 @@ internal static class ConstraintListing
     private static int Grouped(PcsSession session, List<string> wanted, Action<List<XElement>, List<string>, bool, StringBuilder> write)
     {
         var text = new StringBuilder();
-        if (session.OutputFormat != "text") session.RefuseAsPcs("grouping and filtering by nodes or resources are for text only");
+        if (session.OutputFormat != "text")
+        {
+            session.Emit(Report.Warning(
+                "constraint-grouping-is-text", "grouping and filtering by nodes or resources are for text only"));
+        }
+
         var locations = Shown(session).Where(e => e.Name == "rsc_location" && e.Element("resource_set") is null).ToList();
         write(locations, wanted, session.Options.Has("full"), text);
         if (text.Length > 0)

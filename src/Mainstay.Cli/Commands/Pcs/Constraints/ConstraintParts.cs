@@ -8,6 +8,7 @@ namespace Mainstay.Cli.Commands.Pcs.Constraints;
 internal static class ConstraintParts
 {
     private static readonly string[] s_roles = ["Started", "Stopped", "Promoted", "Unpromoted"];
+    private static readonly string[] s_booleans = ["true", "false", "0", "1", "yes", "no", "on", "off", "y", "n"];
 
     /// <summary>A resource that a constraint may name; inside a clone or bundle the outer one is to be named.</summary>
     public static string Resource(PcsSession session, string id)
@@ -17,54 +18,62 @@ internal static class ConstraintParts
         var outer = CibTree.Outermost(resource);
         if (outer != resource && outer.Name.LocalName is "clone" or "master" or "bundle")
         {
-            session.Overridable(
-                $"{id} is a {(outer.Name == "bundle" ? "bundle" : "clone")} resource, you should use the "
-                + $"{(outer.Name == "bundle" ? "bundle" : "clone")} id: {outer.Id()} when adding constraints");
+            var kind = outer.Name == "bundle" ? "bundle" : "clone";
+            session.Overridable(Report.Error(
+                "constraint-inside-clone",
+                $"{id:resource} is a {kind:kind} resource, you should use the {kind:_} id: {outer.Id():outer} "
+                + $"when adding constraints"));
         }
 
         return id;
     }
 
-    /// <summary>A role in its present spelling, or <see langword="null"/> where the word is none.</summary>
-    public static string? Role(PcsSession session, string word)
+    /// <summary>A role in its usual spelling, or <see langword="null"/> where the word is none.</summary>
+    public static string? Role(string word) =>
+        Array.Find(s_roles, role => role.Equals(word, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>The value of an option that must be a role.</summary>
+    public static string RequireRole(string word, string option = "role") =>
+        Role(word) ?? throw NotAllowed(option, word, Message.Verbatim(PcsArguments.Quoted(s_roles)));
+
+    /// <summary>The role of an operation. The meta-data of many agents still names the old roles.</summary>
+    public static string RequireRole(PcsSession session, string word, bool takesOldNames) =>
+        RequireRole(takesOldNames ? OldForms.OldRoles.Role(word) : word);
+
+    /// <summary>Whether a word is a score.</summary>
+    public static bool IsScore(string text)
     {
-        if (word.Equals("master", StringComparison.OrdinalIgnoreCase) || word.Equals("slave", StringComparison.OrdinalIgnoreCase))
-        {
-            var role = word.Equals("master", StringComparison.OrdinalIgnoreCase) ? "Promoted" : "Unpromoted";
-            session.Deprecated($"Value '{word}' of option role is deprecated and might be removed in a future release, use '{role}' "
-                + $"instead");
-            return role;
-        }
-
-        return Array.Find(s_roles, r => r.Equals(word, StringComparison.OrdinalIgnoreCase));
+        var digits = text.StartsWith('-') || text.StartsWith('+') ? text[1..] : text;
+        return digits == "INFINITY" || (digits.Length > 0 && digits.All(char.IsAsciiDigit));
     }
-
-    /// <summary>A role that must be one. The old names pass where published guides still have them.</summary>
-    public static string RequireRole(PcsSession session, string word, bool takesOldNames = false) =>
-        (takesOldNames || !session.IsPcs || s_roles.Contains(word, StringComparer.OrdinalIgnoreCase) ? Role(session, word) : null)
-        ?? throw new CommandFailure($"'{word}' is not a valid role value, use {PcsArguments.Quoted(s_roles)}");
 
     /// <summary>Checks a score.</summary>
     public static string Score(string text)
     {
-        var digits = text.StartsWith('-') || text.StartsWith('+') ? text[1..] : text;
-        return digits == "INFINITY" || (digits.Length > 0 && digits.All(char.IsAsciiDigit))
-            ? text
-            : throw new CommandFailure($"invalid score '{text}', use integer or INFINITY or -INFINITY");
+        const string Option = "score";
+        if (IsScore(text)) return text;
+        throw CommandFailure.Of(
+            "constraint-score-invalid",
+            $"invalid {Option:option} '{text:value}', use integer or INFINITY or -INFINITY",
+            ReportCategory.ValueInvalid);
     }
 
     /// <summary>Checks a value out of a list, in any case; gives the text as it was typed.</summary>
-    public static string OneOf(string option, string value, params string[] allowed) =>
-        allowed.Contains(value, StringComparer.OrdinalIgnoreCase)
-            ? value
-            : throw new CommandFailure(
-                $"'{value}' is not a valid {option} value, use {PcsArguments.Quoted(allowed)}{Suggestion.For(value, allowed)}");
+    public static string OneOf(string option, string value, params string[] allowed)
+    {
+        if (allowed.Contains(value, StringComparer.OrdinalIgnoreCase)) return value;
+        var expected = Message.Of(
+            "expect-one-of-these", $"{PcsArguments.Quoted(allowed):allowed}{Suggestion.For(value, allowed):hint}");
+        throw NotAllowed(option, value, expected);
+    }
 
     /// <summary>Checks a boolean as the CIB's schema wants it.</summary>
-    public static string Boolean(string option, string value) =>
-        value.ToLowerInvariant() is "true" or "false" or "0" or "1" or "yes" or "no" or "on" or "off" or "y" or "n"
-            ? value
-            : throw new CommandFailure($"'{value}' is not a valid {option} value, use a pacemaker boolean value: 'true' or 'false'");
+    public static string Boolean(string option, string value)
+    {
+        if (s_booleans.Contains(value, StringComparer.OrdinalIgnoreCase)) return value;
+        throw NotAllowed(
+            option, value, Message.Of("expect-true-or-false", "a pacemaker boolean value: 'true' or 'false'"));
+    }
 
     /// <summary>The id that the user gave, or a free one of the usual form.</summary>
     public static string Id(PcsSession session, string? named, string usual) =>
@@ -86,23 +95,13 @@ internal static class ConstraintParts
         return 0;
     }
 
-    /// <summary>Takes the score that older command lines have as a word of its own from the front; INFINITY where there is none.</summary>
-    public static string TakeStandaloneScore(PcsSession session, List<string> words)
-    {
-        if (words.Count == 0 || words[0].Contains('=', StringComparison.Ordinal))
-        {
-            return "INFINITY";
-        }
-
-        var score = Score(words[0]);
-        session.Deprecated("Specifying score as a standalone value is deprecated and might be removed in a future release, use "
-            + "score=value instead");
-        words.RemoveAt(0);
-        return score;
-    }
-
     /// <summary>The section of constraints.</summary>
     public static XElement Section(PcsSession session) => CibTree.Section(session.Cib, "constraints");
+
+    private static CommandFailure NotAllowed(string option, string value, Message expected) => CommandFailure.Of(
+        "value-not-allowed",
+        $"'{value:value}' is not a valid {option:option} value, use {expected:expected}",
+        ReportCategory.ValueInvalid);
 
     private static void RefuseDuplicate(PcsSession session, XElement made, params string[] attributes)
     {
@@ -116,13 +115,12 @@ internal static class ConstraintParts
 
         if (!session.Options.Force)
         {
-            foreach (var line in same.SelectMany(e => ConstraintText.Lines(e, withIds: true)))
-            {
-                session.Info("  " + line);
-            }
+            var lines =
+                same.SelectMany(found => ConstraintText.Lines(found, withIds: true)).Select(line => "  " + line);
+            session.Emit(Report.Info("constraint-present", $"{string.Join('\n', lines):definition}"));
         }
 
-        session.Overridable("duplicate constraint already exists");
+        session.Overridable(Report.Error("constraint-duplicate", "duplicate constraint already exists"));
     }
 
     // Absent means the default: `start` for actions, `Started` for the roles of a colocation.

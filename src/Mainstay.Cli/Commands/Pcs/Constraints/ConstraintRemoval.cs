@@ -17,14 +17,14 @@ internal static class ConstraintRemoval
         }
 
         var section = ConstraintParts.Section(session);
-        var missing = new List<string>();
+        var missing = new List<Report>();
         foreach (var id in args)
         {
             var found = section.Elements().FirstOrDefault(e => e.Id() == id)
                 ?? section.Elements("rsc_location").Elements("rule").FirstOrDefault(e => e.Id() == id);
             if (found is null)
             {
-                missing.Add($"Unable to find constraint - '{id}'{Suggestion.For(id, section.Elements().Select(e => e.Id()))}");
+                missing.Add(NotFound(session.Cib, id));
             }
             else if (found.Name == "rule" && found.Parent!.Elements("rule").Count() == 1)
             {
@@ -43,6 +43,13 @@ internal static class ConstraintRemoval
 
         session.Push();
         return 0;
+    }
+
+    /// <summary>The error about an id that no constraint has.</summary>
+    public static Report NotFound(XDocument cib, string id)
+    {
+        var hint = Suggestion.For(id, ConstraintListing.All(cib).Select(constraint => constraint.Id()));
+        return Report.Error("constraint-id-unknown", $"Unable to find constraint - '{id:id}'{hint:hint}");
     }
 
     /// <summary><c>constraint ref RESOURCE...</c>.</summary>

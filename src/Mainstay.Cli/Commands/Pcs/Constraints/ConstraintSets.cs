@@ -38,7 +38,7 @@ internal static class ConstraintSets
             .ToList();
         if (sets.Count == 0)
         {
-            throw new UsageFailure("no resource set was specified");
+            throw new UsageFailure(Message.Of("resource-set-missing", "no resource set was specified"));
         }
 
         var letters = string.Concat(sets.SelectMany(s => s.Resources).Take(IdResourceCountMax).Select(r => $"{r[0]}{r[^1]}"));
@@ -68,7 +68,7 @@ internal static class ConstraintSets
         var resources = words.TakeWhile(w => !w.Contains('=', StringComparison.Ordinal)).ToList();
         if (resources.Count == 0)
         {
-            throw new CommandFailure("a resource set needs at least one resource");
+            throw CommandFailure.Of("resource-set-empty", "a resource set needs at least one resource");
         }
 
         resources.ForEach(r => ConstraintParts.Resource(session, r));
@@ -79,7 +79,7 @@ internal static class ConstraintSets
             options[name] = name switch
             {
                 "action" => ConstraintParts.OneOf(name, value, "start", "stop", "promote", "demote"),
-                "role" => ConstraintParts.RequireRole(session, value),
+                "role" => ConstraintParts.RequireRole(value),
                 _ => ConstraintParts.Boolean(name, value),
             };
         }
@@ -95,7 +95,9 @@ internal static class ConstraintSets
             .ToList();
         if (same.Count > 0)
         {
-            session.Overridable($"duplicate constraint already exists: {PcsArguments.Quoted(same.Select(e => e.Id()))}");
+            session.Overridable(Report.Error(
+                "constraint-duplicate-of",
+                $"duplicate constraint already exists: {PcsArguments.Quoted(same.Select(e => e.Id())):ids}"));
         }
     }
 

@@ -34,11 +34,9 @@ internal static class Location
             throw new UsageFailure();
         }
 
-        var rest = args.Skip(3).ToList();
-        var score = ConstraintParts.TakeStandaloneScore(session, rest);
-        var options = PcsArguments.Pairs(rest);
+        var options = PcsArguments.Pairs(args.Skip(3));
         PcsArguments.CheckNames(options.Keys, ["score", "resource-discovery"], "");
-        score = options.TryGetValue("score", out var named) ? ConstraintParts.Score(named) : score;
+        var score = ConstraintParts.Score(options.GetValueOrDefault("score", "INFINITY"));
         var target = Target.Parse(session, args[1]);
         if (CibTree.IdProblem(args[0], "constraint id") is { } problem)
         {
@@ -50,6 +48,10 @@ internal static class Location
         session.Push();
         return 0;
     }
+
+    /// <summary>Whether a word after <c>rule</c> is an option of the rule and not yet its expression.</summary>
+    public static bool IsRuleOption(string word) =>
+        word.Split('=', 2) is [var name, _] && s_ruleOptions.Contains(name, StringComparer.Ordinal);
 
     private static int Prefer(PcsSession session, Target target, bool avoids, List<string> nodes)
     {
@@ -73,12 +75,16 @@ internal static class Location
 
     private static void CheckNode(PcsSession session, string node)
     {
-        if (session.Store.KnowsNodes && CibTree.Nodes(session.Cib).All(n => n.Text("uname") != node))
-        {
-            session.Overridable(
-                $"Node '{node}' does not seem to be in the cluster"
-                + Suggestion.ForNode(node, CibTree.Nodes(session.Cib).Select(n => n.Text("uname") ?? "")));
-        }
+        var known = CibTree.Nodes(session.Cib).Select(entry => entry.Text("uname") ?? "").ToList();
+        if (!session.Store.KnowsNodes || known.Contains(node)) return;
+        var error = Report.Error(
+            "constraint-node-unknown",
+            $"Node '{node:node}' does not seem to be in the cluster{Suggestion.ForNode(node, known):hint}",
+            ReportCategory.NotFound);
+
+        // The API names what was not found "id".
+        var arguments = error.Message.Arguments.Append(new MessageArgument("id", node));
+        session.Overridable(error with { Message = error.Message with { Arguments = [.. arguments] } });
     }
 
     // One preference per resource and node: a new one takes the place of an older one.
@@ -110,24 +116,24 @@ internal static class Location
 
     private static int Rule(PcsSession session, Target target, List<string> words)
     {
-        var named = words.TakeWhile(w => s_ruleOptions.Any(o => w.StartsWith(o + "=", StringComparison.Ordinal))).ToList();
+        var named = words.TakeWhile(IsRuleOption).ToList();
         var options = PcsArguments.Pairs(named);
         if (options.ContainsKey("score") && options.ContainsKey("score-attribute"))
         {
-            throw new CommandFailure("Only one of rule options 'score', 'score-attribute' can be used");
+            throw CommandFailure.Of(
+                "rule-has-two-scores",
+                "Only one of rule options 'score', 'score-attribute' can be used");
         }
 
         var expression = words[named.Count..];
-        var id = options.TryGetValue("constraint-id", out var constraintId)
-            ? session.Ids.TakeNamed(constraintId, "constraint id")
-            : session.Ids.Take(CibTree.CleanId("location-" + target.Value));
+        var id = RuleConstraintId(session, target, options.GetValueOrDefault("constraint-id"));
         var ruleId = options.TryGetValue("id", out var givenId)
             ? session.Ids.TakeNamed(givenId, "rule id")
             : session.Ids.Take(id + "-rule");
         var rule = RuleWriter.Write(expression, ruleId, RulePlace.Location, session.Ids);
         if (options.TryGetValue("role", out var role))
         {
-            rule.SetAttributeValue("role", ConstraintParts.RequireRole(session, role));
+            rule.SetAttributeValue("role", ConstraintParts.RequireRole(role));
         }
 
         if (options.TryGetValue("score-attribute", out var scoreAttribute))
@@ -152,6 +158,22 @@ internal static class Location
         return 0;
     }
 
+    /// <summary>
+    /// With <c>--force</c>, the rule replaces a preference for a node that has the id and the same target.
+    /// </summary>
+    private static string RuleConstraintId(PcsSession session, Target target, string? named)
+    {
+        if (named is null) return session.Ids.Take(CibTree.CleanId("location-" + target.Value));
+        var preference = ConstraintParts.Section(session).Elements("rsc_location").FirstOrDefault(found =>
+            found.Id() == named && found.Text("node") is not null && found.Text(target.Attribute) == target.Value);
+        if (preference is null || !session.Options.Force) return session.Ids.TakeNamed(named, "constraint id");
+        session.Emit(Report.Warning(
+            "rule-replaces-preference",
+            $"The rule replaces the score of constraint '{named:id}' for node '{preference.Text("node"):node}'"));
+        preference.Remove();
+        return named;
+    }
+
     private static void RefuseSameRule(PcsSession session, XElement made)
     {
         var same = ConstraintParts.Section(session).Elements("rsc_location")
@@ -160,7 +182,9 @@ internal static class Location
             .FirstOrDefault(e => Summary(e.Element("rule")!) == Summary(made.Element("rule")!));
         if (same is not null)
         {
-            session.Overridable($"duplicate constraint already exists: '{same.Id()}'");
+            session.Overridable(Report.Error(
+                "constraint-duplicate-of",
+                $"duplicate constraint already exists: {PcsArguments.Quoted([same.Id()]):ids}"));
         }
 
         static string Summary(XElement rule) =>
@@ -185,7 +209,9 @@ internal static class Location
             {
                 "regexp" => new Target("rsc-pattern", text[(percent + 1)..]),
                 "" or "resource" => new Target("rsc", ConstraintParts.Resource(session, text[(percent + 1)..])),
-                var type => throw new CommandFailure($"'{type}' is not an allowed type for '{text}', use regexp, resource"),
+                var type => throw CommandFailure.Of(
+                    "constraint-target-type-unknown",
+                    $"'{type:type}' is not an allowed type for '{text:target}', use regexp, resource"),
             };
         }
     }

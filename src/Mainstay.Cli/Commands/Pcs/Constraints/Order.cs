@@ -6,6 +6,8 @@ namespace Mainstay.Cli.Commands.Pcs.Constraints;
 /// <summary><c>constraint order</c>.</summary>
 internal static class Order
 {
+    private const string Keyword = "then";
+
     private static readonly string[] s_actions = ["start", "stop", "promote", "demote"];
     private static readonly string[] s_kinds = ["Optional", "Mandatory", "Serialize"];
 
@@ -17,7 +19,7 @@ internal static class Order
             return ConstraintListing.ConfigKind(session, args, "rsc_order");
         }
 
-        var then = args.IndexOf("then");
+        var then = args.IndexOf(Keyword);
         if (then < 1 || then + 1 >= args.Count)
         {
             throw new UsageFailure();
@@ -26,11 +28,13 @@ internal static class Order
         var (firstAction, first, rest) = Side([.. args.Take(then)]);
         if (rest.Count > 0)
         {
-            throw new UsageFailure($"unexpected '{rest[0]}' before 'then'");
+            throw new UsageFailure(Message.Of(
+                "word-before-keyword",
+                $"unexpected '{rest[0]:word}' before '{Keyword:keyword}'"));
         }
 
         var (thenAction, second, optionWords) = Side([.. args.Skip(then + 1)]);
-        var options = PcsArguments.Pairs(optionWords.Select(word => word == "nonsymmetrical" ? "symmetrical=false" : word));
+        var options = PcsArguments.Pairs(optionWords);
         PcsArguments.CheckNames(options.Keys, ["id", "kind", "symmetrical", "require-all", "score"], "");
         Check(session, first, second, options);
 
@@ -46,9 +50,10 @@ internal static class Order
             options.Select(o => new XAttribute(o.Key, o.Value)));
         var shown = new[] { $"first-action={firstAction}", $"then-action={thenAction}" }
             .Concat(options.Where(o => o.Key != "kind").Select(o => $"{o.Key}={o.Value}"));
-        session.Info($"Adding {first} {second} "
-            + $"({(options.TryGetValue("score", out var score) ? $"score: {score}" : $"kind: {Kind(options)}")}) "
-            + $"(Options: {string.Join(' ', shown)})");
+        var strength = options.TryGetValue("score", out var score) ? $"score: {score}" : $"kind: {Kind(options)}";
+        session.Emit(Report.Info(
+            "order-adding",
+            $"Adding {first:first} {second:then} ({strength:strength}) (Options: {string.Join(' ', shown):options})"));
         return ConstraintParts.Add(session, element, "first", "then", "first-action", "then-action");
     }
 
@@ -87,7 +92,9 @@ internal static class Order
             var references = orders.Descendants("resource_ref").Where(r => r.Id() == resource).ToList();
             if (simple.Count + references.Count == 0)
             {
-                throw new CommandFailure($"No matching resources found in ordering list for '{resource}'");
+                throw CommandFailure.Of(
+                    "order-without-resource",
+                    $"No matching resources found in ordering list for '{resource:resource}'");
             }
 
             simple.ForEach(e => e.Remove());
@@ -100,16 +107,20 @@ internal static class Order
 
     private static (string Action, string Resource, List<string> Remainder) Side(List<string> words) => words switch
     {
-        [var action, var resource, .. var rest] when !PcsArguments.IsPair(resource) && resource != "nonsymmetrical" =>
-            (s_actions.Contains(action, StringComparer.Ordinal)
-                ? action
-                : throw new CommandFailure(
-                    $"invalid action '{action}', use one of {string.Join(", ", s_actions)}{Suggestion.For(action, s_actions)}"),
-            resource,
-            rest),
+        [var action, var resource, .. var rest] when !PcsArguments.IsPair(resource) =>
+            (Action(action), resource, rest),
         [var resource, .. var rest] => ("start", resource, rest),
         _ => throw new UsageFailure(),
     };
+
+    private static string Action(string word)
+    {
+        if (s_actions.Contains(word, StringComparer.Ordinal)) return word;
+        throw CommandFailure.Of(
+            "order-action-unknown",
+            $"invalid action '{word:action}', use one of {string.Join(", ", s_actions):allowed}"
+            + $"{Suggestion.For(word, s_actions):hint}");
+    }
 
     private static void Check(PcsSession session, string first, string second, Dictionary<string, string> options)
     {
@@ -118,8 +129,10 @@ internal static class Order
         var group = CibTree.FindResource(session.Cib, first)?.Parent;
         if (group?.Name == "group" && group == CibTree.FindResource(session.Cib, second)?.Parent)
         {
-            throw new CommandFailure(
-                $"Cannot create an order constraint for resources in the same group '{group.Id()}': members start in the group's order");
+            throw CommandFailure.Of(
+                "order-inside-group",
+                $"Cannot create an order constraint for resources in the same group '{group.Id():group}': "
+                + $"members start in the group's order");
         }
 
         if (options.TryGetValue("kind", out var kind))

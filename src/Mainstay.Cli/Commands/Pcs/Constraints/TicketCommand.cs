@@ -6,6 +6,8 @@ namespace Mainstay.Cli.Commands.Pcs.Constraints;
 /// <summary><c>constraint ticket</c>.</summary>
 internal static class TicketCommand
 {
+    private const string Ticket = "ticket";
+
     private static readonly string[] s_policies = ["demote", "fence", "freeze", "stop"];
 
     /// <summary><c>constraint ticket add TICKET [ROLE] RESOURCE [options]</c>.</summary>
@@ -17,7 +19,7 @@ internal static class TicketCommand
         }
 
         var hasRole = args.Count > 2 && !args[2].Contains('=', StringComparison.Ordinal);
-        var role = hasRole ? ConstraintParts.RequireRole(session, args[1]) : null;
+        var role = hasRole ? ConstraintParts.RequireRole(args[1]) : null;
         var resource = ConstraintParts.Resource(session, args[hasRole ? 2 : 1]);
         var options = PcsArguments.Pairs(args.Skip(hasRole ? 3 : 2));
         PcsArguments.CheckNames(options.Keys, ["id", "loss-policy"], "");
@@ -43,9 +45,12 @@ internal static class TicketCommand
         options =>
         {
             PcsArguments.CheckNames(options.Keys, ["id", "loss-policy", "ticket"], "");
-            if (!options.ContainsKey("ticket"))
+            if (!options.ContainsKey(Ticket))
             {
-                throw new CommandFailure("required option 'ticket' is missing: write 'setoptions ticket=NAME'");
+                throw CommandFailure.Of(
+                    "ticket-of-set-missing",
+                    $"required option '{Ticket:option}' is missing: write 'setoptions ticket=NAME'",
+                    ReportCategory.OptionMissing);
             }
 
             CheckPolicy(options);
@@ -64,7 +69,9 @@ internal static class TicketCommand
         var references = tickets.Descendants("resource_ref").Where(r => r.Id() == resource).ToList();
         if (simple.Count + references.Count == 0)
         {
-            throw new CommandFailure($"no constraint of ticket '{ticket}' with resource '{resource}' was found");
+            throw CommandFailure.Of(
+                "ticket-without-resource",
+                $"no constraint of ticket '{ticket:ticket}' with resource '{resource:resource}' was found");
         }
 
         simple.ForEach(e => e.Remove());

@@ -5,6 +5,7 @@ using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Text;
+using Mainstay.Cli.Text.Constraints;
 using Mainstay.Cli.Text.Listings;
 
 namespace Mainstay.Cli.Commands.Pcs.Nodes;
@@ -30,17 +31,20 @@ internal static class NodeCommands
 
     private static int Set(PcsSession session, IReadOnlyList<string> args, string kind)
     {
-        const int NoSuchAttribute = 2;
         if (session.Options.Has("output-format") || session.Options.Has("name"))
         {
-            session.RefuseAsPcs("--output-format and --name are for listings");
+            session.Emit(Report.Warning(
+                "node-listing-options-ignored",
+                "--output-format and --name are for listings"));
         }
 
         var (node, pairs) = (session.Node(args[0]), PcsArguments.Pairs(args.Skip(1)));
         foreach (var (name, _) in pairs.Where(pair => pair.Value.Length == 0 && NvSetEditor.Value(node, kind, pair.Key) is null))
         {
             if (kind == "utilization" || session.Options.Force) continue;
-            session.RefuseAsPcs($"attribute: '{name}' doesn't exist for node: '{args[0]}'", NoSuchAttribute);
+            session.Emit(Report.Warning(
+                "node-attribute-absent",
+                $"attribute: '{name:name}' doesn't exist for node: '{args[0]:node}'"));
         }
 
         Change(session, node, kind, pairs);
@@ -53,7 +57,7 @@ internal static class NodeCommands
     {
         if (session.Options.Has("all") && names.Count > 0)
         {
-            throw new CommandFailure("Cannot specify both --all and a list of nodes.");
+            throw CommandFailure.Of("all-with-node-names", "Cannot specify both --all and a list of nodes.");
         }
 
         foreach (var node in Nodes(session, names))
@@ -75,14 +79,16 @@ internal static class NodeCommands
         if (names.Count > 0)
         {
             var known = CibTree.Nodes(session.Cib).Select(n => n.Text("uname") ?? "").ToList();
-            var missing = names.Where(n => !known.Contains(n))
-                .Select(n => $"Node '{n}' does not appear to exist in configuration{Suggestion.ForNode(n, known)}").ToList();
+            var missing = names.Where(name => !known.Contains(name)).Select(name => Report.Error(
+                "node-not-found",
+                $"Node '{name:id}' does not appear to exist in configuration{Suggestion.ForNode(name, known):hint}",
+                ReportCategory.NotFound)).ToList();
             return missing.Count > 0 ? throw new CommandFailure(missing) : [.. names.Select(session.Node)];
         }
 
         if (!session.Store.KnowsNodes)
         {
-            throw new CommandFailure("Node(s) must be specified if -f is used");
+            throw CommandFailure.Of("node-needed-with-file", "Node(s) must be specified if -f is used");
         }
 
         return [session.Node(LocalNode.Name(session.Context))];
@@ -103,7 +109,9 @@ internal static class NodeCommands
         var name = session.Options["name"];
         if ((name is not null || args.Count > 0) && session.OutputFormat != "text")
         {
-            session.RefuseAsPcs("filtering is not supported with --output-format=cmd|json");
+            session.Emit(Report.Warning(
+                "node-filter-is-text",
+                "filtering is not supported with --output-format=cmd|json"));
         }
 
         if (session.ShowsTables)
@@ -117,8 +125,9 @@ internal static class NodeCommands
                 session.Out.WriteLine(Json.Line(Json.Object(("nodes", Json.Array(nodes.Select(Entry))))));
                 return 0;
             case "cmd":
+                ScriptLimits.Warn(session, nodes.Elements(kind));
                 session.Out.Write(ShellScript.Join(nodes.Where(n => n.Elements(kind).Elements("nvpair").Any())
-                    .Select(n => $"pcs -- node {word} {n.Text("uname")} "
+                    .Select(n => $"pcs -- node {word} {ShellScript.Quote(n.Text("uname") ?? "")} "
                         + $"{ShellScript.Pairs(n.Elements(kind).SelectMany(NvSetEditor.Pairs))}")));
                 return 0;
         }
@@ -141,7 +150,7 @@ internal static class NodeCommands
             foreach (var (block, pairs) in blocks)
             {
                 text.Append($"  {heading}: {block.Id()}\n");
-                pairs.ForEach(p => text.Append($"    {p.Key}={p.Value}\n"));
+                pairs.ForEach(p => text.Append($"    {ListedAttributes.Words([p])}\n"));
             }
         }
 

@@ -45,12 +45,14 @@ internal static class ResourceConfig
         var all = view.Descendants().Where(CibTree.IsResource).ToList();
         foreach (var id in ids.Except(all.Select(resource => resource.Id()), StringComparer.Ordinal))
         {
-            session.Warn($"Unable to find resource '{id}'{Suggestion.For(id, all.Select(resource => resource.Id()))}");
+            var hint = Suggestion.For(id, all.Select(resource => resource.Id()));
+            session.Emit(Report.Warning(
+                "listed-resource-not-found", $"Unable to find resource '{id:id}'{hint:hint}", ReportCategory.NotFound));
         }
 
         var named = all.FindAll(resource => ids.Contains(resource.Id(), StringComparer.Ordinal)
             && !resource.Ancestors().Any(outer => ids.Contains(outer.Id(), StringComparer.Ordinal)));
-        return named.Count > 0 ? named : throw new CommandFailure("No resource found");
+        return named.Count > 0 ? named : throw CommandFailure.Of("listed-resources-none", "No resource found");
     }
 
     private static int Print(PcsSession session, IReadOnlyList<string> ids, bool isFence)
@@ -63,6 +65,7 @@ internal static class ResourceConfig
             case "json":
                 return session.Print([ResourceConfigJson.Document(resources, session.IsPcs)]);
             case "cmd":
+                ScriptLimits.Warn(session, resources);
                 var levels = hasLevels && session.IsPcs ? FencingLevels.Commands(session.Cib) : [];
                 session.Out.Write(ShellScript.Join([.. ResourceScript.Commands(resources), .. levels]));
                 return 0;

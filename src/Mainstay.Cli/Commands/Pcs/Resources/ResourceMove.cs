@@ -18,36 +18,50 @@ internal static class ResourceMove
         var (id, from) = (resource.Id(), CurrentNode(session, resource, node));
         if (node is null && from is null)
         {
-            throw new CommandFailure($"'{id}' does not run on exactly one node: name the node that it is to go to");
+            throw CommandFailure.Of(
+                "move-needs-destination",
+                $"'{id:resource}' does not run on exactly one node: name the node that it is to go to");
         }
 
         var request = new MoveRequest(resource, node, IsBan: false, IsPromoted(session), null, from);
         var constraints = MoveConstraints.Create(session.Cib, request, session.Context.Now);
         if (!IsMoved(PlannedNodes(session, id)))
         {
-            throw new CommandFailure(
-                $"Unable to move resource '{id}' using a location constraint: other settings decide where it runs, and nothing was "
-                + $"changed; 'mainstay explain {id}' shows them");
+            throw CommandFailure.Of(
+                "move-has-no-effect",
+                $"Unable to move resource '{id:resource}' using a location constraint: other settings decide "
+                + $"where it runs, and nothing was changed; 'mainstay explain {id:_}' shows them");
         }
 
         if (session.Options.Has("strict")) SideEffects.Refuse(session, [session.Resource(id)], "Moving", isStrict: true);
         session.Push();
-        session.Info($"Location constraint to move resource '{id}' has been created");
+        session.Emit(Report.Info(
+            "move-constraint-created",
+            $"Location constraint to move resource '{id:resource}' has been created"));
         ClusterWait.UntilIdle(session, session.Options["wait"]);
         var hasMoved = IsMoved(ActiveNodes(session, resource));
         foreach (var constraint in constraints) CibTree.FindById(session.Cib, constraint)?.Remove();
         if (hasMoved && !IsMoved(PlannedNodes(session, id)))
         {
-            throw new CommandFailure(
-                $"Unable to ensure that moved resource '{id}' will stay where it is now, so the constraint "
-                + $"{PcsArguments.Quoted(constraints)} is kept: raise its resource-stickiness, then use 'resource clear {id}'");
+            throw CommandFailure.Of(
+                "move-would-not-last",
+                $"Unable to ensure that moved resource '{id:resource}' will stay where it is now, so the "
+                + $"constraint {PcsArguments.Quoted(constraints):constraints} is kept: raise its "
+                + $"resource-stickiness, then use 'resource clear {id:_}'");
         }
 
-        session.Push();
-        session.Info($"Location constraint created to move resource '{id}' has been removed");
+        RemoveConstraints(session, constraints);
+        session.Emit(Report.Info(
+            "move-constraint-removed",
+            $"Location constraint created to move resource '{id:resource}' has been removed"));
         ClusterWait.UntilIdle(session, session.Options["wait"]);
-        if (!hasMoved) throw new CommandFailure($"Resource '{id}' has not moved: 'status' shows what has failed");
-        session.Info($"Resource '{id}' has been moved");
+        if (!hasMoved)
+        {
+            throw CommandFailure.Of(
+                "move-failed", $"Resource '{id:resource}' has not moved: 'status' shows what has failed");
+        }
+
+        session.Emit(Report.Info("move-done", $"Resource '{id:resource}' has been moved"));
         return 0;
 
         bool IsMoved(List<string> nodes) => node is null ? nodes.Count > 0 && !nodes.Contains(from!) : nodes.Contains(node);
@@ -66,61 +80,102 @@ internal static class ResourceMove
         var expiredOnly = session.Options.Has("expired");
         foreach (var id in MoveConstraints.Clear(session.Cib, resource.Id(), node, expiredOnly, session.Context.Now))
         {
-            session.Info($"Removing constraint: {id}");
+            session.Emit(Report.Info("move-constraint-clearing", $"Removing constraint: {id:id}"));
         }
 
         session.Push();
         return 0;
+    }
+
+    /// <summary>
+    /// Writes the configuration without the constraints. The move has happened by now, so the command cannot start
+    /// again if another writer was quicker. It repeats only this write, on the configuration that it then finds.
+    /// </summary>
+    public static void RemoveConstraints(PcsSession session, IReadOnlyList<string> ids)
+    {
+        const int TriesMax = 10;
+        const int Overtaken = 103;
+        for (var tries = 1; ; tries++)
+        {
+            using var fresh = new PcsSession(session.Context, session.Options) { Toolbox = session.Toolbox };
+            try
+            {
+                foreach (var id in ids) CibTree.FindById(fresh.Cib, id)?.Remove();
+                fresh.Push();
+                return;
+            }
+            catch (CommandFailure failure) when (failure.ExitCode == Overtaken && tries < TriesMax)
+            {
+                session.Emit(
+                    Report.Warning("pcs-trying-again", "the configuration has changed meanwhile; trying again"));
+            }
+        }
     }
 
     private static int Constrain(PcsSession session, IReadOnlyList<string> args, bool isBan)
     {
         var (resource, node, lifetime) = Parse(session, args, allowLifetime: true);
         var current = CurrentNode(session, resource, node);
-        if (node is null && current is null)
-        {
-            throw new CommandFailure(isBan
-                ? "You must specify a node when banning a resource that is not running anywhere, or with -f"
-                : "You must specify a node when moving resources with -f, or that are not running");
-        }
-
+        if (node is null && current is null) throw NodeMissing(isBan);
         var made = MoveConstraints.Create(
             session.Cib,
             new MoveRequest(resource, node, isBan, IsPromoted(session), lifetime, current),
             session.Context.Now);
-        foreach (var id in made.Where(i => i.StartsWith("cli-ban", StringComparison.Ordinal)))
-        {
-            var banned = CibTree.FindById(session.Cib, id)!.Text("node");
-            session.Warn($"Creating location constraint '{id}' with a score of -INFINITY for resource {resource.Id()} on {banned}.");
-            session.Info($"\tThis will prevent {resource.Id()} from running on {banned} until the constraint is removed");
-            session.Info("\tThis will be the case even if it is the last node in the cluster");
-        }
-
+        var constraints = made.Select(id => CibTree.FindById(session.Cib, id)!).ToList();
+        constraints.ForEach(constraint => Explain(session, constraint));
         session.Push();
         return 0;
     }
 
-    private static bool IsPromoted(PcsSession session) => session.Options.Has("promoted") || session.Options.Has("master");
+    private static CommandFailure NodeMissing(bool isBan) => isBan
+        ? CommandFailure.Of(
+            "ban-needs-node",
+            "You must specify a node when banning a resource that is not running anywhere, or with -f")
+        : CommandFailure.Of(
+            "move-needs-node", "You must specify a node when moving resources with -f, or that are not running");
+
+    /// <summary>Says how long a new constraint holds, and what a ban means.</summary>
+    private static void Explain(PcsSession session, XElement constraint)
+    {
+        var end = constraint.Descendants("date_expression").FirstOrDefault()?.Text("end");
+        if (end is not null) session.Emit(Report.Info("move-ends-at", $"Migration will take effect until: {end:end}"));
+        if (!constraint.Id().StartsWith("cli-ban", StringComparison.Ordinal)) return;
+        var resource = constraint.Text("rsc");
+        var node = MoveConstraints.NodeOf(constraint);
+        var until = end is null
+            ? Message.Of("ban-until-removed", "the constraint is removed")
+            : Message.Of("ban-until-time", $"{end:end} or until the constraint is removed");
+        session.Emit(Report.Warning(
+            "ban-created",
+            $"Creating location constraint '{constraint.Id():id}' with a score of -INFINITY for resource "
+            + $"{resource:resource} on {node:node}.\n"
+            + $"\tThis will prevent {resource:_} from running on {node:_} until {until:until}\n"
+            + $"\tThis will be the case even if it is the last node in the cluster"));
+    }
+
+    private static bool IsPromoted(PcsSession session) => session.Options.Has("promoted");
 
     private static (XElement Resource, string? Node, string? Lifetime) Parse(PcsSession session, IReadOnlyList<string> args,
         bool allowLifetime)
     {
         if (args.Count == 0)
         {
-            throw new UsageFailure("must specify a resource");
+            throw new UsageFailure(Message.Of("move-needs-resource", "must specify a resource"));
         }
 
         var resource = ResourceSort.Find(session, args[0]);
         if (CibTree.Parent(resource) is { } parent && (CibTree.IsClone(parent) || parent.Name == "bundle"))
         {
-            throw new CommandFailure($"'{args[0]}' is inside '{parent.Id()}': use that id");
+            throw CommandFailure.Of(
+                "move-inside-clone",
+                $"'{args[0]:resource}' is inside '{parent.Id():outer}': use that id");
         }
 
         string? node = null;
         string? lifetime = null;
         foreach (var word in args.Skip(1))
         {
-            if (word.StartsWith("lifetime=", StringComparison.Ordinal) && allowLifetime)
+            if (word.StartsWith("lifetime=", StringComparison.Ordinal) && allowLifetime && lifetime is null)
             {
                 lifetime = word["lifetime=".Length..];
                 if (lifetime is [>= '0' and <= '9', ..]) lifetime = "P" + lifetime;
@@ -131,7 +186,7 @@ internal static class ResourceMove
             }
             else
             {
-                throw new UsageFailure($"unexpected '{word}'");
+                throw new UsageFailure(Message.Of("word-unexpected", $"unexpected '{word:word}'"));
             }
         }
 

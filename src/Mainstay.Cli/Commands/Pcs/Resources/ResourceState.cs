@@ -41,9 +41,13 @@ internal static class ResourceState
         var isStrict = !session.Options.Has("no-strict");
         if (session.Options.Has("simulate")) return SideEffects.Show(session, resources, isStrict);
         var isSafe = session.Options.Has("safe") || !isStrict || (session.Options.Words[1] == "safe-disable" && !session.Options.Force);
-        if (isSafe) SideEffects.Refuse(session, resources, "Disabling", isStrict);
-        else if (session.Options.Has("brief")) throw new CommandFailure("'--brief' cannot be used without '--simulate' or '--safe'");
+        if (!isSafe && session.Options.Has("brief"))
+        {
+            throw CommandFailure.Of(
+                "brief-without-simulation", "'--brief' cannot be used without '--simulate' or '--safe'");
+        }
 
+        if (isSafe) SideEffects.Refuse(session, resources, "Disabling", isStrict);
         session.Push();
         AwaitedState.Check(session, resources.Select(resource => resource.Id()), isRunning: false);
         return 0;
@@ -104,7 +108,8 @@ internal static class ResourceState
             var tag = CibTree.FindSection(session.Cib, "tags")?.Elements("tag").FirstOrDefault(t => t.Id() == id);
             if (tag is null || CibTree.FindResource(session.Cib, id) is not null)
             {
-                result.Add(ResourceSort.Find(session, id));
+                // The notice about an old form has already named the command for fence devices.
+                result.Add(session.Options.HasShownTodaysForm ? session.Resource(id) : ResourceSort.Find(session, id));
             }
             else
             {
@@ -141,7 +146,10 @@ internal static class ResourceState
         }
         else if (monitors.Count > 0 && monitors.All(m => m.Text("enabled") is "false" or "0"))
         {
-            session.Warn($"Resource '{primitive.Id()}' has no enabled monitor operations. Re-run with '--monitor' to enable them.");
+            session.Emit(Report.Warning(
+                "monitors-disabled",
+                $"Resource '{primitive.Id():resource}' has no enabled monitor operations. Re-run with "
+                + $"'--monitor' to enable them."));
         }
     }
 

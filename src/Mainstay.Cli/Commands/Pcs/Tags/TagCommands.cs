@@ -46,7 +46,8 @@ internal static class TagCommands
     {
         if (args.Count < 2)
         {
-            throw new UsageFailure(args.Count == 1 ? "a tag needs at least one id" : null);
+            throw new UsageFailure(
+                args.Count == 1 ? Message.Of("tag-needs-member", "a tag needs at least one id") : null);
         }
 
         var ids = args.Skip(1).ToList();
@@ -70,8 +71,10 @@ internal static class TagCommands
             var constraints = ConstraintRemoval.Mentioning(session, id).Select(c => c.Id()).ToList();
             if (constraints.Count > 0)
             {
-                throw new CommandFailure(
-                    $"Cannot remove tag '{id}' because it is referenced in constraints: {PcsArguments.Quoted(constraints)}");
+                throw CommandFailure.Of(
+                    "tag-in-constraints",
+                    $"Cannot remove tag '{id:id}' because it is referenced in constraints: "
+                    + $"{PcsArguments.Quoted(constraints):constraints}");
             }
 
             Find(session, id).Remove();
@@ -103,14 +106,19 @@ internal static class TagCommands
             foreach (var id in removed)
             {
                 var member = tag.Elements("obj_ref").FirstOrDefault(r => r.Id() == id)
-                    ?? throw new CommandFailure($"Tag '{tag.Id()}' does not contain id: '{id}'{Suggestion.For(id, Members(tag))}");
+                    ?? throw CommandFailure.Of(
+                        "tag-member-unknown",
+                        $"Tag '{tag.Id():tag}' does not contain id: "
+                        + $"'{id:member}'{Suggestion.For(id, Members(tag)):hint}");
                 member.Remove();
             }
         }
 
         if (!tag.Elements("obj_ref").Any())
         {
-            throw new CommandFailure($"There would be no references left in the tag '{tag.Id()}': use 'tag delete'");
+            throw CommandFailure.Of(
+                "tag-would-be-empty",
+                $"There would be no references left in the tag '{tag.Id():tag}': use 'tag delete'");
         }
 
         session.Push();
@@ -124,15 +132,20 @@ internal static class TagCommands
         var anchor = anchorId is null
             ? null
             : tag.Elements("obj_ref").FirstOrDefault(r => r.Id() == anchorId)
-                ?? throw new CommandFailure($"Tag '{tag.Id()}' does not contain id: '{anchorId}'");
+                ?? throw CommandFailure.Of(
+                    "tag-anchor-unknown",
+                    $"Tag '{tag.Id():tag}' does not contain id: '{anchorId:member}'");
         if (anchor is not null && ids.Contains(anchorId!))
         {
-            throw new CommandFailure($"Cannot put '{anchorId}' next to itself");
+            throw CommandFailure.Of("tag-member-beside-itself", $"Cannot put '{anchorId:member}' next to itself");
         }
 
         if (anchor is null && ids.Where(Members(tag).Contains).ToList() is { Count: > 0 } present)
         {
-            throw new CommandFailure($"Cannot add reference already in the tag '{tag.Id()}': {PcsArguments.Quoted(present)}");
+            throw CommandFailure.Of(
+                "tag-member-present",
+                $"Cannot add reference already in the tag '{tag.Id():tag}': "
+                + $"{PcsArguments.Quoted(present):members}");
         }
 
         // With a place given, members that are there already move to it.
@@ -154,11 +167,12 @@ internal static class TagCommands
 
     private static void Check(PcsSession session, List<string> ids)
     {
-        if (ids.Count != ids.Distinct(StringComparer.Ordinal).Count())
+        var twice =
+            ids.CountBy(id => id, StringComparer.Ordinal).Where(id => id.Value > 1).Select(id => id.Key).ToList();
+        if (twice.Count > 0)
         {
-            throw new CommandFailure(
-                $"Ids to add must be unique, duplicate ids: "
-                + $"{PcsArguments.Quoted(ids.GroupBy(i => i, StringComparer.Ordinal).Where(g => g.Count() > 1).Select(g => g.Key))}");
+            throw CommandFailure.Of(
+                "tag-member-twice", $"Ids to add must be unique, duplicate ids: {PcsArguments.Quoted(twice):members}");
         }
 
         ids.ForEach(id => session.Resource(id));
@@ -171,5 +185,8 @@ internal static class TagCommands
     private static IEnumerable<XElement> All(PcsSession session) => CibTree.FindSection(session.Cib, "tags")?.Elements("tag") ?? [];
 
     private static XElement Find(PcsSession session, string id) => All(session).FirstOrDefault(t => t.Id() == id)
-        ?? throw new CommandFailure($"tag '{id}' does not exist{Suggestion.For(id, All(session).Select(t => t.Id()))}");
+        ?? throw CommandFailure.Of(
+            "tag-not-found",
+            $"tag '{id:id}' does not exist{Suggestion.For(id, All(session).Select(t => t.Id())):hint}",
+            ReportCategory.NotFound);
 }
