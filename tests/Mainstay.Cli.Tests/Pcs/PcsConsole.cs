@@ -41,6 +41,8 @@ internal sealed class PcsConsole : IDisposable
     /// <summary>Runs a line of words; words in single quotes stay together.</summary>
     public int Run(string line) => Execute(["-f", CibPath, .. Split(line)]);
 
+    public int Run(string[] words) => Execute(["-f", CibPath, .. words]);
+
     public int RunWithoutCib(string line) => Execute(Split(line));
 
     public XElement ById(string id) => Configuration.Descendants().First(e => e.Attribute("id")?.Value == id);
@@ -60,7 +62,7 @@ internal sealed class PcsConsole : IDisposable
     private static string[] Split(string line) =>
         [.. line.Split('\'').SelectMany((part, index) => index % 2 == 1 ? [part] : part.Split(' ', StringSplitOptions.RemoveEmptyEntries))];
 
-    /// <summary>Two OCF agents and one fence agent; nothing of the machine.</summary>
+    /// <summary>Three OCF agents and one fence agent; nothing of the machine.</summary>
     internal sealed class TestAgents : IAgentCatalog
     {
         private static readonly Dictionary<string, AgentMetadata> s_agents = new(StringComparer.Ordinal)
@@ -76,6 +78,12 @@ internal sealed class PcsConsole : IDisposable
                 Name = "Dummy",
                 Parameters = [new() { Name = "state" }],
                 Actions = [Action("start", "20s"), Action("stop", "20s"), Action("monitor", "20s", "10s")],
+            },
+            ["ocf:pacemaker:Stateful"] = new()
+            {
+                Name = "Stateful",
+                Parameters = [new() { Name = "state" }],
+                Actions = [Action("monitor", "20s", "10s"), Action("promote", "10s"), Action("demote", "10s")],
             },
             ["stonith:fence_test"] = new()
             {
