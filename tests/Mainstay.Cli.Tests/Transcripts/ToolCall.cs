@@ -38,6 +38,25 @@ internal sealed partial class ToolCall
         return (ToolRegistry.Run(context, _words[1..]), output.ToString());
     }
 
+    /// <summary>
+    /// Runs pcs on the CIB file, with the given agents. Standard error comes first in the output, each line after a
+    /// <c>!</c>.
+    /// </summary>
+    public (int ExitCode, string Output) RunWithErrors(object agents)
+    {
+        using var output = new StringWriter();
+        using var error = new StringWriter();
+        var context = new ToolContext(
+            _words[0], output, error, TextReader.Null, _variables.GetValueOrDefault, TerminalFacts.Plain)
+        {
+            Clock = Testing.RecordingTime.Clock,
+            StandIns = [agents],
+        };
+        var exitCode = ToolRegistry.Run(context, ["-f", _variables["CIB_file"], .. _words[1..]]);
+        var errors = error.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => $"! {line}\n");
+        return (exitCode, string.Concat(errors) + output);
+    }
+
     public (int ExitCode, string Output) RunFrom(string folder)
     {
         var start = new ProcessStartInfo(Path.Combine(folder, _words[0]), _words[1..])
