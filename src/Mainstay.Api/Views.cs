@@ -55,7 +55,11 @@ public sealed record ResourceView(
 /// <summary>An entry of the fencing history. Its moment is the one just before the request.</summary>
 public sealed record FencingView(
     string Moment, string Target, string Action, string State, string Client, string? Executor, string? Device, string? Reason,
-    long Requested, long Completed);
+    long Requested, long Completed)
+{
+    /// <summary><see cref="Reason"/> with its code and arguments; absent if only the text is known.</summary>
+    public Message? ReasonDetail { get; init; }
+}
 
 /// <summary>All objects of the configuration; values that are named like secrets are masked.</summary>
 public sealed record ConfigurationView(string Version, IReadOnlyList<ConfiguredObject> Objects);
