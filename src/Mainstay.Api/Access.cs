@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Mainstay.Reports;
 
 namespace Mainstay.Api;
 
@@ -36,20 +37,27 @@ public static class ApiScopes
         "viewer" => [Read],
         "operator" => [Read, Operate],
         "admin" => All,
-        _ => throw new ApiException(ApiCodes.InvalidRequest, $"'{role}' is no role: use {string.Join(", ", Roles)}", ("role", role)),
+        _ => throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+            "api-role-unknown", $"'{role:role}' is no role: use {Message.Join(ListStyle.Commas, Roles):roles}")),
     };
 
     /// <summary>Refuses who lacks a scope.</summary>
-    public static void Demand(IReadOnlyList<string> held, string scope, string what)
+    public static void Demand(IReadOnlyList<string> held, string scope, string what) =>
+        Demand(held, scope, Message.Verbatim(what));
+
+    /// <inheritdoc cref="Demand(IReadOnlyList{string}, string, string)"/>
+    public static void Demand(IReadOnlyList<string> held, string scope, Message what)
     {
         if (!held.Contains(scope, StringComparer.Ordinal)) throw new ApiException([Missing(scope, what)]);
     }
 
     /// <summary>The refusal of a caller who lacks a scope.</summary>
-    public static ApiReport Missing(string scope, string what) => ApiReport.Error(
-        ApiCodes.ScopeMissing,
-        $"{what} takes the scope '{scope}': ask an administrator for another role or token",
-        ("scope", scope));
+    public static ApiReport Missing(string scope, string what) => Missing(scope, Message.Verbatim(what));
+
+    /// <inheritdoc cref="Missing(string, string)"/>
+    public static ApiReport Missing(string scope, Message what) => ApiReport.Of("error", ApiCodes.ScopeMissing, Message.Of(
+        "api-scope-missing",
+        $"{what:what} takes the scope '{scope:scope}': ask an administrator for another role or token"));
 }
 
 /// <summary>A user with a password, or a token. The method is <c>password</c> or <c>token</c>; others may follow.</summary>

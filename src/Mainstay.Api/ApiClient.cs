@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
+using Mainstay.Reports;
 
 namespace Mainstay.Api;
 
@@ -20,7 +21,8 @@ public sealed class ApiClient(HttpClient http, string secret)
     {
         if (!Uri.TryCreate(address, UriKind.Absolute, out var place) || place.Scheme != "https" || place.UserInfo.Length > 0)
         {
-            throw new ApiException(ApiCodes.InvalidRequest, $"'{address}' is no address like https://node1:2224", ("address", address));
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "api-address-invalid", $"'{address:address}' is no address like https://node1:2224"));
         }
 
         var handler = Handler();
@@ -30,8 +32,10 @@ public sealed class ApiClient(HttpClient http, string secret)
             return fingerprints.Contains(shown, StringComparer.Ordinal) || (fingerprints.Count == 0 && errors == SslPolicyErrors.None)
                 || CertificateSuccession.IsRenewal(place, fingerprints, shown)
                 ? true
-                : throw new CryptographicException(
-                    $"its certificate is {shown}; name that fingerprint if 'mainstay host fingerprint' there shows the same");
+                : throw new UnknownCertificateException(Message.Of(
+                    "api-certificate-unknown",
+                    $"its certificate is {shown:fingerprint}; name that fingerprint if 'mainstay host fingerprint' "
+                    + $"there shows the same"));
         };
         return Client(handler, place);
     }
@@ -118,7 +122,12 @@ public sealed class ApiClient(HttpClient http, string secret)
         HttpMethod method, string path, string? json, HttpCompletionOption option, CancellationToken cancellation)
     {
         using var request = new HttpRequestMessage(method, ApiOperation.Root + path);
-        if (!secret.All(char.IsAsciiLetterOrDigit)) throw new ApiException(ApiCodes.NotSignedIn, "a token has letters and digits only");
+        if (!secret.All(char.IsAsciiLetterOrDigit))
+        {
+            throw new ApiException(
+                ApiCodes.NotSignedIn, Message.Of("api-token-malformed", "a token has letters and digits only"));
+        }
+
         request.Headers.TryAddWithoutValidation("Authorization", "Bearer " + secret);
         if (json is not null) request.Content = new StringContent(json, Encoding.UTF8, "application/json");
         try
@@ -129,14 +138,21 @@ public sealed class ApiClient(HttpClient http, string secret)
             {
                 throw answer.Content.Headers.ContentType?.MediaType == "application/json"
                     ? new ApiException(ContractJson.Read<ApiProblem>(await answer.Content.ReadAsStringAsync(cancellation)))
-                    : Unreachable($"it has no such API (HTTP {(int)answer.StatusCode})");
+                    : Unreachable(Message.Of("api-not-served", $"it has no such API (HTTP {(int)answer.StatusCode:status})"));
             }
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)
         {
-            throw Unreachable(error.GetBaseException().Message);
+            var cause = error.GetBaseException();
+            throw Unreachable((cause as UnknownCertificateException)?.Reason ?? Message.Verbatim(cause.Message));
         }
     }
 
-    private ApiException Unreachable(string cause) => new(ApiCodes.Unreachable, $"no answer from {http.BaseAddress}: {cause}");
+    private ApiException Unreachable(Message cause) => new(
+        ApiCodes.Unreachable, Message.Of("api-unreachable", $"no answer from {http.BaseAddress:address}: {cause:cause}"));
+
+    private sealed class UnknownCertificateException(Message reason) : CryptographicException(reason.Text)
+    {
+        public Message Reason => reason;
+    }
 }

@@ -19,6 +19,10 @@ public sealed record ApiReport(string Severity, string Code, string Message, IRe
         return new ApiReport(severity, code, message.Text, parameters) { Detail = message };
     }
 
+    /// <summary>The same report with a parameter that its message does not name.</summary>
+    public ApiReport WithParameter(string name, string value) =>
+        this with { Parameters = new Dictionary<string, string>(Parameters, StringComparer.Ordinal) { [name] = value } };
+
     /// <summary>An error.</summary>
     public static ApiReport Error(string code, string message, params (string Name, string Value)[] parameters) =>
         new("error", code, message, parameters.ToDictionary(pair => pair.Name, pair => pair.Value, StringComparer.Ordinal));

@@ -51,9 +51,11 @@ public sealed partial class ContractJson : JsonSerializerContext
         }
         catch (JsonException error)
         {
-            throw new ApiException(
-                ApiCodes.InvalidRequest, $"the JSON is not as /api/v1/openapi.json describes it: {error.Message}",
-                ("path", error.Path ?? "$"));
+            // The generator gives this class a property for each type, which hides the names of the types.
+            var message = Mainstay.Reports.Message.Of(
+                "api-json-invalid", $"the JSON is not as /api/v1/openapi.json describes it: {error.Message:cause}");
+            var report = Api.ApiReport.Of("error", ApiCodes.InvalidRequest, message);
+            throw new ApiException([report.WithParameter("path", error.Path ?? "$")]);
         }
     }
 

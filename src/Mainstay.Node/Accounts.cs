@@ -1,6 +1,7 @@
 using Mainstay.Api;
 using Mainstay.Hosts.Trust;
 using Mainstay.Node.Api;
+using Mainstay.Reports;
 
 namespace Mainstay.Node;
 
@@ -31,7 +32,8 @@ internal sealed class Accounts(IAccounts system, Auditor auditor, TimeProvider c
         if (verdict.State != AccountState.Good) return (null, verdict);
         if (!GroupsOf(user).Contains(HostPermissions.Group, StringComparer.Ordinal))
         {
-            return (null, new AccountVerdict(AccountState.NotMember, $"the user is not in {HostPermissions.Group}"));
+            var reason = Message.Of("account-not-in-group", $"the user is not in {HostPermissions.Group:group}");
+            return (null, new AccountVerdict(AccountState.NotMember, reason));
         }
 
         var name = system.NameOf(user);

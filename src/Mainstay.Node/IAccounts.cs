@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Node;
 
 /// <summary>What the host says about a password or an account.</summary>
@@ -23,7 +25,7 @@ internal enum AccountState
 }
 
 /// <summary>The state of an account, with the reason in words for the logs.</summary>
-internal sealed record AccountVerdict(AccountState State, string? Reason = null)
+internal sealed record AccountVerdict(AccountState State, Message? Reason = null)
 {
     /// <summary>The user is let in.</summary>
     public static AccountVerdict Good { get; } = new(AccountState.Good);

@@ -1,13 +1,16 @@
 using System.Runtime.InteropServices;
 using Mainstay.Hosts;
 using Mainstay.Manager.Api;
+using Mainstay.Reports;
 
 namespace Mainstay.Node;
 
 /// <summary>Passwords and accounts by PAM; groups by the C library.</summary>
 internal sealed unsafe partial class SystemAccounts : IAccounts
 {
-    private const string Locked = "the account is locked";
+    private static readonly Message s_locked =
+        Message.Of("account-locked", "the account is locked");
+
     private const int ShortestHash = 13;
     private static readonly string[] s_serviceFolders = ["/etc/pam.d", "/usr/lib/pam.d", "/usr/etc/pam.d"];
 
@@ -43,26 +46,28 @@ internal sealed unsafe partial class SystemAccounts : IAccounts
     // Debian's stack turns every refusal into one code, so the reason has to come from the modules' messages.
     private static AccountVerdict JudgeAccount(PamTransaction pam, string user)
     {
-        if (IsLocked(user)) return new AccountVerdict(AccountState.Refused, Locked);
+        if (IsLocked(user)) return new AccountVerdict(AccountState.Refused, s_locked);
         return pam.CheckAccount() switch
         {
             PamResult.Success => AccountVerdict.Good,
-            PamResult.NewPasswordRequired =>
-                new AccountVerdict(AccountState.PasswordExpired, "the password has expired; change it with 'passwd'"),
-            var result when IsRefusal(result) =>
-                new AccountVerdict(AccountState.Refused, $"PAM refuses the account ({pam.Explain()})"),
+            PamResult.NewPasswordRequired => new AccountVerdict(AccountState.PasswordExpired, Message.Of(
+                "account-password-expired", "the password has expired; change it with 'passwd'")),
+            var result when IsRefusal(result) => new AccountVerdict(AccountState.Refused, Message.Of(
+                "account-refused-by-pam", $"PAM refuses the account ({pam.Explain():cause})")),
             _ => Failure(pam),
         };
     }
 
-    private static AccountVerdict Failure(PamTransaction pam) =>
-        new(AccountState.Unknown, $"PAM has failed ({pam.Explain()}); check /etc/pam.d/{PamTransaction.Service}");
+    private static AccountVerdict Failure(PamTransaction pam) => new(AccountState.Unknown, Message.Of(
+        "pam-failed", $"PAM has failed ({pam.Explain():cause}); check /etc/pam.d/{PamTransaction.Service:service}"));
 
-    private static string? WhyNoPassword(string user)
+    private static Message? WhyNoPassword(string user)
     {
-        if (IsLocked(user)) return Locked;
+        if (IsLocked(user)) return s_locked;
         if (Array.Exists(s_serviceFolders, folder => File.Exists($"{folder}/{PamTransaction.Service}"))) return null;
-        return $"there is no /etc/pam.d/{PamTransaction.Service}, so PAM's rules for 'other' have decided";
+        return Message.Of(
+            "pam-service-missing",
+            $"there is no /etc/pam.d/{PamTransaction.Service:service}, so PAM's rules for 'other' have decided");
     }
 
     // 'usermod -L' and 'passwd -l' put a '!' before the hash, which PAM's account check ignores. An account that never
@@ -92,7 +97,7 @@ internal sealed unsafe partial class SystemAccounts : IAccounts
         }
         catch (HostException error)
         {
-            return new AccountVerdict(AccountState.Unknown, error.Message);
+            return new AccountVerdict(AccountState.Unknown, Message.Verbatim(error.Message));
         }
 
         Thread.Sleep(delay);

@@ -2,6 +2,7 @@ using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 using Mainstay.Node.Api;
+using Mainstay.Reports;
 using Microsoft.AspNetCore.Http;
 using Yarp.ReverseProxy.Forwarder;
 
@@ -44,7 +45,8 @@ internal sealed class WebDoor(
         {
             if (string.Equals(settings["PCSD_DISABLE_GUI"], "true", StringComparison.OrdinalIgnoreCase))
             {
-                throw new ApiException(ApiCodes.NotFound, "the web interface is switched off by PCSD_DISABLE_GUI");
+                throw new ApiException(ApiCodes.NotFound, Message.Of(
+                    "web-interface-disabled", "the web interface is switched off by PCSD_DISABLE_GUI"));
             }
 
             if (context.Request.Method != "GET" || context.Request.Headers.Upgrade.Count > 0) Callers.RefuseOtherSites(context);

@@ -2,6 +2,7 @@ using System.Net;
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Reports;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Mainstay.Node.Tests;
@@ -9,7 +10,7 @@ namespace Mainstay.Node.Tests;
 /// <summary>Sessions and tokens when the account, or the disk, is not in order.</summary>
 public sealed class AccountTests : IAsyncLifetime
 {
-    private static readonly AccountVerdict s_locked = new(AccountState.Refused, "the account is locked");
+    private static readonly AccountVerdict s_locked = new(AccountState.Refused, Message.Verbatim("the account is locked"));
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("account-");
     private readonly FakeTimeProvider _clock = new();
     private readonly TestAccounts _accounts = new();
@@ -42,7 +43,7 @@ public sealed class AccountTests : IAsyncLifetime
         var pcsdToken = new IssuedTokens(_node.Paths, _clock).Issue(user);
         Assert.True(await IsKnownAsync(session));
 
-        _accounts.Verdicts[user] = new AccountVerdict(Enum.Parse<AccountState>(state), "why");
+        _accounts.Verdicts[user] = new AccountVerdict(Enum.Parse<AccountState>(state), Message.Verbatim("why"));
         _clock.Advance(TimeSpan.FromSeconds(5));
         Assert.Equal(hasSession, await IsKnownAsync(session));
         Assert.Equal(hasTokens, await IsKnownAsync(apiToken));
@@ -55,7 +56,7 @@ public sealed class AccountTests : IAsyncLifetime
     [Fact]
     public async Task Only_who_knows_the_password_is_told_why_and_PAM_is_told_the_address()
     {
-        _accounts.Verdicts["ann"] = new AccountVerdict(AccountState.PasswordExpired, "too old");
+        _accounts.Verdicts["ann"] = new AccountVerdict(AccountState.PasswordExpired, Message.Verbatim("too old"));
         var told = await Assert.ThrowsAsync<ApiException>(() => SignInAsync("ann"));
         Assert.Equal(SignInReasons.PasswordExpired, told.Problem.Reports[0].Parameters["reason"]);
         Assert.Equal("127.0.0.1", _accounts.Source);

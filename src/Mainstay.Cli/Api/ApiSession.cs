@@ -76,10 +76,15 @@ internal sealed class ApiSession
         $"{root.Attribute("admin_epoch")?.Value ?? "0"}.{root.Attribute("epoch")?.Value ?? "0"}";
 
     /// <summary>Refuses what the manager cannot check against the lists.</summary>
-    public void DemandNoAcls(string what)
+    public void DemandNoAcls(string what) => DemandNoAcls(Message.Verbatim(what));
+
+    /// <inheritdoc cref="DemandNoAcls(string)"/>
+    public void DemandNoAcls(Message what)
     {
         if (!IsUnderAcls) return;
-        throw new ApiException(ApiCodes.AclDenied, $"while access control lists are on, {what} is for {HostPermissions.Superuser} only");
+        throw new ApiException(ApiCodes.AclDenied, Message.Of(
+            "api-superuser-only-under-acls",
+            $"while access control lists are on, {what:what} is for {HostPermissions.Superuser:user} only"));
     }
 
     /// <summary>The CIB at a moment; without one, the present.</summary>

@@ -71,7 +71,11 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
         if (RemoteCluster.IsChosen(context)) throw RemoteTools.NotRemote("api " + words[0]);
         var paths = HostPaths.Of(context.Environment);
         var credentials = new Credentials(paths, context.Clock);
-        if (paths.AreUsual && !Environment.IsPrivilegedProcess) throw new CommandFailure("tokens and roles are root's business: use sudo");
+        if (paths.AreUsual && !Environment.IsPrivilegedProcess)
+        {
+            throw CommandFailure.Of("api-administration-needs-root", "tokens and roles are root's business: use sudo");
+        }
+
         switch (words)
         {
             case ["token", "list"]:
@@ -98,7 +102,8 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
     {
         if (settings.Keys.FirstOrDefault(key => key is not ("scopes" or "days" or "user")) is { } other)
         {
-            throw new CommandFailure($"a token has no setting '{other}': it has scopes, days and user");
+            throw CommandFailure.Of(
+                "token-setting-unknown", $"a token has no setting '{other:option}': it has scopes, days and user");
         }
 
         int? days = settings.GetValueOrDefault("days") is not { } text ? null : int.TryParse(text, out var number) ? number : 0;

@@ -2,7 +2,6 @@ using System.Text;
 using Mainstay.Api;
 using Mainstay.Cli.Api.Changes;
 using Mainstay.Cli.Commands.Crm.Language;
-using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Api;
 
@@ -47,7 +46,11 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         {
             var file = given.Rest[0];
             var (setup, text) = Split(Read(context, file));
-            if (setup is null && text is null) throw new CommandFailure($"{InputFile.Title(file)} has no definitions");
+            if (setup is null && text is null)
+            {
+                throw CommandFailure.Of("apply-file-empty", $"{InputFile.Title(file):file} has no definitions");
+            }
+
             using IApplyTarget cluster = RemoteCluster.IsChosen(context) ? new RemoteCluster(context) : new OwnCluster(context, toolbox);
             if (setup is not null && NeedsSetup(cluster, setup))
             {
@@ -76,7 +79,7 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new CommandFailure($"cannot read '{file}': {error.Message}");
+            throw CommandFailure.Of("apply-file-unreadable", $"cannot read '{file:file}': {error.Message:cause}");
         }
     }
 
@@ -87,7 +90,11 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         var statements = ScriptText.Lines(new StringReader(text)).ToList();
         var setups = statements.FindAll(line => line.Text.Split([' ', '\t'], 2)[0] == SetupLine.Word);
         if (setups is not [var setup, ..]) return (null, statements.Count > 0 ? text : null);
-        if (setups.Count > 1) throw new CommandFailure($"line {setups[1].Number}: a file is about one cluster");
+        if (setups.Count > 1)
+        {
+            throw CommandFailure.Of("apply-second-cluster", $"line {setups[1].Number:line}: a file is about one cluster");
+        }
+
         var (rest, goesOn) = (new StringBuilder(), false);
         foreach (var (index, line) in text.ReplaceLineEndings("\n").Split('\n').Index())
         {
@@ -104,9 +111,11 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         if (cluster.Members() is not var (name, members)) return true;
         var nodes = setup.Skip(1).TakeWhile(word => word is not ("transport" or "link" or "compression" or "crypto" or "totem" or "quorum"))
             .Where(word => !word.Contains('=', StringComparison.Ordinal)).ToHashSet(StringComparer.Ordinal);
-        return name == setup.FirstOrDefault() && nodes.SetEquals(members) ? false : throw new HostException(
-            $"this host is in the cluster '{name}' of {string.Join(", ", members)}, not in the file's: nothing was "
-            + "changed; 'cluster node add' and 'cluster node delete' change members");
+        if (name == setup.FirstOrDefault() && nodes.SetEquals(members)) return false;
+        throw CommandFailure.Of(
+            "apply-other-cluster",
+            $"this host is in the cluster '{name:cluster}' of {Message.Join(ListStyle.Commas, members):nodes}, not in the "
+            + $"file's: nothing was changed; 'cluster node add' and 'cluster node delete' change members");
     }
 
     private static int Carry(ToolContext context, IApplyTarget cluster, ChangeRequest change)

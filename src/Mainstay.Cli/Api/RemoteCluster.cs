@@ -13,7 +13,7 @@ internal sealed class RemoteCluster : IApplyTarget
     public RemoteCluster(ToolContext context)
     {
         string Needed(string name) => context.Environment(name) is { Length: > 0 } value ? value.Trim()
-            : throw new CommandFailure($"{name} is not set; 'mainstay api --help' says what it is");
+            : throw CommandFailure.Of("api-variable-missing", $"{name:variable} is not set; 'mainstay api --help' says what it is");
         var (address, token) = (Needed(ApiClient.AddressVariable), Needed("MAINSTAY_TOKEN"));
         var fingerprints = context.Environment("MAINSTAY_FINGERPRINT")?.Split([',', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
         (_context, _http) = (context, ApiClient.Connect(address, fingerprints ?? []));

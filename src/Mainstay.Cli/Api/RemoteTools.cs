@@ -34,7 +34,9 @@ internal static class RemoteTools
 
             if (!CibSource.Of(context).IsLive)
             {
-                throw new CommandFailure($"{ApiClient.AddressVariable} names a cluster, CIB_file or CIB_shadow a copy: unset one");
+                throw CommandFailure.Of(
+                    "api-and-cib-file",
+                    $"{ApiClient.AddressVariable:variable} names a cluster, CIB_file or CIB_shadow a copy: unset one");
             }
 
             if (!isPcs && !CommandCatalog.IsPlanner(words[0])) throw NotRemote(words[0]);
@@ -47,7 +49,7 @@ internal static class RemoteTools
     {
         if (CommandCatalog.IsNative(words[0])) return new() { Version = "*", Steps = [ChangeStep.Of(words[0], words[1..])] };
         var options = PcsOptions.Parse(words);
-        if (options.Words is not [var group, .. var rest]) throw new CommandFailure("name a command");
+        if (options.Words is not [var group, .. var rest]) throw CommandFailure.Of("api-command-missing", "name a command");
         var given = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var pair in options.Typed.Select(option => option.TrimStart('-').Split('=', 2)))
         {
@@ -58,11 +60,16 @@ internal static class RemoteTools
     }
 
     /// <summary>The refusal of a command that would look for its input, or its cluster, on the wrong host.</summary>
-    public static CommandFailure NotRemote(string command) => new(
-        $"{ApiClient.AddressVariable} is set, and '{command}' is not sent there: unset it to work on this host"
-        + (CommandCatalog.All.Any(one => one.Command == command)
-            ? $", or say 'mainstay api run {command} ...', whose files are that node's"
-            : ""));
+    public static CommandFailure NotRemote(string command)
+    {
+        var alternative = CommandCatalog.All.Any(offered => offered.Command == command)
+            ? Message.Of("api-run-advice", $", or say 'mainstay api run {command:name} ...', whose files are that node's")
+            : null;
+        return CommandFailure.Of(
+            "api-command-not-sent",
+            $"{ApiClient.AddressVariable:variable} is set, and '{command:name}' is not sent there: unset it to work on "
+            + $"this host{alternative:alternative}");
+    }
 
     // Help, mistakes and edits of a file are answered here.
     private static bool IsAboutCluster(string[] words)

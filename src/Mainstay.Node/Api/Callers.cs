@@ -1,6 +1,7 @@
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Reports;
 using Microsoft.AspNetCore.Http;
 
 namespace Mainstay.Node.Api;
@@ -38,9 +39,10 @@ internal sealed class Callers(
             return;
         }
 
-        throw new ApiException(
-            ApiCodes.CrossSite,
-            $"the request comes from '{origin}', not from https://{request.Host}; a proxy has to pass on the header Host");
+        throw new ApiException(ApiCodes.CrossSite, Message.Of(
+            "api-cross-site",
+            $"the request comes from '{origin:origin}', not from https://{request.Host:host}; a proxy has to pass on "
+            + $"the header Host"));
     }
 
     /// <summary>The caller of a request; null where there is none.</summary>
@@ -62,9 +64,10 @@ internal sealed class Callers(
     /// <summary>Begins a session. Another way to prove who one is, such as OpenID Connect, is another method here.</summary>
     public async Task<SessionView> SignInAsync(HttpContext context, SignInRequest request)
     {
-        var source = NodeRoutes.Source(context) ?? throw new ApiException(ApiCodes.InvalidRequest, "sign in over TLS");
-        var wait = throttle.Admit(source)
-            ?? throw new ApiException(ApiCodes.TooMany, "too many failures from this address: try again in a minute");
+        var source = NodeRoutes.Source(context)
+            ?? throw new ApiException(ApiCodes.InvalidRequest, Message.Of("sign-in-needs-tls", "sign in over TLS"));
+        var wait = throttle.Admit(source) ?? throw new ApiException(ApiCodes.TooMany, Message.Of(
+            "sign-in-throttled", "too many failures from this address: try again in a minute"));
         await Task.WhenAll(CaughtUp, Task.Delay(wait, clock, context.RequestAborted));
         var token = request.Method == "token" ? _credentials.Find(request.Token?.Trim() ?? "") : null;
         var (grant, verdict) = await ProveAsync(request, token, $"{source}");
@@ -116,12 +119,14 @@ internal sealed class Callers(
     private static ApiException Refusal(AccountVerdict verdict) => verdict.State switch
     {
         AccountState.Unknown => new(ApiCodes.Internal, verdict.Reason!),
-        AccountState.PasswordExpired =>
-            new(ApiCodes.NotSignedIn, verdict.Reason!, ("reason", SignInReasons.PasswordExpired)),
-        AccountState.Refused => new(ApiCodes.NotSignedIn, verdict.Reason!, ("reason", SignInReasons.AccountRefused)),
-        _ => new(ApiCodes.NotSignedIn,
-            $"wrong token or password, or the user is not in the group {HostPermissions.Group}"),
+        AccountState.PasswordExpired => Refusal(verdict.Reason!, SignInReasons.PasswordExpired),
+        AccountState.Refused => Refusal(verdict.Reason!, SignInReasons.AccountRefused),
+        _ => new(ApiCodes.NotSignedIn, Message.Of(
+            "sign-in-refused", $"wrong token or password, or the user is not in the group {HostPermissions.Group:group}")),
     };
+
+    private static ApiException Refusal(Message message, string reason) =>
+        new([ApiReport.Of("error", ApiCodes.NotSignedIn, message).WithParameter("reason", reason)]);
 
     // Root makes tokens that act as hacluster. Many sites lock the password of that user once the cluster is set up.
     private bool IsAccountUsable(Credential credential, string source)
@@ -148,8 +153,8 @@ internal sealed class Callers(
             case "token":
                 return (null, AccountVerdict.WrongPassword);
             default:
-                throw new ApiException(ApiCodes.InvalidRequest,
-                    $"'{request.Method}' is no method: use password or token");
+                throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                    "sign-in-method-unknown", $"'{request.Method:method}' is no method: use password or token"));
         }
     }
 

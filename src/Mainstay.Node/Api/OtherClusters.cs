@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Reports;
 
 namespace Mainstay.Node.Api;
 
@@ -28,7 +29,8 @@ internal sealed class OtherClusters(HostPaths paths, TimeProvider clock)
         Credentials.CheckName(link.Name);
         if (link.Addresses.Count is 0 or > AddressesMax)
         {
-            throw new ApiException(ApiCodes.InvalidRequest, $"name 1 to {AddressesMax} of its nodes");
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "cluster-link-address-count", $"name 1 to {AddressesMax:limit} of its nodes"));
         }
 
         foreach (var address in link.Addresses) ApiClient.Connect(address, link.Fingerprints).Dispose();
@@ -37,12 +39,14 @@ internal sealed class OtherClusters(HostPaths paths, TimeProvider clock)
         {
             if ((await new ApiClient(http, link.Token).GetAsync<SessionView>("/session", cancellation)).Scopes is not [ApiScopes.Read])
             {
-                throw new ApiException(ApiCodes.InvalidRequest, "the token may do more than read: make one with the role viewer");
+                throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                    "cluster-link-token-too-wide", "the token may do more than read: make one with the role viewer"));
             }
         }
         catch (ApiException refusal) when (refusal.Problem.Code == ApiCodes.NotSignedIn)
         {
-            throw new ApiException(ApiCodes.InvalidRequest, $"{link.Addresses[0]} does not know the token");
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "cluster-link-token-unknown", $"{link.Addresses[0]:address} does not know the token"));
         }
 
         _book.Set(Prefix + link.Name, JsonNode.Parse(ContractJson.Write(link)));
@@ -53,7 +57,8 @@ internal sealed class OtherClusters(HostPaths paths, TimeProvider clock)
     {
         if (_book.All(Prefix).All(one => one.Name != name))
         {
-            throw new ApiException(ApiCodes.NotFound, $"there is no cluster '{name}'", ("id", name));
+            throw new ApiException(ApiCodes.NotFound, Message.Of(
+                "cluster-link-not-found", $"there is no cluster '{name:id}'"));
         }
 
         _book.Set(Prefix + name, value: null);

@@ -1,6 +1,7 @@
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Reports;
 
 namespace Mainstay.Node.Api;
 
@@ -48,7 +49,7 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
     }
 
     private static ApiException NotOnTrial(TaskView view) =>
-        new("not-on-trial", $"the task is not on trial: it is {view.State}", ("state", view.State));
+        new("not-on-trial", Message.Of("task-not-on-trial", $"the task is not on trial: it is {view.State:state}"));
 
     private async Task<TaskView> WaitAsync(Entry entry, string state, TimeSpan patience, CancellationToken cancellation)
     {
@@ -68,7 +69,8 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
         lock (_gate)
         {
             return _entries.Find(entry => entry.View.Id == id && entry.IsOf(caller)) ?? throw new ApiException(
-                ApiCodes.NotFound, $"{paths.Name} knows no task '{id}' of yours: ask the node that has begun it", ("id", id));
+                ApiCodes.NotFound, Message.Of(
+                    "task-not-found", $"{paths.Name:node} knows no task '{id:id}' of yours: ask the node that has begun it"));
         }
     }
 
@@ -79,7 +81,8 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
         {
             if (Interlocked.Increment(ref _open) > OpenMax)
             {
-                throw new ApiException(ApiCodes.TooMany, $"{OpenMax} tasks are under way: wait for one");
+                throw new ApiException(ApiCodes.TooMany, Message.Of(
+                    "too-many-tasks", $"{OpenMax:limit} tasks are under way: wait for one"));
             }
 
             using var worker = new Worker(paths, order);

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Mainstay.Api;
 using Mainstay.Hosts;
+using Mainstay.Reports;
 
 namespace Mainstay.Node.Api;
 
@@ -32,7 +33,8 @@ internal sealed class Worker : IDisposable
         }
         catch (TimeoutException)
         {
-            throw new ApiException(ApiCodes.Unreachable, $"no answer in {s_limit.TotalMinutes} minutes: 'mainstay doctor' may tell why");
+            throw new ApiException(ApiCodes.Unreachable, Message.Of(
+                "api-worker-timeout", $"no answer in {s_limit.TotalMinutes:minutes} minutes: 'mainstay doctor' may tell why"));
         }
         finally
         {
@@ -57,8 +59,8 @@ internal sealed class Worker : IDisposable
     }
 
     /// <summary>The failure of one that has ended without its last word.</summary>
-    public static ApiException Ended() =>
-        new(ApiCodes.Internal, "the command has ended without an answer: the node agent's log may say why");
+    public static ApiException Ended() => new(ApiCodes.Internal, Message.Of(
+        "api-worker-ended", "the command has ended without an answer: the node agent's log may say why"));
 
     /// <summary>Its next line; null at its end.</summary>
     /// <exception cref="ApiException">It has refused.</exception>

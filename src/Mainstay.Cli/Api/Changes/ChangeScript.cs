@@ -19,7 +19,8 @@ internal sealed class ChangeScript
         (_session, _request) = (session, request);
         if (request.Steps?.Count > StepsMax || request.Steps?.Any(step => step is null) == true)
         {
-            throw new ApiException(ApiCodes.InvalidRequest, $"a change has up to {StepsMax} steps, each an object; more go into its text");
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "change-too-many-steps", $"a change has up to {StepsMax:limit} steps, each an object; more go into its text"));
         }
 
         Steps = [.. (request.Steps ?? []).Select(CommandCatalog.Resolve)
@@ -45,19 +46,29 @@ internal sealed class ChangeScript
     /// <summary>Refuses a step that the caller may not have run.</summary>
     public void Authorize(CheckedStep step)
     {
-        ApiScopes.Demand(_session.Scopes, step.Command.Scope, $"'{step.Name}'");
-        if (step.Command.Scope == ApiScopes.Hosts || step.Name == "stonith test") _session.DemandNoAcls($"'{step.Name}'");
+        ApiScopes.Demand(_session.Scopes, step.Command.Scope, Title(step));
+        if (step.Command.Scope == ApiScopes.Hosts || step.Name == "stonith test") _session.DemandNoAcls(Title(step));
     }
+
+    /// <summary>Refuses definitions from a caller who may not configure the cluster.</summary>
+    public void AuthorizeText()
+    {
+        if (Text is null) return;
+        ApiScopes.Demand(_session.Scopes, ApiScopes.Configure, Message.Of("change-by-text", "a change by text"));
+    }
+
+    /// <summary>A step as the subject of a sentence.</summary>
+    public static Message Title(CheckedStep step) => Message.Of("change-step-name", $"'{step.Name:name}'");
 
     /// <summary>Refuses a configuration that is not the one which the change was made on.</summary>
     public void CheckVersion(XDocument cib)
     {
         var present = ApiSession.VersionOf(cib.Root!);
         if (_request.Version is null or "*" || _request.Version == present) return;
-        throw new ApiException(
-            ApiCodes.VersionConflict,
-            $"the change was made on version {_request.Version} of the configuration, which is {present} now: look at it again",
-            ("version", _request.Version), ("present", present));
+        throw new ApiException(ApiCodes.VersionConflict, Message.Of(
+            "change-version-conflict",
+            $"the change was made on version {_request.Version:version} of the configuration, which is "
+            + $"{present:present} now: look at it again"));
     }
 
     /// <summary>Runs a step on a draft, or on the cluster.</summary>
@@ -84,7 +95,7 @@ internal sealed class ChangeScript
     public void Load(DraftCib draft)
     {
         if (Text is null) return;
-        ApiScopes.Demand(_session.Scopes, ApiScopes.Configure, "a change by text");
+        AuthorizeText();
         var before = draft.Cib;
         string[] force = _request.Force ? ["--force"] : [], format = Text.TrimStart().StartsWith('<') ? ["xml"] : [];
         var result = _session.Call(["crm", .. force, "configure", "load", .. format, "update", "-"], draft, Text);
@@ -96,11 +107,11 @@ internal sealed class ChangeScript
 
     private void Take(List<ApiReport> reports, int code, params (string Name, string Value)[] place)
     {
-        Reports.AddRange(reports.Select(report => report with
+        foreach (var report in reports)
         {
-            Parameters = report.Parameters.Concat(place.Select(one => KeyValuePair.Create(one.Name, one.Value)))
-                .ToDictionary(StringComparer.Ordinal),
-        }));
+            Reports.Add(place.Aggregate(report, (placed, pair) => placed.WithParameter(pair.Name, pair.Value)));
+        }
+
         if (code != 0) throw new ApiException([.. Reports]);
     }
 }

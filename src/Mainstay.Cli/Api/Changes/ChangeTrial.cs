@@ -26,7 +26,11 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
         var known = Failures(CibDocument.FromRoot(new XElement(before.Root!))).Select(Key).ToHashSet();
         for (var seen = ""; !line.Wait(PollMs, CancellationToken.None) && !signal.IsCancellationRequested;)
         {
-            if (session.Now >= deadline) return ApiReport.Warning("not-kept", "nobody has kept the change in time");
+            if (session.Now >= deadline)
+            {
+                return NotKept(Message.Of("trial-expired", "nobody has kept the change in time"));
+            }
+
             try
             {
                 if (session.Source.IsLive && Harm(known, ref seen) is { } harm) return harm;
@@ -39,7 +43,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
 
         return line.IsCompletedSuccessfully && line.Result == WorkOrder.Keep
             ? null
-            : ApiReport.Warning("not-kept", "the change was not kept");
+            : NotKept(Message.Of("trial-not-kept", "the change was not kept"));
     }
 
     /// <summary>Undoes the edit, and leaves what others have changed since.</summary>
@@ -58,12 +62,15 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
             var active = ClusterViews.At(session, moment: null).Resources.Where(one => one.Nodes.Count > 0);
             if (active.FirstOrDefault(one => made.Contains(one.Id)) is { } left)
             {
-                throw new ApiException("take-back-failed", $"{left.Id} did not stop: the change is still there, with it disabled");
+                throw new ApiException("take-back-failed", Message.Of(
+                    "take-back-resource-runs", $"{left.Id:id} did not stop: the change is still there, with it disabled"));
             }
         }
 
         Write(present => Undone(applied, present));
     }
+
+    private static ApiReport NotKept(Message message) => ApiReport.Of("warning", "not-kept", message);
 
     private static (string, string, int) Key(FailedOperation failure) => (failure.Key, failure.Node.Name, failure.CallId);
 
@@ -86,7 +93,8 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
             ((await client.GetStatusAsync(token)).CibVersion, await client.GetFencingHistoryAsync(token)));
         if (fencing.FirstOrDefault(one => one.Action != "on" && one.Requested >= _begun / 1000) is { } fenced)
         {
-            return ApiReport.Warning("node-fenced", $"{fenced.Target} had to be fenced", ("node", fenced.Target));
+            return ApiReport.Of(
+                "warning", "node-fenced", Message.Of("trial-node-fenced", $"{fenced.Target:node} had to be fenced"));
         }
 
         var failure = version == seen ? null : Failures(session.Source.ReadForPlanning()).FirstOrDefault(one => !known.Contains(Key(one)));
@@ -106,8 +114,11 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
         CibTree.Configuration(next).ReplaceWith(
             merge.Join(CibTree.Configuration(applied), CibTree.Configuration(before), CibTree.Configuration(present)));
         if (merge.Conflicts.Count == 0) return next;
-        var changed = HidesObjects ? "a part of it" : string.Join(", ", merge.Conflicts);
-        throw new ApiException("take-back-failed", $"the change is still there, because {changed} was changed again meanwhile");
+        var changed = HidesObjects
+            ? Message.Of("take-back-hidden-part", "a part of it")
+            : Message.Join(ListStyle.Commas, merge.Conflicts);
+        throw new ApiException("take-back-failed", Message.Of(
+            "take-back-conflict", $"the change is still there, because {changed:objects} was changed again meanwhile"));
     }
 
     private void Write(Func<XDocument, XDocument> change)
@@ -123,7 +134,9 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
             catch (CommandFailure failure)
             {
                 if (failure.ExitCode == 103 && tries < TriesMax) continue;
-                throw new ApiException("take-back-failed", $"the change is still there: {failure.Message}");
+                var cause = Message.Join(ListStyle.Clauses, failure.Reports.Select(report => report.Message));
+                throw new ApiException(
+                    "take-back-failed", Message.Of("take-back-refused", $"the change is still there: {cause:cause}"));
             }
         }
     }

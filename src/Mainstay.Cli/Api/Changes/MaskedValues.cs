@@ -20,10 +20,9 @@ internal static class MaskedValues
                 ? earlier
                 : EmbeddedSecrets.Restore(attribute.Value, earlier);
             var name = attribute.Parent!.Text("name") ?? attribute.Name.LocalName;
-            attribute.Value = restored ?? throw new ApiException(
-                "value-invalid",
-                $"'{name}' has {SecretMask.Mask}, and there is no value to keep: write it out",
-                ("option", name));
+            attribute.Value = restored ?? throw new ApiException("value-invalid", Message.Of(
+                "mask-without-secret",
+                $"'{name:option}' has {SecretMask.Mask:mask}, and there is no value to keep: write it out"));
         }
     }
 

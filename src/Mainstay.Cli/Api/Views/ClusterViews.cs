@@ -74,13 +74,14 @@ internal static class ClusterViews
         }
         catch (HostException error)
         {
-            problems.Add(ApiReport.Error("ring-configuration-invalid", error.Message));
+            problems.Add(ApiReport.Of("error", "ring-configuration-invalid", Message.Verbatim(error.Message)));
         }
 
         var (daemon, isHidden) = (host.Ring.IsRunning ? host.Manager : host.Ring, session.IsUnderAcls);
-        problems.Insert(0, ApiReport.Error(
-            ApiCodes.ClusterDown, $"{daemon.Name} does not answer on {name}: start the cluster there, or ask another node",
-            ("daemon", daemon.Name), ("node", name), ("log", isHidden ? "" : daemon.Log(5).Trim())));
+        var down = ApiReport.Of("error", ApiCodes.ClusterDown, Message.Of(
+            "state-daemon-down",
+            $"{daemon.Name:daemon} does not answer on {name:node}: start the cluster there, or ask another node"));
+        problems.Insert(0, down.WithParameter("log", isHidden ? "" : daemon.Log(5).Trim()));
         var last = isHidden ? null : session.Recording.Last() ?? (session.Stored is { } stored ? new CibMoment(stored, 0, []) : null);
         var view = last is null ? new ClusterView() : Of(session, last, "", status: null);
         return view with

@@ -29,7 +29,8 @@ internal static class SettingViews
         var catalog = InstalledAgents.Open(session.Context);
         if (All(catalog).FirstOrDefault(one => one.ToString() == name) is not { } agent || catalog.Describe(agent) is not { } metadata)
         {
-            throw new ApiException(ApiCodes.NotFound, $"the agent '{name}' is not installed on {session.Paths.Name}", ("id", name));
+            throw new ApiException(ApiCodes.NotFound, Message.Of(
+                "api-agent-not-found", $"the agent '{name:id}' is not installed on {session.Paths.Name:node}"));
         }
 
         var own = metadata.Parameters.Where(one => !one.IsDeprecated && (agent.Standard != AgentStandard.Stonith || one.Name != "action"))
