@@ -12,7 +12,7 @@ namespace Mainstay.Node;
 
 /// <summary>pcsd's routes and Mainstay's further calls (spec/pcsd-protocol.md sections 1 and 2).</summary>
 internal sealed class NodeRoutes(
-    CallTable calls, PcsdCallers callers, PcsdLogins logins, MetricsDoor metrics, Gate gate, Auditor auditor)
+    CallTable calls, PcsdCallers callers, PcsdLogins logins, MetricsEndpoint metrics, Gate gate, Auditor auditor)
 {
     private const int LoginSizeMax = 16 << 10;
     private const int CallSizeMax = 64 << 20;
@@ -20,7 +20,7 @@ internal sealed class NodeRoutes(
     private const string NotAuthorized = """{"notauthorized":"true"}""";
 
     /// <summary>All that it serves.</summary>
-    public IEnumerable<NodeRoute> Routes => [MetricsDoor.Route, .. PcsdLogins.Routes, .. calls.Routes];
+    public IEnumerable<NodeRoute> Routes => [MetricsEndpoint.Route, .. PcsdLogins.Routes, .. calls.Routes];
 
     /// <summary>Answers one request.</summary>
     public async Task HandleAsync(HttpContext context)
@@ -53,7 +53,7 @@ internal sealed class NodeRoutes(
         var name = path == "/capabilities" ? path[1..] : path.StartsWith(Remote, StringComparison.Ordinal) ? path[Remote.Length..] : path;
         try
         {
-            if (name == MetricsDoor.Route.Name) return await metrics.AnswerAsync(context);
+            if (name == MetricsEndpoint.Route.Name) return await metrics.AnswerAsync(context);
             if (PcsdLogins.Routes.FirstOrDefault(route => route.Name == name) is { } login)
             {
                 if (gate.Refuse(login, caller: null, $"{Source(context)}", name) is not null)

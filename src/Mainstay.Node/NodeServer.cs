@@ -58,7 +58,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         builder.WebHost.UseKestrelCore().ConfigureKestrel(options => Configure(options, tls));
         builder.Services.AddHttpForwarder();
         _application = builder.Build();
-        _application.Run(Doors(_application));
+        _application.Run(Endpoints(_application));
         try
         {
             await _application.StartAsync();
@@ -84,7 +84,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         _alone?.Dispose();
     }
 
-    private RequestDelegate Doors(WebApplication application)
+    private RequestDelegate Endpoints(WebApplication application)
     {
         var (throttle, auditor) = (new LoginThrottle(clock), new Auditor(host.Paths, clock, log));
         var stopping = application.Lifetime.ApplicationStopping;
@@ -95,22 +95,22 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
             CaughtUp = Background.RunAsync(() => NodeUpkeep.Try(() => new AccessBook(host.Paths, clock).Share(), log)),
         };
         var feeds = new EventFeeds(host.Paths, clock);
-        var api = new ApiDoor(host.Paths, callers, feeds, gate, auditor, clock, stopping);
-        var web = new WebDoor(_web, callers, gate, feeds, application.Services.GetRequiredService<IHttpForwarder>(),
+        var api = new ApiEndpoint(host.Paths, callers, feeds, gate, auditor, clock, stopping);
+        var web = new WebProxyEndpoint(_web, callers, gate, feeds, application.Services.GetRequiredService<IHttpForwarder>(),
             settings);
         var pcsd = new NodeRoutes(
             new CallTable(host, settings, clock),
             new PcsdCallers(host.Paths, users, IsUnderAcls, clock) { CaughtUp = callers.CaughtUp },
             new PcsdLogins(host.Paths, users, throttle, auditor, clock),
-            new MetricsDoor(host, gate, clock),
+            new MetricsEndpoint(host, gate, clock),
             gate,
             auditor);
-        Routes = [.. ApiOperation.All.Select(ApiDoor.RouteOf), .. WebDoor.Routes, .. pcsd.Routes];
+        Routes = [.. ApiOperation.All.Select(ApiEndpoint.RouteOf), .. WebProxyEndpoint.Routes, .. pcsd.Routes];
         return context => (context.Request.Path.Value ?? "") switch
         {
-            var path when ApiDoor.Owns(path) => api.HandleAsync(context),
+            var path when ApiEndpoint.Owns(path) => api.HandleAsync(context),
             _ when NodeRoutes.Source(context) is null => Task.FromResult(context.Response.StatusCode = StatusCodes.Status404NotFound),
-            var path when WebDoor.Owns(path) => web.HandleAsync(context, stopping),
+            var path when WebProxyEndpoint.Owns(path) => web.HandleAsync(context, stopping),
             _ => pcsd.HandleAsync(context),
         };
     }

@@ -97,12 +97,12 @@ internal sealed class Callers(
                 context, new SignInRequest(form["method"].ToString(), form["user"], form["password"], form["token"]));
             context.Response.Cookies.Append(
                 ApiOperation.Cookie, session.Secret!, new CookieOptions { HttpOnly = true, Secure = true, SameSite = SameSiteMode.Lax });
-            context.Response.Headers.Location = WebDoor.Root;
+            context.Response.Headers.Location = WebProxyEndpoint.Root;
         }
         catch (ApiException refusal)
         {
             context.Response.Headers.Location =
-                $"{WebDoor.SignIn}?failed={Uri.EscapeDataString(FailureOf(refusal.Problem))}";
+                $"{WebProxyEndpoint.SignIn}?failed={Uri.EscapeDataString(FailureOf(refusal.Problem))}";
         }
     }
 

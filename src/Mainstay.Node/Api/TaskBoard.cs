@@ -29,9 +29,9 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
         lock (_gate) return [.. _entries.Where(entry => entry.IsOf(caller)).Select(entry => entry.View).Reverse()];
     }
 
-    /// <summary>A task, once it does not run any more or the patience is over.</summary>
-    public Task<TaskView> WaitAsync(Caller caller, string id, TimeSpan patience, CancellationToken cancellation) =>
-        WaitAsync(Find(caller, id), TaskStates.Running, patience, cancellation);
+    /// <summary>A task, once it does not run any more or the timeout has passed.</summary>
+    public Task<TaskView> WaitAsync(Caller caller, string id, TimeSpan timeout, CancellationToken cancellation) =>
+        WaitAsync(Find(caller, id), TaskStates.Running, timeout, cancellation);
 
     /// <summary>Ends a trial.</summary>
     public async Task<TaskView> DecideAsync(Caller caller, string id, bool keeps, CancellationToken cancellation)
@@ -51,10 +51,10 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
     private static ApiException NotOnTrial(TaskView view) =>
         new("not-on-trial", Message.Of("task-not-on-trial", $"the task is not on trial: it is {view.State:state}"));
 
-    private async Task<TaskView> WaitAsync(Entry entry, string state, TimeSpan patience, CancellationToken cancellation)
+    private async Task<TaskView> WaitAsync(Entry entry, string state, TimeSpan timeout, CancellationToken cancellation)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var over = Task.Delay(patience, clock, end.Token);
+        var over = Task.Delay(timeout, clock, end.Token);
         for (var changed = entry.Changed.Task; entry.View.State == state && !over.IsCompleted; changed = entry.Changed.Task)
         {
             await Task.WhenAny(changed, over);

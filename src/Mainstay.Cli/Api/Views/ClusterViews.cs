@@ -11,7 +11,7 @@ namespace Mainstay.Cli.Api.Views;
 /// <summary>The state of the cluster: now, in the past, or as a node whose manager is down knew it last.</summary>
 internal static class ClusterViews
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
 
     /// <summary>The state at a moment; without one, now.</summary>
     public static ClusterView At(ApiSession session, string? moment)
@@ -22,7 +22,7 @@ internal static class ClusterViews
         {
             // A manager that hangs must not hang the page that is to say so.
             var (status, fencing, text) = LocalManager.Ask(session.Context, static async (client, token) => (
-                await client.GetStatusAsync(token).WaitAsync(s_patience, token), await client.GetFencingHistoryAsync(token),
+                await client.GetStatusAsync(token).WaitAsync(s_timeout, token), await client.GetFencingHistoryAsync(token),
                 await client.GetBriefCibAsync(token)));
             var cib = CibDocument.ParseForPlanning(Encoding.UTF8.GetBytes(text), "the running cluster").DocumentOrThrow();
             return Of(session, new CibMoment(cib, session.Now, [.. fencing.Select(RecordedPast.Fencing)]), "running", status);

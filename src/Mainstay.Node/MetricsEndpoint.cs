@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 namespace Mainstay.Node;
 
 /// <summary><c>/metrics</c>. The tool reads them, so that this daemon stays small and knows no scheduler.</summary>
-internal sealed class MetricsDoor(LocalHost host, Gate gate, TimeProvider clock)
+internal sealed class MetricsEndpoint(LocalHost host, Gate gate, TimeProvider clock)
 {
     private readonly IssuedTokens _tokens = new(host.Paths, clock);
 

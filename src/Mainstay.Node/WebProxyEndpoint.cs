@@ -9,7 +9,7 @@ using Yarp.ReverseProxy.Forwarder;
 namespace Mainstay.Node;
 
 /// <summary><c>/ui/</c>: lets who is signed in through to the process of the interface (docs/adr/0007-web-interface.md).</summary>
-internal sealed class WebDoor(
+internal sealed class WebProxyEndpoint(
     WebProcess process, Callers callers, Gate gate, EventFeeds feeds, IHttpForwarder forwarder, AgentSettings settings)
 {
     /// <summary>Where the interface begins, as with pcsd.</summary>

@@ -10,7 +10,7 @@ namespace Mainstay.Node.Api;
 /// <summary>
 /// <c>/api/v1</c>: from a request to its operation, with the caller's scope checked and changes written to the audit log.
 /// </summary>
-internal sealed class ApiDoor(
+internal sealed class ApiEndpoint(
     HostPaths paths, Callers callers, EventFeeds feeds, Gate gate, Auditor auditor, TimeProvider clock,
     CancellationToken stopping)
 {
