@@ -9,6 +9,12 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
     /// <summary>The cookie of a browser's session.</summary>
     public const string Cookie = "__Host-mainstay";
 
+    /// <summary>The most bytes that the body of a request may have.</summary>
+    public const int BodySizeMax = 16 << 20;
+
+    /// <summary>The same for a request that needs no signing in.</summary>
+    public const int AnonymousBodySizeMax = 16 << 10;
+
     private const string Read = ApiScopes.Read;
     private const string Access = ApiScopes.Access;
 
@@ -21,17 +27,17 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
             IsChange = true,
             Body = typeof(SignInRequest),
         },
-        Get<SessionView>("session", "/session", "Who calls"),
+        Own<SessionView>("session", "/session", "Who calls"),
         new("signOut", "DELETE", "/session", Read, typeof(SharedChange), "Ends the session on all nodes")
             { IsChange = true },
         Get<ClusterView>("state", "/state", "Nodes, resources, fencing and problems; answers while the cluster is down", "at"),
         new("events", "GET", "/events", Read, null,
             "Server-sent events: 'state' at once and after each change, 'event' for what happens")
-            { IsChange = false },
+            { IsChange = false, Execution = ApiExecution.Events },
         Get<IReadOnlyList<MemberView>>("nodes", "/nodes", "All nodes", "at"),
         Get<MemberView>("node", "/nodes/{name}", "One node", "at"),
         Get<WhyView>("whyNode", "/nodes/{name}/why", "Why a node is fenced, or runs nothing", "at"),
-        Get<ChangePreview>("whatIf", "/nodes/{name}/what-if", "The failover if the node dies, and what would not run"),
+        Slow<ChangePreview>("whatIf", "/nodes/{name}/what-if", "The failover if the node dies, and what would not run"),
         Get<IReadOnlyList<ResourceView>>("resources", "/resources", "All resources", "at"),
         Get<ResourceView>("resource", "/resources/{name}", "One resource", "at"),
         Get<WhyView>("whyResource", "/resources/{name}/why", "Why it is where it is, or (not) on a node", "at", "node"),
@@ -41,19 +47,20 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         Get<AgentView>("agent", "/agents/{name}", "An agent's parameters"),
         Get<IReadOnlyList<RuleMatch>>("ruleMatches", "/rule-matches", "The nodes for which a location rule holds now", "rule"),
         Get<NetworkView>("network", "/network", "Votes, and latency and loss of each link"),
-        Get<HistoryView>("history", "/history", "What has happened; by default in the last day", "from", "to"),
-        Get<DifferenceView>("difference", "/history/difference", "What differs between two moments; by default until now", "from", "to"),
+        Slow<HistoryView>("history", "/history", "What has happened; by default in the last day", "from", "to"),
+        Slow<DifferenceView>("difference", "/history/difference", "What differs between two moments; by default until now", "from", "to"),
         Get<IReadOnlyList<CommandView>>("commands", "/commands", "The commands that a step can name"),
         new("preview", "POST", "/previews", Read, typeof(ChangePreview), "What a change would do")
-            { IsChange = false, Body = typeof(ChangeRequest) },
+            { IsChange = false, Body = typeof(ChangeRequest), Execution = ApiExecution.Plan },
         new("start", "POST", "/tasks", Read, typeof(TaskView), "Begins a change; each step takes the scope of its command")
         {
             IsChange = true,
             Body = typeof(ChangeRequest),
             Query = ["wait"],
+            Execution = ApiExecution.Task,
         },
-        Get<IReadOnlyList<TaskView>>("tasks", "/tasks", "The caller's recent tasks on this node"),
-        Get<TaskView>("task", "/tasks/{name}", "One task", "wait"),
+        Own<IReadOnlyList<TaskView>>("tasks", "/tasks", "The caller's recent tasks on this node"),
+        Own<TaskView>("task", "/tasks/{name}", "One task", "wait"),
         new("keep", "POST", "/tasks/{name}/keep", Read, typeof(TaskView), "Keeps a change that is on trial")
             { IsChange = true },
         new("takeBack", "POST", "/tasks/{name}/take-back", Read, typeof(TaskView),
@@ -73,7 +80,7 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         new("audit", "GET", "/audit", Access, typeof(IReadOnlyList<AuditEntry>),
             "The newest entries of all nodes that answer")
             { IsChange = false },
-        Get<IReadOnlyList<ClusterSummary>>("clusters", "/clusters", "This cluster and the others that were added"),
+        Own<IReadOnlyList<ClusterSummary>>("clusters", "/clusters", "This cluster and the others that were added"),
         new("addCluster", "POST", "/clusters", Access, typeof(SharedChange), "Adds a cluster")
             { IsChange = true, Body = typeof(ClusterLink) },
         new("removeCluster", "DELETE", "/clusters/{name}", Access, typeof(SharedChange), "Forgets a cluster")
@@ -83,6 +90,9 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
     /// <summary>Whether it changes anything, and so gets an entry in the audit log.</summary>
     public required bool IsChange { get; init; }
 
+    /// <summary>Where it is carried out.</summary>
+    public ApiExecution Execution { get; init; }
+
     /// <summary>The type of the request's JSON.</summary>
     public Type? Body { get; init; }
 
@@ -91,8 +101,20 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
 
     /// <summary>Whether the segments below <see cref="Root"/> are this operation's.</summary>
     public bool Matches(IReadOnlyList<string> segments) => Path[1..].Split('/') is var own && own.Length == segments.Count
-        && own.Zip(segments).All(pair => pair.First == pair.Second || pair is ("{name}", not ""));
+        && own.Zip(segments).All(pair => pair.First == pair.Second || pair is (['{', ..], not ""));
+
+    /// <summary>The parameters in the path, each with the number of its segment.</summary>
+    public IEnumerable<(string Name, int Segment)> PathParameters() =>
+        from segment in Path[1..].Split('/').Index()
+        where segment.Item.StartsWith('{')
+        select (segment.Item[1..^1], segment.Index);
 
     private static ApiOperation Get<T>(string name, string path, string summary, params string[] query) =>
-        new(name, "GET", path, Read, typeof(T), summary) { IsChange = false, Query = query };
+        new(name, "GET", path, Read, typeof(T), summary) { IsChange = false, Query = query, Execution = ApiExecution.Read };
+
+    private static ApiOperation Slow<T>(string name, string path, string summary, params string[] query) =>
+        Get<T>(name, path, summary, query) with { Execution = ApiExecution.Plan };
+
+    private static ApiOperation Own<T>(string name, string path, string summary, params string[] query) =>
+        Get<T>(name, path, summary, query) with { Execution = ApiExecution.Agent };
 }

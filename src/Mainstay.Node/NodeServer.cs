@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography;
@@ -31,6 +32,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
     private (string? Text, SslStreamCertificateContext Context) _served;
     private WebApplication? _application;
     private IDisposable? _alone;
+    private WorkerPool? _workers;
     private ListenOptions? _listener;
 
     /// <summary>The product's version.</summary>
@@ -43,7 +45,10 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
     public IReadOnlyList<NodeRoute> Routes { get; private set; } = [];
 
     /// <summary>Whether access control lists limit a user now.</summary>
-    public Func<string, bool> IsUnderAcls { get; init; } = user => Worker.IsUnderAcls(host, user);
+    public Func<string, bool> IsUnderAcls { get => field ?? AskWhetherUnderAcls; init; }
+
+    /// <summary>How the workers of requests and tasks are started.</summary>
+    public Func<ProcessStartInfo> PrepareWorker { get; init; } = () => Worker.Prepare(host.Paths);
 
     /// <summary>Begins to listen.</summary>
     public async Task StartAsync()
@@ -81,8 +86,12 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
     {
         if (_application is not null) await _application.DisposeAsync();
         _web.Dispose();
+        _workers?.Dispose();
         _alone?.Dispose();
     }
+
+    private bool AskWhetherUnderAcls(string user) =>
+        host.HasCib && _workers!.IsUnderAclsAsync(user).GetAwaiter().GetResult();
 
     private RequestDelegate Endpoints(WebApplication application)
     {
@@ -95,9 +104,12 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
             CaughtUp = Background.RunAsync(() => NodeUpkeep.Try(() => new AccessBook(host.Paths, clock).Share(), log)),
         };
         var feeds = new EventFeeds(host.Paths, clock);
-        var api = new ApiEndpoint(host.Paths, callers, feeds, gate, auditor, clock, stopping);
-        var web = new WebProxyEndpoint(_web, callers, gate, feeds, application.Services.GetRequiredService<IHttpForwarder>(),
-            settings);
+        _workers = new WorkerPool(PrepareWorker);
+        var tasks = new TaskBoard(host.Paths, _workers, auditor, clock);
+        var own = new AgentOperations(host.Paths, callers, tasks, new OtherClusters(host.Paths, _workers, clock), clock);
+        var api = new ApiEndpoint(callers, own, _workers, tasks, feeds, gate, auditor, stopping);
+        var web = new WebProxyEndpoint(
+            _web, callers, gate, feeds, application.Services.GetRequiredService<IHttpForwarder>(), settings);
         var pcsd = new NodeRoutes(
             new CallTable(host, settings, clock),
             new PcsdCallers(host.Paths, users, IsUnderAcls, clock) { CaughtUp = callers.CaughtUp },

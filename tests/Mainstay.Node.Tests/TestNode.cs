@@ -1,8 +1,10 @@
+using System.Diagnostics;
 using System.Net;
 using System.Text;
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Node.Api;
 
 namespace Mainstay.Node.Tests;
 
@@ -24,6 +26,9 @@ internal sealed class TestNode(string folder, string name, IAccounts accounts, T
 
     public bool HasAcls { get; set; }
 
+    /// <summary>The program that stands in for <c>mainstay api serve</c>.</summary>
+    public Func<ProcessStartInfo>? PrepareWorker { get; init; }
+
     public string Fingerprint => new HostCertificate(Paths).Fingerprint();
 
     public async Task StartAsync()
@@ -32,6 +37,7 @@ internal sealed class TestNode(string folder, string name, IAccounts accounts, T
         _server = new NodeServer(new LocalHost(Paths), settings, accounts, clock, TextWriter.Null)
         {
             IsUnderAcls = _ => HasAcls,
+            PrepareWorker = PrepareWorker ?? (() => Worker.Prepare(Paths)),
         };
         await _server.StartAsync();
         _http = ApiClient.Connect(Address, [Fingerprint]);

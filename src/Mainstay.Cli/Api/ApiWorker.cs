@@ -9,65 +9,91 @@ namespace Mainstay.Cli.Api;
 /// <c>mainstay api serve</c>: carries out one request for the node agent, with the code of the tools. So the API cannot differ from
 /// them, and the daemon that listens on the network holds neither scheduler nor configuration.
 /// </summary>
-internal static class ApiWorker
+internal sealed class ApiWorker(ApiSession session, WorkOrder order, ToolContext process)
 {
+    // A test compares these names and the types of their answers with ApiOperation.All.
+    private static readonly Dictionary<string, Handler> s_handlers = new(StringComparer.Ordinal)
+    {
+        ["events"] = new Handler(Answer: null, worker => worker.WatchEvents()),
+        ["start"] = new Handler(typeof(TaskView), worker => worker.RunTask()),
+        ["state"] = Answering(worker => worker.State()),
+        ["nodes"] = Answering(worker => worker.State().Nodes),
+        ["node"] = Answering(worker => worker.Node()),
+        ["resources"] = Answering(worker => worker.State().Resources),
+        ["resource"] = Answering(worker => worker.Resource()),
+        ["whyNode"] = Answering(worker => WhyViews.OfNode(worker.Session, worker.Name, worker["at"])),
+        ["whyResource"] = Answering(worker => WhyViews.OfResource(worker.Session, worker.Name, worker["node"], worker["at"])),
+        ["configuration"] = Answering(worker => worker.Configuration()),
+        ["options"] = Answering(worker => SettingViews.Options(worker.Session)),
+        ["agents"] = Answering(worker => SettingViews.Agents(worker.Session)),
+        ["agent"] = Answering(worker => SettingViews.Agent(worker.Session, worker.Name)),
+        ["ruleMatches"] = Answering(worker => ConfigurationViews.Matches(worker.Session, worker["rule"] ?? "")),
+        ["network"] = Answering(worker => NetworkViews.ReadAsync(worker.Session).GetAwaiter().GetResult()),
+        ["history"] = Answering(worker => worker.Session.Recording.Events(worker["from"], worker["to"])),
+        ["difference"] = Answering(worker => DifferenceViews.Between(worker.Session, worker["from"], worker["to"])),
+        ["commands"] = Answering(_ => CommandCatalog.All),
+        ["whatIf"] = Answering(worker => worker.Preview(new ChangeRequest { Assumptions = [new("node-fails", worker.Name)] })),
+        ["preview"] = Answering(worker => worker.Preview(worker.Order.Change!)),
+        [WorkOrder.IsUnderAcls] = Answering(worker => worker.Session.IsUnderAcls),
+    };
+
+    /// <summary>The operations that have a handler, each with the type of its answer.</summary>
+    public static IEnumerable<(string Name, Type? Answer)> Operations =>
+        s_handlers.Select(handler => (handler.Key, handler.Value.Answer));
+
+    private ApiSession Session => session;
+
+    private WorkOrder Order => order;
+
+    private string Name => this["name"] ?? "";
+
+    private string? this[string argument] => order.Arguments.GetValueOrDefault(argument);
+
     /// <summary>Reads the order and writes the answer.</summary>
     public static int Run(ToolContext context, Toolbox toolbox)
     {
         try
         {
             var order = ContractJson.Read<WorkOrder>(context.In.ReadLine() ?? "");
-            Serve(new ApiSession(context, toolbox, order.User, order.Scopes), order, context);
+            var handler = s_handlers.GetValueOrDefault(order.Operation) ?? throw new ApiException(
+                ApiCodes.NotFound, Message.Of("api-worker-operation-unknown", $"there is no operation '{order.Operation:id}'"));
+            handler.Run(new ApiWorker(new ApiSession(context, toolbox, order.User, order.Scopes), order, context));
             return 0;
         }
         catch (Exception error) when (error is ApiException or CommandFailure or HostException)
         {
-            Tell(context, "problem", ToolReports.Of(error).Problem);
+            WriteLine(context, "problem", ToolReports.Of(error).Problem);
             return 1;
         }
     }
 
     /// <summary>Writes a line of the answer.</summary>
-    public static void Tell<T>(ToolContext context, string word, T value) => context.Out.Write($"{word} {ContractJson.Write(value)}\n");
+    public static void WriteLine<T>(ToolContext context, string word, T value) =>
+        context.Out.Write($"{word} {ContractJson.Write(value)}\n");
 
-    private static void Serve(ApiSession session, WorkOrder order, ToolContext process)
+    private static Handler Answering<T>(Func<ApiWorker, T> read) => new(typeof(T), worker => worker.Answer(read(worker)));
+
+    private void Answer<T>(T value) => WriteLine(process, "result", value);
+
+    private void WatchEvents() => new StateWatch(session, process).RunAsync().GetAwaiter().GetResult();
+
+    private void RunTask()
     {
-        string? Given(string name) => order.Arguments.GetValueOrDefault(name);
-        void Answer<T>(T value) => Tell(process, "result", value);
-        ClusterView State() => ClusterViews.At(session, Given("at"));
-        var name = Given("name") ?? "";
-        switch (order.Operation)
-        {
-            case "events": new StateWatch(session, process).RunAsync().GetAwaiter().GetResult(); break;
-            case "state": Answer(State()); break;
-            case "nodes": Answer(State().Nodes); break;
-            case "node": Answer(State().Nodes.FirstOrDefault(one => one.Name == name) ?? throw Missing("node", name)); break;
-            case "resources": Answer(State().Resources); break;
-            case "resource": Answer(State().Resources.FirstOrDefault(one => one.Id == name) ?? throw Missing("resource", name)); break;
-            case "whyNode": Answer(WhyViews.OfNode(session, name, Given("at"))); break;
-            case "whyResource": Answer(WhyViews.OfResource(session, name, Given("node"), Given("at"))); break;
-            case "configuration": Answer(ConfigurationViews.Of(session, session.CibAt(Given("at")).Document)); break;
-            case "options": Answer(SettingViews.Options(session)); break;
-            case "agents": Answer(SettingViews.Agents(session)); break;
-            case "agent": Answer(SettingViews.Agent(session, name)); break;
-            case "ruleMatches": Answer(ConfigurationViews.Matches(session, Given("rule") ?? "")); break;
-            case "network": Answer(NetworkViews.ReadAsync(session).GetAwaiter().GetResult()); break;
-            case "history": Answer(session.Recording.Events(Given("from"), Given("to"))); break;
-            case "difference": Answer(DifferenceViews.Between(session, Given("from"), Given("to"))); break;
-            case WorkOrder.IsUnderAcls: Answer(session.IsUnderAcls); break;
-            case "commands": Answer(CommandCatalog.All); break;
-            case "whatIf": Answer(new Prediction(session, new() { Assumptions = [new("node-fails", name)] }).Make()); break;
-            case "preview": Answer(new Prediction(session, order.Change!).Make()); break;
-            case "start": Start(session, order.Change!, process); break;
-            default: throw Missing("operation", order.Operation);
-        }
+        var run = new ChangeRun(session, order.Change!);
+        run.Run(process, task => WriteLine(process, run.OnlyReads ? WorkOrder.Reading : "task", task));
     }
 
-    private static void Start(ApiSession session, ChangeRequest change, ToolContext process)
-    {
-        var run = new ChangeRun(session, change);
-        run.Run(process, task => Tell(process, run.OnlyReads ? WorkOrder.Reading : "task", task));
-    }
+    private ChangePreview Preview(ChangeRequest change) => new Prediction(session, change).Make();
 
-    private static ApiException Missing(string kind, string name) => new(ApiCodes.NotFound, $"there is no {kind} '{name}'", ("id", name));
+    private ConfigurationView Configuration() => ConfigurationViews.Of(session, session.CibAt(this["at"]).Document);
+
+    private ClusterView State() => ClusterViews.At(session, this["at"]);
+
+    private MemberView Node() => State().Nodes.FirstOrDefault(node => node.Name == Name)
+        ?? throw new ApiException(ApiCodes.NotFound, Message.Of("api-node-not-found", $"there is no node '{Name:id}'"));
+
+    private ResourceView Resource() => State().Resources.FirstOrDefault(resource => resource.Id == Name)
+        ?? throw new ApiException(ApiCodes.NotFound, Message.Of("api-resource-not-found", $"there is no resource '{Name:id}'"));
+
+    private sealed record Handler(Type? Answer, Action<ApiWorker> Run);
 }

@@ -80,6 +80,6 @@ internal sealed class StateWatch(ApiSession session, ToolContext process)
 
     private void Publish<T>(string word, T value)
     {
-        lock (_gate) ApiWorker.Tell(process, word, value);
+        lock (_gate) ApiWorker.WriteLine(process, word, value);
     }
 }

@@ -7,7 +7,7 @@ using Mainstay.Reports;
 namespace Mainstay.Node.Api;
 
 /// <summary>Several clusters on one page. The node asks them, so that a browser need not trust all their certificates.</summary>
-internal sealed class OtherClusters(HostPaths paths, TimeProvider clock)
+internal sealed class OtherClusters(HostPaths paths, WorkerPool workers, TimeProvider clock)
 {
     private const string Prefix = "cluster/";
     private const int AddressesMax = 8;
@@ -19,7 +19,7 @@ internal sealed class OtherClusters(HostPaths paths, TimeProvider clock)
     {
         var others = Task.WhenAll(_book.All(Prefix).OrderBy(one => one.Name, StringComparer.Ordinal)
             .Select(one => AskAsync(ContractJson.Read<ClusterLink>(one.Value.ToJsonString()), cancellation)));
-        var own = ContractJson.Read<ClusterView>(await Worker.AskAsync(paths, state, cancellation));
+        var own = ContractJson.Read<ClusterView>(await workers.AskAsync(ApiExecution.Read, state, cancellation));
         return [Summary(own.Name, address: null, own), .. await others];
     }
 

@@ -6,7 +6,7 @@ using Mainstay.Reports;
 namespace Mainstay.Node.Api;
 
 /// <summary>The tasks of this agent. They go on when their caller's connection ends; the last ones are remembered.</summary>
-internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider clock)
+internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor auditor, TimeProvider clock)
 {
     private const int OpenMax = 32;
     private const int KeptMax = 200;
@@ -15,10 +15,10 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
     private int _open;
 
     /// <summary>Begins a task, or throws its refusal.</summary>
-    /// <returns>Its id.</returns>
-    public Task<string> StartAsync(Caller caller, WorkOrder order)
+    /// <returns>Its first state.</returns>
+    public Task<TaskView> StartAsync(Caller caller, WorkOrder order)
     {
-        var accepted = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var accepted = new TaskCompletionSource<TaskView>(TaskCreationOptions.RunContinuationsAsynchronously);
         _ = FollowAsync(caller, order, accepted);
         return accepted.Task;
     }
@@ -74,7 +74,7 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
         }
     }
 
-    private async Task FollowAsync(Caller caller, WorkOrder order, TaskCompletionSource<string> accepted)
+    private async Task FollowAsync(Caller caller, WorkOrder order, TaskCompletionSource<TaskView> accepted)
     {
         var (id, started, entry) = (IssuedTokens.NewSecret()[..12], clock.GetUtcNow().ToUnixTimeMilliseconds(), default(Entry));
         try
@@ -85,13 +85,13 @@ internal sealed class TaskBoard(HostPaths paths, Auditor auditor, TimeProvider c
                     "too-many-tasks", $"{OpenMax:limit} tasks are under way: wait for one"));
             }
 
-            using var worker = new Worker(paths, order);
+            using var worker = workers.Start(order);
             while (entry?.View.State is null or TaskStates.Running or TaskStates.OnTrial)
             {
                 var (word, json) = await worker.ReadAsync(CancellationToken.None) ?? throw Worker.Ended();
                 entry ??= new Entry(caller, worker) { OnlyReads = word == WorkOrder.Reading };
                 Note(entry, ContractJson.Read<TaskView>(json) with { Id = id, Caller = caller.View.Name, Started = started });
-                accepted.TrySetResult(id);
+                accepted.TrySetResult(entry.View);
             }
         }
         catch (Exception error)

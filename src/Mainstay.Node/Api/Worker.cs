@@ -8,55 +8,24 @@ namespace Mainstay.Node.Api;
 /// <summary>A run of <c>mainstay api serve</c>, which does what an order says (see <see cref="WorkOrder"/>).</summary>
 internal sealed class Worker : IDisposable
 {
-    // Each may plan a whole cluster, on a node that has services to run.
-    private static readonly SemaphoreSlim s_turns = new(4);
-    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(5);
     private readonly Process _process;
 
     /// <summary>Starts one.</summary>
     public Worker(HostPaths paths, WorkOrder order)
+        : this(Prepare(paths), order)
     {
-        var start = HostProgram.Prepare("mainstay", ["api", "serve"], paths);
+    }
+
+    /// <summary>Starts a prepared program as one.</summary>
+    public Worker(ProcessStartInfo start, WorkOrder order)
+    {
         start.RedirectStandardError = false;
         _process = Process.Start(start)!;
         Send(ContractJson.Write(order));
     }
 
-    /// <summary>The result of an order that has one, as JSON.</summary>
-    public static async Task<string> AskAsync(HostPaths paths, WorkOrder order, CancellationToken cancellation)
-    {
-        await s_turns.WaitAsync(cancellation);
-        try
-        {
-            using var worker = new Worker(paths, order);
-            return (await worker.ReadAsync(cancellation).WaitAsync(s_limit, cancellation) ?? throw Ended()).Json;
-        }
-        catch (TimeoutException)
-        {
-            throw new ApiException(ApiCodes.Unreachable, Message.Of(
-                "api-worker-timeout", $"no answer in {s_limit.TotalMinutes:minutes} minutes: 'mainstay doctor' may tell why"));
-        }
-        finally
-        {
-            s_turns.Release();
-        }
-    }
-
-    /// <summary>Whether access control lists limit a user now. Where the node cannot tell, they do.</summary>
-    public static bool IsUnderAcls(LocalHost host, string user)
-    {
-        if (!host.HasCib) return false;
-        var order =
-            new WorkOrder(WorkOrder.IsUnderAcls, new Dictionary<string, string>(StringComparer.Ordinal), user, []);
-        try
-        {
-            return AskAsync(host.Paths, order, CancellationToken.None).GetAwaiter().GetResult() != "false";
-        }
-        catch (Exception error) when (error is ApiException or HostException)
-        {
-            return true;
-        }
-    }
+    /// <summary>How a worker is started on a host.</summary>
+    public static ProcessStartInfo Prepare(HostPaths paths) => HostProgram.Prepare("mainstay", ["api", "serve"], paths);
 
     /// <summary>The failure of one that has ended without its last word.</summary>
     public static ApiException Ended() => new(ApiCodes.Internal, Message.Of(

@@ -1,0 +1,135 @@
+using Mainstay.Api;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+using Mainstay.Reports;
+using Microsoft.AspNetCore.Http;
+
+namespace Mainstay.Node.Api;
+
+/// <summary>The operations that the node agent answers without a worker: sessions, tokens, roles and the like.</summary>
+internal sealed class AgentOperations(
+    HostPaths paths, Callers callers, TaskBoard tasks, OtherClusters clusters, TimeProvider clock)
+{
+    // A test compares these names with the operations whose execution is ApiExecution.Agent.
+    private static readonly Dictionary<string, Handler> s_handlers = new(StringComparer.Ordinal)
+    {
+        ["openapi"] = (_, _) => Task.FromResult(new ApiAnswer(OpenApiText.Make(NodeServer.Version))),
+        ["signIn"] = (agent, request) => agent.SignInAsync(request),
+        ["session"] = (_, request) => Task.FromResult(ApiAnswer.Of(request.Caller.View)),
+        ["signOut"] = (agent, request) => agent.SignOutAsync(request),
+        ["tasks"] = (agent, request) => Task.FromResult(agent.ListTasks(request)),
+        ["task"] = (agent, request) => agent.FollowTaskAsync(request),
+        ["keep"] = (agent, request) => agent.EndTrialAsync(request, keeps: true),
+        ["takeBack"] = (agent, request) => agent.EndTrialAsync(request, keeps: false),
+        ["tokens"] = (agent, _) => Task.FromResult(ApiAnswer.Of(agent._credentials.Tokens)),
+        ["addToken"] = (agent, request) => agent.AddTokenAsync(request),
+        ["removeToken"] = (agent, request) => agent.RemoveTokenAsync(request),
+        ["roles"] = (agent, _) => Task.FromResult(ApiAnswer.Of(agent._credentials.Roles)),
+        ["setRole"] = (agent, request) => agent.SetRoleAsync(request),
+        ["removeRole"] = (agent, request) => agent.RemoveRoleAsync(request),
+        ["audit"] = (agent, _) => agent.ReadAuditAsync(),
+        ["clusters"] = (agent, request) => agent.ListClustersAsync(request),
+        ["addCluster"] = (agent, request) => agent.AddClusterAsync(request),
+        ["removeCluster"] = (agent, request) => agent.RemoveClusterAsync(request),
+    };
+
+    private readonly Credentials _credentials = new(paths, clock);
+    private readonly AuditLog _audit = new(paths, clock);
+
+    private delegate Task<ApiAnswer> Handler(AgentOperations agent, ApiRequest request);
+
+    /// <summary>The names of the operations that have a handler.</summary>
+    public static IEnumerable<string> Names => s_handlers.Keys;
+
+    /// <summary>Carries a request out.</summary>
+    public Task<ApiAnswer> AnswerAsync(ApiRequest request) => s_handlers[request.Operation.Name](this, request);
+
+    private async Task<ApiAnswer> SignInAsync(ApiRequest request)
+    {
+        if (!request.Context.Request.HasFormContentType)
+        {
+            return ApiAnswer.Of(await callers.SignInAsync(request.Context, await request.ReadAsync<SignInRequest>()));
+        }
+
+        await callers.SignInByFormAsync(request.Context);
+        return new ApiAnswer(Json: null);
+    }
+
+    private Task<ApiAnswer> SignOutAsync(ApiRequest request)
+    {
+        if (!request.Caller.Credential.IsSession)
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "sign-out-with-token", "a token is no session: delete it at /tokens"));
+        }
+
+        _credentials.Remove(request.Caller.Credential);
+        return ShareAsync();
+    }
+
+    private ApiAnswer ListTasks(ApiRequest request) => ApiAnswer.Of(tasks.Of(request.Caller));
+
+    private async Task<ApiAnswer> FollowTaskAsync(ApiRequest request) =>
+        ApiAnswer.Of(await tasks.WaitAsync(request.Caller, request.Name, request.WaitTime(), request.Aborted));
+
+    private async Task<ApiAnswer> EndTrialAsync(ApiRequest request, bool keeps)
+    {
+        var task = await tasks.DecideAsync(request.Caller, request.Name, keeps, request.Aborted);
+        return ApiAnswer.OfTask(task, StatusCodes.Status200OK);
+    }
+
+    private async Task<ApiAnswer> AddTokenAsync(ApiRequest request)
+    {
+        var maker = request.Caller.View;
+        var token = _credentials.AddToken(await request.ReadAsync<TokenRequest>(), maker.User, maker.Scopes);
+        return await ShareAsync($"{token.Name}: {string.Join(", ", token.Scopes)}", token);
+    }
+
+    private Task<ApiAnswer> RemoveTokenAsync(ApiRequest request)
+    {
+        _credentials.RemoveToken(request.Name);
+        return ShareAsync();
+    }
+
+    private async Task<ApiAnswer> SetRoleAsync(ApiRequest request)
+    {
+        var (holder, role) = await request.ReadAsync<RoleView>();
+        var action = Message.Of("api-giving-role", $"giving the role {role:role}");
+        foreach (var scope in ApiScopes.Of(role)) ApiScopes.Demand(request.Caller.View.Scopes, scope, action);
+        _credentials.SetRole(holder, role);
+        return await ShareAsync($"{holder}: {role}");
+    }
+
+    // Its holders fall back to the role of a group or to the permissions of pcsd, which may be the widest.
+    private Task<ApiAnswer> RemoveRoleAsync(ApiRequest request)
+    {
+        var action = Message.Of("api-deleting-role", "deleting a role");
+        foreach (var scope in ApiScopes.All) ApiScopes.Demand(request.Caller.View.Scopes, scope, action);
+        _credentials.SetRole(request.Name, role: null);
+        return ShareAsync();
+    }
+
+    private async Task<ApiAnswer> ReadAuditAsync() => ApiAnswer.Of(await Background.RunAsync(_audit.OfCluster));
+
+    private async Task<ApiAnswer> ListClustersAsync(ApiRequest request) =>
+        ApiAnswer.Of(await clusters.SummariseAsync(request.Order with { Operation = "state" }, request.Aborted));
+
+    private async Task<ApiAnswer> AddClusterAsync(ApiRequest request)
+    {
+        var link = await request.ReadAsync<ClusterLink>();
+        await clusters.AddAsync(link, request.Aborted);
+        return await ShareAsync(link.Name);
+    }
+
+    private Task<ApiAnswer> RemoveClusterAsync(ApiRequest request)
+    {
+        clusters.Remove(request.Name);
+        return ShareAsync();
+    }
+
+    private async Task<ApiAnswer> ShareAsync(string? auditDetail = null, TokenView? token = null)
+    {
+        var reports = await Background.RunAsync(_credentials.Book.Share);
+        return ApiAnswer.Of(new SharedChange(reports, token)) with { AuditDetail = auditDetail };
+    }
+}

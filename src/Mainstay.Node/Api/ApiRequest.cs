@@ -1,0 +1,79 @@
+using System.Text;
+using Mainstay.Api;
+using Mainstay.Reports;
+using Microsoft.AspNetCore.Http;
+
+namespace Mainstay.Node.Api;
+
+/// <summary>A request that has passed the gate.</summary>
+internal sealed class ApiRequest(HttpContext context, ApiOperation operation, Caller? caller)
+{
+    private const int WaitSecondsMax = 300;
+
+    /// <summary>The HTTP exchange.</summary>
+    public HttpContext Context => context;
+
+    /// <summary>What is asked for.</summary>
+    public ApiOperation Operation => operation;
+
+    /// <summary>Who asks. Only operations with a scope have a caller.</summary>
+    public Caller Caller => caller ?? throw new InvalidOperationException($"{operation.Name} has no caller.");
+
+    /// <summary>Ends when the caller goes away.</summary>
+    public CancellationToken Aborted => context.RequestAborted;
+
+    /// <summary>The parameters of the path and the query.</summary>
+    /// <exception cref="ApiException">The query has one that the operation does not take.</exception>
+    public IReadOnlyDictionary<string, string> Arguments => field ??= ReadArguments();
+
+    /// <summary>The name in the path.</summary>
+    public string Name => Arguments["name"];
+
+    /// <summary>The request for a worker.</summary>
+    public WorkOrder Order => new(operation.Name, Arguments, Caller.View.User, Caller.View.Scopes);
+
+    /// <summary>The segments of a path below the API's root.</summary>
+    public static string[] Segments(string path) => path[(ApiOperation.Root.Length + 1)..].Split('/');
+
+    /// <summary>How long the caller wants to wait for a task.</summary>
+    public TimeSpan WaitTime()
+    {
+        if (int.TryParse(Arguments.GetValueOrDefault("wait", "0"), out var seconds) && seconds is >= 0 and <= WaitSecondsMax)
+        {
+            return TimeSpan.FromSeconds(seconds);
+        }
+
+        throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+            "api-wait-invalid", $"'{"wait":option}' takes 0 to {WaitSecondsMax:limit} seconds"));
+    }
+
+    /// <summary>Reads the body as text.</summary>
+    public async Task<string> ReadTextAsync()
+    {
+        using var reader = new StreamReader(context.Request.Body, new UTF8Encoding(false, throwOnInvalidBytes: true));
+        return await reader.ReadToEndAsync(Aborted);
+    }
+
+    /// <summary>Reads the body as JSON.</summary>
+    public async Task<T> ReadAsync<T>() => ContractJson.Read<T>(await ReadTextAsync());
+
+    private Dictionary<string, string> ReadArguments()
+    {
+        var arguments = context.Request.Query
+            .ToDictionary(pair => pair.Key, pair => pair.Value.ToString(), StringComparer.Ordinal);
+        if (arguments.Keys.Except(operation.Query, StringComparer.Ordinal).FirstOrDefault() is { } other)
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "api-parameter-unknown", $"{operation.Path:path} has no parameter '{other:option}'"));
+        }
+
+        var segments = Segments(context.Request.Path.Value!);
+        foreach (var (name, segment) in operation.PathParameters())
+        {
+            // The server leaves an escaped slash as it is.
+            arguments[name] = segments[segment].Replace("%2F", "/", StringComparison.OrdinalIgnoreCase);
+        }
+
+        return arguments;
+    }
+}

@@ -1,0 +1,106 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using Mainstay.Api;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+using Mainstay.Node.Api;
+
+namespace Mainstay.Node.Tests;
+
+/// <summary>Statuses and limits of the API. A shell script stands in for the worker.</summary>
+public sealed class ApiEndpointTests : IAsyncLifetime
+{
+    // A preview never ends, and a task fails after it has begun.
+    private const string WorkerScript = """
+        read -r order
+        case $order in
+          *'"operation":"preview"'*) read -r never ;;
+          *'"operation":"start"'*)
+            echo 'task {"state":"running"}'
+            echo 'task {"state":"failed","reports":[{"severity":"error","code":"not-found","message":"gone","parameters":{}}]}' ;;
+          *) echo 'result []' ;;
+        esac
+        """;
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("endpoint-");
+    private readonly TestNode _node;
+    private string _token = "";
+
+    public ApiEndpointTests() => _node = new TestNode(_folder.FullName, "a", new TestAccounts(), TimeProvider.System)
+    {
+        PrepareWorker = () => HostProgram.Prepare("sh", ["-c", WorkerScript], paths: null),
+    };
+
+    private (string, string) Bearer => ("Authorization", "Bearer " + _token);
+
+    public async ValueTask InitializeAsync()
+    {
+        var credentials = new Credentials(_node.Paths, TimeProvider.System);
+        _token = credentials.AddToken(new TokenRequest("test", "admin"), "hacluster", ApiScopes.All).Secret!;
+        await _node.StartAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _node.DisposeAsync();
+        _folder.Delete(recursive: true);
+    }
+
+    [Fact]
+    public void The_agent_has_a_handler_for_each_of_its_operations()
+    {
+        var declared = ApiOperation.All.Where(operation => operation.Execution == ApiExecution.Agent);
+        Assert.Equal(declared.Select(operation => operation.Name).Order(), AgentOperations.Names.Order());
+    }
+
+    [Fact]
+    public async Task Slow_previews_get_429_when_their_queue_is_full_and_reads_go_on()
+    {
+        using var end = new CancellationTokenSource();
+        using var http = ApiClient.Connect(_node.Address, [_node.Fingerprint]);
+        var api = new ApiClient(http, _token);
+        var previews = Enumerable.Range(0, 19).Select(_ => api.PreviewAsync(new ChangeRequest(), end.Token)).ToList();
+
+        var refusal = await Assert.ThrowsAsync<ApiException>(async () => await await Task.WhenAny(previews));
+        Assert.Equal(ApiCodes.TooMany, refusal.Problem.Code);
+        var next = await _node.SendAsync("POST", "/api/v1/previews", "{}", Bearer);
+        Assert.Equal(HttpStatusCode.TooManyRequests, next.Status);
+        Assert.Contains("Retry-After", next.Headers);
+        Assert.Equal(HttpStatusCode.OK, (await _node.SendAsync("GET", "/api/v1/nodes", null, Bearer)).Status);
+        _ = Assert.Single(previews, preview => preview.IsCompleted);
+        await end.CancelAsync();
+    }
+
+    [Fact]
+    public async Task A_task_that_fails_while_its_caller_waits_has_the_status_of_its_error()
+    {
+        var answer = await _node.SendAsync("POST", "/api/v1/tasks?wait=60", "{}", Bearer);
+        Assert.Equal(HttpStatusCode.NotFound, answer.Status);
+        Assert.Equal("gone", ContractJson.Read<ApiProblem>(answer.Body).Message);
+        Assert.Equal(TaskStates.Failed, ContractJson.Read<TaskView>(answer.Body).State);
+    }
+
+    [Fact]
+    public async Task A_client_that_polls_still_gets_the_failed_task()
+    {
+        using var http = ApiClient.Connect(_node.Address, [_node.Fingerprint]);
+        var task = await new ApiClient(http, _token).RunAsync(new ChangeRequest(), TestContext.Current.CancellationToken);
+        Assert.Equal(TaskStates.Failed, task.State);
+    }
+
+    [Fact]
+    public async Task A_body_beyond_the_limit_is_refused_before_any_of_it_is_sent()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        await socket.ConnectAsync(new UnixDomainSocketEndPoint(_node.Paths.ApiSocket), cancellation);
+        var head = $"POST /api/v1/tasks HTTP/1.0\r\nAuthorization: Bearer {_token}\r\n"
+            + $"Content-Length: {ApiOperation.BodySizeMax + 1}\r\n\r\n";
+        await socket.SendAsync(Encoding.ASCII.GetBytes(head), cancellation);
+        using var reader = new StreamReader(new NetworkStream(socket));
+        var answer = await reader.ReadToEndAsync(cancellation);
+        Assert.StartsWith("HTTP/1.1 400", answer);
+        Assert.Contains("may have 16777216 bytes", answer);
+    }
+}
