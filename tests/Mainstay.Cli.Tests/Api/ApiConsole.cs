@@ -46,6 +46,9 @@ internal sealed class ApiConsole : IDisposable
     /// <summary>What stands in for the agents of the host: a catalog, or the options that name folders of agents.</summary>
     public object Agents { get; init; } = new PcsConsole.TestAgents();
 
+    /// <summary>What stands in for the running cluster, in place of the file.</summary>
+    public object? Cluster { get; set; }
+
     public string Output { get; private set; } = "";
 
     public string Error { get; private set; } = "";
@@ -75,7 +78,7 @@ internal sealed class ApiConsole : IDisposable
         using StringWriter output = new(), error = new();
         var context = new ToolContext("mainstay", output, error, input ?? TextReader.Null, Variable, TerminalFacts.Plain)
         {
-            StandIns = [Agents],
+            StandIns = Cluster is null ? [Agents] : [Agents, Cluster],
             Clock = clock ?? TimeProvider.System,
         };
         var code = ToolRegistry.Run(context, words);
@@ -105,7 +108,7 @@ internal sealed class ApiConsole : IDisposable
 
     private string? Variable(string name) => name switch
     {
-        "CIB_file" => CibPath,
+        "CIB_file" => Cluster is null ? CibPath : null,
         "MAINSTAY_STATE_DIR" or "MAINSTAY_RUN_DIR" or "HOME" => _folder.FullName,
         "MAINSTAY_COROSYNC_CONF" => Path.Combine(_folder.FullName, "corosync.conf"),
         "MAINSTAY_MANAGER_SOCKET" => Path.Combine(_folder.FullName, "manager.sock"),

@@ -6,26 +6,29 @@ using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Api.Changes;
 
-/// <summary>A task. Until it is told for the first time, a failure is a refusal and nothing has been changed.</summary>
+/// <summary>A task. Until its state is published for the first time, a failure is a refusal and nothing has changed.</summary>
 internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
 {
     private const int TrialSecondsMax = 3600;
+    private const string AnyVersion = "*";
     private readonly ChangeScript _script = new(session, request);
     private readonly TaskView _task = new();
-    private Action<TaskView> _tell = null!;
-    private bool _isBegun;
+    private Action<TaskView> _publish = null!;
+    private bool _hasBegun;
 
     /// <summary>Whether all that it does is what anybody may.</summary>
     public bool OnlyReads => _script.Text is null && _script.Steps.All(step => step.Command.Scope == ApiScopes.Read);
 
     /// <summary>Carries the change out.</summary>
     /// <param name="process">Whose input and signals end a trial.</param>
-    /// <param name="tell">Is given each new state.</param>
+    /// <param name="publish">Is given each new state.</param>
     /// <exception cref="ApiException">It is refused.</exception>
-    public void Run(ToolContext process, Action<TaskView> tell)
+    public void Run(ToolContext process, Action<TaskView> publish)
     {
-        _tell = tell;
-        Check();
+        _publish = publish;
+        foreach (var step in _script.Steps) _script.Authorize(step);
+        _script.AuthorizeText();
+        CheckRequest();
         _task.Summary = string.Join("; ", _script.Steps.Select(step => step.Text("mainstay", masks: true)));
         try
         {
@@ -33,51 +36,64 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
             else RunInTurn(process);
             if (_task.State != TaskStates.TakenBack) _task.State = TaskStates.Succeeded;
         }
-        catch (Exception error) when (_isBegun && error is ApiException or CommandFailure or HostException)
+        catch (Exception error) when (_hasBegun && error is ApiException or CommandFailure or HostException)
         {
-            _script.Reports.AddRange(ToolReports.Of(error).Problem.Reports.Except(_script.Reports).ToList());
-            _task.State = TaskStates.Failed;
+            Fail(ToolReports.Of(error));
         }
 
-        Tell();
+        Publish();
     }
 
-    // Not read again: that could be the version of somebody else's change, which the caller's next one would then overwrite.
+    // It is not read again: that could be the version of somebody else's change, which the caller would then overwrite.
     private static string VersionAfter(XDocument before, XDocument after)
     {
         var next = new XElement("cib", before.Root!.Attributes());
-        var isChanged = !XNode.DeepEquals(CibTree.Configuration(before), CibTree.Configuration(after));
-        if (isChanged) next.SetAttributeValue("epoch", ((long?)next.Attribute("epoch") ?? 0) + 1);
+        if (!IsSameConfiguration(before, after)) next.SetAttributeValue("epoch", ((long?)next.Attribute("epoch") ?? 0) + 1);
         return ApiSession.VersionOf(next);
     }
 
-    private void Check()
+    private static bool IsSameConfiguration(XDocument first, XDocument second) =>
+        XNode.DeepEquals(CibTree.Configuration(first), CibTree.Configuration(second));
+
+    // A misspelt sub-command is an operand of the listing that has the group's name, such as 'resource'.
+    private static bool IsGroupListing(CheckedStep step) =>
+        step is { Command: { IsEdit: false, Scope: ApiScopes.Read or ApiScopes.Configure }, Arguments.Count: > 0 }
+        && !step.Name.Contains(' ', StringComparison.Ordinal) && !CommandCatalog.IsNative(step.Name);
+
+    private static ApiException Invalid(Message message) => new(ApiCodes.InvalidRequest, message);
+
+    private void CheckRequest()
     {
-        foreach (var step in _script.Steps) _script.Authorize(step);
-        if (_script.Text is not null) ApiScopes.Demand(session.Scopes, ApiScopes.Configure, "a change by text");
-        var problem = _script.Steps.Count == 0 && _script.Text is null ? "a change has steps or a text"
-            : request.Assumptions?.Count > 0 ? "assumptions are for previews"
-            : request.TakeBackAfter is < 1 or > TrialSecondsMax ? $"a change is taken back after 1 to {TrialSecondsMax} seconds"
-            : request.TakeBackAfter is not null && !_script.IsOneEdit
-                ? "only edits of the configuration can be taken back, and no deletion of a resource"
-            : null;
-        if (problem is not null) throw new ApiException(ApiCodes.InvalidRequest, problem);
-        if (request.Version is null && (_script.Text is not null || _script.Steps.Any(step => step.NeedsVersion)))
+        if (_script.Steps.Count == 0 && _script.Text is null)
         {
-            throw new ApiException(
-                ApiCodes.VersionMissing, "name the version that the change was made on, as /state tells it, or '*' for any");
+            throw Invalid(Message.Of("change-empty", "a change has steps or a text"));
+        }
+
+        if (request.Assumptions?.Count > 0)
+        {
+            throw Invalid(Message.Of("change-with-assumptions", "assumptions are for previews"));
+        }
+
+        if (request.TakeBackAfter is < 1 or > TrialSecondsMax)
+        {
+            throw Invalid(Message.Of("trial-time-invalid", $"a change is taken back after 1 to {TrialSecondsMax:limit} seconds"));
+        }
+
+        if (request.TakeBackAfter is not null && !_script.IsOneEdit) throw CannotTakeBack();
+        if (request.Version is null && _script.NeedsVersion)
+        {
+            throw new ApiException(ApiCodes.VersionMissing, Message.Of(
+                "change-version-missing", "name the version that the change was made on, as /state tells it, or '*' for any"));
         }
     }
+
+    private static ApiException CannotTakeBack() => Invalid(Message.Of(
+        "trial-not-possible", "only edits of the configuration can be taken back, and no deletion of a resource"));
 
     // What is not an edit cannot be undone: the first failure ends the task, and the reports say how far it came.
     private void RunInTurn(ToolContext process)
     {
-        if (request.Version != "*" && (_script.Text is not null || _script.Steps.Any(step => step.NeedsVersion)))
-        {
-            _script.CheckVersion(session.Source.Read());
-        }
-
-        Tell();
+        if (request.Version != AnyVersion && _script.NeedsVersion) _script.CheckVersion(session.Source.Read());
         var edits = new List<CheckedStep>();
         foreach (var step in _script.Steps)
         {
@@ -89,66 +105,130 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
 
             if (edits.Count > 0) Edit(edits, isLast: false, process);
             edits.Clear();
-            _script.Run(step, draft: null);
-            if (_script.Steps.Count > 1) Done($"'{step.Name}'");
+            RunStep(step);
+            if (_script.Steps.Count > 1) ReportDone(ChangeScript.Title(step));
         }
 
         if (edits.Count > 0 || _script.Text is not null) Edit(edits, isLast: true, process);
     }
 
+    private void RunStep(CheckedStep step)
+    {
+        if (step.IsDeletion)
+        {
+            Delete(step);
+            return;
+        }
+
+        // A listing is quick and changes nothing, so its failure can still be a refusal.
+        if (!_hasBegun && !IsGroupListing(step)) Publish();
+        _script.Run(step, draft: null);
+        if (!_hasBegun) Publish();
+    }
+
+    private void Delete(CheckedStep step)
+    {
+        // The rehearsal finds a wrong name before the task begins, and shows what the configuration will be.
+        var expected = new DraftCib(session.Source.Read());
+        _script.Rehearse(step, expected);
+        if (!_hasBegun) Publish();
+        var after = _script.Retry(() =>
+        {
+            _script.Run(step, draft: null);
+            return session.Source.Read();
+        });
+        _task.Version = IsSameConfiguration(expected.Cib, after) ? ApiSession.VersionOf(after.Root!) : null;
+    }
+
     private void Edit(IReadOnlyList<CheckedStep> steps, bool isLast, ToolContext process)
     {
+        // From the write on, a signal must not end the process before the change is taken back.
+        var signal = request.TakeBackAfter is null ? CancellationToken.None : process.Cancellation;
+        var isBoundToVersion = !_hasBegun && request.Version != AnyVersion;
+        var edit = isBoundToVersion ? Write(steps, isLast) : _script.Retry(() => Write(steps, isLast));
+        _task.Version = VersionAfter(edit.Before, edit.After);
+        if (edit.Defined is { } names)
+        {
+            _task.Summary = $"{_task.Summary}; definitions of {string.Join(", ", names)}".TrimStart(';', ' ');
+        }
+
+        Publish();
+        if (!_script.IsOneEdit) ReportDone(Message.Of("change-the-edit", "the edit"));
+        if (request.TakeBackAfter is { } seconds) RunTrial(edit, seconds, process.In, signal);
+        else WaitIfAsked(steps);
+    }
+
+    private WrittenEdit Write(IReadOnlyList<CheckedStep> steps, bool isLast)
+    {
         var before = session.Source.Read();
-        if (!_isBegun) _script.CheckVersion(before);
+        if (!_hasBegun) _script.CheckVersion(before);
         var draft = new DraftCib(before);
         foreach (var step in steps) _script.Run(step, draft);
+        List<string>? defined = null;
         if (isLast && _script.Text is not null)
         {
             var edited = draft.Cib;
             _script.Load(draft);
-            _task.Summary =
-                $"{_task.Summary}; definitions of {string.Join(", ", new ObjectChanges(edited, draft.Cib).Names)}".TrimStart(';', ' ');
+            defined = [.. new ObjectChanges(edited, draft.Cib).Names];
         }
 
-        // From the write on, a signal must not end the process before the change is taken back.
-        var signal = request.TakeBackAfter is null ? CancellationToken.None : process.Cancellation;
         session.Source.Write(before, draft.Cib);
-        _task.Version = VersionAfter(before, draft.Cib);
-        Tell();
-        if (!_script.IsOneEdit) Done("the edit");
-        if (request.TakeBackAfter is { } seconds) Try(before, draft.Cib, seconds, process.In, signal);
-        else if (steps.Where(step => step.Options.ContainsKey("wait")).ToList() is [var waiting, ..])
-        {
-            _script.Run(waiting, draft: null, waiting.As("status wait", waiting.Options["wait"] is { Length: > 0 } limit ? [limit] : []));
-        }
+        return new WrittenEdit(before, draft.Cib, defined);
     }
 
-    private void Try(XDocument before, XDocument after, int seconds, TextReader input, CancellationToken signal)
+    private void WaitIfAsked(IReadOnlyList<CheckedStep> steps)
     {
-        (_task.State, _task.Deadline) = (TaskStates.OnTrial, session.Now + (seconds * 1000L));
-        Tell();
-        if (new ChangeTrial(session, before, after).AwaitVerdict(input, _task.Deadline.Value, signal) is not { } cause) return;
+        if (steps.FirstOrDefault(step => step.Options.ContainsKey("wait")) is not { } waiting) return;
+        string[] timeout = waiting.Options["wait"] is { Length: > 0 } seconds ? [seconds] : [];
+        _script.Run(waiting, draft: null, waiting.As("status wait", timeout));
+    }
+
+    private void RunTrial(WrittenEdit edit, int seconds, TextReader input, CancellationToken signal)
+    {
+        var deadline = session.Now + (seconds * 1000L);
+        _task.State = TaskStates.OnTrial;
+        _task.Deadline = deadline;
+        Publish();
+        if (new ChangeTrial(session, edit.Before, edit.After).AwaitVerdict(input, deadline, signal) is not { } cause) return;
         _script.Reports.Add(cause);
         _task.State = TaskStates.Running;
-        Tell();
+        Publish();
 
         // The edit may have taken its maker's rights away.
-        new ChangeTrial(session.Unlimited, before, after) { HidesObjects = session.IsUnderAcls }.TakeBack();
-        (_task.State, _task.Version) = (TaskStates.TakenBack, null);
+        new ChangeTrial(session.Unlimited, edit.Before, edit.After) { HidesObjects = session.IsUnderAcls }.TakeBack();
+        _task.State = TaskStates.TakenBack;
+        _task.Version = null;
     }
 
-    private void Done(string what) => _script.Reports.Add(ApiReport.Error("step-done", $"{what} is done") with { Severity = "info" });
-
-    private void Tell()
+    private void Fail(ApiException failure)
     {
-        _isBegun = true;
+        _script.Reports.AddRange(failure.Problem.Reports.Except(_script.Reports).ToList());
+        _task.State = TaskStates.Failed;
+        if (request.Version != AnyVersion) return;
+
+        // A step that cannot be repeated was overtaken. The caller has named no version that could be out of date.
+        foreach (var (index, report) in _script.Reports.Index().ToList())
+        {
+            if (report.Code == ApiCodes.VersionConflict) _script.Reports[index] = report with { Code = ApiCodes.TooMany };
+        }
+    }
+
+    private void ReportDone(Message what) =>
+        _script.Reports.Add(ApiReport.Of("info", "step-done", Message.Of("change-step-done", $"{what:what} is done")));
+
+    private void Publish()
+    {
+        _hasBegun = true;
         try
         {
-            _tell(_task with { Reports = [.. _script.Reports], Output = _script.Output });
+            _publish(_task with { Reports = [.. _script.Reports], Output = _script.Output });
         }
         catch (IOException)
         {
             // The node agent is gone. What is begun is still completed, or taken back.
         }
     }
+
+    /// <summary>One write of the configuration, with the names of the objects that its text has changed.</summary>
+    private sealed record WrittenEdit(XDocument Before, XDocument After, IReadOnlyList<string>? Defined);
 }

@@ -43,6 +43,9 @@ internal sealed class ChangeScript
     /// <summary>Whether all of it is one write of the configuration.</summary>
     public bool IsOneEdit => Steps.All(step => step.IsDraftable) && (Steps.Count > 0 || Text is not null);
 
+    /// <summary>Whether it changes the configuration, so that it has to name a version.</summary>
+    public bool NeedsVersion => Text is not null || Steps.Any(step => step.NeedsVersion);
+
     /// <summary>Refuses a step that the caller may not have run.</summary>
     public void Authorize(CheckedStep step)
     {
@@ -71,6 +74,18 @@ internal sealed class ChangeScript
             + $"{present:present} now: look at it again"));
     }
 
+    /// <summary>Repeats an attempt that another change has overtaken, and forgets what the lost attempts reported.</summary>
+    public T Retry<T>(Func<T> attempt)
+    {
+        var reportCount = Reports.Count;
+        var outputLength = _output.Length;
+        return ConcurrentChange.Retry(() =>
+        {
+            Rewind(reportCount, outputLength);
+            return attempt();
+        });
+    }
+
     /// <summary>Runs a step on a draft, or on the cluster.</summary>
     /// <param name="step">The step.</param>
     /// <param name="draft">The draft, if any.</param>
@@ -91,6 +106,16 @@ internal sealed class ChangeScript
         }
     }
 
+    /// <summary>Tries a step on a draft. It keeps the reports only if the step fails.</summary>
+    /// <exception cref="ApiException">It has failed.</exception>
+    public void Rehearse(CheckedStep step, DraftCib draft)
+    {
+        var reportCount = Reports.Count;
+        var outputLength = _output.Length;
+        Run(step, draft);
+        Rewind(reportCount, outputLength);
+    }
+
     /// <summary>Puts the definitions into a draft: what they name is made or replaced, the rest stays.</summary>
     public void Load(DraftCib draft)
     {
@@ -103,6 +128,12 @@ internal sealed class ChangeScript
             .Replace("standard input:", "line ", StringComparison.Ordinal);
         Take(ToolReports.Read(result with { Error = told }), result.ExitCode);
         MaskedValues.Restore(before, draft.Cib);
+    }
+
+    private void Rewind(int reportCount, int outputLength)
+    {
+        Reports.RemoveRange(reportCount, Reports.Count - reportCount);
+        _output.Length = outputLength;
     }
 
     private void Take(List<ApiReport> reports, int code, params (string Name, string Value)[] place)

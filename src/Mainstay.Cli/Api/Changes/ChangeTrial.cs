@@ -12,7 +12,6 @@ namespace Mainstay.Cli.Api.Changes;
 internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocument after)
 {
     private const int PollMs = 500;
-    private const int TriesMax = 5;
     private static readonly TimeSpan s_stopLimit = TimeSpan.FromMinutes(30);
     private readonly long _begun = session.Now;
 
@@ -123,21 +122,20 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
 
     private void Write(Func<XDocument, XDocument> change)
     {
-        for (var tries = 1; ; tries++)
+        try
         {
-            try
+            ConcurrentChange.Retry(() =>
             {
                 var present = session.Source.Read();
                 session.Source.Write(present, change(present));
-                return;
-            }
-            catch (CommandFailure failure)
-            {
-                if (failure.ExitCode == 103 && tries < TriesMax) continue;
-                var cause = Message.Join(ListStyle.Clauses, failure.Reports.Select(report => report.Message));
-                throw new ApiException(
-                    "take-back-failed", Message.Of("take-back-refused", $"the change is still there: {cause:cause}"));
-            }
+                return present;
+            });
+        }
+        catch (CommandFailure failure)
+        {
+            var cause = Message.Join(ListStyle.Clauses, failure.Reports.Select(report => report.Message));
+            throw new ApiException(
+                "take-back-failed", Message.Of("take-back-refused", $"the change is still there: {cause:cause}"));
         }
     }
 }

@@ -1,0 +1,50 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Cli.Cluster;
+
+namespace Mainstay.Cli.Tests.Api;
+
+/// <summary>
+/// The console's file as a cluster on which others work too. Like the manager, it refuses a write that is based on an
+/// older version.
+/// </summary>
+internal sealed class BusyCluster(ApiConsole api) : CibSource
+{
+    /// <summary>Commands of others. One of them runs just before each write.</summary>
+    public Queue<string> Interruptions { get; } = [];
+
+    /// <summary>The configurations that were written.</summary>
+    public List<XDocument> Writes { get; } = [];
+
+    public override string FilePath => api.CibPath;
+
+    public override XDocument Read() => XDocument.Load(api.CibPath);
+
+    public override CibLoad Load() => CibLoad.OfFile(api.CibPath);
+
+    public override void Write(XDocument original, XDocument changed)
+    {
+        if (Interruptions.TryDequeue(out var command)) OnFile(() => api.Do(command.Split(' ')));
+        var epoch = (long)Read().Root!.Attribute("epoch")!;
+        if (epoch != (long)original.Root!.Attribute("epoch")!)
+        {
+            throw new CommandFailure(Report.Error("overtaken", "The configuration has changed meanwhile"), exitCode: 103);
+        }
+
+        var written = Read();
+        written.Root!.Element("configuration")!.ReplaceWith(changed.Root!.Element("configuration"));
+        written.Root.SetAttributeValue("epoch", epoch + 1);
+        written.Save(api.CibPath);
+        Writes.Add(written);
+    }
+
+    public void OnFile(Action action)
+    {
+        api.Cluster = null;
+        action();
+        api.Cluster = this;
+    }
+
+    protected override CibResult Change(CibDocument document, CibRequest request, string? user) =>
+        throw new NotSupportedException();
+}
