@@ -12,7 +12,9 @@ public sealed partial class ManagerCore
 
     /// <summary>When the next dampening is over.</summary>
     private long NextAttributeWriteMs =>
-        _isReceiving || _attributeWaits.Count == 0 ? long.MaxValue : _attributeWaits.Values.Min(wait => wait.DeadlineMs);
+        _exchange.IsReceiving || _attributeWaits.Count == 0
+            ? long.MaxValue
+            : _attributeWaits.Values.Min(wait => wait.DeadlineMs);
 
     /// <summary>The attributes that this node joins with. A wish to leave was the last manager's own.</summary>
     public void HandleInherited(CoreTime now, IReadOnlyList<AttributeView> attributes, CoreOutbox outbox)

@@ -11,8 +11,7 @@ public sealed partial class ManagerCore
     /// <param name="now">The time.</param>
     public FlightStart? TryDescribeStart(CoreTime now)
     {
-        var isExchanging = _exchange is not null || _rollCall is not null || _backlog.Count > 0 || _postponed.Count > 0;
-        if (isExchanging || !_engine.IsAtRest || !_codec.IsAtRest) return null;
+        if (!_exchange.IsAtRest || _rollCall.IsOpen || !_engine.IsAtRest || !_codec.IsAtRest) return null;
         var fields = new OrdinalMap<string[]>();
         if (_inputCount > 0) Keep(new Checkpoint(fields, isRestoring: false));
         return new FlightStart
@@ -70,22 +69,17 @@ public sealed partial class ManagerCore
         checkpoint.Keep(_ownAttributes);
         checkpoint.Keep(ref _ringQuorum);
         checkpoint.Keep(ref _isQuorumOld);
-        checkpoint.Keep(ref _isReceiving);
-        checkpoint.Keep(ref _isAgreeing);
-        checkpoint.Keep(ref _exchangeCount);
-        checkpoint.Keep(ref _digestNonce);
-        checkpoint.Keep(ref _digestRound);
-        checkpoint.Keep(ref _ownDigest);
-        checkpoint.Keep(_absent);
-        checkpoint.Keep(_heard);
-        checkpoint.Keep(_protocols);
-        checkpoint.Keep(ref _owedSince);
-        checkpoint.Keep(ref _echo);
+
+        // The names in a checkpoint are a stored format, which has no prefix for the fields of these parts.
+        checkpoint.Keep(ref _nonceCount, "_exchangeCount");
+        _exchange.Keep(checkpoint);
+        _digests.Keep(checkpoint);
+        _rollCall.Keep(checkpoint);
     }
 
     private void KeepCoordination(Checkpoint checkpoint)
     {
-        // What counts is whether it is the very word that the ring said last.
+        // All that matters is whether the coordinator has passed on the ring's latest report.
         if (checkpoint.Pass(ReferenceEquals(_reportedQuorum, _ringQuorum), nameof(_reportedQuorum))) _reportedQuorum = _ringQuorum;
         _engine.Keep(checkpoint.Of(nameof(_engine)));
         _timers.Keep(checkpoint.Of(nameof(_timers)));
@@ -103,32 +97,11 @@ public sealed partial class ManagerCore
 
     private void KeepFencing(Checkpoint checkpoint)
     {
-        _pulses.Keep(checkpoint.Of(nameof(_pulses)));
         checkpoint.Keep(ref _registered);
         checkpoint.Keep(_fenceDeadlines);
         checkpoint.Keep(_fencePauses);
         checkpoint.Keep(_heldBack);
-        checkpoint.Keep(_selfFencing);
-        checkpoint.Keep(ref _watchdog);
-        checkpoint.Keep(ref _feeding);
-        checkpoint.Keep(ref _watchdogOption);
-        checkpoint.Keep(ref _promise);
-        checkpoint.Keep(ref _isWatchdogWanted);
-        checkpoint.Keep(ref _isWatchdogLeft);
-        checkpoint.Keep(ref _pulseAt);
-        checkpoint.Keep(ref _askedAt);
-        checkpoint.Keep(ref _isCondemned);
-        checkpoint.Keep(ref _isUnsure);
-        checkpoint.Keep(ref _isLapsed);
-        checkpoint.Keep(ref _needsAnswerSoon);
-        checkpoint.Keep(ref _owesAnswer);
-        checkpoint.Keep(ref _quorumSinceMs);
-        checkpoint.Keep(_declaredFenced);
         checkpoint.Keep(_silentSinceHit);
-        _promises.Keep(checkpoint.Of(nameof(_promises)));
-        checkpoint.Keep(ref _timings);
-        checkpoint.Keep(ref _isPromiseNew);
-        checkpoint.Keep(ref _ringPauseMs);
-        checkpoint.Keep(ref _ringPauseHeldUntilMs);
+        _selfFencer.Keep(checkpoint);
     }
 }

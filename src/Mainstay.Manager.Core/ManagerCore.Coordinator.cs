@@ -25,8 +25,6 @@ public sealed partial class ManagerCore
     private long _reportedMembership;
     private string _bootstrapped = "";
     private int _undelivered;
-    private long _digestRound;
-    private string _ownDigest = "";
     private long _planRetryMs;
     private long? _delayedUntilMs;
     private ClusterOptionValues? _options;
@@ -41,7 +39,7 @@ public sealed partial class ManagerCore
     {
         get
         {
-            var next = Math.Min(Math.Min(_timers.Earliest, LivenessDeadline), NextWatchdogMs);
+            var next = Math.Min(Math.Min(_timers.Earliest, _rollCall.DeadlineMs), _selfFencer.DeadlineMs);
             foreach (var deadline in _idleWaiters.Values) next = Math.Min(next, deadline);
             if (!IsCoordinator) return next;
             next = Math.Min(next, Math.Min(NextAttributeWriteMs, _engine.NextPlanMs));
@@ -90,7 +88,7 @@ public sealed partial class ManagerCore
     public void Settle(CoreTime now, CoreOutbox outbox)
     {
         Advance(now);
-        if (Mode == ReplicaMode.Member && !_isReceiving && _state is { } state)
+        if (SharedState is { } state)
         {
             NoticeCoordinator(state, outbox);
             if (state.IsIdle) _returned.Rest();
@@ -98,9 +96,11 @@ public sealed partial class ManagerCore
             if (IsCoordinator) Coordinate(state, outbox);
         }
 
-        WatchOthers(outbox);
-        CatchUp(outbox);
-        KeepWatchdog(outbox);
+        _rollCall.Watch(IsWaitingForOthers(), outbox);
+        _rollCall.CatchUp(outbox);
+        _selfFencer.Renew(SharedState, outbox);
+        RunHeldBack(outbox);
+        _selfFencer.EndWaits(outbox);
         AnswerIdle(outbox);
     }
 
@@ -125,7 +125,7 @@ public sealed partial class ManagerCore
     private void Coordinate(ReplicatedState state, CoreOutbox outbox)
     {
         ReportQuorum(state, outbox);
-        if (!state.Data.Quorum.IsCurrent || _exchange is not null) return;
+        if (!state.Data.Quorum.IsCurrent || _exchange.IsUnderWay) return;
         Bootstrap(state, outbox);
         DirectFencing(state, outbox);
         RunTransition(state, outbox);
@@ -139,7 +139,8 @@ public sealed partial class ManagerCore
         if (_options is null || !isSame || (_optionsAt != now && !_areOptionsTimeless))
         {
             if (!isSame) _areOptionsTimeless = !HasRules(state.Configuration.Section("crm_config"));
-            (_optionsOf, _optionsAt) = (state.Configuration, now);
+            _optionsOf = state.Configuration;
+            _optionsAt = now;
             _options = ClusterOptions.Read(state.Configuration, now);
         }
 
@@ -150,7 +151,7 @@ public sealed partial class ManagerCore
     private static bool HasRules(XElement? section) =>
         section?.Descendants().Any(element => element.Name.LocalName == "rule" || element.Value("id-ref") is not null) == true;
 
-    /// <summary>Quorum becomes part of the agreed order, once the ring's word is of the present membership.</summary>
+    /// <summary>Quorum becomes part of the agreed order, once the ring's report describes the present membership.</summary>
     private void ReportQuorum(ReplicatedState state, CoreOutbox outbox)
     {
         if (_ringQuorum is not { } quorum || _isQuorumOld) return;
@@ -199,7 +200,7 @@ public sealed partial class ManagerCore
 
     private void RunTransition(ReplicatedState state, CoreOutbox outbox)
     {
-        // What this coordinator said and the ring has not delivered yet is not in the state: a plan now would not know of it.
+        // The state lacks the commands that this coordinator has sent and the ring has not delivered. A plan would miss them.
         if (_undelivered > 0) return;
         var options = Options(state);
         var policy = PolicyNow(options);
@@ -331,7 +332,7 @@ public sealed partial class ManagerCore
         if (_state is not { } state) return;
 
         // A result cannot arrive while the ring forms again, and a stop that is given up for lost gets a healthy node fenced.
-        var ringPauseMs = SelfFencingBounds.RingPauseMs(_timings, _directory.Count);
+        var ringPauseMs = _selfFencer.RingPauseMs;
         var deliveryMs = Math.Max(Options(state).Milliseconds("cluster-delay"), ringPauseMs + SelfFencingBounds.PulseMs);
         var limit = action.TimeoutMs + action.StartDelayMs + deliveryMs;
         _deadlines[action.TransitionKey] = _now.MonotonicMs + limit;

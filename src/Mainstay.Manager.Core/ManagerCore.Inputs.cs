@@ -1,6 +1,6 @@
 namespace Mainstay.Manager.Core;
 
-/// <content>The one door for inputs that are data.</content>
+/// <content>The entry point for inputs that are data.</content>
 public sealed partial class ManagerCore
 {
     /// <summary>Handles an input: the same as the method that its record names.</summary>
@@ -38,7 +38,7 @@ public sealed partial class ManagerCore
     public void HandleNodeList(CoreTime now, IReadOnlyList<ListedNode> nodes, CoreOutbox outbox)
     {
         Advance(now);
-        foreach (var removed in _directory.Keys.Except(nodes.Select(node => node.NodeId))) _promises.Forget(removed);
+        foreach (var removed in _directory.Keys.Except(nodes.Select(node => node.NodeId))) _selfFencer.Promises.Forget(removed);
         _directory.Clear();
         foreach (var node in nodes) _directory[node.NodeId] = node;
         Settle(now, outbox);

@@ -5,38 +5,24 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <content>
-/// Joining and merging. When processes came, the lowest node id of the group starts an exchange; at the position of its message everyone
-/// says what it holds; when the last of these is delivered all know who keeps its state and who donates. Those that do not hold the
-/// donor's state take its snapshot and apply what was delivered since. When processes only went, the rest shares one history already
-/// (virtual synchrony) and goes on at once.
+/// What changes of the membership do to the replicated state. The <see cref="StateExchange"/> decides whose state the
+/// members take, and the <see cref="RollCall"/> finds the members that do not answer.
 /// </content>
 public sealed partial class ManagerCore
 {
     private readonly SortedSet<uint> _group = [];
-    private readonly List<BacklogItem> _backlog = [];
-
-    /// <summary>Changes of the configuration that wait until the state is known that they are made on.</summary>
-    private readonly List<(uint Sender, ConfigureCommand Command)> _postponed = [];
     private OrdinalMap<NodeAttribute> _ownAttributes = [];
     private RingQuorum? _ringQuorum;
 
-    /// <summary>A node has left the ring since its last word on quorum.</summary>
+    /// <summary>A node has left the ring since the ring last reported its quorum.</summary>
     private bool _isQuorumOld;
-    private Exchange? _exchange;
-    private bool _isReceiving;
-
-    /// <summary>Members have come or differ, and whose state will be everyone's is not decided: the same on all at each position.</summary>
-    private bool _isAgreeing;
-    private long _exchangeCount;
-    private string _digestNonce = "";
-    private (ReplicatedState? State, long Position) _ownDigestOf;
     private (string Xml, CibVersion Version) _versionOf = ("", default);
 
     /// <summary>The group's membership changed (in agreed order with the messages).</summary>
     /// <param name="now">The time.</param>
     /// <param name="members">Node ids after the change, ascending.</param>
     /// <param name="joined">Node ids that came.</param>
-    /// <param name="left">Who went, and why.</param>
+    /// <param name="left">The members that left, and why.</param>
     /// <param name="outbox">Receives the outputs.</param>
     public void HandleMembership(
         CoreTime now, IReadOnlyList<uint> members, IReadOnlyList<uint> joined, IReadOnlyList<Departure> left, CoreOutbox outbox)
@@ -51,13 +37,12 @@ public sealed partial class ManagerCore
             ConfigureAlerts(outbox);
         }
 
-        ExpectAnswers(joined, left);
+        _selfFencer.ChangeMembers(joined, left);
+        _rollCall.ChangeMembers(joined, left);
         foreach (var departure in left)
         {
             _codec.Forget(departure.NodeId);
-
-            // In its own partition it may be refused.
-            _postponed.RemoveAll(item => item.Sender == departure.NodeId);
+            _exchange.ForgetChangesOf(departure.NodeId);
             if (departure.Reason == DepartureReason.NodeDown && _ringQuorum?.Members.Contains(departure.NodeId) == true)
             {
                 _isQuorumOld = true;
@@ -65,34 +50,28 @@ public sealed partial class ManagerCore
         }
 
         if (left.Count > 0) Depart(left, outbox);
-        if (joined.Count > 0) _isAgreeing = true;
-        if (joined.Count == 0 && _exchange is null) return;
-        _exchange?.Invalidate();
-        RestartExchange(outbox);
+        _exchange.ChangeMembers(hasJoined: joined.Count > 0, outbox);
     }
 
     /// <summary>Quorum or the ring's membership changed.</summary>
     public void HandleQuorum(CoreTime now, RingQuorum quorum, CoreOutbox outbox)
     {
         Advance(now);
-        NoticeQuorum(_ringQuorum, quorum);
-
-        // The ring also forms again for a node without a manager, of which the group hears nothing.
-        RenewLease();
+        _selfFencer.ChangeQuorum(_ringQuorum, quorum);
         _ringQuorum = quorum;
 
-        // Every word of the ring is reported, also one that repeats the last: whether two are the same object must not matter.
+        // The coordinator passes on every report, also a repeated one, so that it does not matter whether two are one object.
         _reportedQuorum = null;
         ObserveNodes(quorum.Members, outbox);
 
-        // The word that follows a departure is of the ring that was formed then. The node may be in it again, if nobody missed it.
+        // The report after a departure describes the ring that was formed then. The node that left may be in it again.
         _isQuorumOld = false;
         Settle(now, outbox);
     }
 
     /// <summary>
-    /// The connection to the ring broke: the node is no member any more. Its resources go on until it is fenced or joins again; whoever
-    /// waits for an answer does not know what became of the request.
+    /// The connection to the ring broke: the node is no member any more. Its resources run on until it is fenced or joins again.
+    /// Callers that wait for an answer do not learn what became of their requests.
     /// </summary>
     public void HandleDisconnected(CoreTime now, string reason, CoreOutbox outbox)
     {
@@ -110,31 +89,22 @@ public sealed partial class ManagerCore
 
         Mode = ReplicaMode.Disconnected;
         _group.Clear();
-        _absent.Clear();
-        _heard.Clear();
-        _protocols.Clear();
-        _rollCall = null;
-        _owedSince = long.MaxValue;
         _ringQuorum = null;
-        _exchange = null;
-        _isReceiving = false;
-        _isAgreeing = false;
-        _postponed.Clear();
-        _backlog.Clear();
         _undelivered = 0;
         _deadlines.Clear();
         _heldBack.Clear();
-        _echo = null;
-        _selfFencing.Clear();
+        _rollCall.Reset();
+        _exchange.Reset();
+        _selfFencer.Reset();
         AnswerAll(new Refused(
             AnswerCodes.Disconnected, "The connection to the ring broke; whether the request took effect is not known."), outbox);
     }
 
     private void Depart(IReadOnlyList<Departure> left, CoreOutbox outbox)
     {
-        if (_isReceiving)
+        if (_exchange.IsReceiving)
         {
-            _backlog.Add(new BacklogItem(0, Command: null, left));
+            _exchange.Defer(left);
         }
         else if (Mode == ReplicaMode.Member)
         {
@@ -154,123 +124,111 @@ public sealed partial class ManagerCore
         CarryOut(outbox);
     }
 
-    /// <summary>The lowest node id that answers speaks for all; the others wait for it.</summary>
-    private void RestartExchange(CoreOutbox outbox)
-    {
-        _exchange ??= new Exchange("");
-        _exchange.Invalidate();
-        if (_group.FirstOrDefault(id => !_absent.Contains(id)) != _identity.NodeId) return;
-        StartExchange(outbox);
-    }
-
-    private void StartExchange(CoreOutbox outbox)
-    {
-        var nonce = string.Create(CultureInfo.InvariantCulture, $"{_identity.Incarnation}:{++_exchangeCount}");
-        Send(new SyncStartCommand(nonce, [.. _absent]) { Time = _now.WallMs }, outbox);
-    }
-
     /// <summary>
-    /// Until it is decided which state is kept, members hold several, and one command could be refused on the one and take effect on the
-    /// other. Returns whether the command is for each member's own state all the same.
+    /// Whether another member owes this node something: its part of an exchange, a plan, a report of quorum, or the result
+    /// of an action.
     /// </summary>
-    private bool IsForEachState(uint sender, Command command, CoreOutbox outbox)
+    private bool IsWaitingForOthers()
     {
-        switch (command)
-        {
-            case DispatchCommand:
-                // Nobody would know of an action that begins now: the next plan orders it.
-                return false;
-            case ConfigureCommand change when _postponed.Count < CoreLimits.ConfigurationQueueMax:
-                _postponed.Add((sender, change));
-                return false;
-            case ConfigureCommand change:
-                if (_requests.Remove(change.Request, out var id)) outbox.Add(new Respond(id, ReplicatedState.TooManyChanges));
-                return false;
-            case ResultCommand or AttributeCommand or CleanupCommand when _exchange is { } exchange:
-                // Said of a node after its own word. Too much of it: everyone says anew what it holds.
-                exchange.Since.Add(command);
-                if (exchange.Since.Count == CoreLimits.BacklogMax) RestartExchange(outbox);
-                return true;
-            default:
-                return true;
-        }
+        if (_exchange.IsUnderWay || _exchange.IsReceiving) return true;
+        if (SharedState is not { Data: var data }) return Mode == ReplicaMode.Joining;
+        if (data.InFlight.Count > 0 || data.Fencing.Count > 0) return true;
+        return !data.Quorum.IsCurrent || data.Transition.IsRunning || data.Transition.Base < data.LastTrigger;
     }
 
-    /// <summary>
-    /// Who has just come, or has been left out, has not heard all that the others postpone: its sender says it again, for all.
-    /// </summary>
-    private void RepeatPostponed(CoreOutbox outbox)
+    private void TakeAbsence(AbsentCommand command, CoreOutbox outbox)
     {
-        foreach (var (sender, command) in _postponed)
+        if (!_rollCall.TakeAbsence(command)) return;
+        var name = NameOf(command.NodeId);
+        var text = Message.Of(
+            "event-manager-absent", $"The manager of {name:node} does not answer: the others go on without it");
+        outbox.Add(new Trace(TraceTopic.Node, text, name) { Level = TraceLevel.Warning });
+        var isSelf = command.NodeId == _identity.NodeId;
+        if (isSelf) KeepOwnAttributes();
+        Depart([new Departure(command.NodeId, DepartureReason.ProcessDown)], outbox);
+        if (isSelf)
         {
-            if (sender == _identity.NodeId) Send(command, outbox);
+            ComeBack(outbox);
+            return;
         }
 
-        _postponed.Clear();
+        _exchange.Exclude(command.NodeId, outbox);
+        if (_exchange.CompleteRound is { } round) Decide(round, outbox);
+    }
+
+    /// <summary>This node has read its messages too late. It decides nothing until it has the others' state again.</summary>
+    private void ComeBack(CoreOutbox outbox)
+    {
+        // The others have forgotten this node's attributes, including its request to shut down.
+        KeepOwnAttributes();
+        _rollCall.ComeBack();
+        _exchange.ComeBack();
+        Mode = ReplicaMode.Joining;
+        _undelivered = 0;
+        var refusal = new Refused(
+            AnswerCodes.Disconnected, "This node's manager stood still and joins anew; whether the request took effect is not known.");
+        AnswerAll(refusal, outbox);
+        _exchange.Start(outbox);
     }
 
     private void BeginExchange(uint sender, SyncStartCommand start, CoreOutbox outbox)
     {
         if (start.Absent?.Contains(_identity.NodeId) == true)
         {
-            // Sent before this node was heard again.
+            // The other member sent this message before it heard this node again.
             ComeBack(outbox);
             return;
         }
 
-        _isAgreeing = true;
-        RepeatPostponed(outbox);
-
-        // All leave out whom the sender leaves out: one who has just come knows of nobody who hangs.
-        _absent.Clear();
-        foreach (var id in start.Absent ?? [])
+        _exchange.Begin(sender, start, outbox);
+        if (SharedState is { } state)
         {
-            if (id != sender && _group.Contains(id)) _absent.Add(id);
+            // This node may have missed the roll call that declared these members absent.
+            List<Departure> unnoticed =
+                [.. _rollCall.Absent.Where(state.IsMember).Select(id => new Departure(id, DepartureReason.ProcessDown))];
+            if (unnoticed.Count > 0) ApplyDepartures(unnoticed, outbox);
+            KeepOwnAttributes();
         }
 
-        _exchange = new Exchange(start.Nonce);
-        var isLive = Mode == ReplicaMode.Member && !_isReceiving && _state is not null;
-        if (isLive && _absent.Where(_state!.IsMember).ToList() is { Count: > 0 } unnoticed)
-        {
-            // This node has not heard the roll call that found them out.
-            ApplyDepartures([.. unnoticed.Select(id => new Departure(id, DepartureReason.ProcessDown))], outbox);
-        }
-
-        if (isLive) KeepOwnAttributes();
-        var version = isLive ? NewestVersion() : VersionOf(_stored.Xml);
-        Send(
-            new HelloCommand
-            {
-                Time = _now.WallMs,
-                Protocol = Protocol,
-                Nonce = start.Nonce,
-                NodeId = _identity.NodeId,
-                NodeName = _identity.NodeName,
-                Incarnation = _identity.Incarnation,
-                IsLive = isLive,
-                Term = isLive ? _state!.Data.Durability.ConfigurationTerm : _stored.Term, // isLive says that there is a state
-                Promised = Math.Max(_stored.Promised, isLive ? _state!.Data.Durability.Term : 0),
-                AdminEpoch = version.AdminEpoch,
-                Epoch = version.Epoch,
-                NumUpdates = 0,
-                Position = isLive ? _state!.Data.Position : 0,
-                Digest = isLive ? _state!.ComputeDigest() : "",
-                History = _executor.History,
-                Pending = [.. _executor.Pending],
-                Attributes = _ownAttributes,
-                Promises = SharesPromises ? [.. _promises.All] : null,
-                Fenced = SharesPromises && _declaredFenced.Count > 0 ? _declaredFenced : null,
-                IsBusy = SharesPromises && !LocalRest.IsAtRest(_executor),
-            },
-            outbox);
+        Send(Hello(start.Nonce), outbox);
     }
 
-    private CibVersion NewestVersion() =>
-        _state?.Data.Durability.Prepared is { } prepared ? VersionOf(prepared.Configuration) : _state?.Version ?? default;
+    /// <summary>Describes this node's state, or the configuration on its disk if it shares no state.</summary>
+    private HelloCommand Hello(string nonce)
+    {
+        var state = SharedState;
+        var version = state is null ? VersionOf(_stored.Xml) : NewestVersion(state);
+        return new HelloCommand
+        {
+            Time = _now.WallMs,
+            Protocol = Protocol,
+            Nonce = nonce,
+            NodeId = _identity.NodeId,
+            NodeName = _identity.NodeName,
+            Incarnation = _identity.Incarnation,
+            IsLive = state is not null,
+            Term = state?.Data.Durability.ConfigurationTerm ?? _stored.Term,
+            Promised = Math.Max(_stored.Promised, state?.Data.Durability.Term ?? 0),
+            AdminEpoch = version.AdminEpoch,
+            Epoch = version.Epoch,
+            NumUpdates = 0,
+            Position = state?.Data.Position ?? 0,
+            Digest = state?.ComputeDigest() ?? "",
+            History = _executor.History,
+            Pending = [.. _executor.Pending],
+            Attributes = _ownAttributes,
+            Promises = SharesPromises ? [.. _selfFencer.Promises.All] : null,
+            Fenced = SharesPromises ? _selfFencer.Declarations.ForHello : null,
+            IsBusy = SharesPromises && !LocalRest.IsAtRest(_executor),
+        };
+    }
+
+    private CibVersion NewestVersion(ReplicatedState state) =>
+        state.Data.Durability.Prepared is { } prepared ? VersionOf(prepared.Configuration) : state.Version;
 
     private CibVersion VersionOf(string xml)
     {
-        // Asked again and again of one revision.
+        // Every exchange asks for the version of the same revision, so the last answer is kept.
         if (!ReferenceEquals(_versionOf.Xml, xml)) _versionOf = (xml, CibDocument.Parse(xml).Document?.Version ?? default);
         return _versionOf.Version;
     }
@@ -292,65 +250,54 @@ public sealed partial class ManagerCore
 
     private void TakeHello(HelloCommand hello, CoreOutbox outbox)
     {
-        if (_exchange is not { IsValid: true } exchange || exchange.Nonce != hello.Nonce || exchange.IsDecided) return;
-        if (!_group.Contains(hello.NodeId) || _absent.Contains(hello.NodeId)) return;
-        exchange.Hellos[hello.NodeId] = hello;
-        _protocols[hello.NodeId] = hello.Protocol;
-        foreach (var promise in hello.Promises ?? []) _promises.Merge(promise);
-        if (HasAllHellos(exchange)) Decide(exchange, outbox);
+        if (!_exchange.TakeHello(hello)) return;
+        foreach (var promise in hello.Promises ?? []) _selfFencer.Promises.Merge(promise);
+        if (_exchange.CompleteRound is { } round) Decide(round, outbox);
     }
 
-    /// <summary>Everyone in the group has said what it holds, but for those who do not answer.</summary>
-    private bool HasAllHellos(Exchange exchange) => _group.All(id => _absent.Contains(id) || exchange.Hellos.ContainsKey(id));
-
-    private void Decide(Exchange exchange, CoreOutbox outbox)
+    private void Decide(ExchangeRound round, CoreOutbox outbox)
     {
-        var choice = ExchangeChoice.Make([.. exchange.Hellos.Values]);
-        if (AwaitsFencedNode(choice, exchange.Hellos.Values, outbox)) return;
-        AdoptDeclarations(choice, exchange.Hellos.Keys);
-        exchange.IsDecided = true;
-        _isAgreeing = false;
-        exchange.Donor = choice.Donor.NodeId;
-        var isKeeper = choice.Keepers.Contains(_identity.NodeId);
-        var needsTransfer = choice.Keepers.Count < exchange.Hellos.Count;
-        if (!isKeeper)
+        var choice = ExchangeChoice.Make([.. round.Hellos.Values]);
+        if (_selfFencer.Declarations.AwaitsFencedNode(choice, round.Hellos.Values, outbox)) return;
+        _selfFencer.Declarations.Adopt(choice, round.Hellos.Keys);
+        var hadState = SharedState is not null;
+        var keepsState = choice.Keepers.Contains(_identity.NodeId);
+        _exchange.Decide(round, choice.Donor.NodeId, keepsState);
+        if (keepsState)
         {
-            if (Mode == ReplicaMode.Member && !_isReceiving)
-            {
-                var text = Message.Of(
-                    "event-state-given-up",
-                    $"This node's state gives way to that of {choice.Donor.NodeName:donor}; a transfer is under way");
-                outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName) { Level = TraceLevel.Warning });
-            }
-
-            _isReceiving = true;
-            _heldBack.Clear();
-            _backlog.Clear();
-            foreach (var (sender, command) in _postponed) _backlog.Add(new BacklogItem(sender, command, Departures: null));
-            _postponed.Clear();
+            KeepState(round, choice, outbox);
             return;
         }
 
+        _heldBack.Clear();
+        if (!hadState) return;
+        var text = Message.Of(
+            "event-state-given-up",
+            $"This node's state gives way to that of {choice.Donor.NodeName:donor}; a transfer is under way");
+        outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName) { Level = TraceLevel.Warning });
+    }
+
+    /// <summary>This node has the state that was chosen. It admits the other members, and donates the state if it is the donor.</summary>
+    private void KeepState(ExchangeRound round, ExchangeChoice choice, CoreOutbox outbox)
+    {
         if (_state is null || !choice.Donor.IsLive) Replace(FreshState());
-        foreach (var hello in exchange.Hellos.Values)
+        foreach (var hello in round.Hellos.Values)
         {
             if (!_state.IsMember(hello.NodeId)) _returned.Join(hello, _now.MonotonicMs);
         }
 
         var keptDigest = choice.Donor.IsLive ? choice.Donor.Digest : "";
-        _state.ApplyExchange(exchange.Nonce, [.. exchange.Hellos.Values], keptDigest, exchange.Since, _effects);
-        _isReceiving = false;
+        _state.ApplyExchange(round.Nonce, [.. round.Hellos.Values], keptDigest, round.Since, _effects);
         Mode = ReplicaMode.Member;
         CarryOut(outbox);
         BecomeMember(outbox);
+        var needsTransfer = choice.Keepers.Count < round.Hellos.Count;
         if (choice.Donor.NodeId == _identity.NodeId && needsTransfer)
         {
-            Send(new SnapshotCommand(exchange.Nonce, _state.TakeSnapshot()) { Time = _now.WallMs }, outbox);
+            Send(new SnapshotCommand(round.Nonce, _state.TakeSnapshot()) { Time = _now.WallMs }, outbox);
         }
 
-        foreach (var (sender, command) in _postponed) Apply(sender, command, outbox);
-        _postponed.Clear();
-        if (!needsTransfer) _exchange = null;
+        foreach (var (sender, command) in _exchange.FinishAsKeeper(needsTransfer)) Apply(sender, command, outbox);
     }
 
     private ReplicatedState FreshState()
@@ -361,33 +308,30 @@ public sealed partial class ManagerCore
 
     private void TakeSnapshot(SnapshotCommand snapshot, CoreOutbox outbox)
     {
-        if (_exchange is not { IsDecided: true } exchange || exchange.Nonce != snapshot.Nonce) return;
-        _exchange = null;
-        if (!_isReceiving) return;
+        if (!_exchange.TakeSnapshot(snapshot)) return;
         var restored = ReplicatedState.TryRestore(snapshot.State, _directory);
         if (restored is null)
         {
             var problem = Message.Of("event-state-unreadable", "The state received cannot be read; asking again");
             outbox.Add(new Trace(TraceTopic.Replication, problem) { Level = TraceLevel.Warning });
-            StartExchange(outbox);
+            _exchange.Start(outbox);
             return;
         }
 
         Replace(restored);
-        _isReceiving = false;
+        var backlog = _exchange.FinishAsReceiver();
         Mode = ReplicaMode.Member;
         var text = Message.Of(
             "event-state-received", $"This node has the cluster's state, configuration version {restored.Version:version}");
         outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName));
         BecomeMember(outbox);
         if (restored.Data.Durability.Goal > 0) StoreGoal(outbox);
-        foreach (var item in _backlog)
+        foreach (var item in backlog)
         {
             if (item.Departures is { } departures) ApplyDepartures(departures, outbox);
             if (item.Command is { } command) Apply(item.Sender, command, outbox);
         }
 
-        _backlog.Clear();
         DropOrphanedRequests(outbox);
     }
 
@@ -408,7 +352,7 @@ public sealed partial class ManagerCore
         _timers.Set(CoreTimer.Digest, _now.MonotonicMs + DigestPeriodMs);
         RegisterDevices(outbox);
         ConfigureAlerts(outbox);
-        if (_state is { } state) ReadWatchdogOption(state);
+        if (_state is { } state) _selfFencer.ReadOption(state);
     }
 
     /// <summary>Configuration changes of this node that the state in force knows nothing of: a partition's history was given up.</summary>
@@ -438,57 +382,14 @@ public sealed partial class ManagerCore
         _requests.Clear();
     }
 
-    private void ReportDigest(DigestCommand command, CoreOutbox outbox)
-    {
-        if (Mode != ReplicaMode.Member || _isReceiving || _state is not { } state) return;
-        _digestRound = command.Round;
-        if (_ownDigestOf != (state, state.Data.Position))
-        {
-            _ownDigestOf = (state, state.Data.Position);
-            _ownDigest = state.ComputeDigest();
-        }
-
-        Send(new DigestReportCommand(command.Round, _identity.NodeId, _ownDigest) { Time = _now.WallMs }, outbox);
-    }
-
-    /// <summary>
-    /// The coordinator's digest is the measure; a replica that differs asks for an exchange, in which the majority's state wins.
-    /// </summary>
+    /// <summary>A replica that differs from the coordinator's asks for an exchange, in which the majority's state wins.</summary>
     private void CompareDigest(DigestReportCommand report, CoreOutbox outbox)
     {
-        if (Mode != ReplicaMode.Member || report.Round != _digestRound || _state?.Coordinator != report.NodeId) return;
-
-        // Another version keeps other facts beside the common ones.
-        if (_protocols.GetValueOrDefault(report.NodeId) != Protocol) return;
-        if (string.Equals(report.Digest, _ownDigest, StringComparison.Ordinal)) return;
-        var nonce = string.Create(CultureInfo.InvariantCulture, $"{report.Round}");
-        if (_digestNonce == nonce) return;
-        _digestNonce = nonce;
+        if (!_digests.FindsDifference(report)) return;
         var text = Message.Of(
             "event-state-differs",
             "The state of this node differs from the coordinator's: a replica is wrong; exchanging states");
         outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName) { Level = TraceLevel.Error });
-        StartExchange(outbox);
-    }
-
-    private readonly record struct BacklogItem(uint Sender, Command? Command, IReadOnlyList<Departure>? Departures);
-
-    private sealed class Exchange(string nonce)
-    {
-        public string Nonce { get; } = nonce;
-
-        public bool IsValid { get; private set; } = nonce.Length > 0;
-
-        public bool IsDecided { get; set; }
-
-        public uint Donor { get; set; }
-
-        public SortedDictionary<uint, HelloCommand> Hellos { get; } = [];
-
-        /// <summary>Delivered after this node's word, which cannot know of it.</summary>
-        public List<Command> Since { get; } = [];
-
-        /// <summary>The group changed: this exchange will not be completed; another one follows.</summary>
-        public void Invalidate() => IsValid = false;
+        _exchange.Start(outbox);
     }
 }

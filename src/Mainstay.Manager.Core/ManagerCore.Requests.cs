@@ -34,7 +34,7 @@ public sealed partial class ManagerCore
                 return;
             case ShutDown shutDown when Mode != ReplicaMode.Member:
                 outbox.Add(new Respond(shutDown.Id, new Accepted()));
-                if (IsAtRest) LeaveWatchdog(outbox);
+                if (_selfFencer.IsNodeAtRest) _selfFencer.Leave(outbox);
                 outbox.Add(new EndProcess(0, "Shutting down: this node is no member of the cluster."));
                 return;
             default:
@@ -78,7 +78,7 @@ public sealed partial class ManagerCore
 
     private void Request(ChangeCib request, ReplicatedState state, CoreOutbox outbox)
     {
-        var allKnowWords = _group.All(id => _protocols.GetValueOrDefault(id) >= HelloCommand.WordsProtocol);
+        var allKnowWords = _rollCall.AllSpeak(HelloCommand.WordsProtocol);
         var command = new ConfigureCommand("", _identity.NodeName, [request.Change])
         {
             Time = _now.WallMs,
@@ -108,7 +108,7 @@ public sealed partial class ManagerCore
         }
 
         // An older manager would erase such a record all the same, and the replicas would differ.
-        var allCanKeep = _group.All(id => _protocols.GetValueOrDefault(id) > HelloCommand.RollCallProtocol);
+        var allCanKeep = _rollCall.AllSpeak(HelloCommand.SharedPromisesProtocol);
         Send(
             new CleanupCommand(
                 Await(request.Id),
@@ -198,7 +198,7 @@ public sealed partial class ManagerCore
     private void AnswerIdle(CoreOutbox outbox)
     {
         if (_idleWaiters.Count == 0) return;
-        var isIdle = Mode == ReplicaMode.Member && !_isReceiving && _exchange is null && _state?.IsIdle == true;
+        var isIdle = !_exchange.IsUnderWay && SharedState is { IsIdle: true };
         foreach (var (id, deadline) in _idleWaiters.ToList())
         {
             if (!isIdle && deadline > _now.MonotonicMs) continue;

@@ -127,7 +127,7 @@ public sealed partial class ManagerCore
             _storageError,
             [.. RemainingNodes(state).Select(node => View(node, state, isFencing)), .. UnseenNodes(state)],
             state.Data.Transition.Id,
-            Mode == ReplicaMode.Member && !_isReceiving && state.IsIdle,
+            Mode == ReplicaMode.Member && !_exchange.IsReceiving && state.IsIdle,
             [.. state.Data.InFlight.Values.Select(action => new PendingView(action.Key, state.NodeName(action.NodeId), action.Since))])
         {
             FencingTroubles = FencingTroubles(state),
@@ -179,7 +179,7 @@ public sealed partial class ManagerCore
             NodeEntries.Complete(document.Section("nodes"), _directory.Values.Select(node => (node.NodeId, node.Name)));
         }
 
-        return WatchdogView.Decorate(document, state, _promises);
+        return WatchdogView.Decorate(document, state, _selfFencer.Promises);
     }
 
     /// <summary>The state keeps the record of a node that was taken out of the ring's list and of the configuration.</summary>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Mainstay.Cib;
 using Mainstay.Scheduler;
 
@@ -22,13 +23,17 @@ public enum ReplicaMode
 /// matters: a stored revision is reported by <see cref="HandleStored"/>, never assumed. After a batch of inputs the caller calls <see
 /// cref="Settle"/>.
 /// </summary>
-public sealed partial class ManagerCore : IManagerViews
+public sealed partial class ManagerCore : IManagerViews, IReplicaContext
 {
     private readonly ManagerIdentity _identity;
     private readonly SortedDictionary<uint, ListedNode> _directory = [];
     private readonly ITransitionPlanner _planner;
     private readonly CommandCodec _codec = new();
     private readonly LocalExecutor _executor;
+    private readonly RollCall _rollCall;
+    private readonly StateExchange _exchange;
+    private readonly DigestCheck _digests;
+    private readonly SelfFencer _selfFencer;
     private readonly TransitionEngine _engine = new();
     private readonly SortedDictionary<string, long> _requests = new(StringComparer.Ordinal);
     private readonly List<Effect> _effects = [];
@@ -38,6 +43,7 @@ public sealed partial class ManagerCore : IManagerViews
     private ReplicatedState? _state;
     private CoreTime _now;
     private RequestUser? _asking;
+    private long _nonceCount;
 
     /// <summary>Creates the core.</summary>
     /// <param name="identity">Who this is.</param>
@@ -53,8 +59,10 @@ public sealed partial class ManagerCore : IManagerViews
         _storing = _stored = stored ?? new StoredConfiguration(0, CibDocument.CreateEmpty().ToXml(CibPrintStyle.Compact));
         _planner = planner;
         _executor = new LocalExecutor(identity.NodeName, identity.NodeId);
-        _pulses = new PulseBook(identity.NodeId);
-        _promises = new PromiseBook(identity.NodeId);
+        _rollCall = new RollCall(this);
+        _exchange = new StateExchange(this, _rollCall);
+        _digests = new DigestCheck(this, _rollCall);
+        _selfFencer = new SelfFencer(this, _rollCall, _executor);
     }
 
     /// <inheritdoc/>
@@ -78,6 +86,35 @@ public sealed partial class ManagerCore : IManagerViews
     private bool ReplaysOldRelease => Protocol <= HelloCommand.RollCallProtocol;
 
     private bool IsCoordinator => Mode == ReplicaMode.Member && _state?.Coordinator == _identity.NodeId;
+
+    /// <summary>The state, while it is the one that the other members have too; otherwise null.</summary>
+    private ReplicatedState? SharedState => Mode == ReplicaMode.Member && !_exchange.IsReceiving ? _state : null;
+
+    ManagerIdentity IReplicaContext.Identity => _identity;
+
+    CoreTime IReplicaContext.Now => _now;
+
+    ReplicatedState? IReplicaContext.State => _state;
+
+    SortedSet<uint> IReplicaContext.Group => _group;
+
+    SortedDictionary<uint, ListedNode> IReplicaContext.Directory => _directory;
+
+    RingQuorum? IReplicaContext.RingQuorum => _ringQuorum;
+
+    int IReplicaContext.Protocol => Protocol;
+
+    bool IReplicaContext.SharesPromises => SharesPromises;
+
+    bool IReplicaContext.ReplaysOldRelease => ReplaysOldRelease;
+
+    ClusterOptionValues IReplicaContext.Options(ReplicatedState state) => Options(state);
+
+    string IReplicaContext.NameOf(uint id) => NameOf(id);
+
+    string IReplicaContext.NextNonce() => string.Create(CultureInfo.InvariantCulture, $"{_identity.Incarnation}:{++_nonceCount}");
+
+    void IReplicaContext.Send(Command command, CoreOutbox outbox) => Send(command, outbox);
 
     /// <summary>The ring delivered a message.</summary>
     public void HandleMessage(CoreTime now, uint sender, ReadOnlySpan<byte> payload, CoreOutbox outbox)
@@ -163,13 +200,13 @@ public sealed partial class ManagerCore : IManagerViews
     private void Advance(CoreTime now)
     {
         CoreInvariant.Check(now.MonotonicMs >= _now.MonotonicMs, "time does not go back");
-        if (Mode == ReplicaMode.Member && now.MonotonicMs - _now.MonotonicMs >= PatienceMs + RollCallMs) _echo ??= "";
+        _rollCall.NotePause(now.MonotonicMs - _now.MonotonicMs);
         _now = now;
     }
 
     private void Send(Command command, CoreOutbox outbox)
     {
-        // Whatever a request makes this node say, it says for the user who made the request.
+        // A command that results from a request acts for the user who made the request.
         if (_asking is { } user) command = command with { User = user };
         if (HoldsPlans(command)) _undelivered++;
         foreach (var fragment in _codec.Encode(command)) outbox.Add(new Multicast(fragment));
@@ -180,9 +217,10 @@ public sealed partial class ManagerCore : IManagerViews
 
     private void Deliver(uint sender, Command command, CoreOutbox outbox)
     {
-        HearOf(sender);
+        _rollCall.HearOf(sender);
+        _silentSinceHit.Remove(sender);
         if (sender == _identity.NodeId && HoldsPlans(command) && _undelivered > 0) _undelivered--;
-        if (command is PulseCommand pulse) TakePulse(sender, pulse);
+        if (command is PulseCommand pulse) _selfFencer.TakePulse(sender, pulse);
         switch (command)
         {
             case SyncStartCommand start:
@@ -195,16 +233,16 @@ public sealed partial class ManagerCore : IManagerViews
                 TakeSnapshot(snapshot, outbox);
                 return;
             case RollCallCommand call:
-                TakeRollCall(call, outbox);
+                _rollCall.TakeCall(call, outbox);
                 return;
             case PresentCommand present:
-                if (sender == _identity.NodeId && present.Nonce == _echo) _echo = null;
+                _rollCall.TakePresence(sender, present);
                 return;
             case AbsentCommand absent:
                 TakeAbsence(absent, outbox);
                 return;
             case DigestCommand digest:
-                ReportDigest(digest, outbox);
+                if (SharedState is { } state) _digests.Report(digest, state, outbox);
                 return;
             case DigestReportCommand report:
                 CompareDigest(report, outbox);
@@ -213,15 +251,11 @@ public sealed partial class ManagerCore : IManagerViews
                 break;
         }
 
-        if (_isAgreeing && !IsForEachState(sender, command, outbox)) return;
-        if (_isReceiving)
+        var route = _exchange.Route(sender, command, outbox);
+        if (route == CommandRoute.Apply && Mode == ReplicaMode.Member) Apply(sender, command, outbox);
+        if (route == CommandRoute.Refuse && command is ConfigureCommand change && _requests.Remove(change.Request, out var id))
         {
-            _backlog.Add(new BacklogItem(sender, command, Departures: null));
-            if (_backlog.Count > CoreLimits.BacklogMax) RestartExchange(outbox);
-        }
-        else if (Mode == ReplicaMode.Member)
-        {
-            Apply(sender, command, outbox);
+            outbox.Add(new Respond(id, ReplicatedState.TooManyChanges));
         }
     }
 
@@ -252,7 +286,7 @@ public sealed partial class ManagerCore : IManagerViews
             case ConfigurationChanged:
                 RegisterDevices(outbox);
                 ConfigureAlerts(outbox);
-                if (_state is { } state) ReadWatchdogOption(state);
+                if (_state is { } state) _selfFencer.ReadOption(state);
                 break;
             case ActionDispatched dispatched:
                 OnDispatched(dispatched.Action, outbox);
@@ -266,14 +300,14 @@ public sealed partial class ManagerCore : IManagerViews
                 _executor.Forget(erased.Resource, outbox);
                 break;
             case ShutdownPermitted permitted when permitted.NodeId == _identity.NodeId:
-                LeaveWatchdog(outbox);
+                _selfFencer.Leave(outbox);
                 outbox.Add(new EndProcess(0, ShutdownText()));
                 break;
             case FenceQueried queried when queried.Operation.Asked.Contains(_identity.NodeId):
                 Query(queried.Operation, outbox);
                 break;
             case FenceOrdered { Attempt.Device: SelfFencing.Device } ordered:
-                BeginSelfFencing(ordered.Operation, ordered.Attempt);
+                _selfFencer.BeginFencing(ordered.Operation, ordered.Attempt);
                 break;
             case FenceOrdered ordered when ordered.Attempt.NodeId == _identity.NodeId:
                 RunDevice(ordered.Operation, ordered.Attempt, outbox);
@@ -297,7 +331,7 @@ public sealed partial class ManagerCore : IManagerViews
     {
         ArmDeadline(action);
         if (action.NodeId != _identity.NodeId || HoldsBack(action)) return;
-        if (action.Class != "stonith" && LocalRest.Begins(action.Task)) OrderFeeding(isStarting: true, outbox);
+        if (action.Class != "stonith" && LocalRest.Begins(action.Task)) _selfFencer.BeforeStart(outbox);
         ObserveStart(action);
         var text = Message.Of(
             "event-operation-requested",
@@ -307,4 +341,6 @@ public sealed partial class ManagerCore : IManagerViews
         if (_executor.Supersede(action, _now.WallMs) is { } superseded) Send(superseded, outbox);
         if (_executor.Start(action, _now.WallMs, outbox) is { } result) Send(result, outbox);
     }
+
+    private string NameOf(uint id) => _state?.NodeName(id) ?? _directory.GetValueOrDefault(id)?.Name ?? $"node {id}";
 }

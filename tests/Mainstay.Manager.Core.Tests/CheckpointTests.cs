@@ -11,11 +11,37 @@ public sealed class CheckpointTests
 
     /// <summary>In the start itself, worked out anew when needed, or empty wherever a recording begins.</summary>
     private const string NotSaved = """
-        _identity _directory _planner _stored _inputCount _executor.nodeName _executor.nodeId _pulses.self _promises.self Protocol Release
+        _identity _directory _planner _stored _inputCount Protocol Release _replica
         _options _optionsOf _optionsAt _areOptionsTimeless _ownDigestOf _versionOf _engine._families _engine._familiesOf _engine._size
-        _effects _asking _exchange _rollCall _backlog _postponed _codec._partial
+        _effects _asking _round _call _backlog _postponed _codec._partial
         _engine._run _engine._givenUp _engine._held _engine._byTransitionKey _engine._byFencing _engine._notified
         """;
+
+    /// <summary>The names that recordings have. A later release finds its fields by them.</summary>
+    private const string StoredNames = """
+        MessagesDropped Mode _absent _alertSource _askedAt _attributeWaits _bootstrapped _codec _deadlines
+        _declaredFenced _delayedUntilMs _digestNonce _digestRound _echo _engine _exchangeCount _executor _feeding
+        _fenceDeadlines _fencePauses _group _heard _heldBack _idleWaiters _isAgreeing _isCondemned _isLapsed
+        _isPromiseNew _isQuorumOld _isReceiving _isUnsure _isWatchdogLeft _isWatchdogWanted _lastCoordinator
+        _lostManagers _needsAnswerSoon _now _observed _observedNodes _owedSince _owesAnswer _ownAttributes _ownDigest
+        _planRetryMs _promise _promises _protocols _pulseAt _pulses _quorumSinceMs _registered _reportedMembership
+        _reportedQuorum _requests _returned _ringPauseHeldUntilMs _ringPauseMs _ringQuorum _selfFencing
+        _silentSinceHit _state _storageError _storeGoal _storeTicket _storing _timers _timings _undelivered _watchdog
+        _watchdogOption
+        """;
+
+    /// <summary>The parts of the core whose fields are stored without a prefix.</summary>
+    private static readonly Type[] s_unprefixed =
+    [
+        typeof(RollCall), typeof(StateExchange), typeof(DigestCheck), typeof(SelfFencer), typeof(WatchdogLease),
+        typeof(PromiseMaker), typeof(WatchdogFeeding), typeof(ResetWaits), typeof(FencingDeclarations),
+    ];
+
+    private static readonly Dictionary<string, string> s_storedAs = new(StringComparer.Ordinal)
+    {
+        ["_nonceCount"] = "_exchangeCount",
+        ["_waits"] = "_selfFencing",
+    };
 
     private readonly List<MemoryStream> _recordings = [];
 
@@ -53,18 +79,34 @@ public sealed class CheckpointTests
     [Fact]
     public void No_field_of_the_core_is_forgotten()
     {
+        var saved = SavedNames();
+        var missing = FieldsOf(typeof(ManagerCore)).Where(name => !saved.Any(key => (key + ".").StartsWith(name + ".", StringComparison.Ordinal)));
+        Assert.Equal(NotSaved.Split(' ', '\n').Order(StringComparer.Ordinal), missing.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void Fields_keep_their_stored_names() => Assert.Equal(
+        StoredNames.Split(' ', '\n').Order(StringComparer.Ordinal),
+        SavedNames().Select(key => key.Split('.')[0]).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
+
+    private static List<string> SavedNames()
+    {
         var cluster = new SimCluster(1, Configurations.Standard(1));
         cluster.StartAll();
         cluster.RunUntilIdle();
-        var saved = cluster[1].Core.TryDescribeStart(cluster.Time)!.Fields!.Keys;
-        var missing = FieldsOf(typeof(ManagerCore)).Where(name => !saved.Any(key => (key + ".").StartsWith(name + ".", StringComparison.Ordinal)));
-        Assert.Equal(NotSaved.Split(' ', '\n').Order(StringComparer.Ordinal), missing.Order(StringComparer.Ordinal));
+        return [.. cluster[1].Core.TryDescribeStart(cluster.Time)!.Fields!.Keys];
+    }
 
-        static IEnumerable<string> FieldsOf(Type type) =>
-            from member in type.GetFields(Own)
-            let name = member.Name.TrimStart('<').Split('>')[0]
-            from path in member.FieldType.GetMethod("Keep") is null ? [name] : FieldsOf(member.FieldType).Select(inner => $"{name}.{inner}")
-            select path;
+    private static IEnumerable<string> FieldsOf(Type type) => type.GetFields(Own).SelectMany(PathsOf);
+
+    private static IEnumerable<string> PathsOf(FieldInfo member)
+    {
+        // The compiler names the parameters of a primary constructor like this. They come from the part's owner.
+        if (member.Name.EndsWith(">P", StringComparison.Ordinal)) return [];
+        if (s_unprefixed.Contains(member.FieldType)) return FieldsOf(member.FieldType);
+        var name = member.Name.TrimStart('<').Split('>')[0];
+        if (member.FieldType.GetMethod("Keep") is null) return [s_storedAs.GetValueOrDefault(name, name)];
+        return FieldsOf(member.FieldType).Select(inner => $"{name}.{inner}");
     }
 
     /// <summary>Replaces the core by its own checkpoint, through a file, again and again; returns how often.</summary>

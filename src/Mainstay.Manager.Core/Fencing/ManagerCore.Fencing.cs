@@ -14,7 +14,7 @@ public sealed partial class ManagerCore
     private const int TroubleShownMs = 10_000;
 
     /// <summary>How long members that have not answered are waited for when another one can act.</summary>
-    private const int QueryPatienceMs = 5_000;
+    private const int QueryTimeoutMs = 5_000;
 
     private readonly OrdinalMap<long> _fenceDeadlines = [];
     private readonly OrdinalMap<FencingPause> _fencePauses = [];
@@ -124,7 +124,7 @@ public sealed partial class ManagerCore
 
     private FencingStep NextFencingStep(ReplicatedState state, FencingOperation operation)
     {
-        var step = FencingDirector.Next(state, operation, SelfFencing.WaitFor(state, _promises, operation.Target));
+        var step = FencingDirector.Next(state, operation, SelfFencing.WaitFor(state, _selfFencer.Promises, operation.Target));
         if (step is not FencingRun run || ReplaysOldRelease) return step;
         if (FencingDirector.WouldUndoFencing(state, operation))
         {
@@ -150,7 +150,7 @@ public sealed partial class ManagerCore
 
         // One member that does not answer does not keep the others from what they can do. An "on" needs the word of all.
         var hasOffer = operation.Running is null && operation.Offers.Values.Any(offers => offers.Count > 0);
-        if (hasOffer && operation.Action != "on") deadline = Math.Min(deadline, _now.MonotonicMs + QueryPatienceMs);
+        if (hasOffer && operation.Action != "on") deadline = Math.Min(deadline, _now.MonotonicMs + QueryTimeoutMs);
         _fenceDeadlines[operation.Id] = deadline;
     }
 
@@ -193,7 +193,7 @@ public sealed partial class ManagerCore
             _silentSinceHit.Add(returned.Id);
         }
 
-        if (isDown) NoteFenced(finished, outbox);
+        if (isDown) _selfFencer.Declarations.NoteFenced(finished, outbox);
     }
 
     private void Query(FencingOperation operation, CoreOutbox outbox)

@@ -25,9 +25,9 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
     /// <summary>Saves a value and returns it, or returns the saved one: for what is no variable.</summary>
     public T Pass<T>(T value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
-        List<T> one = [value];
-        Keep(one, name);
-        return one[0];
+        List<T> items = [value];
+        Keep(items, name);
+        return items[0];
     }
 
     /// <summary>Saves or restores the items of a collection, which keeps its own way to compare them.</summary>
@@ -50,7 +50,8 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
     public void Keep<TKey, TValue>(SortedDictionary<TKey, TValue> map, [CallerArgumentExpression(nameof(map))] string name = "")
         where TKey : notnull
     {
-        var (keys, values) = (map.Keys.ToList(), map.Values.ToList());
+        var keys = map.Keys.ToList();
+        var values = map.Values.ToList();
         Keep(keys, name + ".keys");
         Keep(values, name + ".values");
         if (!isRestoring) return;
@@ -76,7 +77,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(ManagerCore.ObservedAction))]
 [JsonSerializable(typeof(ManagerCore.AttributeWait))]
 [JsonSerializable(typeof(ManagerCore.FencingPause))]
-[JsonSerializable(typeof(ManagerCore.SelfFencingWait))]
+[JsonSerializable(typeof(ResetWaits.Wait))]
 [JsonSerializable(typeof(PulseBook.Sent))]
 [JsonSerializable(typeof(PulseBook.Heard))]
 internal sealed partial class CheckpointJson : JsonSerializerContext;

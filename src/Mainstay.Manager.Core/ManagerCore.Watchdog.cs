@@ -1,0 +1,68 @@
+namespace Mainstay.Manager.Core;
+
+/// <content>The inputs of the <see cref="SelfFencer"/>, and the actions that wait until this node may run them.</content>
+public sealed partial class ManagerCore
+{
+    private readonly SortedSet<string> _heldBack = new(StringComparer.Ordinal);
+
+    /// <summary>
+    /// A node that the others may count as fenced starts nothing, because the order may be old. It goes on as soon as a
+    /// majority answers. Without a watchdog, it goes on as soon as its own message has come back.
+    /// </summary>
+    private bool MayStartResources => _selfFencer.HoldsLease && _rollCall.IsCaughtUp;
+
+    /// <summary>The node's watchdog is found, opened, or not to be had.</summary>
+    public void HandleWatchdog(CoreTime now, WatchdogFacts facts, CoreOutbox outbox)
+    {
+        Advance(now);
+        _selfFencer.TakeWatchdog(facts);
+        Settle(now, outbox);
+    }
+
+    /// <summary>The ring's timeouts are known, or have changed.</summary>
+    public void HandleRingTimings(CoreTime now, RingTimings timings, CoreOutbox outbox)
+    {
+        Advance(now);
+        _selfFencer.TakeTimings(timings);
+        Settle(now, outbox);
+    }
+
+    /// <summary>An earlier manager has stored promises. The shell reports them before the ring is joined.</summary>
+    public void HandlePromisesLoaded(CoreTime now, StoredPromises stored, CoreOutbox outbox)
+    {
+        Advance(now);
+        _selfFencer.Promises.Load(stored);
+        Settle(now, outbox);
+    }
+
+    /// <summary>The disk has, or refuses, the promises.</summary>
+    public void HandlePromisesStored(CoreTime now, long ticket, string? error, CoreOutbox outbox)
+    {
+        Advance(now);
+        _selfFencer.EndWrite(ticket, isSuccess: error is null);
+        Settle(now, outbox);
+    }
+
+    private bool HoldsBack(InFlightAction action)
+    {
+        if (MayStartResources || action.Class == "stonith" || !LocalRest.Begins(action.Task)) return false;
+        _heldBack.Add(action.TransitionKey);
+        _selfFencer.HurryPulse();
+        return true;
+    }
+
+    private void RunHeldBack(CoreOutbox outbox)
+    {
+        if (_heldBack.Count == 0 || !MayStartResources) return;
+
+        // This node's hello has listed its actions, so the others would not know of one that begins now.
+        if (_exchange.IsUnderWay) return;
+        List<string> keys = [.. _heldBack];
+        _heldBack.Clear();
+        foreach (var key in keys)
+        {
+            if (Mode != ReplicaMode.Member) continue;
+            if (_state?.Data.InFlight.TryGetValue(key, out var action) == true) OnDispatched(action, outbox);
+        }
+    }
+}

@@ -1,0 +1,181 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>Works out what this node can promise about its watchdog, and learns the promises of the others.</summary>
+internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease, PromiseBook promises)
+{
+    private RingTimings _timings = RingTimings.Default;
+    private long _watchdogOption;
+    private bool _isWatchdogWanted;
+    private long _ringPauseMs;
+    private long _ringPauseHeldUntilMs;
+
+    /// <summary>Whether the shell is to open and feed the watchdog, so that this node can promise a reset.</summary>
+    public bool IsWatchdogWanted => _isWatchdogWanted;
+
+    /// <summary>How long the ring can be silent while it forms again.</summary>
+    public long RingPauseMs => SelfFencingBounds.RingPauseMs(_timings, replica.Directory.Count);
+
+    private uint Self => replica.Identity.NodeId;
+
+    private long NowMs => replica.Now.MonotonicMs;
+
+    public void TakeTimings(RingTimings timings) => _timings = timings;
+
+    public void ReadOption(ReplicatedState state) => _watchdogOption = SelfFencing.Option(replica.Options(state));
+
+    /// <summary>Works out what this node can promise now, and has the next pulse say so where that has changed.</summary>
+    public void Revise(ReplicatedState state, WatchdogFacts watchdog, CoreOutbox outbox)
+    {
+        var status = StatusOf(watchdog, state);
+        var mayOpen = watchdog is { State: WatchdogState.Failed, IsUnverified: false };
+        _isWatchdogWanted = status == WatchdogStatus.Armed || (status == WatchdogStatus.Unavailable && mayOpen);
+        if (status == WatchdogStatus.Armed && watchdog.State != WatchdogState.Armed)
+        {
+            // The next order opens the device, and only then its timeout is known. Without a lease there is no such order.
+            if (lease.IsHeld) return;
+            status = WatchdogStatus.Unavailable;
+        }
+
+        var downWithinMs = status == WatchdogStatus.Armed
+            ? SelfFencingBounds.PromiseMs(watchdog, HeldRingPauseMs(), _watchdogOption)
+            : 0;
+        Announce(watchdog, status, downWithinMs, outbox);
+        lease.Promise(watchdog.State == WatchdogState.Foreign ? SelfFencing.Unpromised : downWithinMs);
+    }
+
+    /// <summary>Lets a weaker promise take effect once nobody can count on the stricter one, or where that cannot be kept anyway.</summary>
+    public void RelaxBinding(WatchdogFacts watchdog)
+    {
+        if (!lease.HasPromised || promises.BindingMs == (promises.Own?.DownWithinMs ?? 0)) return;
+        if (CanKeepBinding(watchdog) && replica.SharesPromises && !IsPartOfEveryQuorum(promises.IsStoredBy)) return;
+        promises.Relax();
+
+        // Until a pulse with the new deadline is confirmed, a long pause of the ring would still reset this node.
+        lease.AskNow();
+    }
+
+    /// <summary>Notes what the pulse of another node promises, and which promise of this node it has stored.</summary>
+    public void TakePromise(uint sender, PulseCommand pulse)
+    {
+        if (sender == Self) return;
+        if (pulse.Stored is { } stored)
+        {
+            if (pulse.Promise is { } promise) promises.Merge(promise);
+            promises.NoteStored(sender, stored.GetValueOrDefault(Self));
+            return;
+        }
+
+        // A manager of an earlier release stores nothing, and says only a number.
+        var status = pulse.DownWithinMs switch
+        {
+            > 0 => WatchdogStatus.Armed,
+            SelfFencing.Unpromised => WatchdogStatus.Sbd,
+            _ => WatchdogStatus.Off,
+        };
+        promises.Revise(sender, replica.NameOf(sender), status, Math.Max(0, pulse.DownWithinMs), "reported by an earlier release");
+        promises.NoteStored(sender, promises.Own?.Generation ?? 0);
+    }
+
+    /// <summary>Saves or restores the fields.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(ref _timings);
+        checkpoint.Keep(ref _watchdogOption);
+        checkpoint.Keep(ref _isWatchdogWanted);
+        checkpoint.Keep(ref _ringPauseMs);
+        checkpoint.Keep(ref _ringPauseHeldUntilMs);
+    }
+
+    private WatchdogStatus StatusOf(WatchdogFacts watchdog, ReplicatedState state)
+    {
+        if (watchdog.State == WatchdogState.Foreign) return WatchdogStatus.Sbd;
+        if (_watchdogOption == 0) return WatchdogStatus.Off;
+        if (!SelfFencing.NeedsMajority(state.Data.Quorum, replica.Options(state))) return WatchdogStatus.Unsafe;
+        if (watchdog.State is WatchdogState.None or WatchdogState.Failed) return WatchdogStatus.Unavailable;
+        return watchdog.IsUnverified ? WatchdogStatus.Unverified : WatchdogStatus.Armed;
+    }
+
+    /// <summary>A longer pause counts at once. A shorter one counts when timers that were set before the change have run out.</summary>
+    private long HeldRingPauseMs()
+    {
+        var pauseMs = RingPauseMs;
+        if (pauseMs >= _ringPauseMs || NowMs >= _ringPauseHeldUntilMs)
+        {
+            _ringPauseMs = pauseMs;
+            _ringPauseHeldUntilMs = NowMs + pauseMs;
+        }
+
+        return _ringPauseMs;
+    }
+
+    private void Announce(WatchdogFacts watchdog, WatchdogStatus status, int downWithinMs, CoreOutbox outbox)
+    {
+        var before = promises.Own;
+        var detail = status switch
+        {
+            WatchdogStatus.Off => null,
+            WatchdogStatus.Unsafe => SelfFencing.NoMajority.Text,
+            _ => watchdog.Detail,
+        };
+        var promise = promises.Revise(Self, replica.Identity.NodeName, status, downWithinMs, detail);
+        promises.Tighten(downWithinMs);
+        if (promise is null || !replica.SharesPromises) return;
+        lease.PublishPromise();
+        if (before is null && status == WatchdogStatus.Off) return;
+        outbox.Add(PromiseTrace(promise));
+        if (promises.BindingMs == downWithinMs || IsPartOfEveryQuorum(replica.Group.Contains)) return;
+        if (CanKeepBinding(watchdog))
+        {
+            var kept = Message.Of(
+                "event-watchdog-promise-kept",
+                "This node keeps its earlier watchdog promise until the absent nodes have learnt the new one");
+            outbox.Add(new Trace(TraceTopic.Fencing, kept, replica.Identity.NodeName) { Level = TraceLevel.Warning });
+            return;
+        }
+
+        var broken = Message.Of(
+            "event-watchdog-promise-broken",
+            "This node cannot keep the watchdog promise that the absent nodes have stored. "
+            + "Let them start only where they can reach this node");
+        outbox.Add(new Trace(TraceTopic.Fencing, broken, replica.Identity.NodeName) { Level = TraceLevel.Error });
+    }
+
+    private Trace PromiseTrace(WatchdogPromise promise)
+    {
+        var waitSeconds = (SelfFencingBounds.WaitMs(promise.DownWithinMs) + 999) / 1000;
+        var text = promise.Status switch
+        {
+            WatchdogStatus.Armed => Message.Of(
+                "event-watchdog-armed",
+                $"The watchdog is armed: if this node is lost, the others wait {waitSeconds:seconds} s"),
+            WatchdogStatus.Off => Message.Of("event-self-fencing-off", "Self-fencing is switched off"),
+            _ => Message.Of(
+                "event-watchdog-unusable", $"This node cannot be fenced by its watchdog: {Obstacle(promise):reason}"),
+        };
+        var isProblem = promise.Status is not (WatchdogStatus.Armed or WatchdogStatus.Off) && _watchdogOption != 0;
+        return new Trace(TraceTopic.Fencing, text, replica.Identity.NodeName)
+        {
+            Level = isProblem ? TraceLevel.Warning : TraceLevel.Information,
+        };
+    }
+
+    private static Message Obstacle(WatchdogPromise promise)
+    {
+        if (promise.Status == WatchdogStatus.Unsafe) return SelfFencing.NoMajority;
+        return promise.Detail is { } detail ? Message.Verbatim(detail) : Message.Of("event-watchdog-absent", "it has none");
+    }
+
+    private bool CanKeepBinding(WatchdogFacts watchdog)
+    {
+        var isUsable = watchdog is { State: WatchdogState.Armed } or { State: WatchdogState.Available, IsUnverified: false };
+        return isUsable && SelfFencingBounds.FeedingMs(watchdog, promises.BindingMs) >= SelfFencingBounds.LeastFeedingMs;
+    }
+
+    /// <summary>Whether the other nodes cannot have quorum without one of these, even with the vote of a quorum device.</summary>
+    private bool IsPartOfEveryQuorum(Func<uint, bool> isAmongThem)
+    {
+        if (replica.RingQuorum is not { IsQuorate: true } quorum) return false;
+        var votes = replica.Directory.Values.Where(node => isAmongThem(node.NodeId)).Sum(node => (long)node.Votes);
+        return quorum.ExpectedVotes - votes < quorum.Quorum;
+    }
+}

@@ -1,0 +1,148 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// This node's part in self-fencing (docs/fencing.md; the times are in <see cref="SelfFencingBounds"/>). It owns the lease,
+/// the promises, the feeding of the watchdog and the waits for lost nodes, and runs them in their order.
+/// </summary>
+internal sealed class SelfFencer
+{
+    private readonly IReplicaContext _replica;
+    private readonly PulseBook _pulses;
+    private readonly PromiseBook _promises;
+    private readonly WatchdogLease _lease;
+    private readonly PromiseMaker _maker;
+    private readonly WatchdogFeeding _feeder;
+    private readonly ResetWaits _waits;
+    private WatchdogFacts _watchdog = WatchdogFacts.None;
+
+    public SelfFencer(IReplicaContext replica, RollCall rollCall, LocalExecutor executor)
+    {
+        _replica = replica;
+        _pulses = new PulseBook(replica.Identity.NodeId);
+        _promises = new PromiseBook(replica.Identity.NodeId);
+        _lease = new WatchdogLease(replica, rollCall, _pulses, _promises);
+        _maker = new PromiseMaker(replica, _lease, _promises);
+        _feeder = new WatchdogFeeding(replica, executor, _lease, _promises);
+        _waits = new ResetWaits(replica, _pulses);
+        Declarations = new FencingDeclarations(replica, executor, _lease);
+    }
+
+    /// <summary>What each node has last promised.</summary>
+    public PromiseBook Promises => _promises;
+
+    /// <summary>The nodes that were declared fenced.</summary>
+    public FencingDeclarations Declarations { get; }
+
+    /// <inheritdoc cref="WatchdogLease.IsHeld"/>
+    public bool HoldsLease => _lease.IsHeld;
+
+    /// <inheritdoc cref="WatchdogFeeding.IsAtRest"/>
+    public bool IsNodeAtRest => _feeder.IsAtRest;
+
+    /// <inheritdoc cref="PromiseMaker.RingPauseMs"/>
+    public long RingPauseMs => _maker.RingPauseMs;
+
+    /// <summary>When <see cref="Renew"/> or <see cref="EndWaits"/> has something to do; the maximum for never.</summary>
+    public long DeadlineMs
+    {
+        get
+        {
+            var next = Math.Min(_lease.NextPulseMs, _waits.DeadlineMs);
+            return _replica.SharesPromises ? Math.Min(next, _promises.NextWriteMs) : next;
+        }
+    }
+
+    /// <summary>The shell has found, opened or lost the watchdog.</summary>
+    public void TakeWatchdog(WatchdogFacts facts)
+    {
+        _watchdog = facts;
+        if (facts.HeldForMs is not { } held) return;
+        _pulses.Inherit(_replica.Now.MonotonicMs + held);
+        _feeder.Inherit(facts.WasIdle);
+    }
+
+    /// <summary>The ring's timeouts are known, or have changed.</summary>
+    public void TakeTimings(RingTimings timings) => _maker.TakeTimings(timings);
+
+    /// <summary>The configuration may have changed.</summary>
+    public void ReadOption(ReplicatedState state) => _maker.ReadOption(state);
+
+    /// <summary>A write of the promises has ended. The others learn of it from the next pulse.</summary>
+    public void EndWrite(long ticket, bool isSuccess)
+    {
+        _promises.EndWrite(ticket, isSuccess, _replica.Now.MonotonicMs);
+        if (_promises.BindingMs > 0) _lease.Hurry();
+    }
+
+    /// <summary>A pulse was delivered.</summary>
+    public void TakePulse(uint sender, PulseCommand pulse)
+    {
+        _lease.TakePulse(sender, pulse);
+        _maker.TakePromise(sender, pulse);
+    }
+
+    /// <inheritdoc cref="WatchdogLease.ChangeMembers"/>
+    public void ChangeMembers(IReadOnlyList<uint> joined, IReadOnlyList<Departure> left) => _lease.ChangeMembers(joined, left);
+
+    /// <summary>The ring has reported its quorum.</summary>
+    public void ChangeQuorum(RingQuorum? before, RingQuorum quorum)
+    {
+        _waits.NoticeQuorum(before, quorum);
+
+        // The ring also forms again for a node without a manager, of which the group hears nothing.
+        _lease.Renew();
+    }
+
+    /// <summary>A node is fenced by its watchdog. The target stops feeding if it still hears of this, and one member waits.</summary>
+    public void BeginFencing(FencingOperation operation, FenceAttempt attempt)
+    {
+        if (operation.Incarnation == _replica.Identity.Incarnation) _lease.Condemn();
+        if (attempt.NodeId == _replica.Identity.NodeId) _waits.Begin(operation, attempt);
+    }
+
+    /// <summary>Revises the promise, sends a pulse that is due, and lets the shell feed the watchdog.</summary>
+    /// <param name="state">The state that this node shares with the others; null while it has none.</param>
+    /// <param name="outbox">Receives the outputs.</param>
+    public void Renew(ReplicatedState? state, CoreOutbox outbox)
+    {
+        _lease.Confirm();
+        if (state is not null)
+        {
+            _feeder.NoticeProbes(state);
+            if (state.Data.Quorum is { IsCurrent: true, IsQuorate: true }) _maker.Revise(state, _watchdog, outbox);
+        }
+
+        _maker.RelaxBinding(_watchdog);
+        _lease.SendPulse(_watchdog, outbox);
+        if (_replica.SharesPromises && _promises.TryBeginWrite(_replica.Now.MonotonicMs) is { } write) outbox.Add(write);
+        _feeder.Order(_watchdog, _maker.IsWatchdogWanted, isStarting: false, outbox);
+    }
+
+    /// <inheritdoc cref="ResetWaits.EndDue"/>
+    public void EndWaits(CoreOutbox outbox) => _waits.EndDue(outbox);
+
+    /// <summary>An action waits for the lease.</summary>
+    public void HurryPulse() => _lease.Hurry();
+
+    /// <summary>A resource is about to start, so from now on the watchdog is fed only within the lease.</summary>
+    public void BeforeStart(CoreOutbox outbox) => _feeder.Order(_watchdog, _maker.IsWatchdogWanted, isStarting: true, outbox);
+
+    /// <inheritdoc cref="WatchdogFeeding.Leave"/>
+    public void Leave(CoreOutbox outbox) => _feeder.Leave(outbox);
+
+    /// <summary>The connection to the ring is lost. The lease and the promises stay, because the others still count on them.</summary>
+    public void Reset() => _waits.Reset();
+
+    /// <summary>Saves or restores the fields of all parts.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(ref _watchdog);
+        _pulses.Keep(checkpoint.Of(nameof(_pulses)));
+        _promises.Keep(checkpoint.Of(nameof(_promises)));
+        _lease.Keep(checkpoint);
+        _maker.Keep(checkpoint);
+        _feeder.Keep(checkpoint);
+        _waits.Keep(checkpoint);
+        Declarations.Keep(checkpoint);
+    }
+}

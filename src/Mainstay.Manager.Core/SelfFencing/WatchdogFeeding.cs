@@ -1,0 +1,103 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>Orders the shell to feed the watchdog for as long as this node holds its lease, or runs nothing.</summary>
+internal sealed class WatchdogFeeding(
+    IReplicaContext replica, LocalExecutor executor, WatchdogLease lease, PromiseBook promises)
+{
+    private FeedWatchdog? _feeding;
+    private bool _isWatchdogLeft;
+
+    /// <summary>Resources of an earlier manager may still run on this node.</summary>
+    private bool _isUnsure = true;
+    private bool _isLapsed;
+
+    /// <summary>Whether it is certain that no resource runs on this node.</summary>
+    public bool IsAtRest => !_isUnsure && LocalRest.IsAtRest(executor);
+
+    private long NowMs => replica.Now.MonotonicMs;
+
+    /// <summary>The manager that ran here before has noted whether anything ran.</summary>
+    public void Inherit(bool wasIdle) => _isUnsure = !wasIdle;
+
+    /// <summary>Once the cluster has probed this node, the executor knows everything that runs here.</summary>
+    public void NoticeProbes(ReplicatedState state)
+    {
+        if (_isUnsure && HasBeenProbed(state)) _isUnsure = false;
+    }
+
+    /// <summary>Gives the next order, or releases a watchdog that is not needed.</summary>
+    /// <param name="watchdog">The device.</param>
+    /// <param name="isWanted">Whether this node wants to promise a reset.</param>
+    /// <param name="isStarting">Whether a resource is about to start.</param>
+    /// <param name="outbox">Receives the outputs.</param>
+    public void Order(WatchdogFacts watchdog, bool isWanted, bool isStarting, CoreOutbox outbox)
+    {
+        if (_isWatchdogLeft) return;
+        var deadline = lease.DeadlineMs;
+        var isNeeded = isWanted || deadline != long.MaxValue;
+        if (watchdog.State is WatchdogState.None or WatchdogState.Foreign || !isNeeded)
+        {
+            Release(outbox);
+            return;
+        }
+
+        var isIdle = !isStarting && IsAtRest;
+        var until = isIdle || deadline == long.MaxValue ? NowMs + UnboundFeedingMs(watchdog) : deadline;
+        if (lease.IsCondemned) until = 0;
+        lease.KeepPulsing();
+        ReportLapse(!lease.IsCondemned && !isIdle && deadline <= NowMs, watchdog, outbox);
+
+        // An order that only extends the last one by a moment waits for the next pulse.
+        var isSoon = _feeding is { } last && until >= last.UntilMs && until - last.UntilMs < SelfFencingBounds.PulseMs / 2;
+        if (isSoon && _feeding!.IsIdle == isIdle) return;
+        _feeding = new FeedWatchdog(until, isIdle);
+        outbox.Add(_feeding);
+    }
+
+    /// <summary>The manager ends, and no other node counts on this one any more.</summary>
+    public void Leave(CoreOutbox outbox)
+    {
+        Release(outbox);
+        _isWatchdogLeft = true;
+    }
+
+    /// <summary>Saves or restores the fields.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(ref _feeding);
+        checkpoint.Keep(ref _isWatchdogLeft);
+        checkpoint.Keep(ref _isUnsure);
+        checkpoint.Keep(ref _isLapsed);
+    }
+
+    /// <summary>An idle cluster has probed this node, unless the probes still wait for an unfencing that has failed.</summary>
+    private bool HasBeenProbed(ReplicatedState state)
+    {
+        if (!state.IsIdle) return false;
+        if (replica.ReplaysOldRelease || !replica.Options(state).Boolean("fencing-enabled")) return true;
+        return state.Data.Nodes.TryGetValue(replica.Identity.NodeId, out var node) && !state.AwaitsUnfencing(node);
+    }
+
+    /// <summary>Even where nothing runs, a manager that hangs stops the feeding. It gets as much time as it would have if busy.</summary>
+    private long UnboundFeedingMs(WatchdogFacts watchdog) =>
+        Math.Max(SelfFencingBounds.LeastFeedingMs, SelfFencingBounds.FeedingMs(watchdog, promises.BindingMs));
+
+    private void Release(CoreOutbox outbox)
+    {
+        if (_feeding is not null) outbox.Add(new ReleaseWatchdog());
+        _feeding = null;
+    }
+
+    private void ReportLapse(bool isLapsed, WatchdogFacts watchdog, CoreOutbox outbox)
+    {
+        if (isLapsed == _isLapsed) return;
+        _isLapsed = isLapsed;
+        var text = isLapsed
+            ? Message.Of(
+                "event-watchdog-lapsed",
+                $"No majority has answered for too long: the watchdog resets this node within "
+                + $"{watchdog.TimeoutMs / 1000:seconds} s unless its resources have stopped")
+            : Message.Of("event-watchdog-fed", "The watchdog is fed again");
+        outbox.Add(new Trace(TraceTopic.Fencing, text, replica.Identity.NodeName));
+    }
+}
