@@ -59,7 +59,7 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayOptions options,
             if (replayed.Difference is { } difference)
             {
                 DifferenceCount++;
-                yield return Line(step.Now, input.Text, Outputs(replayed)) with
+                yield return Line(replayed, input.Text) with
                 {
                     Reasons = why,
                     Difference = new ReplayDifference(
@@ -68,7 +68,7 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayOptions options,
             }
             else if (options.IsVerbose || input.IsNews || why.Count > 0 || replayed.Outputs.Any(IsNews))
             {
-                yield return Line(step.Now, input.Text, Outputs(replayed)) with { Reasons = why };
+                yield return Line(replayed, input.Text) with { Reasons = why };
             }
         }
 
@@ -94,8 +94,14 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayOptions options,
     private ReplayLine Line(CoreTime time, string input, IReadOnlyList<string> outputs) =>
         new(recording.Node, time, input, outputs, [], Difference: null);
 
-    private IReadOnlyList<string> Outputs(ReplayedStep step) =>
-        [.. step.Outputs.Where(output => options.IsVerbose || IsNews(output)).Select(OutputText.Describe)];
+    private ReplayLine Line(ReplayedStep step, string input)
+    {
+        var shown = step.Outputs.Where(output => options.IsVerbose || IsNews(output));
+        return Line(step.Step.Now, input, [.. shown.Select(OutputText.Describe)]) with
+        {
+            Events = [.. step.Outputs.OfType<Trace>().Select(ReplayEvent.Of)],
+        };
+    }
 
     /// <summary>A multicast is recorded without its words: they are in the message that came back.</summary>
     private static string Recorded(FlightDifference difference, Segment segment, long count)

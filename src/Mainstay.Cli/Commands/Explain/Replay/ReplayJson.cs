@@ -11,7 +11,8 @@ internal sealed record ReplayedStepJson(
     string Input,
     IReadOnlyList<string> Outputs,
     IReadOnlyList<string>? Reasons,
-    ReplayDifference? Difference);
+    ReplayDifference? Difference,
+    IReadOnlyList<ReplayEvent>? Events);
 
 /// <summary>The last object.</summary>
 internal sealed record ReplayedAllJson(long Inputs, long Outputs, long Differences);
@@ -35,7 +36,9 @@ internal sealed partial class ReplayJson : JsonSerializerContext
     public static string Print(ReplayLine line)
     {
         var reasons = line.Reasons.Count > 0 ? line.Reasons : null;
-        var step = new ReplayedStepJson(ReplayText.Time(line), line.Node, line.Input, line.Outputs, reasons, line.Difference);
+        var events = line.Events.Count > 0 ? line.Events : null;
+        var step = new ReplayedStepJson(
+            ReplayText.Time(line), line.Node, line.Input, line.Outputs, reasons, line.Difference, events);
         return JsonSerializer.Serialize(step, s_readable.ReplayedStepJson) + "\n";
     }
 

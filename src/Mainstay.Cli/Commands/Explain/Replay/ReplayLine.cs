@@ -10,7 +10,22 @@ namespace Mainstay.Cli.Commands.Explain.Replay;
 /// <param name="Reasons">Why the resource asked about is where it is, if that was decided in this step.</param>
 /// <param name="Difference">What was recorded and what is answered now, if these differ.</param>
 internal sealed record ReplayLine(
-    string Node, CoreTime Time, string Input, IReadOnlyList<string> Outputs, IReadOnlyList<string> Reasons, ReplayDifference? Difference);
+    string Node, CoreTime Time, string Input, IReadOnlyList<string> Outputs, IReadOnlyList<string> Reasons, ReplayDifference? Difference)
+{
+    /// <summary>The outputs that are events, for programs.</summary>
+    public IReadOnlyList<ReplayEvent> Events { get; init; } = [];
+}
+
+/// <summary>An event with its code, its arguments by name, and its English text.</summary>
+internal sealed record ReplayEvent(string Code, IReadOnlyDictionary<string, string> Arguments, string Text)
+{
+    public static ReplayEvent Of(Trace trace)
+    {
+        var arguments = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var argument in trace.Detail.Arguments) arguments.TryAdd(argument.Name, argument.Value);
+        return new ReplayEvent(trace.Detail.Code, arguments, trace.Text);
+    }
+}
 
 /// <summary>A difference between the recording and the replay.</summary>
 /// <param name="File">The segment.</param>

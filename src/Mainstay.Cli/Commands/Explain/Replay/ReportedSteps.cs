@@ -27,6 +27,14 @@ internal static class ReportedSteps
             .OrderBy(line => line.Time.WallMs)];
     }
 
+    private static ReplayLine Line(ReplayedStepJson step)
+    {
+        var time = new CoreTime(0, step.Time.ToUnixTimeMilliseconds(), (int)step.Time.Offset.TotalSeconds);
+
+        // The report of an earlier release has no events.
+        return new ReplayLine(step.Node, time, step.Input, step.Outputs, [], step.Difference) { Events = step.Events ?? [] };
+    }
+
     private static List<ReplayLine> Read(string file)
     {
         try
@@ -35,9 +43,7 @@ internal static class ReportedSteps
             return [.. File.ReadLines(file).SkipLast(1)
                 .Select(line => JsonSerializer.Deserialize(line, ReplayJson.Default.ReplayedStepJson))
                 .Where(step => step is { Node: not null, Input: not null, Outputs: not null })
-                .Select(step => new ReplayLine(
-                    step!.Node, new CoreTime(0, step.Time.ToUnixTimeMilliseconds(), (int)step.Time.Offset.TotalSeconds), step.Input,
-                        step.Outputs, [], step.Difference))];
+                .Select(step => Line(step!))];
         }
         catch (JsonException error)
         {
