@@ -28,7 +28,8 @@ public sealed class FlightRecorderTests
             Assert.True(recorder.WantsStart);
             recorder.Begin(Start);
             Assert.False(recorder.WantsStart);
-            recorder.Add(new CoreTime(5, 1005, 3600), new DisconnectedInput("gone"), [new Trace(TraceTopic.Node, Message.Verbatim("alone"))], failure: null);
+            var trace = new Trace(TraceTopic.Node, Message.Verbatim("alone"));
+            recorder.Add(new CoreTime(5, 1005, 3600), new DisconnectedInput("gone"), [trace], failure: null);
             recorder.Add(new CoreTime(7, 1007, 3600), new TimeoutInput(), [], "System.Exception: a defect\n   at somewhere");
         }
 

@@ -193,7 +193,7 @@ internal sealed record ResultCommand : Command
     /// <summary>A recurring action was cancelled: its entry goes.</summary>
     public bool IsCancelled { get; init; }
 
-    /// <summary>Said by the coordinator, because the node did not answer in time.</summary>
+    /// <summary>The coordinator has sent this result, because the node did not answer in time.</summary>
     public bool IsLost { get; init; }
 
     public long? ShutdownLock { get; init; }

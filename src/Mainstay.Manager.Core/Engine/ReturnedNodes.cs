@@ -10,7 +10,7 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 internal sealed class ReturnedNodes
 {
-    private const int PatienceMs = 20_000;
+    private const int TimeoutMs = 20_000;
 
     private readonly SortedSet<string> _fenced = new(StringComparer.Ordinal);
     private readonly SortedDictionary<uint, long> _waiting = [];
@@ -37,7 +37,7 @@ internal sealed class ReturnedNodes
     /// <summary>A member has come. One that brings anything along is needed in every plan.</summary>
     public void Join(HelloCommand hello, long nowMs)
     {
-        if (_fenced.Remove(hello.NodeName) && hello is { History.Count: 0, Pending.Count: 0 }) _waiting[hello.NodeId] = nowMs + PatienceMs;
+        if (_fenced.Remove(hello.NodeName) && hello is { History.Count: 0, Pending.Count: 0 }) _waiting[hello.NodeId] = nowMs + TimeoutMs;
         else _waiting.Remove(hello.NodeId);
     }
 

@@ -46,7 +46,7 @@ internal static class FencingBackOff
     public const int PauseMinMs = 1000;
     public const int PauseMaxMs = 60_000;
 
-    /// <summary>A failure that nobody has tried to mend for so long after its pause is no part of a row any more.</summary>
+    /// <summary>A failure that nobody has tried to fix for so long after its pause is no part of a row any more.</summary>
     private const int MemoryMs = 300_000;
 
     /// <summary>
@@ -68,6 +68,7 @@ internal static class FencingBackOff
         var count = (last?.Count ?? 0) + 1;
         var pauses = last?.Pauses ?? 0;
         var mustPause = isNoDevice || count >= attemptsAtOnce;
+        var pauseMs = Math.Min(PauseMinMs << Math.Min(pauses, 16), PauseMaxMs);
         return new FencingFailure
         {
             Target = operation.Target,
@@ -75,7 +76,7 @@ internal static class FencingBackOff
             Count = count,
             Pauses = mustPause ? pauses + 1 : pauses,
             Since = nowMs,
-            PauseMs = mustPause ? PauseMinMs << Math.Min(pauses, 16) is var pause and < PauseMaxMs ? pause : PauseMaxMs : 0,
+            PauseMs = mustPause ? pauseMs : 0,
             Reason = reason,
             Devices = [.. operation.Attempts.Select(attempt => attempt.Device).Distinct(StringComparer.Ordinal)],
         };

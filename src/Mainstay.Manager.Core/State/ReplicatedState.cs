@@ -167,7 +167,8 @@ internal sealed partial class ReplicatedState
     /// <summary>Another member tries: what failed may lie in the one that tried, its memory or its version.</summary>
     private void ApplyPlanFailed(PlanFailedCommand command, uint sender, List<Effect> effects)
     {
-        var (since, count) = Data.PlanFailure is { } before ? (before.Since, before.Count + 1) : (command.Seconds, 1);
+        var since = Data.PlanFailure?.Since ?? command.Seconds;
+        var count = (Data.PlanFailure?.Count ?? 0) + 1;
         Data.PlanFailure = new PlanFailure(NodeName(sender), command.Reason, since, count, command.Base);
         Data.MemberOrder.Remove(sender);
         Data.MemberOrder.Add(sender);

@@ -104,8 +104,10 @@ internal static class StatusView
 
     // How a migration has ended is judged by what is known of its other node: those resources keep all their probes.
     private static HashSet<string> Migrated(ReplicatedState state) => state.Data.Nodes.Values.SelectMany(node => node.History)
-        .Where(one => one.Value.Entries.Values.Any(record => record.Operation is "migrate_to" or "migrate_from")).Select(one => one.Key)
-        .Concat(state.Data.InFlight.Values.Where(action => action.Task is "migrate_to" or "migrate_from").Select(one => one.ResourceId))
+        .Where(pair => pair.Value.Entries.Values.Any(record => record.Operation is "migrate_to" or "migrate_from"))
+        .Select(pair => pair.Key)
+        .Concat(state.Data.InFlight.Values.Where(action => action.Task is "migrate_to" or "migrate_from")
+            .Select(action => action.ResourceId))
         .ToHashSet(StringComparer.Ordinal);
 
     private static bool IsNeverSeen(ResourceHistory history) => history.ShutdownLock is null && history.Entries.Values.All(record =>

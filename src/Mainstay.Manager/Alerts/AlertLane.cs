@@ -20,7 +20,7 @@ internal sealed class AlertLane
     public const int WaitingMax = 1000;
 
     /// <summary>How long a call waits for the one before.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan QueueTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Channel<AlertCall> _waiting;
     private readonly SemaphoreSlim _places = new(RunningMax);
@@ -64,7 +64,7 @@ internal sealed class AlertLane
             await _places.WaitAsync().ConfigureAwait(false);
             try
             {
-                await CallAsync(call).WaitAsync(Patience, _time).ConfigureAwait(false);
+                await CallAsync(call).WaitAsync(QueueTimeout, _time).ConfigureAwait(false);
             }
             catch (TimeoutException)
             {

@@ -16,7 +16,7 @@ namespace Mainstay.Manager.Api;
 internal sealed class ApiAdmission(PeerAccess access, ILogger logger) : IDisposable
 {
     private const int ListenedToMax = 32;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
 
     private int _listenedTo;
@@ -83,7 +83,7 @@ internal sealed class ApiAdmission(PeerAccess access, ILogger logger) : IDisposa
             }
 
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(context.ConnectionClosed);
-            limit.CancelAfter(Patience);
+            limit.CancelAfter(WaitTimeout);
             var read = await context.Transport.Input.ReadAsync(limit.Token).ConfigureAwait(false);
             context.Transport.Input.AdvanceTo(read.Buffer.End);
             await context.Transport.Output.WriteAsync(Refusal(reason), limit.Token).ConfigureAwait(false);

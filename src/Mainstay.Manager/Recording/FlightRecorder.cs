@@ -272,7 +272,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            // Said already, or said when the next segment cannot begin.
+            // The failure is logged already, or is logged when the next segment cannot begin.
         }
 
         _folder.Complete(writer.Size);

@@ -55,12 +55,12 @@ internal sealed class SimulatedVoter(DeviceWorld world, SimulatedArbiter arbiter
         var up = new StreamDirection(world, Core.Settings.NodeId, DeviceWorld.ArbiterHost);
         var made = Connection =
             new DeviceConnection(up, new StreamDirection(world, DeviceWorld.ArbiterHost, Core.Settings.NodeId), Receive);
-        up.Send(() => made.Down.Send(arbiter.Accept(made) ? () => Tell((core, now) => core.HandleConnected(now)) : () => Receive(null)));
+        up.Send(() => made.Down.Send(arbiter.Accept(made) ? () => Handle((core, now) => core.HandleConnected(now)) : () => Receive(null)));
 
         void Receive(byte[]? bytes) =>
-            Tell(bytes is null ? (core, now) => core.HandleClosed(now, "closed") : (core, now) => core.HandleMessage(now, bytes));
+            Handle(bytes is null ? (core, now) => core.HandleClosed(now, "closed") : (core, now) => core.HandleMessage(now, bytes));
 
-        void Tell(Action<Voter, long> input) => Do((core, now) =>
+        void Handle(Action<Voter, long> input) => Do((core, now) =>
         {
             if (Connection?.Up == up) input(core, now);
         });

@@ -42,7 +42,7 @@ internal sealed class VotingNode(DeviceWorld world, RingNodeOptions options, IRe
         Ring.RegisterDevice(now, 1, DeviceName, _outbox, out _);
         Device = new SimulatedVoter(world, arbiter, settings, poll => Do(then =>
             Ring.PollDevice(then, DeviceName, poll.Casts, new RingId(new NodeId(poll.Ring.Representative), poll.Ring.Sequence), _outbox)));
-        Tell(Ring.Quorum, isCounted: true);
+        ReportQuorum(Ring.Quorum, isCounted: true);
     });
 
     public void PowerOff()
@@ -64,7 +64,7 @@ internal sealed class VotingNode(DeviceWorld world, RingNodeOptions options, IRe
 
         foreach (ref readonly var output in _outbox.Outputs)
         {
-            if (output.Quorum is { } view) Tell(view, output.Kind == RingOutputKind.QuorumChanged);
+            if (output.Quorum is { } view) ReportQuorum(view, output.Kind == RingOutputKind.QuorumChanged);
         }
 
         _outbox.Clear();
@@ -77,7 +77,7 @@ internal sealed class VotingNode(DeviceWorld world, RingNodeOptions options, IRe
         if (world.Passes(Id, to)) world.After(2, () => target.Do(now => target.Ring.HandleDatagram(now, bytes, target._outbox)));
     }
 
-    private void Tell(QuorumView view, bool isCounted)
+    private void ReportQuorum(QuorumView view, bool isCounted)
     {
         var (device, ring) = (Device, new QnetRing(view.Ring.Representative.Value, view.Ring.Sequence));
         if (view.Members.Count == 0) return;

@@ -28,7 +28,7 @@ internal sealed class PromotionScores(SimCluster cluster, Prng random)
         var boot = run.Node.Boot;
         cluster.At(random.Between(0, Math.Max(0, run.Course.DurationMs - 1)), () =>
         {
-            if (run.Node.Boot == boot && run.Node.IsPowered) Say(run.Node, run.Action.ResourceId, value);
+            if (run.Node.Boot == boot && run.Node.IsPowered) SetScore(run.Node, run.Action.ResourceId, value);
         });
     }
 
@@ -36,10 +36,10 @@ internal sealed class PromotionScores(SimCluster cluster, Prng random)
     public void Repeat(SimNode node, RunAction action)
     {
         if (!_scores.TryGetValue((action.ResourceId, node.Id), out var score) || score.Boot != node.Boot) return;
-        if (score.Value is not null && (!score.IsKnown || score.Run != node.Run)) Say(node, action.ResourceId, score.Value);
+        if (score.Value is not null && (!score.IsKnown || score.Run != node.Run)) SetScore(node, action.ResourceId, score.Value);
     }
 
-    private void Say(SimNode node, string resource, string? value)
+    private void SetScore(SimNode node, string resource, string? value)
     {
         var score = new Score(value, node.Boot, node.Run);
         _scores[(resource, node.Id)] = score;

@@ -51,7 +51,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
     {
         if (!_services.TryGetValue(resource, out var service) || service.Life == ServiceLife.Down) return;
         cluster.Note($"CRASH {resource} on {node.Name}");
-        cluster.Tell(checker => checker.Crashed(service));
+        cluster.Notify(checker => checker.Crashed(service));
         service.Die();
         Look(resource);
     }
@@ -73,7 +73,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
     /// <summary>What the manager had queued goes with it; what runs goes on.</summary>
     public void ManagerGone()
     {
-        cluster.Tell(checker => checker.ManagerGone(node));
+        cluster.Notify(checker => checker.ManagerGone(node));
         foreach (var lane in _lanes.Values)
         {
             lane.Waiting.Clear();
@@ -95,7 +95,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
 
     public void Submit(RunAction action)
     {
-        cluster.Tell(checker => checker.Submitted(node, action));
+        cluster.Notify(checker => checker.Submitted(node, action));
         var lane = LaneOf(action.ResourceId);
         if (action.Name == "stop") CancelAll(lane);
         if (action.IntervalMs > 0)
@@ -160,7 +160,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
     {
         var run = new AgentRun(node, action, cluster.Now, CourseOf(action));
         lane.Running = run;
-        cluster.Tell(checker => checker.Begun(run));
+        cluster.Notify(checker => checker.Begun(run));
         Touch(run);
         var boot = _boot;
         var duration = action.StartDelayMs + run.Course.DurationMs;
@@ -227,7 +227,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
         if (cluster.IsLogging) History.Add($"{run.Action.Name} {run.Action.ResourceId}");
         cluster.Note(
             $"AGENT {run.Action.ResourceId} {run.Action.Name} on {node.Name}: {run.ExitCode}{(run.IsTimedOut ? " (killed)" : "")}");
-        cluster.Tell(checker => checker.Ended(run));
+        cluster.Notify(checker => checker.Ended(run));
         if (lane.Running == run) lane.Running = null;
         if (node.Run == run.ManagerRun) Report(run.ManagerRun, run.Action, run.ExitCode, run.IsTimedOut ? 2 : 0);
         Look(run.Action.ResourceId);
@@ -372,7 +372,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
         if (isForced) Schedule(lane, recurring);
         if (recurring.LastCode == code) return;
         recurring.LastCode = code;
-        cluster.Tell(checker => checker.Monitored(node, recurring.Action, code));
+        cluster.Notify(checker => checker.Monitored(node, recurring.Action, code));
         Report(node.Run, recurring.Action, code, 0);
     }
 

@@ -103,7 +103,7 @@ internal sealed class SimCluster
         return checker;
     }
 
-    public void Tell(Action<ManagerChecker> happened)
+    public void Notify(Action<ManagerChecker> happened)
     {
         foreach (var checker in _checkers) happened(checker);
     }

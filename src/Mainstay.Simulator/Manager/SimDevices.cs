@@ -100,7 +100,7 @@ internal sealed class SimDevices(SimCluster cluster)
         var replyMs = isLate ? cluster.Random.Between(timeout / 4, timeout / 2) : node.FencingReplyMs;
         _busyUntil[queue] = cluster.Now + duration + replyMs;
         Running++;
-        cluster.Tell(checker => checker.FencingBegun(node, fence));
+        cluster.Notify(checker => checker.FencingBegun(node, fence));
         cluster.At(duration, () =>
         {
             // The order has left the node: the device acts even if the node that sent it is gone.
@@ -117,10 +117,10 @@ internal sealed class SimDevices(SimCluster cluster)
                 _ => new DeviceOutcome(IsSuccess: false, "login denied"),
             };
             _failures = outcome.IsSuccess ? 0 : _failures + 1;
-            if (target is not null) cluster.Tell(checker => checker.Fenced(node, target, fence.Action, mood, outcome.IsSuccess));
+            if (target is not null) cluster.Notify(checker => checker.Fenced(node, target, fence.Action, mood, outcome.IsSuccess));
             cluster.At(replyMs, () =>
             {
-                cluster.Tell(checker => checker.FencingAnswered(node, fence));
+                cluster.Notify(checker => checker.FencingAnswered(node, fence));
                 node.Input(run, new FenceResultInput(fence.FenceId, fence.Attempt, outcome));
             });
         });
@@ -133,7 +133,7 @@ internal sealed class SimDevices(SimCluster cluster)
     {
         var isBooting = action == "on" || (action == "reboot" && target.RestartsAfterFencing);
         var boot = cluster.Random.Between(BootMs.Least, BootMs.Most);
-        if (action != "on" && target.IsPowered) cluster.Tell(checker => checker.Switching(target));
+        if (action != "on" && target.IsPowered) cluster.Notify(checker => checker.Switching(target));
         if (action != "on") target.PowerOff(isMissed: !isBooting || boot > SimRing.NoticeMs);
         if (isBooting) cluster.At(boot, () => target.PowerOn(ManagerStartMs));
     }

@@ -207,7 +207,7 @@ internal sealed partial class SimNode
         _cluster.Note($"{Name} ends ({end.ExitCode}): {end.Reason}");
         StopProcess();
         ExitCode = end.ExitCode;
-        _cluster.Tell(static checker => checker.ConditionChanged());
+        _cluster.Notify(static checker => checker.ConditionChanged());
         if (IsOnRing) _cluster.Ring.Leave(this, DepartureReason.Leave);
     }
 

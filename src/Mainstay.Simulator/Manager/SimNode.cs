@@ -142,7 +142,7 @@ internal sealed partial class SimNode
         IsOnRing = true;
         Boot++;
         Group = [];
-        _cluster.Tell(checker => checker.PoweredOn(this));
+        _cluster.Notify(checker => checker.PoweredOn(this));
         _cluster.Ring.Form();
         if (managerStartMs == 0) StartManager();
         else _cluster.At(managerStartMs, StartManager);
@@ -154,7 +154,7 @@ internal sealed partial class SimNode
     {
         if (!IsPowered) return;
         _cluster.Note($"POWER OFF {Name}");
-        _cluster.Tell(checker => checker.PoweredOff(this));
+        _cluster.Notify(checker => checker.PoweredOff(this));
         StopProcess();
         IsPowered = false;
         EndPause();
@@ -170,8 +170,8 @@ internal sealed partial class SimNode
     /// <summary>The host resets itself.</summary>
     public void Reset()
     {
-        _cluster.Tell(checker => checker.Resetting(this));
-        _cluster.Tell(checker => checker.Confirmed(this));
+        _cluster.Notify(checker => checker.Resetting(this));
+        _cluster.Notify(checker => checker.Confirmed(this));
         PowerOff();
         if (RestartsAfterFencing) _cluster.At(_cluster.Random.Between(200, 599), PowerOn);
     }
@@ -212,7 +212,7 @@ internal sealed partial class SimNode
         _cluster.Ring.Notice();
         _cluster.Note($"KILL {Name}");
         StopProcess();
-        _cluster.Tell(static checker => checker.ConditionChanged());
+        _cluster.Notify(static checker => checker.ConditionChanged());
         if (IsOnRing) _cluster.Ring.Leave(this, DepartureReason.ProcessDown);
     }
 
@@ -240,7 +240,7 @@ internal sealed partial class SimNode
         if (!IsRunning || IsHung) return;
         _cluster.Note($"HANG {Name}");
         IsHung = true;
-        _cluster.Tell(static checker => checker.ConditionChanged());
+        _cluster.Notify(static checker => checker.ConditionChanged());
         TakeAll();
     }
 
@@ -261,8 +261,8 @@ internal sealed partial class SimNode
         IsPaused = true;
         _pausedAtMs = _cluster.Now;
         HasLostTime = IsVirtualMachine;
-        _cluster.Tell(checker => checker.Paused(this));
-        _cluster.Tell(static checker => checker.ConditionChanged());
+        _cluster.Notify(checker => checker.Paused(this));
+        _cluster.Notify(static checker => checker.ConditionChanged());
     }
 
     /// <summary>The host goes on, with its old view of the world.</summary>
@@ -321,7 +321,7 @@ internal sealed partial class SimNode
         if (request is ConfirmFenced confirm && _cluster.Nodes.Find(node => node.Name == confirm.Target) is { } target)
         {
             // Who says so without force is believed only where it is true.
-            if (confirm.Force || !target.IsPowered) _cluster.Tell(checker => checker.Confirmed(target));
+            if (confirm.Force || !target.IsPowered) _cluster.Notify(checker => checker.Confirmed(target));
         }
 
         if (_cluster.Mutation == ManagerMutation.DampenedKeptBack && request is SetAttribute { DampeningMs: { } delay } dampened)

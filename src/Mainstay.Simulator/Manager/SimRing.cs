@@ -44,7 +44,7 @@ internal sealed class SimRing(SimCluster cluster)
     public void Overlook()
     {
         _isUnaware = true;
-        cluster.Tell(static checker => checker.ConditionChanged());
+        cluster.Notify(static checker => checker.ConditionChanged());
     }
 
     /// <summary>Nothing is agreed in a ring that has lost a member: it forms first.</summary>
@@ -114,7 +114,7 @@ internal sealed class SimRing(SimCluster cluster)
             }
         }
 
-        cluster.Tell(static checker => checker.ConditionChanged());
+        cluster.Notify(static checker => checker.ConditionChanged());
     }
 
     private static List<uint> Ids(IEnumerable<SimNode> nodes) => [.. nodes.Select(node => node.Id).Order()];

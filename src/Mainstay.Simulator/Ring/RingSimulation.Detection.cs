@@ -30,7 +30,7 @@ public sealed partial class RingSimulation
                 continue;
             }
 
-            Say(node.Id, $"has evidence that node {about} is gone, which is {(isRunning ? "wrong" : "right")}");
+            Log(node.Id, $"has evidence that node {about} is gone, which is {(isRunning ? "wrong" : "right")}");
             Record(node.Id, 41, about);
             _faultCounts.Count(isRunning ? FaultKind.EvidenceWrong : FaultKind.EvidenceRight);
             node.Engine!.HandlePeerGone(node.Local(_queue.Now), new NodeId(about), node.Outbox);
@@ -56,7 +56,7 @@ public sealed partial class RingSimulation
                 continue;
             }
 
-            Say(node.Id, $"has evidence that the ring had to wait for node {about}");
+            Log(node.Id, $"has evidence that the ring had to wait for node {about}");
             Record(node.Id, 42, about);
             _faultCounts.Count(FaultKind.StallEvidence);
             node.Engine!.HandlePeerStalled(node.Local(_queue.Now), new NodeId(about), node.Outbox);

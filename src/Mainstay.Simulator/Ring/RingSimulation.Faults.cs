@@ -19,7 +19,7 @@ public sealed partial class RingSimulation
                 Schedule(_faults, _scenario.PartitionHolds, SimulatedEventKind.Heal);
                 break;
             case SimulatedEventKind.Heal:
-                Say(0, "all paths are whole again");
+                Log(0, "all paths are whole again");
                 foreach (var link in _links)
                 {
                     link.EndPartition();
@@ -104,7 +104,7 @@ public sealed partial class RingSimulation
             return;
         }
 
-        Say(node.Id, how);
+        Log(node.Id, how);
         Record(node.Id, 40, 0);
         NoteEnd(node);
         ScheduleEvidence(_scenario.EvidenceOfCrash, node.Id);
@@ -138,7 +138,7 @@ public sealed partial class RingSimulation
 
         var isSuspended = _scenario.Suspension > 0 && _moreFaults.Chance(_scenario.Suspension);
         _faultCounts.Count(isSuspended ? FaultKind.Suspension : FaultKind.Pause);
-        Say(node.Id, isSuspended ? "stands still, with its clock" : "is not scheduled");
+        Log(node.Id, isSuspended ? "stands still, with its clock" : "is not scheduled");
         node.IsPaused = true;
         node.ClockStoppedAt = isSuspended ? node.Local(_queue.Now) : Instant.Never;
         _queue.Schedule(_queue.Now + _faults.Exponential(_scenario.PauseHolds), new(SimulatedEventKind.Resume, node.Id));
@@ -152,7 +152,7 @@ public sealed partial class RingSimulation
             return;
         }
 
-        Say(node.Id, $"is scheduled again, {node.Backlog.Count} datagrams wait");
+        Log(node.Id, $"is scheduled again, {node.Backlog.Count} datagrams wait");
         node.IsPaused = false;
         node.BusyUntil = 0;
         _mayHaveConverged = true;
@@ -188,7 +188,7 @@ public sealed partial class RingSimulation
 
         var one = (uint)_faults.Below(_nodes.Length) + 1;
         var other = (uint)_faults.Below(_nodes.Length) + 1;
-        Say(0, $"partition of kind {kind}: node {one}, node {other}, sides "
+        Log(0, $"partition of kind {kind}: node {one}, node {other}, sides "
             + $"{string.Join(' ', side.Skip(1).Select(value => value ? 1 : 0))}");
         var links = DrawLinks();
         foreach (var source in _nodes)

@@ -31,7 +31,7 @@ public sealed partial class RingSimulation
 
         _faultCounts.Count(FaultKind.SingleLink);
         var link = knet.FailingLink >= 0 ? knet.FailingLink : _linkFaults.Below(_links.Length);
-        Say(0, $"on link {link} only:");
+        Log(0, $"on link {link} only:");
         return new ArraySegment<SimulatedNetwork>(_links, link, 1);
     }
 
@@ -44,7 +44,7 @@ public sealed partial class RingSimulation
             _faultCounts.Count(FaultKind.PathMtuShrunk);
         }
 
-        Say(0, _shrunkLink >= 0 ? $"link {_shrunkLink} carries {_scenario.Knet!.ShrunkMtu} bytes only" : "all links carry as much as ever");
+        Log(0, _shrunkLink >= 0 ? $"link {_shrunkLink} carries {_scenario.Knet!.ShrunkMtu} bytes only" : "all links carry as much as ever");
         Schedule(_linkFaults, _scenario.Knet!.MtuChangeEvery, SimulatedEventKind.MtuChange);
     }
 
@@ -104,7 +104,7 @@ public sealed partial class RingSimulation
         Flush(node, knet.Sent);
         while (node.IsRunning && knet.Watch.TryTakeGone(out var gone))
         {
-            Say(node.Id, $"takes node {gone.Node} for gone: {gone.Cause}");
+            Log(node.Id, $"takes node {gone.Node} for gone: {gone.Cause}");
             _coverage.NoteWatch("gone");
             node.Engine!.HandlePeerGone(now, gone.Node, node.Outbox);
             CarryOut(node);
@@ -112,7 +112,7 @@ public sealed partial class RingSimulation
 
         while (node.IsRunning && knet.Watch.TryTakeStalled(out var stalled))
         {
-            Say(node.Id, $"had to wait for node {stalled}");
+            Log(node.Id, $"had to wait for node {stalled}");
             _coverage.NoteWatch("stalled");
             node.Engine!.HandlePeerStalled(now, stalled, node.Outbox);
             CarryOut(node);
@@ -136,7 +136,7 @@ public sealed partial class RingSimulation
         Flush(node, knet.Sent);
         if (node.IsRunning && lossy != NodeId.None)
         {
-            Say(node.Id, $"cannot form a ring with node {lossy}");
+            Log(node.Id, $"cannot form a ring with node {lossy}");
             _coverage.NoteWatch("obstructing");
             engine.HandlePeerStalled(now, lossy, node.Outbox);
             CarryOut(node);
@@ -193,7 +193,7 @@ public sealed partial class RingSimulation
         var happened = output.Event;
         Record(node.Id, KnetRecord, ((ulong)happened.Kind << 32) ^ ((ulong)happened.Link << 16) ^ happened.Node.Value);
         _coverage.Note(happened.Kind);
-        Say(node.Id, $"knet: {happened.Kind} node {happened.Node} link {happened.Link} {happened.Value}");
+        Log(node.Id, $"knet: {happened.Kind} node {happened.Node} link {happened.Link} {happened.Value}");
     }
 
     private void SendOnLink(SimulatedNode node, in KnetOutput output, KnetOutbox outbox)

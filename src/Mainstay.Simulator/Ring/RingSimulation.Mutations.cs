@@ -96,10 +96,10 @@ public sealed partial class RingSimulation
             return true;
         }
 
-        Tell(node, origin, message, digest);
+        ReportDelivery(node, origin, message, digest);
         if ((_mutation == RingMutation.SuccessorFirst && ownSuccessor) || ++_passed == HeldBackFor)
         {
-            Tell(node, _heldBack[0].Origin, _heldBack[0].Message, _heldBack[0].Digest);
+            ReportDelivery(node, _heldBack[0].Origin, _heldBack[0].Message, _heldBack[0].Digest);
         }
 
         return true;

@@ -30,7 +30,7 @@ public sealed partial class RingSimulation
         _flappingLinks = DrawLinks();
         _isFlapDown = false;
         _flapEnd = _queue.Now + _moreFaults.Exponential(_scenario.FlapHolds);
-        Say(0, $"paths flap, kind {kind}: node {one}, node {other}");
+        Log(0, $"paths flap, kind {kind}: node {one}, node {other}");
         ToggleFlapping();
     }
 
@@ -56,7 +56,7 @@ public sealed partial class RingSimulation
         }
         else
         {
-            Say(0, "paths flap no more");
+            Log(0, "paths flap no more");
             Schedule(_moreFaults, _scenario.FlapEvery, SimulatedEventKind.FlapBegin);
         }
     }
@@ -71,7 +71,7 @@ public sealed partial class RingSimulation
         }
 
         _faultCounts.Count(FaultKind.ForcedGather);
-        Say(node.Id, "is told to form a new ring");
+        Log(node.Id, "is told to form a new ring");
         node.Engine!.ForceGather(node.Local(_queue.Now), node.Outbox);
         CarryOut(node);
     }
@@ -85,7 +85,7 @@ public sealed partial class RingSimulation
         }
 
         _faultCounts.Count(FaultKind.SlowNode);
-        Say(node.Id, $"takes {_scenario.SlowService / 1000} us for a datagram");
+        Log(node.Id, $"takes {_scenario.SlowService / 1000} us for a datagram");
         node.ServiceTime = _scenario.SlowService;
         _queue.Schedule(_queue.Now + _moreFaults.Exponential(_scenario.SlowHolds), new(SimulatedEventKind.SlowEnd, node.Id));
     }
@@ -101,7 +101,7 @@ public sealed partial class RingSimulation
 
         var step = _moreFaults.Exponential(_scenario.ClockStepSize);
         _faultCounts.Count(FaultKind.ClockStep);
-        Say(node.Id, $"its clock jumps by {step / 1_000_000} ms");
+        Log(node.Id, $"its clock jumps by {step / 1_000_000} ms");
         node.ClockOffset += step;
         node.TimerScheduled = long.MaxValue;
         ScheduleTimer(node);

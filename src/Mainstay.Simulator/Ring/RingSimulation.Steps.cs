@@ -70,7 +70,7 @@ public sealed partial class RingSimulation
         node.StartedAt = _queue.Now;
         _mayHaveConverged = true;
         Record(node.Id, 1, node.Incarnation);
-        Say(node.Id, $"starts, stored ring sequence {node.Stored:x}{(isKept ? "" : " (storage lost)")}");
+        Log(node.Id, $"starts, stored ring sequence {node.Stored:x}{(isKept ? "" : " (storage lost)")}");
         foreach (var checker in _checkers)
         {
             checker.OnStart(node.Id, isKept);
@@ -315,7 +315,7 @@ public sealed partial class RingSimulation
         Record(node.Id, 4, Digest.Of(packet.Bytes));
         var wire = packet.Wire;
         _identities.Note(wire);
-        Say(
+        Log(
             node.Id,
             $"sends {wire.Type} ring {wire.Representative}.{wire.RingSequence:x} seq {wire.Sequence:x} tseq {wire.TokenSequence:x} aru "
                 + $"{wire.Aru:x} to {Target(output)}");
@@ -356,15 +356,15 @@ public sealed partial class RingSimulation
             var id = SimulatedNode.ReadMessage(message.Bytes);
             var digest = Digest.Of(message.Bytes);
             Record(node.Id, 6, digest);
-            Say(node.Id, $"delivers {id} ({message.Bytes.Length} bytes) of {origin}");
+            Log(node.Id, $"delivers {id} ({message.Bytes.Length} bytes) of {origin}");
             if (_mutation == RingMutation.None || !MutateMessage(node, origin, id, digest))
             {
-                Tell(node, origin, id, digest);
+                ReportDelivery(node, origin, id, digest);
             }
 
             if (id.IsSynchronisation && node.TakeSynchronisation(origin, message.Bytes))
             {
-                Say(node.Id, "is synchronised");
+                Log(node.Id, "is synchronised");
                 _mayHaveConverged = true;
                 node.Assembler.SynchronisationFinished();
                 node.Engine!.SynchronisationFinished(node.Local(_queue.Now), node.Ring, node.Outbox);
@@ -372,7 +372,7 @@ public sealed partial class RingSimulation
         }
     }
 
-    private void Tell(SimulatedNode node, uint origin, MessageId message, ulong digest)
+    private void ReportDelivery(SimulatedNode node, uint origin, MessageId message, ulong digest)
     {
         foreach (var checker in _checkers)
         {
@@ -387,7 +387,7 @@ public sealed partial class RingSimulation
         var ring = new RingKey(change.Ring.Representative.Value, change.Ring.Sequence);
         uint[] members = [.. change.Members.Select(member => member.Value)];
         Record(node.Id, 7, ring.Sequence);
-        Say(
+        Log(
             node.Id,
             $"{change.Kind} {ring} {{{string.Join(' ', members)}}} left {{{string.Join(' ', change.Left)}}} "
             + $"joined {{{string.Join(' ', change.Joined)}}}");
@@ -419,7 +419,7 @@ public sealed partial class RingSimulation
                 TraceKind.DatagramDropped => $"drops a datagram: {(DropReason)trace.First}",
                 _ => $"{trace.Kind} {trace.First} {trace.Second}",
             };
-            Say(node.Id, $"{text}{(trace.Node.IsNone ? "" : $" (node {trace.Node})")} ring {trace.Ring}");
+            Log(node.Id, $"{text}{(trace.Node.IsNone ? "" : $" (node {trace.Node})")} ring {trace.Ring}");
         }
     }
 

@@ -129,7 +129,7 @@ public sealed partial class RingSimulation
         _faultCounts.Count(FaultKind.SequenceWrap, _order.WrappedRings);
         foreach (var violation in _violations)
         {
-            Say(0, $"VIOLATION {violation}");
+            Log(0, $"VIOLATION {violation}");
         }
 
         return new RingSimulationResult(
@@ -151,7 +151,7 @@ public sealed partial class RingSimulation
 
     private void RunFaultPhase()
     {
-        Say(0, $"{_scenario}");
+        Log(0, $"{_scenario}");
         foreach (var node in _nodes)
         {
             _queue.Schedule(_faults.Between(0, _scenario.StartSpread), new(SimulatedEventKind.Boot, node.Id));
@@ -182,7 +182,7 @@ public sealed partial class RingSimulation
 
         _progress?.Conclude();
         _core = ChooseCore();
-        Say(0, $"healing {{{string.Join(' ', _core)}}}");
+        Log(0, $"healing {{{string.Join(' ', _core)}}}");
         var begin = _queue.Now;
 
         // Datagrams of the time of faults may still come, of nodes that are gone too: then the bound counts from the last of them.
@@ -394,7 +394,7 @@ public sealed partial class RingSimulation
         }
     }
 
-    private void Say(uint node, [System.Runtime.CompilerServices.InterpolatedStringHandlerArgument("")] ref TraceText text)
+    private void Log(uint node, [System.Runtime.CompilerServices.InterpolatedStringHandlerArgument("")] ref TraceText text)
     {
         if (_trace is not null)
         {
@@ -403,7 +403,7 @@ public sealed partial class RingSimulation
         }
     }
 
-    private void Say(uint node, string text) => Say(node, $"{text}");
+    private void Log(uint node, string text) => Log(node, $"{text}");
 
     private static TimeSpan Span(long nanoseconds) => TimeSpan.FromTicks(nanoseconds / 100);
 

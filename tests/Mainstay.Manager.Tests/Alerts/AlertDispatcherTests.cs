@@ -107,7 +107,7 @@ public sealed class AlertDispatcherTests : IDisposable
         while (!await _called.WaitAsync(TimeSpan.Zero, TestContext.Current.CancellationToken))
         {
             // The wait may not have begun yet when the clock moves.
-            time.Advance(AlertLane.Patience);
+            time.Advance(AlertLane.QueueTimeout);
             await Task.Yield();
         }
 
