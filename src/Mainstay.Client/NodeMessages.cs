@@ -165,7 +165,9 @@ public sealed record FencingEvent
     /// <summary>Why it failed; null otherwise.</summary>
     public string? ExitReason { get; init; }
 
-    /// <summary><see cref="ExitReason"/> with its code and arguments; null if the manager knows only the text.</summary>
+    /// <summary>
+    /// <see cref="ExitReason"/> with its code and arguments; null if the manager knows only the text.
+    /// </summary>
     public Message? ReasonDetail { get; init; }
 
     /// <summary>When it was requested (seconds since the epoch).</summary>

@@ -2,7 +2,9 @@ using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>What the parts of a <see cref="ManagerCore"/> may read of it, and how they reach the other members.</summary>
+/// <summary>
+/// What the parts of a <see cref="ManagerCore"/> may read of it, and how they reach the other members.
+/// </summary>
 internal interface IReplicaContext
 {
     ManagerIdentity Identity { get; }

@@ -151,7 +151,9 @@ public sealed partial class ManagerCore
     private static bool HasRules(XElement? section) =>
         section?.Descendants().Any(element => element.Name.LocalName == "rule" || element.Value("id-ref") is not null) == true;
 
-    /// <summary>Quorum becomes part of the agreed order, once the ring's report describes the present membership.</summary>
+    /// <summary>
+    /// Quorum becomes part of the agreed order, once the ring's report describes the present membership.
+    /// </summary>
     private void ReportQuorum(ReplicatedState state, CoreOutbox outbox)
     {
         if (_ringQuorum is not { } quorum || _isQuorumOld) return;
@@ -200,7 +202,8 @@ public sealed partial class ManagerCore
 
     private void RunTransition(ReplicatedState state, CoreOutbox outbox)
     {
-        // The state lacks the commands that this coordinator has sent and the ring has not delivered. A plan would miss them.
+        // The state lacks the commands that this coordinator has sent and the ring has not delivered. A plan would miss
+        // them.
         if (_undelivered > 0) return;
         var options = Options(state);
         var policy = PolicyNow(options);

@@ -38,7 +38,8 @@ public sealed partial class ManagerCore
     public void HandleNodeList(CoreTime now, IReadOnlyList<ListedNode> nodes, CoreOutbox outbox)
     {
         Advance(now);
-        foreach (var removed in _directory.Keys.Except(nodes.Select(node => node.NodeId))) _selfFencer.Promises.Forget(removed);
+        var removed = _directory.Keys.Except(nodes.Select(node => node.NodeId));
+        foreach (var id in removed) _selfFencer.Promises.Forget(id);
         _directory.Clear();
         foreach (var node in nodes) _directory[node.NodeId] = node;
         Settle(now, outbox);

@@ -60,7 +60,8 @@ public sealed partial class ManagerCore
         _selfFencer.ChangeQuorum(_ringQuorum, quorum);
         _ringQuorum = quorum;
 
-        // The coordinator passes on every report, also a repeated one, so that it does not matter whether two are one object.
+        // The coordinator passes on every report, also a repeated one, so that it does not matter whether two are one
+        // object.
         _reportedQuorum = null;
         ObserveNodes(quorum.Members, outbox);
 
@@ -70,13 +71,14 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// The connection to the ring broke: the node is no member any more. Its resources run on until it is fenced or joins again.
-    /// Callers that wait for an answer do not learn what became of their requests.
+    /// The connection to the ring broke: the node is no member any more. Its resources run on until it is fenced or
+    /// joins again. Callers that wait for an answer do not learn what became of their requests.
     /// </summary>
     public void HandleDisconnected(CoreTime now, string reason, CoreOutbox outbox)
     {
         Advance(now);
-        var text = Message.Of("event-ring-disconnected", $"This node is no member of the cluster any more: {reason:reason}");
+        var text = Message.Of(
+            "event-ring-disconnected", $"This node is no member of the cluster any more: {reason:reason}");
         outbox.Add(new Trace(TraceTopic.Node, text, _identity.NodeName) { Level = TraceLevel.Error });
         KeepOwnAttributes();
         KeepShutdownRequest();
@@ -125,8 +127,8 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// Whether another member owes this node something: its part of an exchange, a plan, a report of quorum, or the result
-    /// of an action.
+    /// Whether another member owes this node something: its part of an exchange, a plan, a report of quorum, or the
+    /// result of an action.
     /// </summary>
     private bool IsWaitingForOthers()
     {
@@ -156,7 +158,9 @@ public sealed partial class ManagerCore
         if (_exchange.CompleteRound is { } round) Decide(round, outbox);
     }
 
-    /// <summary>This node has read its messages too late. It decides nothing until it has the others' state again.</summary>
+    /// <summary>
+    /// This node has read its messages too late. It decides nothing until it has the others' state again.
+    /// </summary>
     private void ComeBack(CoreOutbox outbox)
     {
         // The others have forgotten this node's attributes, including its request to shut down.
@@ -166,7 +170,8 @@ public sealed partial class ManagerCore
         Mode = ReplicaMode.Joining;
         _undelivered = 0;
         var refusal = new Refused(
-            AnswerCodes.Disconnected, "This node's manager stood still and joins anew; whether the request took effect is not known.");
+            AnswerCodes.Disconnected,
+            "This node's manager stood still and joins anew; whether the request took effect is not known.");
         AnswerAll(refusal, outbox);
         _exchange.Start(outbox);
     }
@@ -184,8 +189,10 @@ public sealed partial class ManagerCore
         if (SharedState is { } state)
         {
             // This node may have missed the roll call that declared these members absent.
-            List<Departure> unnoticed =
-                [.. _rollCall.Absent.Where(state.IsMember).Select(id => new Departure(id, DepartureReason.ProcessDown))];
+            var unnoticed = _rollCall.Absent
+                .Where(state.IsMember)
+                .Select(id => new Departure(id, DepartureReason.ProcessDown))
+                .ToList();
             if (unnoticed.Count > 0) ApplyDepartures(unnoticed, outbox);
             KeepOwnAttributes();
         }
@@ -277,7 +284,9 @@ public sealed partial class ManagerCore
         outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName) { Level = TraceLevel.Warning });
     }
 
-    /// <summary>This node has the state that was chosen. It admits the other members, and donates the state if it is the donor.</summary>
+    /// <summary>
+    /// This node has the state that was chosen. It admits the other members, and donates the state if it is the donor.
+    /// </summary>
     private void KeepState(ExchangeRound round, ExchangeChoice choice, CoreOutbox outbox)
     {
         if (_state is null || !choice.Donor.IsLive) Replace(FreshState());
@@ -322,7 +331,8 @@ public sealed partial class ManagerCore
         var backlog = _exchange.FinishAsReceiver();
         Mode = ReplicaMode.Member;
         var text = Message.Of(
-            "event-state-received", $"This node has the cluster's state, configuration version {restored.Version:version}");
+            "event-state-received",
+            $"This node has the cluster's state, configuration version {restored.Version:version}");
         outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName));
         BecomeMember(outbox);
         if (restored.Data.Durability.Goal > 0) StoreGoal(outbox);
@@ -382,7 +392,9 @@ public sealed partial class ManagerCore
         _requests.Clear();
     }
 
-    /// <summary>A replica that differs from the coordinator's asks for an exchange, in which the majority's state wins.</summary>
+    /// <summary>
+    /// A replica that differs from the coordinator's asks for an exchange, in which the majority's state wins.
+    /// </summary>
     private void CompareDigest(DigestReportCommand report, CoreOutbox outbox)
     {
         if (!_digests.FindsDifference(report)) return;

@@ -1,6 +1,8 @@
 namespace Mainstay.Manager.Core;
 
-/// <content>The inputs of the <see cref="SelfFencer"/>, and the actions that wait until this node may run them.</content>
+/// <content>
+/// The inputs of the <see cref="SelfFencer"/>, and the actions that wait until this node may run them.
+/// </content>
 public sealed partial class ManagerCore
 {
     private readonly SortedSet<string> _heldBack = new(StringComparer.Ordinal);

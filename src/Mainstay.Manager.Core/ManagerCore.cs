@@ -112,7 +112,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
 
     string IReplicaContext.NameOf(uint id) => NameOf(id);
 
-    string IReplicaContext.NextNonce() => string.Create(CultureInfo.InvariantCulture, $"{_identity.Incarnation}:{++_nonceCount}");
+    string IReplicaContext.NextNonce() =>
+        string.Create(CultureInfo.InvariantCulture, $"{_identity.Incarnation}:{++_nonceCount}");
 
     void IReplicaContext.Send(Command command, CoreOutbox outbox) => Send(command, outbox);
 
@@ -253,10 +254,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
 
         var route = _exchange.Route(sender, command, outbox);
         if (route == CommandRoute.Apply && Mode == ReplicaMode.Member) Apply(sender, command, outbox);
-        if (route == CommandRoute.Refuse && command is ConfigureCommand change && _requests.Remove(change.Request, out var id))
-        {
-            outbox.Add(new Respond(id, ReplicatedState.TooManyChanges));
-        }
+        if (route != CommandRoute.Refuse || command is not ConfigureCommand change) return;
+        if (_requests.Remove(change.Request, out var id)) outbox.Add(new Respond(id, ReplicatedState.TooManyChanges));
     }
 
     private void Apply(uint sender, Command command, CoreOutbox outbox)

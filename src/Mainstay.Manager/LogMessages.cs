@@ -119,11 +119,15 @@ internal static partial class LogMessages
     [LoggerMessage(3018, LogLevel.Warning, "{Name}={Value} has no effect: {Advice}")]
     public static partial void VariableIgnored(this ILogger logger, string name, string value, string advice);
 
-    [LoggerMessage(3019, LogLevel.Information, "Fencing ({Action}) of {Target} waits {Seconds} s for pcmk_delay_base of {Device}")]
-    public static partial void FencingWaits(this ILogger logger, string action, string target, double seconds, string device);
+    [LoggerMessage(
+        3019, LogLevel.Information, "Fencing ({Action}) of {Target} waits {Seconds} s for pcmk_delay_base of {Device}")]
+    public static partial void FencingWaits(
+        this ILogger logger, string action, string target, double seconds, string device);
 
     [LoggerMessage(
-        3020, LogLevel.Information, "Fencing ({Action}) of {Target} waits between {Least} and {Most} s for pcmk_delay_max of {Device}")]
+        3020,
+        LogLevel.Information,
+        "Fencing ({Action}) of {Target} waits between {Least} and {Most} s for pcmk_delay_max of {Device}")]
     public static partial void FencingWaitsAtRandom(
         this ILogger logger, string action, string target, double least, double most, string device);
 }

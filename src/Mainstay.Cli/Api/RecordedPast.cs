@@ -27,8 +27,10 @@ internal sealed class RecordedPast(ApiSession session)
         var found = fencing is null ? Until(TimeOf(moment)) : Before(fencing);
         if (found is not null) return found;
         var problem = Message.Of(
-            "history-not-recorded", $"{session.Paths.Name:node} has no recording of that moment: ask a node that ran then");
-        throw new ApiException([ApiReport.Error(ApiCodes.NotFound, problem.Text, ("id", moment)) with { Detail = problem }]);
+            "history-not-recorded",
+            $"{session.Paths.Name:node} has no recording of that moment: ask a node that ran then");
+        throw new ApiException(
+            [ApiReport.Error(ApiCodes.NotFound, problem.Text, ("id", moment)) with { Detail = problem }]);
     }
 
     /// <summary>What the manager knew last; null without a recording.</summary>
@@ -59,10 +61,16 @@ internal sealed class RecordedPast(ApiSession session)
     private static long TimeOf(string moment)
     {
         if (long.TryParse(moment, NumberStyles.None, CultureInfo.InvariantCulture, out var time)) return time;
-        if (DateTimeOffset.TryParse(moment, CultureInfo.InvariantCulture, out var date)) return date.ToUnixTimeMilliseconds();
+        if (DateTimeOffset.TryParse(moment, CultureInfo.InvariantCulture, out var date))
+        {
+            return date.ToUnixTimeMilliseconds();
+        }
+
         throw new ApiException(
             ApiCodes.InvalidRequest,
-            Message.Of("history-time-invalid", $"'{moment:value}' is no moment: give milliseconds since 1970 or an ISO 8601 time"));
+            Message.Of(
+                "history-time-invalid",
+                $"'{moment:value}' is no moment: give milliseconds since 1970 or an ISO 8601 time"));
     }
 
     private static IEnumerable<(IManagerViews Views, ReplayedStep Step)> Play(Segment segment, long end)

@@ -161,7 +161,8 @@ internal sealed record ConfigureCommand(string Request, string Origin, List<CibC
 internal sealed record StoredCommand(uint NodeId, long Goal, long Term, string? Error) : Command;
 
 /// <summary>The coordinator has planned (from the state at position Base), or finished.</summary>
-internal sealed record TransitionCommand(long Id, long Base, bool IsRunning, int ActionCount, string? Summary = null) : Command
+internal sealed record TransitionCommand(
+    long Id, long Base, bool IsRunning, int ActionCount, string? Summary = null) : Command
 {
     /// <summary>What <see cref="Summary"/> says, as values. Earlier releases neither send nor read it.</summary>
     public TransitionOutline? Outline { get; init; }

@@ -49,7 +49,9 @@ internal sealed record TransitionOutline(List<TransitionStep> Steps, int More)
 }
 
 /// <summary>A step of a <see cref="TransitionOutline"/>.</summary>
-/// <param name="Kind">One of the constants. It is a string, so that a member can read the kinds of later releases.</param>
+/// <param name="Kind">
+/// One of the constants. It is a string, so that a member can read the kinds of later releases.
+/// </param>
 /// <param name="Name">The fencing action, the change or the operation.</param>
 /// <param name="Resource">The resource, or the container of a fenced guest node; null if there is none.</param>
 /// <param name="Place">The nodes, with the roles of a change.</param>

@@ -37,7 +37,10 @@ internal sealed class ReturnedNodes
     /// <summary>A member has come. One that brings anything along is needed in every plan.</summary>
     public void Join(HelloCommand hello, long nowMs)
     {
-        if (_fenced.Remove(hello.NodeName) && hello is { History.Count: 0, Pending.Count: 0 }) _waiting[hello.NodeId] = nowMs + TimeoutMs;
+        if (_fenced.Remove(hello.NodeName) && hello is { History.Count: 0, Pending.Count: 0 })
+        {
+            _waiting[hello.NodeId] = nowMs + TimeoutMs;
+        }
         else _waiting.Remove(hello.NodeId);
     }
 

@@ -148,9 +148,14 @@ internal sealed class TransitionEngine
     /// <summary>Returns the outcome once, when the plan is carried out as far as it can be; otherwise null.</summary>
     public Message? TryComplete(ReplicatedState state)
     {
-        if (_run is not { IsBusy: false } run || _givenUp.Count > 0 || _held.Count > 0 || run.TakeReady().Count > 0) return null;
+        if (_run is not { IsBusy: false } run || _givenUp.Count > 0 || _held.Count > 0 || run.TakeReady().Count > 0)
+        {
+            return null;
+        }
+
         var incomplete = run.Count(StepState.Waiting);
-        var outcome = TransitionText.Outcome(Id, run.Count(StepState.Confirmed), run.Count(StepState.Failed), incomplete);
+        var outcome = TransitionText.Outcome(
+            Id, run.Count(StepState.Confirmed), run.Count(StepState.Failed), incomplete);
         _run = null;
         _notified.Clear();
 

@@ -5,12 +5,15 @@ namespace Mainstay.Manager.Core;
 /// <summary>A transition in one line of the log: which actions it has and why, and how it ended.</summary>
 internal static class TransitionText
 {
-    /// <summary>The event that a transition begins. A coordinator of an earlier release sends only English text.</summary>
+    /// <summary>
+    /// The event that a transition begins. A coordinator of an earlier release sends only English text.
+    /// </summary>
     public static Message Begun(TransitionCommand command)
     {
         var steps = command.Outline is { } outline ? Of(outline) : Message.Verbatim(command.Summary ?? "");
         return Message.Of(
-            "event-transition-begun", $"Transition {command.Id:id} with {command.ActionCount:count} actions: {steps:steps}");
+            "event-transition-begun",
+            $"Transition {command.Id:id} with {command.ActionCount:count} actions: {steps:steps}");
     }
 
     /// <summary>The steps of a transition.</summary>
@@ -54,7 +57,11 @@ internal static class TransitionText
         var change = Message.Of(
             "step-change", $"{ChangeName(step.Name):change} {step.Resource:resource} ({step.Place:place})");
         var isBlocked = step.IsBlocked == true;
-        if (step.Cause is not { } cause) return isBlocked ? Message.Of("step-blocked", $"{change:step} blocked") : change;
+        if (step.Cause is not { } cause)
+        {
+            return isBlocked ? Message.Of("step-blocked", $"{change:step} blocked") : change;
+        }
+
         return isBlocked
             ? Message.Of("step-blocked-due-to", $"{change:step} due to {cause:cause} (blocked)")
             : Message.Of("step-due-to", $"{change:step} due to {cause:cause}");

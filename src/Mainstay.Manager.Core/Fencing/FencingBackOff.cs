@@ -27,8 +27,8 @@ internal sealed record FencingFailure
     public string Reason { get; init; } = "";
 
     /// <summary>
-    /// <see cref="Reason"/> with its code and arguments. It is no part of the replicated state, whose format all releases
-    /// share, so it is null on a member that has joined since.
+    /// <see cref="Reason"/> with its code and arguments. It is no part of the replicated state, whose format all
+    /// releases share, so it is null on a member that has joined since.
     /// </summary>
     [JsonIgnore]
     public Message? ReasonDetail { get; init; }
@@ -46,7 +46,9 @@ internal static class FencingBackOff
     public const int PauseMinMs = 1000;
     public const int PauseMaxMs = 60_000;
 
-    /// <summary>A failure that nobody has tried to fix for so long after its pause is no part of a row any more.</summary>
+    /// <summary>
+    /// A failure that nobody has tried to fix for so long after its pause is no part of a row any more.
+    /// </summary>
     private const int MemoryMs = 300_000;
 
     /// <summary>

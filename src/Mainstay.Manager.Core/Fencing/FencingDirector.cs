@@ -15,7 +15,8 @@ internal sealed record FencingWait : FencingStep
 internal sealed record FencingRun(FenceAttempt Attempt) : FencingStep;
 
 /// <summary>The operation is over.</summary>
-internal sealed record FencingFinish(bool IsSuccess, string? Delegate, string? Device, Message? Reason, bool IsNoDevice) : FencingStep;
+internal sealed record FencingFinish(
+    bool IsSuccess, string? Delegate, string? Device, Message? Reason, bool IsNoDevice) : FencingStep;
 
 /// <summary>
 /// Decides from the replicated facts alone who runs which device next (spec/fencing.md sections 3.3, 4 and 5), so that a new coordinator
@@ -139,7 +140,8 @@ internal static class FencingDirector
 
         var reason = operation.Attempts is [.., { } failed]
             ? Message.Of(
-                "fence-reason-levels-failed", $"All topology levels failed; the last: {Reason(operation, failed):reason}")
+                "fence-reason-levels-failed",
+                $"All topology levels failed; the last: {Reason(operation, failed):reason}")
             : Message.Of("fence-reason-levels-unusable", "All topology levels failed");
         return new FencingFinish(IsSuccess: false, Delegate: null, Device: null, reason, IsNoDevice: operation.Attempts.Count == 0);
     }
@@ -245,7 +247,11 @@ internal static class FencingDirector
     private static Message Reason(FencingOperation operation, FenceAttempt failed)
     {
         // The state holds only the English text of why a member has not answered: it has left, or its time was over.
-        if (failed is { IsUnanswered: true, Reason.Length: > 0 }) return Message.Of("fence-reason-unanswered", $"{failed.Reason:reason}");
+        if (failed is { IsUnanswered: true, Reason.Length: > 0 })
+        {
+            return Message.Of("fence-reason-unanswered", $"{failed.Reason:reason}");
+        }
+
         if (failed.Reason.Length > 0) return Message.Verbatim(failed.Reason);
         return Message.Of(
             "fence-reason-device-failed", $"Couldn't fence {operation.Target:node} with {failed.Device:device}");

@@ -107,7 +107,8 @@ public sealed partial class ManagerCore
                 case FencingFinish finish:
                     Send(
                         new FenceEndCommand(
-                            operation.Id, finish.IsSuccess, finish.Delegate, finish.Device, finish.Reason?.Text, finish.IsNoDevice)
+                            operation.Id, finish.IsSuccess, finish.Delegate, finish.Device, finish.Reason?.Text,
+                            finish.IsNoDevice)
                         {
                             ReasonDetail = ReplaysOldRelease ? null : finish.Reason,
                             Time = _now.WallMs,
@@ -124,7 +125,8 @@ public sealed partial class ManagerCore
 
     private FencingStep NextFencingStep(ReplicatedState state, FencingOperation operation)
     {
-        var step = FencingDirector.Next(state, operation, SelfFencing.WaitFor(state, _selfFencer.Promises, operation.Target));
+        var resetWaitMs = SelfFencing.WaitFor(state, _selfFencer.Promises, operation.Target);
+        var step = FencingDirector.Next(state, operation, resetWaitMs);
         if (step is not FencingRun run || ReplaysOldRelease) return step;
         if (FencingDirector.WouldUndoFencing(state, operation))
         {
@@ -214,10 +216,9 @@ public sealed partial class ManagerCore
             var isTrying = state.Data.Fencing.Values.Any(running => FencingBackOff.Key(running.Target, running.Action) == key);
             if (!isTrying && _now.WallMs > next + TroubleShownMs) continue;
             long? nextTry = isTrying ? null : (next + 999) / 1000;
-            troubles.Add(new FencingTrouble(failure.Target, failure.Action, failure.Count, failure.Reason, nextTry, failure.Devices)
-            {
-                ReasonDetail = failure.ReasonDetail,
-            });
+            var trouble = new FencingTrouble(
+                failure.Target, failure.Action, failure.Count, failure.Reason, nextTry, failure.Devices);
+            troubles.Add(trouble with { ReasonDetail = failure.ReasonDetail });
         }
 
         return troubles;

@@ -1,8 +1,8 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// An event that alert agents hear of (spec/manager.md section 19). Each node reports what it observes: node and fencing events on all
-/// members, a resource's where its action ran, an attribute's where it was written to the CIB.
+/// An event that alert agents hear of (spec/manager.md section 19). Each node reports what it observes: node and
+/// fencing events on all members, a resource's where its action ran, an attribute's where it was written to the CIB.
 /// </summary>
 public abstract record Alert : CoreOutput;
 

@@ -117,7 +117,9 @@ public sealed record Trace(
     string? Node = null,
     string? Subject = null) : CoreOutput
 {
-    /// <summary>The sentence in English. Recordings hold a digest of the JSON, so its members keep their order.</summary>
+    /// <summary>
+    /// The sentence in English. Recordings hold a digest of the JSON, so its members keep their order.
+    /// </summary>
     [JsonPropertyOrder(-1)]
     public string Text => Detail.Text;
 

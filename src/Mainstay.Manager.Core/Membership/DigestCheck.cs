@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Compares this node's state with the coordinator's, by digests that all members take at the same position.</summary>
+/// <summary>
+/// Compares this node's state with the coordinator's, by digests that all members take at the same position.
+/// </summary>
 internal sealed class DigestCheck(IReplicaContext replica, RollCall rollCall)
 {
     private long _digestRound;
@@ -22,11 +24,14 @@ internal sealed class DigestCheck(IReplicaContext replica, RollCall rollCall)
             _ownDigest = state.ComputeDigest();
         }
 
-        var report = new DigestReportCommand(command.Round, replica.Identity.NodeId, _ownDigest) { Time = replica.Now.WallMs };
+        var report =
+            new DigestReportCommand(command.Round, replica.Identity.NodeId, _ownDigest) { Time = replica.Now.WallMs };
         replica.Send(report, outbox);
     }
 
-    /// <summary>Returns true, once in a round, if the report shows that this node's state differs from the coordinator's.</summary>
+    /// <summary>
+    /// Returns true, once in a round, if the report shows that this node's state differs from the coordinator's.
+    /// </summary>
     public bool FindsDifference(DigestReportCommand report)
     {
         if (replica.Mode != ReplicaMode.Member || report.Round != _digestRound) return false;

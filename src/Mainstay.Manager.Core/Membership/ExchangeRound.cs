@@ -1,7 +1,11 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>One attempt of a <see cref="StateExchange"/>, from the message that starts it to the donor's snapshot.</summary>
-/// <param name="nonce">Identifies the attempt. It is empty while the members wait for the message that starts it.</param>
+/// <summary>
+/// One attempt of a <see cref="StateExchange"/>, from the message that starts it to the donor's snapshot.
+/// </summary>
+/// <param name="nonce">
+/// Identifies the attempt. It is empty while the members wait for the message that starts it.
+/// </param>
 internal sealed class ExchangeRound(string nonce)
 {
     public string Nonce { get; } = nonce;

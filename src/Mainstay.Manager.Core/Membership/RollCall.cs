@@ -1,10 +1,10 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Finds managers that are in the group but do nothing, because they hang, are stopped or get no processor. The ring does
-/// not notice them, because their process lives. A manager that has waited too long for another asks all members to
-/// reply. A member that stays silent is declared absent by an ordered message, so that all members agree on it. It then
-/// counts as a manager that has ended, and comes back through an exchange of states.
+/// Finds managers that are in the group but do nothing, because they hang, are stopped or get no processor. The ring
+/// does not notice them, because their process lives. A manager that has waited too long for another asks all members
+/// to reply. A member that stays silent is declared absent by an ordered message, so that all members agree on it. It
+/// then counts as a manager that has ended, and comes back through an exchange of states.
 /// </summary>
 internal sealed class RollCall(IReplicaContext replica)
 {
@@ -19,7 +19,9 @@ internal sealed class RollCall(IReplicaContext replica)
     /// <summary>When something was last delivered from each member.</summary>
     private readonly SortedDictionary<uint, long> _heard = [];
 
-    /// <summary>The protocol in each member's hello. A member that does not know roll calls is never declared absent.</summary>
+    /// <summary>
+    /// The protocol in each member's hello. A member that does not know roll calls is never declared absent.
+    /// </summary>
     private readonly SortedDictionary<uint, int> _protocols = [];
     private OpenCall? _call;
     private long _owedSince = long.MaxValue;
@@ -39,7 +41,9 @@ internal sealed class RollCall(IReplicaContext replica)
     /// <summary>Whether a roll call waits for answers.</summary>
     public bool IsOpen => _call is not null;
 
-    /// <summary>False while this node may have been given up during a pause, so that the orders it reads may be old.</summary>
+    /// <summary>
+    /// False while this node may have been given up during a pause, so that the orders it reads may be old.
+    /// </summary>
     public bool IsCaughtUp => _echo is null;
 
     /// <summary>When <see cref="Watch"/> has something to do; the maximum for never.</summary>
@@ -70,7 +74,9 @@ internal sealed class RollCall(IReplicaContext replica)
 
     public void NoteProtocol(uint id, int protocol) => _protocols[id] = protocol;
 
-    /// <summary>This node has had no input for a while. After a long pause the others may have declared it absent.</summary>
+    /// <summary>
+    /// This node has had no input for a while. After a long pause the others may have declared it absent.
+    /// </summary>
     public void NotePause(long pauseMs)
     {
         if (replica.Mode == ReplicaMode.Member && pauseMs >= WaitTimeoutMs + AnswerTimeoutMs) _echo ??= "";
@@ -92,7 +98,9 @@ internal sealed class RollCall(IReplicaContext replica)
         if (_call is { Missing.Count: 0 }) _call = null;
     }
 
-    /// <summary>The group has changed. A join ends an open roll call, because the new members have not heard it.</summary>
+    /// <summary>
+    /// The group has changed. A join ends an open roll call, because the new members have not heard it.
+    /// </summary>
     public void ChangeMembers(IReadOnlyList<uint> joined, IReadOnlyList<Departure> left)
     {
         foreach (var id in joined)
@@ -111,7 +119,9 @@ internal sealed class RollCall(IReplicaContext replica)
         }
     }
 
-    /// <summary>Calls the roll if this node has waited too long, and declares absent the members that have not answered.</summary>
+    /// <summary>
+    /// Calls the roll if this node has waited too long, and declares absent the members that have not answered.
+    /// </summary>
     /// <param name="isWaiting">Whether another member owes this node something.</param>
     /// <param name="outbox">Receives the outputs.</param>
     public void Watch(bool isWaiting, CoreOutbox outbox)
@@ -139,7 +149,8 @@ internal sealed class RollCall(IReplicaContext replica)
     public void TakeCall(RollCallCommand command, CoreOutbox outbox)
     {
         _owedSince = NowMs;
-        var called = Present.Where(id => (ProtocolOf(id) ?? HelloCommand.CurrentProtocol) >= HelloCommand.RollCallProtocol);
+        var called = Present.Where(
+            id => (ProtocolOf(id) ?? HelloCommand.CurrentProtocol) >= HelloCommand.RollCallProtocol);
         _call = new OpenCall(command.Nonce, [.. called], NowMs + AnswerTimeoutMs);
         replica.Send(new PresentCommand(command.Nonce) { Time = replica.Now.WallMs }, outbox);
     }
@@ -150,7 +161,9 @@ internal sealed class RollCall(IReplicaContext replica)
         if (sender == Self && command.Nonce == _echo) _echo = null;
     }
 
-    /// <summary>Returns whether the declaration takes effect. It does not if the member has answered before it.</summary>
+    /// <summary>
+    /// Returns whether the declaration takes effect. It does not if the member has answered before it.
+    /// </summary>
     public bool TakeAbsence(AbsentCommand command)
     {
         if (_call is not { } call || call.Nonce != command.Nonce) return false;

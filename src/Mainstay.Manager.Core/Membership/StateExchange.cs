@@ -19,8 +19,9 @@ internal readonly record struct BacklogItem(uint Sender, Command? Command, IRead
 /// <summary>
 /// Brings the members to one state after a join or a merge. The member with the lowest node id starts an exchange, and
 /// every member answers with a hello that describes its state. When the last hello is delivered, all members know which
-/// of them keep their state and which one is the donor. The others take the donor's snapshot and apply what was delivered
-/// since. If members have only left, the rest share one history already (virtual synchrony) and need no exchange.
+/// of them keep their state and which one is the donor. The others take the donor's snapshot and apply what was
+/// delivered since. If members have only left, the rest share one history already (virtual synchrony) and need no
+/// exchange.
 /// </summary>
 internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
 {
@@ -31,7 +32,9 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
     private ExchangeRound? _round;
     private bool _isReceiving;
 
-    /// <summary>It is not decided yet whose state will be everyone's. All members agree on this at each position.</summary>
+    /// <summary>
+    /// It is not decided yet whose state will be everyone's. All members agree on this at each position.
+    /// </summary>
     private bool _isAgreeing;
 
     /// <summary>Whether an exchange is expected or has begun.</summary>
@@ -45,12 +48,18 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
 
     /// <summary>The attempt that has all its hellos and is still to be decided; null if there is none.</summary>
     public ExchangeRound? CompleteRound =>
-        _round is { IsValid: true, IsDecided: false } round && rollCall.Present.All(round.Hellos.ContainsKey) ? round : null;
+        _round is { IsValid: true, IsDecided: false } round && rollCall.Present.All(round.Hellos.ContainsKey)
+            ? round
+            : null;
 
-    /// <summary>Drops the postponed changes of a member that has left, because its own partition may refuse them.</summary>
+    /// <summary>
+    /// Drops the postponed changes of a member that has left, because its own partition may refuse them.
+    /// </summary>
     public void ForgetChangesOf(uint nodeId) => _postponed.RemoveAll(item => item.Sender == nodeId);
 
-    /// <summary>The group has changed. A join needs an exchange, and any change restarts one that is under way.</summary>
+    /// <summary>
+    /// The group has changed. A join needs an exchange, and any change restarts one that is under way.
+    /// </summary>
     public void ChangeMembers(bool hasJoined, CoreOutbox outbox)
     {
         if (hasJoined) _isAgreeing = true;
@@ -59,7 +68,8 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
 
     /// <summary>Asks all members for their hellos.</summary>
     public void Start(CoreOutbox outbox) =>
-        replica.Send(new SyncStartCommand(replica.NextNonce(), [.. rollCall.Absent]) { Time = replica.Now.WallMs }, outbox);
+        replica.Send(
+            new SyncStartCommand(replica.NextNonce(), [.. rollCall.Absent]) { Time = replica.Now.WallMs }, outbox);
 
     /// <summary>The message that starts an exchange was delivered. The caller sends this node's hello next.</summary>
     public void Begin(uint starter, SyncStartCommand start, CoreOutbox outbox)
@@ -125,7 +135,9 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
         return _isReceiving;
     }
 
-    /// <summary>This node has the donor's state. Returns what was delivered since the donor took the snapshot.</summary>
+    /// <summary>
+    /// This node has the donor's state. Returns what was delivered since the donor took the snapshot.
+    /// </summary>
     public List<BacklogItem> FinishAsReceiver()
     {
         var backlog = _backlog.ToList();
@@ -172,7 +184,9 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
         checkpoint.Keep(ref _isAgreeing);
     }
 
-    /// <summary>The present member with the lowest node id starts the next attempt, and the others wait for it.</summary>
+    /// <summary>
+    /// The present member with the lowest node id starts the next attempt, and the others wait for it.
+    /// </summary>
     private void Restart(CoreOutbox outbox)
     {
         _round ??= new ExchangeRound("");
@@ -180,7 +194,9 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
         if (rollCall.Present.FirstOrDefault() == replica.Identity.NodeId) Start(outbox);
     }
 
-    /// <summary>Until the donor is chosen, members hold different states. One could refuse a command that another accepts.</summary>
+    /// <summary>
+    /// Until the donor is chosen, members hold different states. One could refuse a command that another accepts.
+    /// </summary>
     private CommandRoute RouteWhileAgreeing(uint sender, Command command, CoreOutbox outbox)
     {
         switch (command)

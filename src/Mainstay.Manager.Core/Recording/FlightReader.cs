@@ -76,7 +76,8 @@ public sealed class FlightReader
     private static Message Unknown(ReadOnlySpan<byte> magic) =>
         magic.Length == FlightFormat.Magic.Length && magic[..^1].SequenceEqual(FlightFormat.Magic[..^1])
             ? Message.Of(
-                "replay-damage-later-format", $"it has format {magic[^1]:format}, which only a later version of Mainstay reads")
+                "replay-damage-later-format",
+                $"it has format {magic[^1]:format}, which only a later version of Mainstay reads")
             : Message.Of("replay-damage-no-recording", "it is no recording");
 
     private FlightDamage? TryReadBlock(out byte[]? block)
@@ -138,7 +139,8 @@ public sealed class FlightReader
             exception is IOException or FormatException or JsonException or NotSupportedException or ArgumentException)
         {
             var reason = Message.Of(
-                "replay-damage-step-invalid", $"a step of the block there is not understood: {exception.Message:error}");
+                "replay-damage-step-invalid",
+                $"a step of the block there is not understood: {exception.Message:error}");
             Damage = new FlightDamage(offset, reason, IsCut: false);
             return null;
         }

@@ -2,7 +2,8 @@ namespace Mainstay.Manager.Core;
 
 /// <summary>
 /// Remembers which nodes were declared fenced. Such a node may still run, for example a virtual machine that was paused
-/// together with its watchdog. Its resources may run elsewhere by now, so it resets itself when it learns of the declaration.
+/// together with its watchdog. Its resources may run elsewhere by now, so it resets itself when it learns of the
+/// declaration.
 /// </summary>
 internal sealed class FencingDeclarations(IReplicaContext replica, LocalExecutor executor, WatchdogLease lease)
 {

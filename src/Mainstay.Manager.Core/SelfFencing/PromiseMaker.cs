@@ -72,7 +72,8 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
             SelfFencing.Unpromised => WatchdogStatus.Sbd,
             _ => WatchdogStatus.Off,
         };
-        promises.Revise(sender, replica.NameOf(sender), status, Math.Max(0, pulse.DownWithinMs), "reported by an earlier release");
+        promises.Revise(
+            sender, replica.NameOf(sender), status, Math.Max(0, pulse.DownWithinMs), "reported by an earlier release");
         promises.NoteStored(sender, promises.Own?.Generation ?? 0);
     }
 
@@ -162,13 +163,17 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
     private static Message Obstacle(WatchdogPromise promise)
     {
         if (promise.Status == WatchdogStatus.Unsafe) return SelfFencing.NoMajority;
-        return promise.Detail is { } detail ? Message.Verbatim(detail) : Message.Of("event-watchdog-absent", "it has none");
+        return promise.Detail is { } detail
+            ? Message.Verbatim(detail)
+            : Message.Of("event-watchdog-absent", "it has none");
     }
 
     private bool CanKeepBinding(WatchdogFacts watchdog)
     {
-        var isUsable = watchdog is { State: WatchdogState.Armed } or { State: WatchdogState.Available, IsUnverified: false };
-        return isUsable && SelfFencingBounds.FeedingMs(watchdog, promises.BindingMs) >= SelfFencingBounds.LeastFeedingMs;
+        var isUsable =
+            watchdog is { State: WatchdogState.Armed } or { State: WatchdogState.Available, IsUnverified: false };
+        return isUsable
+            && SelfFencingBounds.FeedingMs(watchdog, promises.BindingMs) >= SelfFencingBounds.LeastFeedingMs;
     }
 
     /// <summary>Whether the other nodes cannot have quorum without one of these, even with the vote of a quorum device.</summary>

@@ -47,8 +47,8 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
             if (isWanted && DownAt(wait) > NowMs) continue;
             _waits.Remove(id);
             if (!isWanted) continue;
-            var done = new FenceDoneCommand(id, wait.Attempt, IsSuccess: true, IsUnanswered: false, "") { Time = replica.Now.WallMs };
-            replica.Send(done, outbox);
+            var done = new FenceDoneCommand(id, wait.Attempt, IsSuccess: true, IsUnanswered: false, "");
+            replica.Send(done with { Time = replica.Now.WallMs }, outbox);
         }
     }
 

@@ -1,8 +1,8 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// This node's part in self-fencing (docs/fencing.md; the times are in <see cref="SelfFencingBounds"/>). It owns the lease,
-/// the promises, the feeding of the watchdog and the waits for lost nodes, and runs them in their order.
+/// This node's part in self-fencing (docs/fencing.md; the times are in <see cref="SelfFencingBounds"/>). It owns the
+/// lease, the promises, the feeding of the watchdog and the waits for lost nodes, and runs them in their order.
 /// </summary>
 internal sealed class SelfFencer
 {
@@ -42,7 +42,9 @@ internal sealed class SelfFencer
     /// <inheritdoc cref="PromiseMaker.RingPauseMs"/>
     public long RingPauseMs => _maker.RingPauseMs;
 
-    /// <summary>When <see cref="Renew"/> or <see cref="EndWaits"/> has something to do; the maximum for never.</summary>
+    /// <summary>
+    /// When <see cref="Renew"/> or <see cref="EndWaits"/> has something to do; the maximum for never.
+    /// </summary>
     public long DeadlineMs
     {
         get
@@ -82,7 +84,8 @@ internal sealed class SelfFencer
     }
 
     /// <inheritdoc cref="WatchdogLease.ChangeMembers"/>
-    public void ChangeMembers(IReadOnlyList<uint> joined, IReadOnlyList<Departure> left) => _lease.ChangeMembers(joined, left);
+    public void ChangeMembers(IReadOnlyList<uint> joined, IReadOnlyList<Departure> left) =>
+        _lease.ChangeMembers(joined, left);
 
     /// <summary>The ring has reported its quorum.</summary>
     public void ChangeQuorum(RingQuorum? before, RingQuorum quorum)
@@ -93,7 +96,9 @@ internal sealed class SelfFencer
         _lease.Renew();
     }
 
-    /// <summary>A node is fenced by its watchdog. The target stops feeding if it still hears of this, and one member waits.</summary>
+    /// <summary>
+    /// A node is fenced by its watchdog. The target stops feeding if it still hears of this, and one member waits.
+    /// </summary>
     public void BeginFencing(FencingOperation operation, FenceAttempt attempt)
     {
         if (operation.Incarnation == _replica.Identity.Incarnation) _lease.Condemn();
@@ -114,7 +119,11 @@ internal sealed class SelfFencer
 
         _maker.RelaxBinding(_watchdog);
         _lease.SendPulse(_watchdog, outbox);
-        if (_replica.SharesPromises && _promises.TryBeginWrite(_replica.Now.MonotonicMs) is { } write) outbox.Add(write);
+        if (_replica.SharesPromises && _promises.TryBeginWrite(_replica.Now.MonotonicMs) is { } write)
+        {
+            outbox.Add(write);
+        }
+
         _feeder.Order(_watchdog, _maker.IsWatchdogWanted, isStarting: false, outbox);
     }
 
@@ -125,12 +134,15 @@ internal sealed class SelfFencer
     public void HurryPulse() => _lease.Hurry();
 
     /// <summary>A resource is about to start, so from now on the watchdog is fed only within the lease.</summary>
-    public void BeforeStart(CoreOutbox outbox) => _feeder.Order(_watchdog, _maker.IsWatchdogWanted, isStarting: true, outbox);
+    public void BeforeStart(CoreOutbox outbox) =>
+        _feeder.Order(_watchdog, _maker.IsWatchdogWanted, isStarting: true, outbox);
 
     /// <inheritdoc cref="WatchdogFeeding.Leave"/>
     public void Leave(CoreOutbox outbox) => _feeder.Leave(outbox);
 
-    /// <summary>The connection to the ring is lost. The lease and the promises stay, because the others still count on them.</summary>
+    /// <summary>
+    /// The connection to the ring is lost. The lease and the promises stay, because the others still count on them.
+    /// </summary>
     public void Reset() => _waits.Reset();
 
     /// <summary>Saves or restores the fields of all parts.</summary>

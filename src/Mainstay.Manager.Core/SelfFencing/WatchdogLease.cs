@@ -49,7 +49,9 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
 
     public void Condemn() => _isCondemned = true;
 
-    /// <summary>Sets what the pulses promise. The next pulse is due at once if the others do not know the value.</summary>
+    /// <summary>
+    /// Sets what the pulses promise. The next pulse is due at once if the others do not know the value.
+    /// </summary>
     public void Promise(int downWithinMs)
     {
         var isUnheard = _pulseAt == long.MaxValue && OwnRecord?.SelfResetMs != downWithinMs;
@@ -57,7 +59,9 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         _promise = downWithinMs;
     }
 
-    /// <summary>This node's entry in the promise book has changed. The next pulse is due at once and carries it.</summary>
+    /// <summary>
+    /// This node's entry in the promise book has changed. The next pulse is due at once and carries it.
+    /// </summary>
     public void PublishPromise()
     {
         _isPromiseNew = true;
@@ -83,7 +87,9 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         if (_pulseAt != long.MaxValue) _pulseAt = NowMs;
     }
 
-    /// <summary>Renews the lease early. The ring has been silent while it formed, and may fall silent again at once.</summary>
+    /// <summary>
+    /// Renews the lease early. The ring has been silent while it formed, and may fall silent again at once.
+    /// </summary>
     public void Renew()
     {
         if (!IsBound) return;
@@ -129,7 +135,12 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         var pulse = new PulseCommand(number, promise, pulses.Heards(), isAsking) { Time = replica.Now.WallMs };
         if (replica.SharesPromises)
         {
-            pulse = pulse with { IsBound = isBound, Stored = promises.OnDisk(), Promise = _isPromiseNew ? promises.Own : null };
+            pulse = pulse with
+            {
+                IsBound = isBound,
+                Stored = promises.OnDisk(),
+                Promise = _isPromiseNew ? promises.Own : null,
+            };
         }
 
         replica.Send(pulse, outbox);

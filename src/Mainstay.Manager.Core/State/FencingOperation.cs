@@ -119,8 +119,8 @@ public sealed record FencingEntry
     public string? Reason { get; init; }
 
     /// <summary>
-    /// <see cref="Reason"/> with its code and arguments. It is no part of the replicated state, whose format all releases
-    /// share, so it is null on a member that has joined since.
+    /// <see cref="Reason"/> with its code and arguments. It is no part of the replicated state, whose format all
+    /// releases share, so it is null on a member that has joined since.
     /// </summary>
     [JsonIgnore]
     public Message? ReasonDetail { get; init; }

@@ -180,7 +180,8 @@ internal sealed partial class ReplicatedState
             Completed = command.Seconds,
         };
         var isFabric = operation.IsFabricDevice(command.Device);
-        Remember(new FenceFinished(entry, operation.Incarnation) { IsFabric = isFabric }, FencingEventText.Ended(entry), effects);
+        var finished = new FenceFinished(entry, operation.Incarnation) { IsFabric = isFabric };
+        Remember(finished, FencingEventText.Ended(entry), effects);
         if (command.IsSuccess) Succeed(operation, command, effects);
         else Fail(operation, command, effects);
         foreach (var request in operation.Waiting) Answer(request, new FencingEnded(entry), effects);

@@ -59,7 +59,11 @@ internal sealed partial class ReplicatedState
         var isAsWanted = !isFailed || IsIgnored(command);
         if (!isAsWanted || action is null) Trigger();
         var isUnexpectedProbe = isFailed && record is { Operation: "monitor", IntervalMs: 0 };
-        if (action is not null) effects.Add(new ActionEnded(action, isAsWanted) { IsUnexpectedProbe = isUnexpectedProbe });
+        if (action is not null)
+        {
+            effects.Add(new ActionEnded(action, isAsWanted) { IsUnexpectedProbe = isUnexpectedProbe });
+        }
+
         var isFound = record is { Operation: "monitor", IntervalMs: 0, Status: 0, ExitCode: 0 or 8 or 190 or 191 };
         var level = isFailed && !isFound ? TraceLevel.Warning : TraceLevel.Information;
         var text = OperationResultText.Of(command, node.Name);

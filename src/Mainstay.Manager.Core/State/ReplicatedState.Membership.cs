@@ -82,11 +82,11 @@ internal sealed partial class ReplicatedState
     private static bool IsKeeper(HelloCommand hello, string keptDigest) =>
         hello.IsLive && string.Equals(hello.Digest, keptDigest, StringComparison.Ordinal);
 
-    private static Message DepartureText(NodeRecord node, DepartureReason reason) => (reason, node.IsExpectedDown) switch
+    private static Message DepartureText(NodeRecord node, DepartureReason reason) => reason switch
     {
-        (_, true) => Message.Of("event-node-left", $"Node {node.Name:node} has left as expected"),
-        (DepartureReason.NodeDown, _) => Message.Of("event-node-lost", $"Node {node.Name:node} is lost: it left the ring"),
-        (DepartureReason.ProcessDown, _) =>
+        _ when node.IsExpectedDown => Message.Of("event-node-left", $"Node {node.Name:node} has left as expected"),
+        DepartureReason.NodeDown => Message.Of("event-node-lost", $"Node {node.Name:node} is lost: it left the ring"),
+        DepartureReason.ProcessDown =>
             Message.Of("event-manager-ended", $"The manager of node {node.Name:node} ended unexpectedly"),
         _ => Message.Of("event-manager-left", $"The manager of node {node.Name:node} left without permission"),
     };

@@ -155,7 +155,8 @@ internal sealed partial class ReplicatedState
         Data.Transition.IsRunning = command.IsRunning;
         if (command.IsRunning && isNew)
         {
-            effects.Add(new Noted(TraceTopic.Transition, TransitionText.Begun(command), Subject: command.Id.ToString()));
+            effects.Add(
+                new Noted(TraceTopic.Transition, TransitionText.Begun(command), Subject: command.Id.ToString()));
         }
         else if (wasRunning && !command.IsRunning)
         {

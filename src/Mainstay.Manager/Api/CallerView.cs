@@ -100,7 +100,7 @@ internal sealed class CallerView
         {
             "attribute" when ShowsAttribute(item.Node, item.Subject) => item,
             "attribute" when !Exists(item.Node, item.Subject) =>
-                Reworded(item, Message.Of("event-attribute-hidden", "An attribute was deleted")) with { Subject = null },
+                Reworded(item with { Subject = null }, Message.Of("event-attribute-hidden", "An attribute was deleted")),
             "resource" when ShowsResource(item.Subject) => item,
 
             // The full texts may name actions and quote agents.
@@ -112,7 +112,8 @@ internal sealed class CallerView
     }
 
     /// <summary>The arguments of a message hold what its text says, so both are replaced together.</summary>
-    private static ManagerEvent Reworded(ManagerEvent item, Message text) => item with { Text = text.Text, Detail = text };
+    private static ManagerEvent Reworded(ManagerEvent item, Message text) =>
+        item with { Text = text.Text, Detail = text };
 
     private static FencingTrouble WithoutReason(FencingTrouble trouble) =>
         trouble with { Reason = s_hiddenReason.Text, ReasonDetail = s_hiddenReason };

@@ -13,7 +13,9 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
     // Only the loop's thread uses this list.
     private IReadOnlyList<DeviceConfiguration> _registered = [];
 
-    /// <summary>Reports to the core what the node's last manager has left running. This must be the first input.</summary>
+    /// <summary>
+    /// Reports to the core what the node's last manager has left running. This must be the first input.
+    /// </summary>
     public async Task AdoptAsync()
     {
         var adopted = await executor.Adopted.ConfigureAwait(false);

@@ -92,7 +92,9 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
             {
                 throw new ApiException(
                     ApiCodes.TooMany,
-                    Message.Of("event-listeners-too-many", $"{ListenersMax:count} listeners are connected to this node: use another"));
+                    Message.Of(
+                        "event-listeners-too-many",
+                        $"{ListenersMax:count} listeners are connected to this node: use another"));
             }
 
             if (!_feeds.TryGetValue(order.User, out var feed))

@@ -39,7 +39,9 @@ public sealed class Arbiter(ArbiterOptions options)
     public void HandleConnected(long now, long connection, string address) =>
         _clients[connection] = new ArbiterClient(connection, address) { HeardAt = now, KeepsActive = options.KeepsActive };
 
-    /// <summary>TLS is established. The name is that in the client's certificate, if it has shown a valid one.</summary>
+    /// <summary>
+    /// TLS is established. The name is that in the client's certificate, if it has shown a valid one.
+    /// </summary>
     public void HandleSecured(long connection, string? certifiedName)
     {
         if (!_clients.TryGetValue(connection, out var client)) return;
@@ -126,7 +128,9 @@ public sealed class Arbiter(ArbiterOptions options)
         return _now - client.HeardAt > limitMs;
     }
 
-    /// <summary>Takes a client through the steps of a session: the greeting, TLS, the admission, and then its requests.</summary>
+    /// <summary>
+    /// Takes a client through the steps of a session: the greeting, TLS, the admission, and then its requests.
+    /// </summary>
     private QnetError Serve(ArbiterClient client, QnetMessage message, ReadOnlySpan<byte> bytes)
     {
         if (message.Type > QnetType.HeuristicsChangeReply) return QnetError.UnsupportedMessage;
@@ -206,7 +210,9 @@ public sealed class Arbiter(ArbiterOptions options)
         var refusal = Admit(client, message);
         if (refusal != QnetError.None)
         {
-            Outbox.Add(new ArbiterOutput.Log($"{client.Address} of cluster {client.ClusterName} is refused: {QnetWords.Of(refusal)}"));
+            Outbox.Add(
+                new ArbiterOutput.Log(
+                    $"{client.Address} of cluster {client.ClusterName} is refused: {QnetWords.Of(refusal)}"));
         }
 
         var reply = new QnetWriter(QnetType.InitReply)
@@ -338,7 +344,9 @@ public sealed class Arbiter(ArbiterOptions options)
     {
         _clients.Remove(client.Connection);
         var who = client.Cluster is null ? client.Address : $"node {client.NodeId} of cluster {client.ClusterName}";
-        Outbox.Add(new ArbiterOutput.Close(client.Connection, $"{who} is disconnected: {reason ?? "it has closed the connection"}"));
+        Outbox.Add(
+            new ArbiterOutput.Close(
+                client.Connection, $"{who} is disconnected: {reason ?? "it has closed the connection"}"));
         if (client.Cluster is not { } cluster) return;
 
         // A client that has closed the connection itself does not need two heartbeats to notice the loss.

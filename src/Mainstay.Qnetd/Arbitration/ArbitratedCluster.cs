@@ -58,8 +58,8 @@ internal sealed class ArbitratedCluster(string name)
     /// <summary>Runs the algorithm, for news from a client or after the loss of one.</summary>
     public void Decide(ArbiterClient? sender)
     {
-        var clients = Clients.FindAll(
-            client => client.Members.Length > 0 && (client.Configured.Length > 0 || Algorithm != QnetAlgorithm.FiftyFifty));
+        var clients = Clients.FindAll(client =>
+            client.Members.Length > 0 && (client.Configured.Length > 0 || Algorithm != QnetAlgorithm.FiftyFifty));
         if (Algorithm == QnetAlgorithm.FiftyFifty)
         {
             DecideFiftyFifty(clients);
@@ -126,7 +126,8 @@ internal sealed class ArbitratedCluster(string name)
         client.IsTold = true;
         client.OwesConfirmation = client.Verdict == QnetVote.Nack;
         client.Sequence++;
-        var message = QnetWriter.Of(QnetType.VoteInfo, client.Sequence).Add(client.NoteSent(client.Verdict)).Add(client.Ring);
+        var message =
+            QnetWriter.Of(QnetType.VoteInfo, client.Sequence).Add(client.NoteSent(client.Verdict)).Add(client.Ring);
         outbox.Add(new ArbiterOutput.Send(client.Connection, message.ToBytes(), client.Verdict == QnetVote.Ack));
     }
 

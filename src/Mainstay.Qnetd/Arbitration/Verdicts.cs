@@ -14,7 +14,10 @@ internal static class Verdicts
         {
             if (!client.Configured.SequenceEqual(clients[0].Configured)) return false;
             var seen = clients.Where(other => client.Sees(other.NodeId));
-            if (seen.Any(other => other.Ring != client.Ring || !other.Members.SequenceEqual(client.Members))) return false;
+            if (seen.Any(other => other.Ring != client.Ring || !other.Members.SequenceEqual(client.Members)))
+            {
+                return false;
+            }
         }
 
         return true;

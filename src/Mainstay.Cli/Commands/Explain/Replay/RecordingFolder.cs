@@ -28,7 +28,8 @@ internal static class RecordingFolder
     /// <param name="nodes">The nodes wanted; empty: all.</param>
     /// <param name="problems">Receives what cannot be read.</param>
     /// <exception cref="CommandFailure">There is nothing to replay (66), or not of these nodes (105).</exception>
-    public static IReadOnlyList<NodeRecording> Find(string directory, IReadOnlyList<string> nodes, List<Message> problems)
+    public static IReadOnlyList<NodeRecording> Find(
+        string directory, IReadOnlyList<string> nodes, List<Message> problems)
     {
         if (!Directory.Exists(directory))
         {

@@ -10,7 +10,8 @@ namespace Mainstay.Cli.Commands.Explain.Replay;
 /// <param name="Reasons">Why the resource asked about is where it is, if that was decided in this step.</param>
 /// <param name="Difference">What was recorded and what is answered now, if these differ.</param>
 internal sealed record ReplayLine(
-    string Node, CoreTime Time, string Input, IReadOnlyList<string> Outputs, IReadOnlyList<string> Reasons, ReplayDifference? Difference)
+    string Node, CoreTime Time, string Input, IReadOnlyList<string> Outputs, IReadOnlyList<string> Reasons,
+    ReplayDifference? Difference)
 {
     /// <summary>The outputs that are events, for programs.</summary>
     public IReadOnlyList<ReplayEvent> Events { get; init; } = [];

@@ -32,7 +32,10 @@ internal static class ReportedSteps
         var time = new CoreTime(0, step.Time.ToUnixTimeMilliseconds(), (int)step.Time.Offset.TotalSeconds);
 
         // The report of an earlier release has no events.
-        return new ReplayLine(step.Node, time, step.Input, step.Outputs, [], step.Difference) { Events = step.Events ?? [] };
+        return new ReplayLine(step.Node, time, step.Input, step.Outputs, [], step.Difference)
+        {
+            Events = step.Events ?? [],
+        };
     }
 
     private static List<ReplayLine> Read(string file)
