@@ -111,8 +111,10 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
         round.Donor = donor;
         _isAgreeing = false;
         _isReceiving = !keepsState;
-        if (keepsState) return;
+
+        // The backlog of an earlier attempt belongs to a snapshot that never came.
         _backlog.Clear();
+        if (keepsState) return;
         foreach (var (sender, command) in _postponed) _backlog.Add(new BacklogItem(sender, command, Departures: null));
         _postponed.Clear();
     }
