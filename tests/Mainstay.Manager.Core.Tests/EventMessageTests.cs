@@ -46,6 +46,7 @@ public sealed class EventMessageTests
         Assert.Equal("Fence (reboot) node3, peer is no longer part of the cluster", fencing.Text);
         Assert.Equal("node3", fencing.ValueOf("node"));
         Assert.Contains(Parts(fencing), part => part.Code == "operation-name-reboot");
+        Assert.DoesNotContain(Parts(fencing), part => part.Code == Message.VerbatimCode);
     }
 
     [Fact]

@@ -21,15 +21,15 @@ internal sealed record TransitionOutline(List<TransitionStep> Steps, int More)
     }
 
     private static TransitionStep Fencing(PlannedNodeChange change) =>
-        new(TransitionStep.FencingKind, change.Action ?? change.Task["Fence (".Length..^1], change.Container, change.Guest ?? change.Node)
+        new(TransitionStep.FencingKind, change.Action, change.Container, change.Guest ?? change.Node)
         {
-            Cause = change.Cause ?? Message.Verbatim(change.Reason),
+            Cause = change.Cause,
         };
 
     private static TransitionStep Change(PlannedResourceChange change) =>
         new(TransitionStep.ChangeKind, change.Change, change.Resource, change.Details)
         {
-            Cause = change.Cause ?? (change.Reason is null ? null : Message.Verbatim(change.Reason)),
+            Cause = change.Cause,
             IsBlocked = change.IsBlocked ? true : null,
         };
 

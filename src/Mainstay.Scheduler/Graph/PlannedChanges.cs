@@ -7,7 +7,7 @@ namespace Mainstay.Scheduler;
 public sealed record PlannedNodeChange(string Task, string Node, string Reason)
 {
     /// <summary>The fencing action alone, such as <c>reboot</c>.</summary>
-    public string? Action { get; init; }
+    public required string Action { get; init; }
 
     /// <summary>The name of a guest node alone; absent for other nodes.</summary>
     public string? Guest { get; init; }
@@ -16,7 +16,7 @@ public sealed record PlannedNodeChange(string Task, string Node, string Reason)
     public string? Container { get; init; }
 
     /// <summary><see cref="Reason"/> with its code and arguments.</summary>
-    public Message? Cause { get; init; }
+    public required Message Cause { get; init; }
 }
 
 /// <summary>A resource that will change its state or place.</summary>
@@ -85,13 +85,6 @@ public sealed record PlannedResourceChange
 /// <param name="Resources">Resources that will change.</param>
 public sealed record PlannedChanges(IReadOnlyList<PlannedNodeChange> Nodes, IReadOnlyList<PlannedResourceChange> Resources)
 {
-    /// <summary>What, where and why, a phrase each.</summary>
-    public IReadOnlyList<string> ToPhrases() =>
-    [
-        .. Nodes.Select(node => $"{node.Task} {node.Node}, {node.Reason}"),
-        .. Resources.Select(change => $"{change.Change} {change.Resource} ({change.Details}) {change.ReasonText}".TrimEnd()),
-    ];
-
     /// <summary>One line per change, in columns.</summary>
     public IReadOnlyList<string> ToText()
     {
