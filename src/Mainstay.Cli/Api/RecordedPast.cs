@@ -17,7 +17,10 @@ internal sealed class RecordedPast(ApiSession session)
     /// <summary>An entry of the fencing history; its times are in seconds.</summary>
     public static FencingView Fencing(Client.FencingEvent entry) => new(
         BeforeFencing + entry.Id, entry.Target, entry.Action, entry.State, entry.Client, entry.Delegate, entry.Device, entry.ExitReason,
-        entry.Requested * 1000, entry.Completed * 1000);
+        entry.Requested * 1000, entry.Completed * 1000)
+    {
+        ReasonDetail = entry.ReasonDetail,
+    };
 
     /// <summary>The state at a moment.</summary>
     public CibMoment At(string moment)
@@ -91,7 +94,10 @@ internal sealed class RecordedPast(ApiSession session)
 
     private static FencingView Fencing(FencingEntry entry) => new(
         BeforeFencing + entry.Id, entry.Target, entry.Action, entry.State, entry.Client, entry.Delegate, entry.Device, entry.Reason,
-        entry.Requested * 1000, entry.Completed * 1000);
+        entry.Requested * 1000, entry.Completed * 1000)
+    {
+        ReasonDetail = entry.ReasonDetail,
+    };
 
     private CibMoment? Until(long time) => (Recording?.Segments ?? []).Where(segment => segment.Start.WallMs <= time).Reverse()
         .Select(segment => Moment(Play(segment, time).LastOrDefault())).FirstOrDefault(moment => moment is not null);
