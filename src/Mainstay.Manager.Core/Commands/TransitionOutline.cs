@@ -5,13 +5,13 @@ namespace Mainstay.Manager.Core;
 /// <summary>The first steps of a plan. Every member words its own event from them.</summary>
 /// <param name="Steps">The steps that the event names.</param>
 /// <param name="More">The number of further steps.</param>
-internal sealed record TransitionOutline(List<TransitionStep> Steps, int More)
+internal sealed record TransitionOutline(List<OutlineStep> Steps, int More)
 {
     private const int StepsMax = 12;
 
     public static TransitionOutline Of(TransitionGraph graph)
     {
-        List<TransitionStep> steps = graph.Changes is { } changes
+        List<OutlineStep> steps = graph.Changes is { } changes
             ? [.. changes.Nodes.Select(Fencing), .. changes.Resources.Select(Change)]
             : [];
 
@@ -20,20 +20,20 @@ internal sealed record TransitionOutline(List<TransitionStep> Steps, int More)
         return new TransitionOutline([.. steps.Take(StepsMax)], Math.Max(0, steps.Count - StepsMax));
     }
 
-    private static TransitionStep Fencing(PlannedNodeChange change) =>
-        new(TransitionStep.FencingKind, change.Action, change.Container, change.Guest ?? change.Node)
+    private static OutlineStep Fencing(PlannedNodeChange change) =>
+        new(OutlineStep.FencingKind, change.Action, change.Container, change.Guest ?? change.Node)
         {
             Cause = change.Cause,
         };
 
-    private static TransitionStep Change(PlannedResourceChange change) =>
-        new(TransitionStep.ChangeKind, change.Change, change.Resource, change.Details)
+    private static OutlineStep Change(PlannedResourceChange change) =>
+        new(OutlineStep.ChangeKind, change.Change, change.Resource, change.Details)
         {
             Cause = change.Cause,
             IsBlocked = change.IsBlocked ? true : null,
         };
 
-    private static IEnumerable<TransitionStep> Operations(TransitionGraph graph)
+    private static IEnumerable<OutlineStep> Operations(TransitionGraph graph)
     {
         var groups = graph.Synapses
             .SelectMany(synapse => synapse.Actions)
@@ -43,7 +43,7 @@ internal sealed record TransitionOutline(List<TransitionStep> Steps, int More)
         {
             var first = group.First();
             var nodes = string.Join(", ", group.Select(action => action.NodeName).Distinct(StringComparer.Ordinal));
-            yield return new TransitionStep(TransitionStep.OperationKind, first.Task, first.Resource?.Id, nodes);
+            yield return new OutlineStep(OutlineStep.OperationKind, first.Task, first.Resource?.Id, nodes);
         }
     }
 }
@@ -55,7 +55,7 @@ internal sealed record TransitionOutline(List<TransitionStep> Steps, int More)
 /// <param name="Name">The fencing action, the change or the operation.</param>
 /// <param name="Resource">The resource, or the container of a fenced guest node; null if there is none.</param>
 /// <param name="Place">The nodes, with the roles of a change.</param>
-internal sealed record TransitionStep(string Kind, string Name, string? Resource, string Place)
+internal sealed record OutlineStep(string Kind, string Name, string? Resource, string Place)
 {
     /// <summary>A node is fenced.</summary>
     public const string FencingKind = "fence";

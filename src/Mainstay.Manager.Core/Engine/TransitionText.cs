@@ -35,14 +35,14 @@ internal static class TransitionText
             : Message.Of("event-transition-terminated", $"Transition {id:id} ({counts:counts}): Terminated");
     }
 
-    private static Message Of(TransitionStep step) => step.Kind switch
+    private static Message Of(OutlineStep step) => step.Kind switch
     {
-        TransitionStep.FencingKind => Fencing(step),
-        TransitionStep.ChangeKind => Change(step),
+        OutlineStep.FencingKind => Fencing(step),
+        OutlineStep.ChangeKind => Change(step),
         _ => Operation(step),
     };
 
-    private static Message Fencing(TransitionStep step)
+    private static Message Fencing(OutlineStep step)
     {
         var action = OperationName.Of(step.Name);
         return step.Resource is null
@@ -52,7 +52,7 @@ internal static class TransitionText
                 $"Fence ({action:action}) {step.Place:node} (resource: {step.Resource:resource}), {step.Cause:cause}");
     }
 
-    private static Message Change(TransitionStep step)
+    private static Message Change(OutlineStep step)
     {
         var change = Message.Of(
             "step-change", $"{ChangeName(step.Name):change} {step.Resource:resource} ({step.Place:place})");
@@ -67,7 +67,7 @@ internal static class TransitionText
             : Message.Of("step-due-to", $"{change:step} due to {cause:cause}");
     }
 
-    private static Message Operation(TransitionStep step)
+    private static Message Operation(OutlineStep step)
     {
         var operation = OperationName.Of(step.Name);
         return step.Resource is null
