@@ -7,7 +7,16 @@ using Mainstay.Cli.Api;
 const int StackBytes = 256 << 20;
 int status = 0;
 var thread = new Thread(() => status = Run(args), StackBytes);
-thread.Start();
+try
+{
+    thread.Start();
+}
+catch (OutOfMemoryException)
+{
+    // 'ulimit -v' counts the pages that are never used. The usual stack is enough for all but the longest chains.
+    return Run(args);
+}
+
 thread.Join();
 return status;
 
@@ -17,9 +26,30 @@ static int Run(string[] args)
     try
     {
         context = ToolContext.OfProcess(InvokedName());
+        if (!ProcessArguments.AreAscii(args))
+        {
+            args = ProcessArguments.Decode(context, File.ReadAllBytes(ProcessArguments.KernelFile), args.Length);
+        }
+
         return context.Environment(ApiClient.AddressVariable) is { Length: > 0 } address
             ? RunRemotely(context, address, args)
             : ToolRegistry.Run(context, args);
+    }
+    catch (CommandFailure failure) when (context is not null)
+    {
+        foreach (var report in failure.Reports) context.Emit(report);
+        return failure.ExitCode;
+    }
+    catch (InputRefusedException refusal) when (context is not null)
+    {
+        context.Emit(Report.Error("input-refused", $"cannot read the input: {refusal.Reason:reason}"));
+        return 1;
+    }
+    catch (OutOfMemoryException) when (context is not null)
+    {
+        context.Emit(
+            Report.Error("out-of-memory", "there is not enough memory for this command: check 'ulimit -v' and 'free'"));
+        return 1;
     }
     catch (IOException)
     {
@@ -45,7 +75,7 @@ static int RunRemotely(ToolContext context, string address, string[] args)
 static string InvokedName()
 {
     Span<byte> start = stackalloc byte[4096]; // no path is longer
-    using var file = File.OpenHandle("/proc/self/cmdline");
+    using var file = File.OpenHandle(ProcessArguments.KernelFile);
     var commandLine = start[..RandomAccess.Read(file, start, 0)];
     var end = commandLine.IndexOf((byte)0);
     var name = Path.GetFileName(System.Text.Encoding.UTF8.GetString(end < 0 ? commandLine : commandLine[..end]));

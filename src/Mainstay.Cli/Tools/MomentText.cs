@@ -18,7 +18,10 @@ internal static class MomentText
 
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeLocal, out var moment)
             ? moment
-            : throw new CommandFailure($"'{text}' is no time: give 'YYYY-MM-DD hh:mm', hh:mm for today, or 30M, 12H, 3d for so long ago");
+            : throw CommandFailure.Of(
+                "moment-invalid",
+                $"'{text:value}' is no time: give 'YYYY-MM-DD hh:mm', hh:mm for today, or 30M, 12H, 3d for so long "
+                + $"ago");
     }
 
     /// <summary>A form that every tool reads back.</summary>
