@@ -47,7 +47,7 @@ internal static class ClusterProblems
 
         if (status?.PlanningProblem is { } planning)
         {
-            yield return Error("planning-fails", Message.Verbatim(ManagerProblemText.Problem(planning))).About("node", planning.Node);
+            yield return Error("planning-fails", ManagerProblemText.Describe(planning)).About("node", planning.Node);
         }
 
         if (status?.StorageError is { } storage)
@@ -57,7 +57,7 @@ internal static class ClusterProblems
 
         foreach (var fencing in status?.FencingProblems ?? [])
         {
-            yield return Error("fencing-fails", Message.Verbatim(ManagerProblemText.Problem(fencing))).About("node", fencing.Node);
+            yield return Error("fencing-fails", ManagerProblemText.Describe(fencing)).About("node", fencing.Node);
         }
     }
 
@@ -80,14 +80,15 @@ internal static class ClusterProblems
 
         foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))
         {
-            yield return Warning("node-unfenceable", Message.Verbatim(WatchdogText.Problem(watchdog))).About("node", watchdog.Node);
+            yield return Warning("node-unfenceable", WatchdogText.DescribeProblem(watchdog)).About(
+                "node", watchdog.Node);
         }
     }
 
     private static IEnumerable<ApiReport> OfQuorumDevice(IReadOnlyList<string> withoutVote)
     {
         if (withoutVote.Count == 0) yield break;
-        var message = Message.Verbatim(ManagerProblemText.MissingVote(withoutVote));
+        var message = ManagerProblemText.DescribeMissingVote(withoutVote);
         yield return Warning("device-vote-missing", message).About("nodes", string.Join(", ", withoutVote));
     }
 

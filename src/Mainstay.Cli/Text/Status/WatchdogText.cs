@@ -29,11 +29,18 @@ internal static class WatchdogText
     }
 
     /// <summary>Why a node cannot be fenced, and what to do.</summary>
-    public static string Problem(NodeWatchdog watchdog)
+    public static string Problem(NodeWatchdog watchdog) => DescribeProblem(watchdog).Text;
+
+    /// <summary>The same as a message.</summary>
+    public static Message DescribeProblem(NodeWatchdog watchdog)
     {
-        var reason = watchdog.Detail ?? $"its watchdog is {watchdog.Status}";
-        return $"{watchdog.Node} cannot be fenced, so its loss would block failover: {reason}. "
-            + $"Create a fence device for it, or see 'mainstay stonith watchdog status {watchdog.Node}'";
+        var reason = watchdog.Detail is { } detail
+            ? Message.Verbatim(detail)
+            : Message.Of("status-watchdog-state", $"its watchdog is {watchdog.Status:status}");
+        return Message.Of(
+            "status-node-unfenceable",
+            $"{watchdog.Node:node} cannot be fenced, so its loss would block failover: {reason:reason}. "
+            + $"Create a fence device for it, or see 'mainstay stonith watchdog status {watchdog.Node:_}'");
     }
 
     private static string Wait(NodeWatchdog watchdog)
