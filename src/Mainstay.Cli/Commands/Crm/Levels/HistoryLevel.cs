@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.IO.Enumeration;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
@@ -10,7 +11,7 @@ using Mainstay.Cli.Text;
 namespace Mainstay.Cli.Commands.Crm.Levels;
 
 /// <summary><c>history</c>: questions to a report. For the running cluster one is collected when it is first needed.</summary>
-internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
+internal sealed class HistoryLevel(CrmShell shell) : IDisposable
 {
     private const string Live = "live";
     private readonly List<Regex> _excluded = [];
@@ -28,11 +29,13 @@ internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
         new("exclude", "[REGEX|clear]", "Leave lines out", (shell, args) => shell.History.Exclude(args), 0, 1),
         new("info", "", "Say what the source holds", (shell, _) => shell.History.Info(), 0, 0),
         new("events", "", "Show what the nodes were told and did", (shell, _) => shell.History.Print(shell.History.Events()), 0, 0),
-        new("resource", "RESOURCE...", "The events of resources", (shell, args) => shell.History.Mentioning(args), 1),
+        new("resource", "RESOURCE...", "The events of resources; * and ? match as in file names",
+            (shell, args) => shell.History.Mentioning(args), 1),
         new("node", "NODE...", "The events that concern nodes", (shell, args) => shell.History.Mentioning(args), 1),
         new("log", "[NODE...]", "The logs of the daemons, in the order of time", (shell, args) => shell.History.Log(args)),
         new("transitions", "", "List the plans that had actions", (shell, _) =>
-            shell.History.Print(shell.History.Events().Where(line => Plan().IsMatch(line)))) { Aliases = "peinputs" },
+            shell.History.Print(shell.History.Events().Where(happened => happened.Transition is not null)))
+            { Aliases = "peinputs" },
         new("transition", "[NUMBER]", "The events of a plan; of the last one without a number", (shell, args) =>
             shell.History.Transition(args), 0, 2),
         new("latest", "", "The events of the last plan", (shell, args) => shell.History.Transition(args), 0, 0),
@@ -61,14 +64,12 @@ internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
         _unpacked = null;
     }
 
-    [GeneratedRegex(@"Transition (?<number>\d+) with [1-9]", RegexOptions.NonBacktracking)]
-    private static partial Regex Plan();
-
     private ScratchFolder Unpack()
     {
         if (_source != Live)
         {
-            return File.Exists(_source) ? ReportArchive.Extract(_source) : throw new CommandFailure($"there is no report {_source}");
+            return File.Exists(_source) ? ReportArchive.Extract(_source) : throw CommandFailure.Of(
+                "crm-report-missing", $"there is no report {_source:file}");
         }
 
         using var folder = new ScratchFolder();
@@ -79,7 +80,11 @@ internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
 
     private void Open(string source)
     {
-        if (source != Live && !Path.Exists(source)) throw new CommandFailure($"there is no report {source}");
+        if (source != Live && !Path.Exists(source))
+        {
+            throw CommandFailure.Of("crm-report-missing", $"there is no report {source:file}");
+        }
+
         Dispose();
         _source = source;
     }
@@ -101,9 +106,13 @@ internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
         }
         catch (Exception error) when (error is ArgumentException or NotSupportedException)
         {
-            throw new CommandFailure($"'{args[0]}' is no regular expression that can be used: {error.Message}");
+            throw CommandFailure.Of(
+                "pattern-invalid",
+                $"'{args[0]:pattern}' is no regular expression that can be used: {error.Message:reason}");
         }
     }
+
+    private void Print(IEnumerable<HistoryEvent> events) => Print(events.Select(happened => happened.ToString()));
 
     private void Print(IEnumerable<string> lines) =>
         shell.Screen.Page(
@@ -112,28 +121,58 @@ internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
     private string OfFirstNode(string name) => NodeFolders.Select(folder => Path.Combine(folder, name))
         .FirstOrDefault(File.Exists) is { } file
         ? File.ReadAllText(file)
-        : throw new CommandFailure($"no node of the report has a {name}");
+        : throw CommandFailure.Of("crm-report-lacks-file", $"no node of the report has a {name:file}");
 
-    private List<string> Events() =>
-        [.. shell.Output(shell.Context, ["mainstay", "replay", Folder, .. Period]).Split('\n')
-            .Where(line => line is [>= '0' and <= '9', _, _, _, '-', ..])];
+    private List<HistoryEvent> Events() =>
+        HistoryEvent.Read(shell.Output(shell.Context, ["mainstay", "replay", "--json", Folder, .. Period]));
 
     private void Mentioning(string[] names)
     {
-        // Time and the node that tells it come before the two blanks.
-        var pattern = new Regex(
-            $@"  (.*[^\w-])?({string.Join('|', names.Select(Regex.Escape))})($|[^\w-]|_[a-z_]+_\d)", RegexOptions.NonBacktracking);
-        Print(Events().Where(line => pattern.IsMatch(line)));
+        var anyName = string.Join('|', names.Select(PatternOfName));
+        var pattern = new Regex($@"(^|[^\w-])({anyName})($|[^\w-]|_[a-z_]+_\d)", RegexOptions.NonBacktracking);
+        Print(Events().Where(happened => pattern.IsMatch(happened.Text)));
+    }
+
+    // A pattern stands for the objects that match it. As a pattern for words, 'd*' would also find "done".
+    private string PatternOfName(string name)
+    {
+        if (!name.AsSpan().ContainsAny('*', '?')) return Regex.Escape(name);
+        var matches = KnownNames().Where(
+            known => FileSystemName.MatchesSimpleExpression(name, known, ignoreCase: false));
+        return string.Join('|', matches.Select(Regex.Escape)) is { Length: > 0 } pattern
+            ? pattern
+            : throw CommandFailure.Of(
+                "crm-history-pattern-unmatched", $"no resource or node of the report matches '{name:pattern}'");
+    }
+
+    /// <summary>The resources and nodes of all configurations in the report.</summary>
+    private HashSet<string> KnownNames()
+    {
+        var present = NodeFolders.Select(folder => Path.Combine(folder, "cib.xml")).Where(File.Exists);
+        var names = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var file in Revisions().Select(revision => revision.File).Concat(present.Take(1)))
+        {
+            var cib = CibXml.Load(InputFile.Read(file), file);
+            names.UnionWith(CibTree.Resources(cib).Select(resource => resource.Id()));
+            names.UnionWith(CibTree.Nodes(cib).Select(node => node.Text("uname")).OfType<string>());
+        }
+
+        return names;
     }
 
     private void Transition(string[] args)
     {
         var events = Events();
         var number = args.FirstOrDefault(word => word.All(char.IsAsciiDigit));
-        var first = events.FindLastIndex(line => Plan().Match(line) is { Success: true } plan
-            && (number is null || plan.Groups["number"].Value == number));
-        if (first < 0) throw new CommandFailure("there is no such transition in this time: 'transitions' lists them");
-        Print(events.Skip(first).TakeWhile((line, index) => index == 0 || !Plan().IsMatch(line)));
+        var first = events.FindLastIndex(
+            happened => happened.Transition is { } transition && (number is null || transition == number));
+        if (first < 0)
+        {
+            throw CommandFailure.Of(
+                "crm-transition-unknown", "there is no such transition in this time: 'transitions' lists them");
+        }
+
+        Print(events.Skip(first).TakeWhile((happened, index) => index == 0 || happened.Transition is null));
     }
 
     private void Log(string[] nodes)
@@ -141,7 +180,9 @@ internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
         var known = NodeFolders.ConvertAll(folder => Path.GetFileName(folder));
         if (nodes.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
         {
-            throw new CommandFailure($"the report has no node {unknown}{Suggestion.ForNode(unknown, known)}");
+            throw CommandFailure.Of(
+                "crm-report-lacks-node",
+                $"the report has no node {unknown:node}{Suggestion.ForNode(unknown, known):hint}");
         }
 
         Print(
@@ -172,7 +213,8 @@ internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
     {
         var cib = CibXml.Parse(
             revision == Live ? OfFirstNode("cib.xml") : File.ReadAllText(Revisions().Find(one => $"{one.Number}" == revision).File
-                ?? throw new CommandFailure($"there is no revision {revision}: 'revisions' lists them")),
+                ?? throw CommandFailure.Of(
+                    "crm-revision-unknown", $"there is no revision {revision:revision}: 'revisions' lists them")),
             revision);
         var syntax = new ObjectSyntax(
             () => [.. CibTree.Nodes(cib).Select(node => node.Text("uname") ?? "")], shell.Agents.ProviderOf);
@@ -184,17 +226,21 @@ internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
     private void Info()
     {
         var (events, revisions) = (Events(), Revisions());
-        var resources = revisions.Count == 0 ? [] : CibTree.Resources(CibXml.Load(File.ReadAllBytes(revisions[^1].File), _source));
+        var resources = revisions.Count == 0 ? [] : CibTree.Resources(
+            CibXml.Load(InputFile.Read(revisions[^1].File), _source));
         Print(
         [
             $"Source: {_source}",
-            $"Period: {(events.Count == 0 ? "no events" : $"{events[0][..19]} - {events[^1][..19]}")}",
+            $"Period: {(events.Count == 0 ? "no events" : $"{Moment(events[0])} - {Moment(events[^1])}")}",
             $"Nodes: {string.Join(' ', NodeFolders.Select(Path.GetFileName))}",
             $"Groups: {Ids(resources.Where(one => one.Name == "group"))}",
             $"Resources: {Ids(resources.Where(one => one.Name == "primitive"))}",
-            $"Transitions: {TextStyle.Join(events.Select(line => Plan().Match(line).Groups["number"].Value))}",
+            $"Transitions: {TextStyle.Join(events.Select(happened => happened.Transition))}",
             $"Revisions: {string.Join(' ', revisions.Select(one => one.Number))}",
         ]);
+
+        static string Moment(HistoryEvent happened) =>
+            happened.Time.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
 
         static string Ids(IEnumerable<XElement> elements) => string.Join(' ', elements.Select(one => one.Id()));
     }
