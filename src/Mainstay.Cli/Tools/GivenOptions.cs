@@ -17,7 +17,10 @@ internal sealed class GivenOptions
     public List<string> Rest { get; } = [];
 
     /// <summary>What is wrong with the command line, or null. What stood before the mistake has been read.</summary>
-    public string? Error { get; set; }
+    public Report? Mistake { get; set; }
+
+    /// <summary>The English text of <see cref="Mistake"/>.</summary>
+    public string? Error => Mistake?.Text;
 
     /// <summary>The last value of an option, or <see langword="null"/>.</summary>
     public string? this[string name]

@@ -33,8 +33,24 @@ internal class OptionDialect
     /// <summary>The words for a value that the option does not take.</summary>
     public virtual string TakesNoValue(string typed) => $"{typed} takes no value";
 
+    /// <summary>The error for an option that does not exist, in the words of this dialect.</summary>
+    public Report UnknownMistake(string typed, IReadOnlyList<Option> known) =>
+        Reworded(Report.Error("command-option-unknown", $"{typed:option}"), Unknown(typed, known));
+
+    /// <summary>The error for a value that is missing.</summary>
+    public Report LacksValueMistake(string typed) =>
+        Reworded(Report.Error("command-option-lacks-value", $"{typed:option}"), LacksValue(typed));
+
+    /// <summary>The error for a value that the option does not take.</summary>
+    public Report TakesNoValueMistake(string typed) =>
+        Reworded(Report.Error("command-option-takes-no-value", $"{typed:option}"), TakesNoValue(typed));
+
     /// <summary>A hint at the long option that may have been meant, or nothing.</summary>
     protected static string Nearest(string typed, IReadOnlyList<Option> known) => typed is ['-', '-', ..]
         ? Suggestion.For(typed, known.Where(option => option.Long.Length > 0).Select(option => "--" + option.Long))?.Text ?? ""
         : "";
+
+    // All dialects share the codes and their translations. Only the English differs.
+    private static Report Reworded(Report report, string text) =>
+        report with { Message = report.Message with { Text = text } };
 }

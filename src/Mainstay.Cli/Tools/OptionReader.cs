@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Mainstay.Cli.Tools;
 
 /// <summary>
@@ -23,19 +25,22 @@ internal sealed class OptionReader
     public static GivenOptions ReadWithoutOperands(IReadOnlyList<Option> known, IReadOnlyList<string> args)
     {
         var given = Read(known, args);
-        if (given.Rest is [var word, ..]) given.Error = new OptionDialect().Unknown(word, known);
+        if (given.Rest is [var word, ..]) given.Mistake = new OptionDialect().UnknownMistake(word, known);
         return given;
     }
 
     private GivenOptions ReadAll()
     {
-        while (_next < _args.Count && _result.Error is null)
+        while (_next < _args.Count && _result.Mistake is null)
         {
             switch (_args[_next++])
             {
                 case "--":
                     _result.Rest.AddRange(_args.Skip(_next));
                     return _result;
+                case var word when !Ascii.IsValid(word) && PastedCharacters.RefuseDash(word) is { } refusal:
+                    _result.Mistake = refusal;
+                    break;
                 case ['-', '-', ..] word:
                     ReadLong(word);
                     break;
@@ -59,9 +64,9 @@ internal sealed class OptionReader
         var parts = word.Split('=', 2);
         var (typed, name) = (parts[0], parts[0][2..]);
         var option = _known.FirstOrDefault(option => option.Long.Length > 0 && _dialect.Means(name, option));
-        if (option is null) _result.Error = _dialect.Unknown(typed, _known);
+        if (option is null) _result.Mistake = _dialect.UnknownMistake(typed, _known);
         else if (parts.Length == 1) Take(option, typed);
-        else if (option.Argument is null) _result.Error = _dialect.TakesNoValue(typed);
+        else if (option.Argument is null) _result.Mistake = _dialect.TakesNoValueMistake(typed);
         else _result.Add(option, parts[1]);
     }
 
@@ -72,7 +77,7 @@ internal sealed class OptionReader
             var (letter, rest) = (word[position], word[(position + 1)..]);
             if (_known.FirstOrDefault(option => option.Short == letter) is not { } option)
             {
-                _result.Error = _dialect.Unknown("-" + letter, _known);
+                _result.Mistake = _dialect.UnknownMistake("-" + letter, _known);
                 return;
             }
 
@@ -92,6 +97,6 @@ internal sealed class OptionReader
             && (!option.IsOptional || (_dialect.TakesOptionalValueFromNextWord && !_args[_next].StartsWith('-')));
         if (isNextItsValue) _result.Add(option, _args[_next++]);
         else if (option.Argument is null || option.IsOptional) _result.Add(option, "");
-        else _result.Error = _dialect.LacksValue(typed);
+        else _result.Mistake = _dialect.LacksValueMistake(typed);
     }
 }

@@ -46,12 +46,15 @@ internal sealed class AttrdUpdaterTool : ClusterTool
         // Four agents say "state" where they mean "status" when they stop: their attribute goes too (spec/agents.md section 14.1).
         if (options["lifetime"] is not (null or "reboot" or "status" or "state") and { } lifetime)
         {
-            return output.Usage($"Unknown value for --lifetime: {lifetime}");
+            return output.Usage(
+                Report.Error("native-lifetime-unknown", $"Unknown value for --lifetime: {lifetime:value}"));
         }
 
         if (options["wait"] is not (null or "no" or "local" or "cluster") and { } wait)
         {
-            return output.Usage($"Invalid value for --wait: {wait} (give no, local or cluster)");
+            return output.Usage(
+                Report.Error(
+                    "native-wait-invalid", $"Invalid value for --wait: {wait:value} (give no, local or cluster)"));
         }
 
         if (options.Has("refresh"))
@@ -62,7 +65,8 @@ internal sealed class AttrdUpdaterTool : ClusterTool
 
         if (options["name"] is null && options["pattern"] is null)
         {
-            return output.Usage("Command requires --name or --pattern argument");
+            return output.Usage(
+                Report.Error("native-name-or-pattern-missing", "Command requires --name or --pattern argument"));
         }
 
         var value = options["update-both"] ?? options["update"];
@@ -71,7 +75,8 @@ internal sealed class AttrdUpdaterTool : ClusterTool
             return Change(context, options, output, value);
         }
 
-        return options["name"] is { } name ? Query(context, options, output, name) : output.Usage("--pattern cannot be used with a query");
+        return options["name"] is { } name ? Query(context, options, output, name) : output.Usage(
+            Report.Error("native-pattern-with-query", "--pattern cannot be used with a query"));
     }
 
     private static int Change(ToolContext context, GivenOptions options, NativeOutput output, string? value)
@@ -81,7 +86,10 @@ internal sealed class AttrdUpdaterTool : ClusterTool
         {
             if (!Interval.TryParse(delay, out var milliseconds))
             {
-                return output.Usage($"'{delay}' is no time: give seconds, or a number with a unit such as 500ms or 2min");
+                return output.Usage(
+                    Report.Error(
+                        "native-delay-invalid",
+                        $"'{delay:value}' is no time: give seconds, or a number with a unit such as 500ms or 2min"));
             }
 
             dampening = milliseconds;
@@ -90,7 +98,7 @@ internal sealed class AttrdUpdaterTool : ClusterTool
         var isDelayOnly = value is null && !options.Has("delete");
         if ((isDelayOnly || options.Has("update-both")) && dampening is null)
         {
-            return output.Usage("--update-both and --update-delay need --delay");
+            return output.Usage(Report.Error("native-delay-missing", "--update-both and --update-delay need --delay"));
         }
 
         var node = options.Has("all") && options["node"] is null ? null : NodeNames.Target(context, options["node"]);
@@ -118,7 +126,11 @@ internal sealed class AttrdUpdaterTool : ClusterTool
         var values = Values(context, name);
         if (values.Count == 0)
         {
-            return output.Fail(NativeExit.Configuration, $"attrd_updater: Could not query value of {name}: attribute does not exist");
+            return output.Fail(
+                NativeExit.Configuration,
+                Report.Error(
+                    "native-attribute-absent",
+                    $"attrd_updater: Could not query value of {name:name}: attribute does not exist"));
         }
 
         var node = options.Has("all") ? null : NodeNames.Target(context, options["node"]);

@@ -8,7 +8,9 @@ namespace Mainstay.Cli.Commands.Native;
 internal static class AttributeCommands
 {
     private const int MultipleMatches = 109;
-    private const string Choose = "crm_attribute: Please choose from one of the matches below and supply the 'id' with --attr-id";
+    private static Report Choose => Report.Error(
+        "native-attribute-ambiguous",
+        "crm_attribute: Please choose from one of the matches below and supply the 'id' with --attr-id");
 
     /// <summary>The values that are set.</summary>
     public static IReadOnlyList<NvPair> Read(ToolContext context, AttributeTarget target)
@@ -60,7 +62,10 @@ internal static class AttributeCommands
 
         if (found.Count == 0 && target.Name is null)
         {
-            return output.Fail(NativeExit.NoSuchObject, "crm_attribute: Error performing operation: No such device or address");
+            return output.Fail(
+                NativeExit.NoSuchObject,
+                Report.Error(
+                    "native-nothing-matches", "crm_attribute: Error performing operation: No such device or address"));
         }
 
         if (found.Count == 0)

@@ -6,7 +6,9 @@ namespace Mainstay.Cli.Commands.Native;
 /// <summary>What a call of <c>crm_attribute</c> is about: which values, where (spec/agents.md section 14.2).</summary>
 internal sealed record AttributeTarget
 {
-    private const string NoResource = "-p/--promotion must be called from an OCF resource agent or with a resource ID specified";
+    private static Report NoResource => Report.Error(
+        "native-promotion-without-resource",
+        "-p/--promotion must be called from an OCF resource agent or with a resource ID specified");
 
     /// <summary>The section that holds the values.</summary>
     public required string Section { get; init; }
@@ -72,7 +74,10 @@ internal sealed record AttributeTarget
         }
         catch (ArgumentException error)
         {
-            throw new CommandFailure($"'{pattern}' is no regular expression: {error.Message}", NativeExit.Usage);
+            throw CommandFailure.Of(
+                "pattern-invalid",
+                $"'{pattern:pattern}' is no regular expression: {error.Message:reason}",
+                exitCode: NativeExit.Usage);
         }
     }
 
@@ -83,7 +88,10 @@ internal sealed record AttributeTarget
             null => null,
             "reboot" or "status" => "status",
             "forever" or "nodes" => "nodes",
-            _ => throw new CommandFailure($"Unknown value for --lifetime: {lifetime} (give reboot or forever)", NativeExit.Usage),
+            _ => throw CommandFailure.Of(
+                "native-lifetime-unknown",
+                $"Unknown value for --lifetime: {lifetime:value} (give reboot or forever)",
+                exitCode: NativeExit.Usage),
         };
         return options["type"] switch
         {
@@ -92,9 +100,13 @@ internal sealed record AttributeTarget
             "status" or "reboot" => "status",
             "nodes" or "forever" => ofLifetime ?? "nodes",
             "crm_config" or "op_defaults" or "rsc_defaults" => options["type"]!,
-            "tickets" => throw new CommandFailure("attributes of tickets are set with crm_ticket", NativeExit.Usage),
-            var other => throw new CommandFailure(
-                $"Unknown value for --type: {other} (give crm_config, rsc_defaults, op_defaults, nodes or status)", NativeExit.Usage),
+            "tickets" => throw CommandFailure.Of(
+                "native-ticket-attribute", "attributes of tickets are set with crm_ticket", exitCode: NativeExit.Usage),
+            var other => throw CommandFailure.Of(
+                "native-type-unknown",
+                $"Unknown value for --type: {other:value} (give crm_config, rsc_defaults, op_defaults, nodes or "
+                + $"status)",
+                exitCode: NativeExit.Usage),
         };
     }
 }

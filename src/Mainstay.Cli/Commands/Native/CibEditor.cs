@@ -32,9 +32,12 @@ internal sealed class CibEditor
     {
         var source = CibSource.Of(context);
         var loaded = source.Load();
-        if (loaded.Document is not { } document) throw new CommandFailure(loaded.Message ?? "the CIB cannot be read", loaded.Code);
+        if (loaded.Document is not { } document) throw loaded.ToFailure();
         return source.Readable(document, context.Environment("CIB_user")) is null
-            ? throw new CommandFailure("Error performing operation: Insufficient privileges", (int)CibCode.Permission)
+            ? throw CommandFailure.Of(
+                "native-permission-denied",
+                "Error performing operation: Insufficient privileges",
+                exitCode: (int)CibCode.Permission)
             : new CibEditor(source, document, context);
     }
 
@@ -55,11 +58,17 @@ internal sealed class CibEditor
         var result = _source.Apply(Document, request, _context.Environment("CIB_user"));
         if (!result.IsOk)
         {
-            throw new CommandFailure(
-                $"Error performing operation: {result.Message ?? NativeExit.Text((int)result.Code)}", (int)result.Code);
+            throw CommandFailure.Of(
+                "native-operation-failed",
+                $"Error performing operation: {result.Message ?? NativeExit.Text((int)result.Code):reason}",
+                exitCode: (int)result.Code);
         }
 
-        foreach (var ignored in result.Problems) _context.Error.WriteLine($"{_context.InvokedName}: warning: {ignored}");
+        foreach (var ignored in result.Problems.Select(problem => problem.ToReport().AsWarning()))
+        {
+            _context.Emit(ignored, $"{_context.InvokedName}: warning: {ignored.Text}", _context.Error);
+        }
+
         Document = result.Document;
     }
 }

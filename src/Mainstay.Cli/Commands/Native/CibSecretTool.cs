@@ -66,7 +66,7 @@ internal sealed class CibSecretTool : ITool
         }
         catch (CommandFailure failure)
         {
-            foreach (var message in failure.Messages) context.Error.WriteLine($"ERROR: {message}");
+            foreach (var report in failure.Reports) context.Emit(report, $"ERROR: {report.Text}", context.Error);
             return failure.ExitCode;
         }
     }
@@ -100,30 +100,50 @@ internal sealed class CibSecretTool : ITool
                 LocalManager.Ask(call.Context, static (client, token) => client.SyncSecretsAsync(token));
                 break;
             default:
-                throw new CommandFailure(
-                    words is [var command, ..] && command is "set" or "get" or "check" or "stash" or "unstash" or "delete" or "sync"
-                        ? $"wrong number of parameters for '{words[0]}'; see cibsecret --help"
-                        : "give a command: set, get, check, stash, unstash, delete or sync; see cibsecret --help",
-                    NativeExit.Usage);
+                throw new CommandFailure(UsageMistake(words), NativeExit.Usage);
         }
     }
 
     /// <summary>One call of the tool.</summary>
+    private static Report UsageMistake(List<string> words)
+    {
+        if (words is ["set" or "get" or "check" or "stash" or "unstash" or "delete" or "sync", ..])
+        {
+            return Report.Error(
+                "secret-argument-count", $"wrong number of parameters for '{words[0]:command}'; see cibsecret --help");
+        }
+
+        return words.Select(PastedCharacters.RefuseDash).FirstOrDefault() ?? Report.Error(
+            "native-command-missing",
+            "give a command: set, get, check, stash, unstash, delete or sync; see cibsecret --help");
+    }
+
     private sealed class Call(ToolContext context, bool leavesCib)
     {
         public ToolContext Context => context;
 
         public string ReadValue()
         {
-            if (context.In.ReadToEnd().TrimEnd('\n', '\r') is { Length: > 0 } value) return value;
-            throw new CommandFailure("no value was given, neither as a parameter nor on standard input", NativeExit.Usage);
+            var value = InputFile.ReadText(context, InputFile.StandardInput).TrimEnd('\n', '\r');
+            if (value.Length > 0) return value;
+            throw CommandFailure.Of(
+                "secret-value-missing",
+                "no value was given, neither as a parameter nor on standard input",
+                exitCode: NativeExit.Usage);
         }
 
         /// <summary>The secret first, then the CIB: an agent must never find <c>lrm://</c> without a value.</summary>
         public void Set(string resource, string name, string value)
         {
             var place = leavesCib ? null : Place.Find(context, resource, name);
-            if (value == SecretFiles.Marker) throw new CommandFailure($"{value} stands for a secret and cannot be one", NativeExit.Usage);
+            if (value == SecretFiles.Marker)
+            {
+                throw CommandFailure.Of(
+                    "secret-value-is-marker",
+                    $"{value:value} stands for a secret and cannot be one",
+                    exitCode: NativeExit.Usage);
+            }
+
             Store(resource, name, value);
             place?.Write(SecretFiles.Marker);
         }
@@ -131,10 +151,11 @@ internal sealed class CibSecretTool : ITool
         public SecretValue Find(string resource, string name)
         {
             var secret = LocalManager.Ask(context, (client, token) => client.GetSecretAsync(resource, name, token));
-            return secret.IsIntact ? secret : throw new CommandFailure(
-                $"the MD5 hash of {resource} parameter '{name}' does not match its value; set it again, or run 'cibsecret sync' on a node "
-                + "where 'cibsecret check' succeeds",
-                NativeExit.Error);
+            return secret.IsIntact ? secret : throw CommandFailure.Of(
+                "secret-hash-differs",
+                $"the MD5 hash of {resource:resource} parameter '{name:name}' does not match its value; set it "
+                + $"again, or run 'cibsecret sync' on a node where 'cibsecret check' succeeds",
+                exitCode: NativeExit.Error);
         }
 
         public void Stash(string resource, string name)
@@ -142,10 +163,18 @@ internal sealed class CibSecretTool : ITool
             var place = FindForMove(resource, name, "stash");
             if (place.Value is not { } value)
             {
-                throw new CommandFailure($"resource {resource} has no parameter '{name}' in the CIB", NativeExit.NoSuchObject);
+                throw CommandFailure.Of(
+                    "secret-parameter-absent",
+                    $"resource {resource:resource} has no parameter '{name:name}' in the CIB",
+                    exitCode: NativeExit.NoSuchObject);
             }
 
-            if (value == SecretFiles.Marker) throw new CommandFailure($"parameter '{name}' of {resource} is a secret already");
+            if (value == SecretFiles.Marker)
+            {
+                throw CommandFailure.Of(
+                    "secret-exists", $"parameter '{name:name}' of {resource:resource} is a secret already");
+            }
+
             Store(resource, name, value);
             place.Write(SecretFiles.Marker);
         }
@@ -155,7 +184,9 @@ internal sealed class CibSecretTool : ITool
             var place = FindForMove(resource, name, "unstash");
             if (place.Value is { } value && value != SecretFiles.Marker)
             {
-                throw new CommandFailure($"parameter '{name}' of {resource} is no secret: its value is in the CIB");
+                throw CommandFailure.Of(
+                    "secret-is-plain",
+                    $"parameter '{name:name}' of {resource:resource} is no secret: its value is in the CIB");
             }
 
             place.Write(Find(resource, name).Value);
@@ -167,7 +198,9 @@ internal sealed class CibSecretTool : ITool
             var place = leavesCib ? null : Place.Find(context, resource, name);
             if (place?.Value is { } value && value != SecretFiles.Marker)
             {
-                throw new CommandFailure($"parameter '{name}' of {resource} is no secret: delete it with crm_resource or pcs");
+                throw CommandFailure.Of(
+                    "secret-is-plain",
+                    $"parameter '{name:name}' of {resource:resource} is no secret: delete it with crm_resource or pcs");
             }
 
             place?.Delete();
@@ -175,7 +208,10 @@ internal sealed class CibSecretTool : ITool
         }
 
         private Place FindForMove(string resource, string name, string command) => leavesCib
-            ? throw new CommandFailure($"{command} moves a value from or to the CIB: it cannot be used with -C", NativeExit.Usage)
+            ? throw CommandFailure.Of(
+                "secret-command-needs-cib",
+                $"{command:command} moves a value from or to the CIB: it cannot be used with -C",
+                exitCode: NativeExit.Usage)
             : Place.Find(context, resource, name);
 
         private void Store(string resource, string name, string? value) =>
@@ -195,7 +231,11 @@ internal sealed class CibSecretTool : ITool
             var editor = CibEditor.Open(context);
             return CibTree.FindResource(editor.Document.Xml, id) is { } resource
                 ? new Place(editor, resource, name)
-                : throw new CommandFailure($"there is no resource '{id}'", NativeExit.NoSuchObject);
+                : throw CommandFailure.Of(
+                    "native-resource-unknown",
+                    $"there is no resource '{id:id}'",
+                    ReportCategory.NotFound,
+                    NativeExit.NoSuchObject);
         }
 
         public void Write(string value)

@@ -12,7 +12,7 @@ internal abstract class ClusterTool : NativeTool
         }
         catch (CommandFailure failure)
         {
-            return output.Fail(failure.ExitCode, $"{Name}: {string.Join('\n', failure.Messages)}");
+            return output.Fail(failure);
         }
     }
 

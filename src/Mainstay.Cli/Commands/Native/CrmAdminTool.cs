@@ -50,7 +50,7 @@ internal sealed class CrmAdminTool : ClusterTool
 
         return options.Has("pacemakerd")
             ? Daemon(context, output, options.Has("quiet"))
-            : output.Usage("Must specify a command: -D, -S NODE, -P or -N");
+            : output.Usage(Report.Error("native-command-missing", "Must specify a command: -D, -S NODE, -P or -N"));
     }
 
     private static ManagerStatus Status(ToolContext context) =>
@@ -61,7 +61,10 @@ internal sealed class CrmAdminTool : ClusterTool
         var wanted = kinds is "" or "all" ? s_kinds : kinds.Split(',');
         if (wanted.FirstOrDefault(kind => !s_kinds.Contains(kind)) is { } unknown)
         {
-            return output.Usage($"Invalid node type '{unknown}' (give {string.Join(", ", s_kinds)})");
+            return output.Usage(
+                Report.Error(
+                    "native-node-type-invalid",
+                    $"Invalid node type '{unknown:value}' (give {string.Join(", ", s_kinds):allowed})"));
         }
 
         var nodes = NodeNames.All(CibEditor.Open(context).Document).Where(node => wanted.Contains(node.Kind)).ToList();
@@ -81,7 +84,7 @@ internal sealed class CrmAdminTool : ClusterTool
     {
         if (status.Coordinator is not { } name)
         {
-            return output.Fail(NativeExit.Ok, "error: No DC found");
+            return output.Fail(NativeExit.Ok, Report.Error("native-no-coordinator", "error: No DC found"));
         }
 
         output.Line(isQuiet ? name : $"Designated Controller is: {name}");
@@ -92,10 +95,16 @@ internal sealed class CrmAdminTool : ClusterTool
     private static int State(NativeOutput output, ManagerStatus status, string wanted, bool isQuiet)
     {
         var node = status.Nodes.FirstOrDefault(node => node.Name.Equals(wanted, StringComparison.OrdinalIgnoreCase))
-            ?? throw new CommandFailure($"Node {wanted} is not known to the cluster", NativeExit.NoSuchObject);
+            ?? throw CommandFailure.Of(
+                "native-node-unknown",
+                $"Node {wanted:node} is not known to the cluster",
+                exitCode: NativeExit.NoSuchObject);
         if (!node.Online)
         {
-            throw new CommandFailure($"The manager on {node.Name} is not a member of the cluster", NativeExit.Disconnected);
+            throw CommandFailure.Of(
+                "native-manager-not-member",
+                $"The manager on {node.Name:node} is not a member of the cluster",
+                exitCode: NativeExit.Disconnected);
         }
 
         var state = !node.IsCoordinator ? "S_NOT_DC" : status.Transition.IsRunning ? "S_TRANSITION_ENGINE" : "S_IDLE";

@@ -51,10 +51,16 @@ internal sealed class CrmAttributeTool : ClusterTool
             return OptionListing.Print(output, Name, type, ["cluster"], options.Has("all"));
         }
 
-        if (options["wait"] is not (null or "no" or "local" or "cluster")) return output.Usage("--wait takes no, local or cluster");
+        if (options["wait"] is not (null or "no" or "local" or "cluster"))
+        {
+            return output.Usage(Report.Error("native-wait-unknown", "--wait takes no, local or cluster"));
+        }
+
         if (options.Has("name") && options.Has("pattern"))
         {
-            return output.Usage("Error: --name and --pattern cannot be used at the same time");
+            return output.Usage(
+                Report.Error(
+                    "native-name-with-pattern", "Error: --name and --pattern cannot be used at the same time"));
         }
 
         var target = AttributeTarget.Read(context, options);
@@ -83,7 +89,10 @@ internal sealed class CrmAttributeTool : ClusterTool
 
         if (found.Count == 0)
         {
-            return output.Fail(NativeExit.NoSuchObject, "crm_attribute: Error performing operation: No such device or address");
+            return output.Fail(
+                NativeExit.NoSuchObject,
+                Report.Error(
+                    "native-nothing-matches", "crm_attribute: Error performing operation: No such device or address"));
         }
 
         foreach (var pair in found)
@@ -98,7 +107,10 @@ internal sealed class CrmAttributeTool : ClusterTool
     {
         if (target is { Name: null, Pattern: null, PairId: null })
         {
-            throw new CommandFailure($"Error: must specify attribute name or pattern to {verb}", NativeExit.Usage);
+            throw CommandFailure.Of(
+                "native-name-or-pattern-missing",
+                $"Error: must specify attribute name or pattern to {verb:_}",
+                exitCode: NativeExit.Usage);
         }
     }
 }

@@ -54,7 +54,10 @@ internal sealed class CrmErrorTool : ClusterTool
 
     private static int Number(string text) => int.TryParse(text, CultureInfo.InvariantCulture, out var code)
         ? code
-        : throw new CommandFailure($"'{text}' is not a number; 'crm_error -ln' lists the names", NativeExit.Usage);
+        : throw CommandFailure.Of(
+            "native-result-code-invalid",
+            $"'{text:value}' is not a number; 'crm_error -ln' lists the names",
+            exitCode: NativeExit.Usage);
 
     private static string Line(ResultCode result, bool showsName) =>
         showsName ? $"{result.Name} - {result.Description}" : result.Description;

@@ -42,12 +42,15 @@ internal sealed class CrmFailCountTool : ClusterTool
         var resource = options["resource"] ?? context.Environment("OCF_RESOURCE_INSTANCE");
         if (string.IsNullOrEmpty(resource))
         {
-            return output.Usage("You must supply a resource name to use");
+            return output.Usage(Report.Error("native-resource-missing", "You must supply a resource name to use"));
         }
 
         if (options["update"] is { } update && update != "0")
         {
-            return output.Usage("fail counts are counted by the cluster: they can only be queried and deleted");
+            return output.Usage(
+                Report.Error(
+                    "native-fail-count-read-only",
+                    "fail counts are counted by the cluster: they can only be queried and deleted"));
         }
 
         var node = NodeNames.Target(context, options["node"]);

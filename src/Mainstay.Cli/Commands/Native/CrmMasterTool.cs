@@ -35,7 +35,8 @@ internal sealed class CrmMasterTool : ClusterTool
         var resource = options["resource"] ?? context.Environment("OCF_RESOURCE_INSTANCE");
         if (string.IsNullOrEmpty(resource))
         {
-            return output.Fail(NativeExit.Error, "error: No resource specified");
+            return output.Fail(
+                NativeExit.Error, Report.Error("native-resource-missing", "error: No resource specified"));
         }
 
         var arguments = new List<string> { $"--promotion={resource}" };

@@ -38,7 +38,10 @@ internal sealed class CrmNodeTool : ClusterTool
         var command = options.Given.LastOrDefault(option => s_commands.Contains(option.Name));
         if (command.Name is null)
         {
-            return output.Usage("give one of -n, -i, -l, -p, -q, -N ID or -R NAME; --help describes them");
+            return output.Usage(
+                Report.Error(
+                    "native-command-missing",
+                    "give one of -n, -i, -l, -p, -q, -N ID or -R NAME; --help describes them"));
         }
 
         // An agent on a remote node knows its name only from its environment.
@@ -102,12 +105,13 @@ internal sealed class CrmNodeTool : ClusterTool
     {
         if (!uint.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
-            return output.Usage($"'{id}' is no node id: give a number");
+            return output.Usage(Report.Error("native-node-id-invalid", $"'{id:value}' is no node id: give a number"));
         }
 
         return status.Nodes.FirstOrDefault(node => node.Id == number) is { } found
             ? Info(output, found.Id, found.Name, found.Name)
-            : output.Fail(NoHost, $"crm_node: Node {id} is not known to the cluster");
+            : output.Fail(
+                NoHost, Report.Error("native-node-unknown", $"crm_node: Node {id:node} is not known to the cluster"));
     }
 
     private static int Remove(ToolContext context, GivenOptions options, NativeOutput output, ManagerStatus status, string name)
@@ -115,13 +119,20 @@ internal sealed class CrmNodeTool : ClusterTool
         if (!options.Has("force"))
         {
             return output.Usage(
-                "The supplied command is considered dangerous. To prevent accidental destruction of the cluster, "
-                + "the --force flag is required in order to proceed.");
+                Report.Error(
+                    "native-needs-force",
+                    "The supplied command is considered dangerous. To prevent accidental "
+                    + "destruction of the cluster, the --force flag is required in order "
+                    + "to proceed.") with { CanForce = true });
         }
 
         if (status.Nodes.FirstOrDefault(node => node.Name == name || Number(node.Id) == name) is { } known && IsMember(known))
         {
-            return output.Fail(NativeExit.Error, $"crm_node: Node {known.Name} is a member of the cluster: stop the cluster there first");
+            return output.Fail(
+                NativeExit.Error,
+                Report.Error(
+                    "native-node-is-member",
+                    $"crm_node: Node {known.Name:node} is a member of the cluster: stop the cluster there first"));
         }
 
         var editor = CibEditor.Open(context);

@@ -42,12 +42,27 @@ internal sealed class CrmReportTool(Toolbox toolbox) : ClusterTool
     /// <inheritdoc/>
     protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
-        if (!options.Has("from")) return output.Usage("say when the problem began: --from '2026-03-01 13:05:00'");
-        if (options.Rest is [_, var extra, ..]) return output.Usage($"unexpected '{extra}'; put quotes around a time");
+        if (!options.Has("from"))
+        {
+            return output.Usage(
+                Report.Error(
+                    "native-report-start-missing", "say when the problem began: --from '2026-03-01 13:05:00'"));
+        }
+
+        if (options.Rest is [_, var extra, ..])
+        {
+            return output.Usage(
+                Report.Error("native-report-word-unexpected", $"unexpected '{extra:word}'; put quotes around a time"));
+        }
+
         var name = options["dest"] ?? options.Rest.FirstOrDefault() ?? DefaultName(context);
         var isFolder = options.Has("as-directory");
         var result = Path.GetFullPath(isFolder ? name : name + Extension);
-        if (Path.Exists(result)) throw new CommandFailure($"{result} exists already: remove it, or give another name");
+        if (Path.Exists(result))
+        {
+            throw CommandFailure.Of(
+                "native-report-exists", $"{result:file} exists already: remove it, or give another name");
+        }
 
         var code = isFolder ? CollectIntoFolder(context, options, result) : Collect(context, options, result);
         if (code != NativeExit.Ok) return code;
@@ -86,7 +101,7 @@ internal sealed class CrmReportTool(Toolbox toolbox) : ClusterTool
         }
         catch (HostException error)
         {
-            throw new CommandFailure(error.Message, NativeExit.CannotCreate);
+            throw CommandFailure.Of("system-error", $"{error.Message:reason}", exitCode: NativeExit.CannotCreate);
         }
 
         return NativeExit.Ok;

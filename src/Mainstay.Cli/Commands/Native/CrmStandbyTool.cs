@@ -37,7 +37,10 @@ internal sealed class CrmStandbyTool : ClusterTool
             null => new[] { "nodes", "status" },
             "forever" => ["nodes"],
             "reboot" => ["status"],
-            var other => throw new CommandFailure($"Unknown value for --lifetime: {other} (give reboot or forever)", NativeExit.Usage),
+            var other => throw CommandFailure.Of(
+                "native-lifetime-unknown",
+                $"Unknown value for --lifetime: {other:value} (give reboot or forever)",
+                exitCode: NativeExit.Usage),
         };
         var targets = sections.Select(section => new AttributeTarget
         {

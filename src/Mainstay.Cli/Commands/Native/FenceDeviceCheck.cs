@@ -14,7 +14,11 @@ internal static class FenceDeviceCheck
         var result = Ask(context, device, "monitor", timeoutMs);
         return result.IsSuccess
             ? output.Finish(NativeExit.Ok)
-            : output.Fail(NativeExit.Error, $"stonith_admin: the monitor action of {device.Id} failed: {Reason(result)}");
+            : output.Fail(
+                NativeExit.Error,
+                Report.Error(
+                    "native-device-monitor-failed",
+                    $"stonith_admin: the monitor action of {device.Id:device} failed: {Reason(result):reason}"));
     }
 
     /// <summary>The hosts that a device can fence: those configured, else those that its agent lists.</summary>
@@ -28,8 +32,11 @@ internal static class FenceDeviceCheck
         var result = Ask(context, device, "list", timeoutMs);
         return result.IsSuccess
             ? FenceDevice.ParseTargets(result.Output)
-            : throw new CommandFailure(
-                $"{device.Id} names no hosts, and its agent cannot list them: {Reason(result)}; set pcmk_host_list", NativeExit.Error);
+            : throw CommandFailure.Of(
+                "native-device-cannot-list",
+                $"{device.Id:device} names no hosts, and its agent cannot list them: {Reason(result):reason}; set "
+                + $"pcmk_host_list",
+                exitCode: NativeExit.Error);
     }
 
     /// <summary>

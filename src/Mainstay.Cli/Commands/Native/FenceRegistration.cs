@@ -18,7 +18,10 @@ internal static class FenceRegistration
         var present = CibTree.FindResource(editor.Document.Xml, id);
         if (present is not null && !CibTree.IsFenceDevice(present))
         {
-            throw new CommandFailure($"'{id}' is a resource, and no fence device: choose another name", NativeExit.Usage);
+            throw CommandFailure.Of(
+                "native-device-name-taken",
+                $"'{id:id}' is a resource, and no fence device: choose another name",
+                exitCode: NativeExit.Usage);
         }
 
         var device = present is null
@@ -44,7 +47,12 @@ internal static class FenceRegistration
     /// <summary><c>--register-level</c>: adds devices to a level.</summary>
     public static void AddLevel(ToolContext context, string target, string? index, IReadOnlyList<string> devices)
     {
-        if (index is null || devices.Count == 0) throw new CommandFailure("a level needs --index and --device", NativeExit.Usage);
+        if (index is null || devices.Count == 0)
+        {
+            throw CommandFailure.Of(
+                "native-level-incomplete", "a level needs --index and --device", exitCode: NativeExit.Usage);
+        }
+
         var editor = CibEditor.Open(context);
         var present = Levels(editor, target, index).FirstOrDefault();
         string[] all = [.. present?.Text("devices")?.Split(',') ?? [], .. devices];

@@ -59,6 +59,9 @@ internal sealed class NativeOutput
     public static NativeOutput Create(ToolContext context, string tool, IReadOnlyList<string> args, GivenOptions options)
         => new(context, tool, args, options);
 
+    /// <summary>The word that Pacemaker prints before a problem of the configuration.</summary>
+    public static string PrefixOf(Report report) => report.Severity == ReportSeverity.Error ? "error: " : "warning: ";
+
     /// <summary>A line of text output; XML output has elements instead.</summary>
     public void Line(string text)
     {
@@ -106,34 +109,59 @@ internal sealed class NativeOutput
         Element(new XElement("list", new XAttribute("name", name), new XAttribute("count", all.Count), all));
     }
 
-    /// <summary>An error: standard error, or the list of errors at the end of XML output.</summary>
-    public void Error(string message)
+    /// <summary>A report goes to standard error, or into the list of errors at the end of XML output.</summary>
+    /// <param name="report">The report.</param>
+    /// <param name="prefix">What the tool prints before it.</param>
+    public void Error(Report report, string prefix = "")
+    {
+        if (IsXml) _errors.Add(prefix + report.Text);
+        else _context.Emit(report, prefix + report.Text, _context.Error);
+    }
+
+    /// <summary>A warning that Pacemaker does not give. It goes to standard error in every format.</summary>
+    public void Warn(Report warning) =>
+        _context.Emit(warning.AsWarning(), $"{_tool}: warning: {warning.Message.Text}", _context.Error);
+
+    /// <summary>A wrong command line.</summary>
+    public int Usage(Report mistake) => Fail(new CommandFailure(mistake, NativeExit.Usage));
+
+    /// <summary>Ends the tool with a failure, whose reasons are printed after the name of the tool.</summary>
+    public int Fail(CommandFailure failure)
     {
         if (IsXml)
         {
-            _errors.Add(message);
+            _errors.Add($"{_tool}: {string.Join('\n', failure.Reports)}");
         }
         else
         {
-            _context.Error.WriteLine(message);
+            foreach (var (index, report) in failure.Reports.Index()) Error(report, index == 0 ? $"{_tool}: " : "");
         }
+
+        return Finish(failure.ExitCode);
     }
 
-    /// <summary>A wrong command line.</summary>
-    public int Usage(string message) => Fail(NativeExit.Usage, $"{_tool}: {message}");
-
-    /// <summary>An error that ends the tool.</summary>
-    public int Fail(int code, string message)
+    /// <summary>
+    /// Ends the tool with a report that is printed as it is. Pacemaker ends with 0 after some of them.
+    /// </summary>
+    public int Fail(int code, Report report)
     {
-        Error(message);
+        Error(code == NativeExit.Ok ? report with { Severity = ReportSeverity.Info } : report);
         return Finish(code);
     }
 
-    /// <summary>The same with more to say than the reference has. Programs compare the errors of XML output, so they stay short.</summary>
-    public int Fail(int code, string message, string explanation)
+    /// <summary>
+    /// The same with more to say than Pacemaker has. Programs compare the errors of XML output, so they stay short.
+    /// </summary>
+    public int Fail(int code, Report report, Message explanation)
     {
-        if (IsXml) _context.Error.WriteLine($"{_tool}: {explanation}");
-        return Fail(code, IsXml ? message : $"{message}: {explanation}");
+        if (IsXml)
+        {
+            _context.Emit(report with { Message = explanation }, $"{_tool}: {explanation}", _context.Error);
+            return Fail(code, report);
+        }
+
+        var explained = Message.Of("native-explained", $"{report.Message:problem}: {explanation:explanation}");
+        return Fail(code, report with { Message = explained });
     }
 
     /// <summary>Writes everything out.</summary>
@@ -179,8 +207,9 @@ internal sealed class NativeOutput
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            _context.Error.WriteLine($"{_tool}: cannot write {_file}: {error.Message}");
-            return 73;
+            var failure = Report.Error("file-unwritable", $"cannot write {_file:file}: {error.Message:reason}");
+            _context.Emit(failure, $"{_tool}: {failure.Text}", _context.Error);
+            return NativeExit.CannotCreate;
         }
     }
 

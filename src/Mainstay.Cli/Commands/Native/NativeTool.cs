@@ -26,15 +26,19 @@ internal abstract class NativeTool : ITool
         List<Option> known = [.. Options, .. NativeOutput.Options];
         var options = OptionReader.Read(known, args, new NativeDialect());
         var output = NativeOutput.Create(context, Name, args, options);
-        if (options.Error is not null)
+        if (options.Mistake is not null)
         {
-            return output.Usage(options.Error);
+            return output.Usage(options.Mistake);
         }
 
         if (options["output-as"] is not (null or "text" or "xml" or "none") and { } format
             && !MoreFormats.Contains(format, StringComparer.Ordinal))
         {
-            return output.Usage($"Invalid value for --output-as: {format} (give {string.Join(", ", MoreFormats.Append("text"))} or xml)");
+            return output.Usage(
+                Report.Error(
+                    "native-format-unknown",
+                    $"Invalid value for --output-as: {format:value} (give "
+                    + $"{string.Join(", ", MoreFormats.Append("text")):allowed} or xml)"));
         }
 
         if (options.Has("help") || options.Has("help-all"))
@@ -57,14 +61,14 @@ internal abstract class NativeTool : ITool
 
     /// <summary>Reads the CIB, or reports why not.</summary>
     protected static bool TryLoadCib(
-        ToolContext context, string tool, NativeOutput output, out CibDocument document, out int code, string? user = null)
+        ToolContext context, NativeOutput output, out CibDocument document, out int code, string? user = null)
     {
         var loaded = CibSource.Of(context, user: user).Load();
         document = loaded.Document ?? CibDocument.CreateEmpty();
         code = loaded.Code;
         if (loaded.Document is null)
         {
-            code = output.Fail(loaded.Code, $"{tool}: {loaded.Message}");
+            code = output.Fail(loaded.ToFailure());
         }
 
         return loaded.Document is not null;

@@ -39,7 +39,10 @@ internal static class NodeNames
             .Select(state => new NamedNode("cluster", state.Id() ?? "", state.Value("uname") ?? ""));
         return All(cib).Concat(states).FirstOrDefault(node => node.Name.Equals(wanted, StringComparison.OrdinalIgnoreCase))
             ?? All(cib).FirstOrDefault(node => node.Id == wanted)
-            ?? throw new CommandFailure($"Could not map name={wanted} to a UUID", NativeExit.NoSuchObject);
+            ?? throw CommandFailure.Of(
+                "native-node-unknown",
+                $"Could not map name={wanted:node} to a UUID",
+                exitCode: NativeExit.NoSuchObject);
     }
 
     /// <summary>All configured nodes: members, then guests, then remote nodes, each in document order.</summary>

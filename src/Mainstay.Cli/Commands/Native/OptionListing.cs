@@ -17,7 +17,11 @@ internal static class OptionListing
         if (!allowed.Contains(type, StringComparer.Ordinal))
         {
             return output.Fail(
-                NativeExit.Usage, $"{tool}: Invalid --list-options value '{type}'. Allowed values: {string.Join(", ", allowed)}");
+                NativeExit.Usage,
+                Report.Error(
+                    "native-option-list-unknown",
+                    $"{tool:tool}: Invalid --list-options value '{type:value}'. Allowed values: "
+                    + $"{string.Join(", ", allowed):allowed}"));
         }
 
         var (title, name, options) = type switch

@@ -84,7 +84,10 @@ internal sealed class StonithAdminTool : ClusterTool
             "reboot" => Fence(context, options, output, command.Value, "reboot"),
             "unfence" => Fence(context, options, output, command.Value, "on"),
             "confirm" => Confirm(context, options, output, command.Value),
-            null => output.Usage("give a command: one of -l, -L, -I, -s, -M, -Q, -H, -h, -F, -B, -U, -C; --help describes them"),
+            null => output.Usage(
+                Report.Error(
+                    "native-command-missing",
+                    "give a command: one of -l, -L, -I, -s, -M, -Q, -H, -h, -F, -B, -U, -C; --help describes them")),
             _ => Define(context, options, output, command.Name, command.Value),
         };
     }
@@ -96,7 +99,7 @@ internal sealed class StonithAdminTool : ClusterTool
             case "register" when options["agent"] is { Length: > 0 } agent:
                 FenceRegistration.AddDevice(context, name, agent, Parameters(context, options));
                 break;
-            case "register": return output.Usage("Must specify --agent");
+            case "register": return output.Usage(Report.Error("native-agent-missing", "Must specify --agent"));
             case "deregister": FenceRegistration.RemoveDevice(context, name); break;
             case "register-level": FenceRegistration.AddLevel(context, name, options["index"], [.. options.All("device")]); break;
             default: FenceRegistration.RemoveLevel(context, name, options["index"]); break;
@@ -112,13 +115,15 @@ internal sealed class StonithAdminTool : ClusterTool
     {
         if (options["agent"] is not { Length: > 0 } agent)
         {
-            return output.Usage("Must specify --agent");
+            return output.Usage(Report.Error("native-agent-missing", "Must specify --agent"));
         }
 
         var name = agent.StartsWith("stonith:", StringComparison.Ordinal) ? agent["stonith:".Length..] : agent;
         if (InstalledAgents.Open(context).Describe(new AgentId(AgentStandard.Stonith, string.Empty, name)) is not { } metadata)
         {
-            return output.Fail(NativeExit.NoSuchObject, "Can't get fence agent meta-data: No such device");
+            return output.Fail(
+                NativeExit.NoSuchObject,
+                Report.Error("native-fence-metadata-failed", "Can't get fence agent meta-data: No such device"));
         }
 
         output.Raw("metadata", metadata.Xml.TrimEnd() + "\n");
@@ -129,7 +134,7 @@ internal sealed class StonithAdminTool : ClusterTool
     {
         if (options["agent"] is not { Length: > 0 } agent)
         {
-            return output.Usage("Must specify --agent");
+            return output.Usage(Report.Error("native-agent-missing", "Must specify --agent"));
         }
 
         var device = FenceDevice.Parse(options["device"] ?? agent, agent, Parameters(context, options), []);
@@ -156,7 +161,10 @@ internal sealed class StonithAdminTool : ClusterTool
         {
             if (pair.Split('=', 2) is not [{ Length: > 0 } name, var value])
             {
-                throw new CommandFailure($"Invalid option: -o {pair} (give NAME=VALUE)", NativeExit.Usage);
+                throw CommandFailure.Of(
+                    "native-pair-invalid",
+                    $"Invalid option: -o {pair:word} (give NAME=VALUE)",
+                    exitCode: NativeExit.Usage);
             }
 
             parameters[name] = value;
@@ -190,7 +198,11 @@ internal sealed class StonithAdminTool : ClusterTool
     }
 
     private static FenceDevice Device(ToolContext context, string id) => Devices(context).FirstOrDefault(device => device.Id == id)
-        ?? throw new CommandFailure($"there is no fence device '{id}' in use", NativeExit.NoSuchObject);
+        ?? throw CommandFailure.Of(
+            "native-device-not-in-use",
+            $"there is no fence device '{id:id}' in use",
+            ReportCategory.NotFound,
+            NativeExit.NoSuchObject);
 
     private static FenceDevice Parse(XElement device)
     {
@@ -236,11 +248,14 @@ internal sealed class StonithAdminTool : ClusterTool
 
         var status = LocalManager.Ask(context, static (client, token) => client.GetStatusAsync(token));
         return status.Nodes.FirstOrDefault(node => node.Id.ToString(CultureInfo.InvariantCulture) == host)?.Name
-            ?? throw new CommandFailure($"there is no node with the id {host}", NativeExit.NoSuchObject);
+            ?? throw CommandFailure.Of(
+                "native-node-id-unknown", $"there is no node with the id {host:id}", exitCode: NativeExit.NoSuchObject);
     }
 
     private static long Milliseconds(GivenOptions options, string name, long fallback) => options[name] is not { } text ? fallback
         : Interval.TryParse(text, out var milliseconds) ? milliseconds
-        : throw new CommandFailure(
-            $"'{text}' is no time for --{name}: give seconds, or a number with a unit such as 2min", NativeExit.Usage);
+        : throw CommandFailure.Of(
+            "native-time-invalid",
+            $"'{text:value}' is no time for --{name:option}: give seconds, or a number with a unit such as 2min",
+            exitCode: NativeExit.Usage);
 }

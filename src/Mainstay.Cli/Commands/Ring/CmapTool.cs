@@ -167,11 +167,7 @@ internal sealed class CmapTool : CorosyncTool
     {
         try
         {
-            if (file != "-") return RingMapValue.OfBinary(File.ReadAllBytes(file));
-            using var input = new MemoryStream();
-            using var stream = Console.OpenStandardInput();
-            stream.CopyTo(input);
-            return RingMapValue.OfBinary(input.ToArray());
+            return RingMapValue.OfBinary(InputFile.ReadBytes(context, file, InputFile.TextSizeMax));
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
@@ -248,10 +244,11 @@ internal sealed class CmapTool : CorosyncTool
     // Lines "KEY TYPE VALUE", "^KEY" deletes, "^^PREFIX" deletes by prefix; a line with # is a comment.
     private static async Task<int> LoadAsync(ToolContext context, RingMap map, string file)
     {
-        string[] lines;
+        IEnumerable<string> lines;
         try
         {
-            lines = await File.ReadAllLinesAsync(file, context.Cancellation);
+            var text = InputFile.Decode(context, InputFile.Read(file, InputFile.TextSizeMax), file);
+            lines = InputFile.Lines(new StringReader(text));
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {

@@ -61,18 +61,22 @@ internal sealed class KeygenTool : ITool
     private static void WriteKey(ToolContext context, GivenOptions options)
     {
         // Who forgets -k must not lose the cluster's key by it.
-        if (options.Rest is [var word, ..]) throw new CommandFailure($"unexpected '{word}'; name the file with -k");
+        if (options.Rest is [var word, ..])
+        {
+            throw CommandFailure.Of("keygen-word-unexpected", $"unexpected '{word:word}'; name the file with -k");
+        }
+
         var size = SizeOf(options["size"]);
         var key = options["random-file"] is { } source ? ReadKey(source, size) : RandomNumberGenerator.GetBytes(size);
         var file = options["key-file"] ?? HostPaths.Of(context.Environment).RingKey;
-        if (file.Length == 0) throw new CommandFailure("-k needs the name of a file");
+        if (file.Length == 0) throw CommandFailure.Of("keygen-file-missing", "-k needs the name of a file");
         try
         {
             HostFile.Write(file, key, HostFile.Secret);
         }
         catch (HostException error)
         {
-            throw new CommandFailure(error.Message, CannotWrite);
+            throw CommandFailure.Of("system-error", $"{error.Message:reason}", exitCode: CannotWrite);
         }
 
         context.Out.WriteLine($"Writing corosync key to {file}.");
@@ -83,7 +87,9 @@ internal sealed class KeygenTool : ITool
         if (text is null) return DefaultSize;
         return int.TryParse(text, CultureInfo.InvariantCulture, out var size) && size is >= SizeMin and <= SizeMax
             ? size
-            : throw new CommandFailure($"Unsupported key size '{text}': give {SizeMin} to {SizeMax} bytes");
+            : throw CommandFailure.Of(
+                "keygen-size-invalid",
+                $"Unsupported key size '{text:value}': give {SizeMin:least} to {SizeMax:most} bytes");
     }
 
     private static byte[] ReadKey(string source, int size)
@@ -97,7 +103,9 @@ internal sealed class KeygenTool : ITool
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new CommandFailure($"cannot read {size} bytes from '{source}': {error.Message}");
+            throw CommandFailure.Of(
+                "keygen-source-unreadable",
+                $"cannot read {size:size} bytes from '{source:file}': {error.Message:reason}");
         }
     }
 }

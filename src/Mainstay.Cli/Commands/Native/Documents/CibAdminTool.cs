@@ -67,7 +67,13 @@ internal sealed class CibAdminTool : NativeTool
         {
             var empty = CibDocument.CreateEmpty();
             empty.Version = empty.Version with { Epoch = 1 };
-            if (schema.Length > 0 && CibSchema.Find(schema) is null) return output.Usage($"there is no schema '{schema}'");
+            if (schema.Length > 0 && CibSchema.Find(schema) is null)
+            {
+                return output.Usage(
+                    Report.Error(
+                        "native-schema-unknown", $"there is no schema '{schema:id}'", ReportCategory.NotFound));
+            }
+
             if (schema.Length > 0) empty.Root.SetAttributeValue("validate-with", schema);
             output.Raw("output", empty.ToXml());
             return output.Finish(NativeExit.Ok);
@@ -83,7 +89,9 @@ internal sealed class CibAdminTool : NativeTool
         var needsForce = change.Kind is CibOperationKind.Erase or CibOperationKind.Upgrade || change.Option == "delete-all";
         if (needsForce && !options.Has("force"))
         {
-            return output.Fail(NativeExit.Unsafe, $"cibadmin: {UnsafeText}");
+            return output.Fail(
+                NativeExit.Unsafe,
+                Report.Error("native-needs-force", $"cibadmin: {UnsafeText:_}") with { CanForce = true });
         }
 
         return Change(context, options, output, change.Kind);
@@ -100,10 +108,13 @@ internal sealed class CibAdminTool : NativeTool
         if (input is null && !isBare && !(kind == CibOperationKind.Delete && options.Has("xpath")))
         {
             var other = kind == CibOperationKind.Delete ? "either --xpath or " : "";
-            return output.Usage($"The supplied command requires {other}input via --xml-file, --xml-text, or --xml-pipe");
+            return output.Usage(
+                Report.Error(
+                    "native-input-missing",
+                    $"The supplied command requires {other:_}input via --xml-file, --xml-text, or --xml-pipe"));
         }
 
-        if (!TryLoadCib(context, "cibadmin", output, out var document, out code))
+        if (!TryLoadCib(context, output, out var document, out code))
         {
             return code;
         }
@@ -123,10 +134,11 @@ internal sealed class CibAdminTool : NativeTool
             // A patchset may name what it deletes; what it adds is refused or in a file.
             foreach (var unsupported in kind is CibOperationKind.Delete or CibOperationKind.Patch ? [] : UnsupportedResource.Find(input))
             {
-                context.Error.WriteLine($"cibadmin: warning: {unsupported.Message}");
+                output.Warn(new Report(ReportSeverity.Warning, unsupported.Detail));
             }
 
-            foreach (var ignored in result.Problems) context.Error.WriteLine($"cibadmin: warning: {ignored}");
+            foreach (var ignored in result.Problems) output.Warn(ignored.ToReport());
+            if (kind is not CibOperationKind.Delete) WarnOfPastedCharacters(input, output);
             return output.Finish(NativeExit.Ok);
         }
 
@@ -137,21 +149,36 @@ internal sealed class CibAdminTool : NativeTool
 
         foreach (var problem in result.Problems)
         {
-            context.Error.WriteLine($"{(problem.Severity == CibSeverity.Error ? "error" : "warning")}: {problem with { Line = 0 }}");
+            var report = (problem with { Line = 0 }).ToReport();
+            context.Emit(report, NativeOutput.PrefixOf(report) + report.Text, context.Error);
         }
 
         return Failed(output, result.Code, result.Message);
     }
 
+    private static void WarnOfPastedCharacters(XElement? input, NativeOutput output)
+    {
+        foreach (var pair in input?.DescendantsAndSelf("nvpair") ?? [])
+        {
+            foreach (var warning in PastedCharacters.FindInValue(pair.Value("name") ?? "", pair.Value("value") ?? ""))
+            {
+                output.Warn(warning);
+            }
+        }
+    }
+
     private static int Failed(NativeOutput output, CibCode code, string? message) => message?.Split(": ", 2) is [var what, var why]
-        ? output.Fail((int)code, $"cibadmin: CIB API call failed: {what}", why)
-        : output.Fail((int)code, $"cibadmin: CIB API call failed: {message}");
+        ? output.Fail(
+            (int)code, Report.Error("native-cib-call-failed", $"cibadmin: CIB API call failed: {what:reason}"),
+            Message.Verbatim(why))
+        : output.Fail(
+            (int)code, Report.Error("native-cib-call-failed", $"cibadmin: CIB API call failed: {message:reason}"));
 
     private static int Query(ToolContext context, GivenOptions options, NativeOutput output)
     {
         // Who wants to know what a user may do needs to see all of it.
         var reader = options.Has("show-access") ? "" : options["user"];
-        if (!TryLoadCib(context, "cibadmin", output, out var document, out var code, reader))
+        if (!TryLoadCib(context, output, out var document, out var code, reader))
         {
             return code;
         }
@@ -163,7 +190,9 @@ internal sealed class CibAdminTool : NativeTool
 
         if (CibSource.Of(context).Readable(document, options["user"] ?? context.Environment("CIB_user")) is not { } readable)
         {
-            return output.Fail((int)CibCode.Permission, "cibadmin: CIB API call failed: Permission denied");
+            return output.Fail(
+                (int)CibCode.Permission,
+                Report.Error("native-permission-denied", "cibadmin: CIB API call failed: Permission denied"));
         }
 
         document = readable;
@@ -193,19 +222,28 @@ internal sealed class CibAdminTool : NativeTool
     {
         if (!AccessListing.Knows(style))
         {
-            return output.Usage($"Unrecognized value for --show-access: \"{style}\" (give color, text, namespace or auto)");
+            return output.Usage(
+                Report.Error(
+                    "native-access-style-unknown",
+                    $"Unrecognized value for --show-access: \"{style:value}\" (give color, text, namespace or auto)"));
         }
 
         if ((options["user"] ?? context.Environment("CIB_user")) is not { Length: > 0 } name)
         {
-            return output.Usage("--show-access needs the user whose access is to be shown: give --user");
+            return output.Usage(
+                Report.Error(
+                    "native-access-user-missing",
+                    "--show-access needs the user whose access is to be shown: give --user"));
         }
 
         var user = HostUser.Find(name);
         if (user.IsPrivileged)
         {
             return output.Fail(
-                NativeExit.Configuration, $"cibadmin: access control does not apply to {name}, who may read and change everything");
+                NativeExit.Configuration,
+                Report.Error(
+                    "native-access-unlimited",
+                    $"cibadmin: access control does not apply to {name:user}, who may read and change everything"));
         }
 
         IReadOnlyList<XElement> elements;
@@ -216,12 +254,19 @@ internal sealed class CibAdminTool : NativeTool
         catch (Exception error) when (error is XPathException or InvalidOperationException)
         {
             return output.Fail(
-                (int)CibCode.Software, $"cibadmin: '{options["xpath"]}' is no XPath that selects elements: {error.Message}");
+                (int)CibCode.Software,
+                Report.Error(
+                    "native-xpath-invalid",
+                    $"cibadmin: '{options["xpath"]:xpath}' is no XPath that selects elements: {error.Message:reason}"));
         }
 
         if (elements.Count == 0)
         {
-            return output.Fail((int)CibCode.NotFound, "cibadmin: CIB API call failed: No such device or address: nothing matches");
+            return output.Fail(
+                (int)CibCode.NotFound,
+                Report.Error(
+                    "native-nothing-matches",
+                    "cibadmin: CIB API call failed: No such device or address: nothing matches"));
         }
 
         var chosen = style is "" or "auto" ? (context.Terminal.HasColour ? "color" : "text") : style;
@@ -238,7 +283,7 @@ internal sealed class CibAdminTool : NativeTool
 
         if (input is null)
         {
-            if (!TryLoadCib(context, "cibadmin", output, out var document, out code))
+            if (!TryLoadCib(context, output, out var document, out code))
             {
                 return code;
             }
@@ -269,7 +314,9 @@ internal sealed class CibAdminTool : NativeTool
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                code = output.Fail(NativeExit.NoInput, $"cibadmin: Couldn't read {file}: {error.Message}");
+                code = output.Fail(
+                    NativeExit.NoInput,
+                    Report.Error("file-unreadable", $"cibadmin: Couldn't read {file:file}: {error.Message:reason}"));
                 return false;
             }
         }
@@ -282,7 +329,10 @@ internal sealed class CibAdminTool : NativeTool
         if (input is null)
         {
             var source = options.Has("xml-text") ? "input string" : options["xml-file"] ?? "stdin";
-            code = output.Fail(NativeExit.Data, $"cibadmin: Couldn't parse input from {source}", string.Join("; ", read.Problems));
+            code = output.Fail(
+                NativeExit.Data,
+                Report.Error("native-input-malformed", $"cibadmin: Couldn't parse input from {source:source}"),
+                Message.Join(ListStyle.Clauses, read.Problems.Select(problem => problem.ToReport().Message)));
         }
 
         return input is not null;

@@ -29,7 +29,8 @@ internal sealed class CrmDiffTool : NativeTool
     {
         if (options.Has("no-version") && options.Has("cib"))
         {
-            return output.Usage("-u/--no-version incompatible with -c/--cib");
+            return output.Usage(
+                Report.Error("native-no-version-with-cib", "-u/--no-version incompatible with -c/--cib"));
         }
 
         if (!TryRead(context, options, output, "original", out var original, out var code))
@@ -51,7 +52,9 @@ internal sealed class CrmDiffTool : NativeTool
 
         if (original.Name != changed!.Name) // read above
         {
-            return output.Fail(NativeExit.Data, "crm_diff: the two documents have different root elements");
+            return output.Fail(
+                NativeExit.Data,
+                Report.Error("native-roots-differ", "crm_diff: the two documents have different root elements"));
         }
 
         var isCib = options.Has("cib");
@@ -90,19 +93,24 @@ internal sealed class CrmDiffTool : NativeTool
 
         if (options.Has("no-version"))
         {
-            output.Error("Warning: -u/--no-version ignored with -p/--patch");
+            output.Error(
+                Report.Warning("native-no-version-ignored", "Warning: -u/--no-version ignored with -p/--patch"));
         }
 
         if (!original.Is("cib"))
         {
-            return output.Fail(NativeExit.Data, "crm_diff: the original is no CIB");
+            return output.Fail(
+                NativeExit.Data, Report.Error("native-original-not-cib", "crm_diff: the original is no CIB"));
         }
 
         original.Remove();
         var result = CibPatchset.Apply(CibDocument.FromRoot(original), patch!); // read above
         if (!result.IsOk)
         {
-            return output.Fail(NativeExit.Error, $"crm_diff: Could not apply patch: {Short(result.Message)}");
+            return output.Fail(
+                NativeExit.Error,
+                Report.Error(
+                    "native-patch-failed", $"crm_diff: Could not apply patch: {Short(result.Message):reason}"));
         }
 
         output.Raw("updated", result.Document.ToXml());
@@ -133,8 +141,11 @@ internal sealed class CrmDiffTool : NativeTool
         }
 
         root = null;
+        var choices = name == "new" ? "--new, --new-string, or --patch" : "--original or --original-string";
         code = output.Usage(
-            $"Either {(name == "new" ? "--new, --new-string, or --patch" : "--original or --original-string")} must be specified");
+            Report.Error(
+                "native-document-missing",
+                $"Either {choices:options} must be specified"));
         return false;
     }
 
@@ -147,7 +158,9 @@ internal sealed class CrmDiffTool : NativeTool
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             root = null;
-            code = output.Fail(NativeExit.NoInput, $"crm_diff: Could not read {file}: {error.Message}");
+            code = output.Fail(
+                NativeExit.NoInput,
+                Report.Error("file-unreadable", $"crm_diff: Could not read {file:file}: {error.Message:reason}"));
             return false;
         }
     }
@@ -155,7 +168,11 @@ internal sealed class CrmDiffTool : NativeTool
     private static bool TryTake(NativeOutput output, XmlReadResult read, out XElement? root, out int code)
     {
         root = read.Document?.Root;
-        code = root is null ? output.Fail(NativeExit.Data, $"crm_diff: Could not parse the XML: {string.Join("; ", read.Problems)}")
+        code = root is null ? output.Fail(
+            NativeExit.Data,
+            Report.Error(
+                "native-xml-malformed",
+                $"crm_diff: Could not parse the XML: {string.Join("; ", read.Problems):reason}"))
             : NativeExit.Ok;
         return root is not null;
     }

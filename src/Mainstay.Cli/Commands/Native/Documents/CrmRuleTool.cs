@@ -26,19 +26,21 @@ internal sealed class CrmRuleTool : NativeTool
     {
         if (!options.Has("check"))
         {
-            return output.Usage("No mode operation given");
+            return output.Usage(Report.Error("native-command-missing", "No mode operation given"));
         }
 
         if (!options.Has("rule"))
         {
-            return output.Usage("--check requires use of --rule=");
+            return output.Usage(Report.Error("native-rule-missing", "--check requires use of --rule="));
         }
 
         var clock = context.Now;
         var now = new CibDateTime(clock.ToUnixTimeSeconds(), (int)clock.Offset.TotalSeconds);
         if (options["date"] is { } date && !CibDateTime.TryParse(date, now, out now))
         {
-            return output.Fail(NativeExit.Data, $"crm_rule: Invalid date specified: '{date}'");
+            return output.Fail(
+                NativeExit.Data,
+                Report.Error("native-date-invalid", $"crm_rule: Invalid date specified: '{date:value}'"));
         }
 
         if (!TryLoad(context, options, output, out var document, out var code))
@@ -64,13 +66,12 @@ internal sealed class CrmRuleTool : NativeTool
             var parsed = text == "-" ? CibDocument.Parse(InputFile.Read(context, text), "input") : CibDocument.Parse(text, "input");
             document = parsed.Document ?? CibDocument.CreateEmpty();
             code = parsed.Document is null
-                ? output.Fail(NativeExit.Data, text == "-" ? "crm_rule: Couldn't parse input from STDIN"
-                    : $"crm_rule: Couldn't parse input string: {text}")
+                ? output.Fail(NativeExit.Data, Malformed(text))
                 : code;
             return parsed.Document is not null;
         }
 
-        return TryLoadCib(context, "crm_rule", output, out document, out code);
+        return TryLoadCib(context, output, out document, out code);
     }
 
     private static int Check(NativeOutput output, CibDocument document, string id, CibDateTime now)
@@ -79,7 +80,10 @@ internal sealed class CrmRuleTool : NativeTool
         output.Element(new XElement("rule-check", new XAttribute("rule-id", id), new XAttribute("rc", code)));
         if (isError)
         {
-            output.Error($"Could not determine whether rule {id} is in effect: {message}");
+            output.Error(
+                Report.Error(
+                    "native-rule-undecided",
+                    $"Could not determine whether rule {id:rule} is in effect: {message:reason}"));
         }
         else
         {
@@ -139,4 +143,8 @@ internal sealed class CrmRuleTool : NativeTool
 
         return (NativeExit.Unsatisfied, "does not satisfy conditions", false);
     }
+
+    private static Report Malformed(string input) => input == InputFile.StandardInput
+        ? Report.Error("native-input-malformed", $"crm_rule: Couldn't parse input from {"STDIN":source}")
+        : Report.Error("native-xml-malformed", $"crm_rule: Couldn't parse input string: {input:reason}");
 }

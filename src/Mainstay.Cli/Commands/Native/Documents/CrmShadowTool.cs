@@ -49,7 +49,11 @@ internal sealed class CrmShadowTool : NativeTool
     protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         string? command = Array.Find(s_commands, options.Has);
-        if (command is null) return output.Usage("A query or command option is required");
+        if (command is null)
+        {
+            return output.Usage(Report.Error("native-command-missing", "A query or command option is required"));
+        }
+
         var run = new ShadowRun(context, options, output);
         return command switch
         {
@@ -69,7 +73,13 @@ internal sealed class CrmShadowTool : NativeTool
 
         public int Query(string command)
         {
-            if (Active is not { } active) return output.Fail(NativeExit.NoSuchObject, "No active shadow configuration defined");
+            if (Active is not { } active)
+            {
+                return output.Fail(
+                    NativeExit.NoSuchObject,
+                    Report.Error("native-shadow-not-active", "No active shadow configuration defined"));
+            }
+
             if (!IsName(active)) return BadName(active);
             string file = FileOf(active);
             switch (command)
@@ -93,16 +103,23 @@ internal sealed class CrmShadowTool : NativeTool
             {
                 return output.Fail(
                     NativeExit.Usage,
-                    "The supplied command is considered dangerous.  To prevent accidental destruction of the cluster, "
-                    + "the --force flag is required in order to proceed.");
+                    Report.Error(
+                        "native-needs-force",
+                        "The supplied command is considered dangerous.  To prevent "
+                        + "accidental destruction of the cluster, the --force flag is "
+                        + "required in order to proceed.") with { CanForce = true });
             }
 
             if (command != "switch" && Active is { } active && active != name && !IsForced)
             {
                 return output.Fail(
                     NativeExit.Usage,
-                    $"The supplied shadow instance ({name}) is not the same as the active one ({active}).\n"
-                    + "  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.");
+                    Report.Error(
+                        "native-shadow-differs",
+                        $"The supplied shadow instance ({name:name}) is not the same as "
+                        + $"the active one ({active:active}).\n  To prevent accidental "
+                        + $"destruction of the cluster, the --force flag is required in "
+                        + $"order to proceed.") with { CanForce = true });
             }
 
             return command switch
@@ -121,8 +138,11 @@ internal sealed class CrmShadowTool : NativeTool
             {
                 return output.Fail(
                     CannotCreate,
-                    $"A shadow instance '{name}' already exists.\n"
-                    + "  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.");
+                    Report.Error(
+                        "native-shadow-exists",
+                        $"A shadow instance '{name:id}' already exists.\n  To prevent accidental destruction of the "
+                        + $"cluster, the --force flag is required in order to proceed.",
+                        ReportCategory.AlreadyExists) with { CanForce = true });
             }
 
             CibDocument document;
@@ -131,7 +151,13 @@ internal sealed class CrmShadowTool : NativeTool
                 document = CibDocument.CreateEmpty();
                 if (options["validate-with"] is { } schema)
                 {
-                    if (CibSchema.Find(schema) is null) return output.Usage($"there is no schema '{schema}'");
+                    if (CibSchema.Find(schema) is null)
+                    {
+                        return output.Usage(
+                            Report.Error(
+                                "native-schema-unknown", $"there is no schema '{schema:id}'", ReportCategory.NotFound));
+                    }
+
                     document.Root.SetAttributeValue("validate-with", schema);
                 }
             }
@@ -157,8 +183,13 @@ internal sealed class CrmShadowTool : NativeTool
         {
             if (!TryLoad(name, out var shadow, out int code) || !TryLoadCluster(out var cluster, out code)) return code;
             bool isWhole = options.Has("all");
-            if (!isWhole && shadow.Configuration is null) return output.Fail(NativeExit.Data,
-                $"Shadow instance '{name}' has no configuration");
+            if (!isWhole && shadow.Configuration is null)
+            {
+                return output.Fail(
+                    NativeExit.Data,
+                    Report.Error("native-shadow-empty", $"Shadow instance '{name:name}' has no configuration"));
+            }
+
             var request = new CibRequest(CibOperationKind.Replace)
             {
                 Scope = isWhole ? null : "configuration",
@@ -168,7 +199,11 @@ internal sealed class CrmShadowTool : NativeTool
             var result = Cluster().Apply(cluster, request, context.Environment("CIB_user"));
             return result.IsOk
                 ? Leave()
-                : output.Fail((int)result.Code, $"Could not commit shadow instance '{name}' to the CIB: {result.Message}");
+                : output.Fail(
+                    (int)result.Code,
+                    Report.Error(
+                        "native-shadow-commit-failed",
+                        $"Could not commit shadow instance '{name:name}' to the CIB: {result.Message:reason}"));
         }
 
         private int Delete(string name)
@@ -179,7 +214,11 @@ internal sealed class CrmShadowTool : NativeTool
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                return output.Fail(NativeExit.Io, $"Could not remove shadow instance '{name}': {error.Message}");
+                return output.Fail(
+                    NativeExit.Io,
+                    Report.Error(
+                        "native-shadow-removal-failed",
+                        $"Could not remove shadow instance '{name:name}': {error.Message:reason}"));
             }
 
             return Leave();
@@ -223,13 +262,14 @@ internal sealed class CrmShadowTool : NativeTool
         {
             if (context.Environment("EDITOR") is not { Length: > 0 } editor)
             {
-                return output.Fail(NotConfigured, "No value for EDITOR defined");
+                return output.Fail(NotConfigured, Report.Error("native-editor-unset", "No value for EDITOR defined"));
             }
 
             int code = Start(editor, [file], ("CIB_shadow", Active!)); // edit is asked for with an active shadow only
             if (code != NativeExit.Ok) return code;
             var loaded = CibLoad.OfFile(file);
-            return loaded.Document is null ? output.Fail(NativeExit.Data, $"crm_shadow: {loaded.Message}") : output.Finish(NativeExit.Ok);
+            if (loaded.Document is not null) return output.Finish(NativeExit.Ok);
+            return output.Fail(new CommandFailure(loaded.ToFailure().Reports, NativeExit.Data));
         }
 
         private int Start(string program, string[] arguments, (string Name, string Value) variable)
@@ -244,7 +284,11 @@ internal sealed class CrmShadowTool : NativeTool
             }
             catch (System.ComponentModel.Win32Exception error)
             {
-                return output.Fail(NativeExit.Error, $"crm_shadow: Could not start {program}: {error.Message}");
+                return output.Fail(
+                    NativeExit.Error,
+                    Report.Error(
+                        "native-program-failed",
+                        $"crm_shadow: Could not start {program:program}: {error.Message:reason}"));
             }
         }
 
@@ -299,7 +343,7 @@ internal sealed class CrmShadowTool : NativeTool
 
         private bool Take(CibLoad loaded, ref CibDocument document, out int code)
         {
-            code = loaded.Document is null ? output.Fail(loaded.Code, $"crm_shadow: {loaded.Message}") : NativeExit.Ok;
+            code = loaded.Document is null ? output.Fail(loaded.ToFailure()) : NativeExit.Ok;
             document = loaded.Document ?? document;
             return loaded.Document is not null;
         }
@@ -309,7 +353,7 @@ internal sealed class CrmShadowTool : NativeTool
 
         private string FileOf(string name) => Path.Combine(_folder, $"shadow.{name}");
 
-        private string? Save(string name, CibDocument document)
+        private Report? Save(string name, CibDocument document)
         {
             try
             {
@@ -319,14 +363,21 @@ internal sealed class CrmShadowTool : NativeTool
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                return $"Could not create shadow instance '{name}': {error.Message}";
+                return Report.Error(
+                    "native-shadow-creation-failed",
+                    $"Could not create shadow instance '{name:name}': {error.Message:reason}");
             }
         }
 
         private int Missing(string name) => output.Fail(
-            NativeExit.NoSuchObject, $"Could not access shadow instance '{name}': No such file or directory");
+            NativeExit.NoSuchObject,
+            Report.Error(
+                "native-shadow-unknown", $"Could not access shadow instance '{name:name}': No such file or directory"));
 
-        private int BadName(string name) => output.Usage($"'{name}' is no name for a shadow: it becomes part of a file name, so no '/'");
+        private int BadName(string name) => output.Usage(
+            Report.Error(
+                "native-shadow-name-invalid",
+                $"'{name:name}' is no name for a shadow: it becomes part of a file name, so no '/'"));
 
         private static bool IsName(string name) => name.Length > 0 && !name.Contains('/', StringComparison.Ordinal);
     }

@@ -47,16 +47,28 @@ internal sealed class CrmTicketTool : NativeTool
     protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
         string? command = Array.Find(s_changes, options.Has) ?? Array.Find(s_queries, options.Has);
-        if (command is null) return output.Fail(NativeExit.Usage, "crm_ticket: Must supply a command", "such as --info or --grant");
-        string? id = options["ticket"];
-        bool needsTicket = command is "get-attr" || Array.IndexOf(s_changes, command) >= 0;
-        if (needsTicket && string.IsNullOrEmpty(id)) return output.Usage("Must supply ticket ID with -t");
-        if (options.All("set-attr").Skip(options.All("attr-value").Count()).FirstOrDefault() is { } bare)
+        if (command is null)
         {
-            return output.Usage($"Must supply value with -v for -S {bare}");
+            return output.Fail(
+                NativeExit.Usage,
+                Report.Error("native-command-missing", "crm_ticket: Must supply a command"),
+                Message.Of("native-ticket-commands", "such as --info or --grant"));
         }
 
-        if (!TryLoadCib(context, Name, output, out var document, out int code)) return code;
+        string? id = options["ticket"];
+        bool needsTicket = command is "get-attr" || Array.IndexOf(s_changes, command) >= 0;
+        if (needsTicket && string.IsNullOrEmpty(id))
+        {
+            return output.Usage(Report.Error("native-ticket-missing", "Must supply ticket ID with -t"));
+        }
+
+        if (options.All("set-attr").Skip(options.All("attr-value").Count()).FirstOrDefault() is { } bare)
+        {
+            return output.Usage(
+                Report.Error("native-ticket-value-missing", $"Must supply value with -v for -S {bare:name}"));
+        }
+
+        if (!TryLoadCib(context, output, out var document, out int code)) return code;
 
         var tickets = SiteTickets.Read(document);
         return command switch
@@ -72,7 +84,13 @@ internal sealed class CrmTicketTool : NativeTool
     private static int Show(SiteTickets tickets, string? id, string command, NativeOutput output)
     {
         var shown = tickets.All.Where(ticket => id is null || ticket.Id == id).ToList();
-        if (id is not null && shown.Count == 0) return output.Fail(NativeExit.NoSuchObject, $"crm_ticket: No such ticket '{id}'");
+        if (id is not null && shown.Count == 0)
+        {
+            return output.Fail(
+                NativeExit.NoSuchObject,
+                Report.Error("native-ticket-unknown", $"crm_ticket: No such ticket '{id:ticket}'"));
+        }
+
         var list = new XElement("tickets");
         foreach (var ticket in shown)
         {
@@ -93,7 +111,13 @@ internal sealed class CrmTicketTool : NativeTool
     {
         var recorded = document.Status?.Element("tickets");
         var found = id is null ? recorded : recorded?.Elements("ticket_state").FirstOrDefault(state => state.Id() == id);
-        if (found is null) return output.Fail(NativeExit.NoSuchObject, $"crm_ticket: Could not query ticket XML: {NoSuchDevice}");
+        if (found is null)
+        {
+            return output.Fail(
+                NativeExit.NoSuchObject,
+                Report.Error("native-nothing-matches", $"crm_ticket: Could not query ticket XML: {NoSuchDevice:_}"));
+        }
+
         output.Text("State XML:\n\n" + CibWriter.Print(found));
         output.Element(new XElement(
             "tickets", (id is null ? found.Elements() : [found]).Select(state => new XElement("ticket", state.Attributes()))));
@@ -106,7 +130,10 @@ internal sealed class CrmTicketTool : NativeTool
             .Where(constraint => id is null || constraint.Value("ticket") == id).ToList();
         if (found.Count == 0)
         {
-            return output.Fail(NativeExit.NoSuchObject, $"crm_ticket: Could not show ticket constraints: {NoSuchDevice}");
+            return output.Fail(
+                NativeExit.NoSuchObject,
+                Report.Error(
+                    "native-nothing-matches", $"crm_ticket: Could not show ticket constraints: {NoSuchDevice:_}"));
         }
 
         var shown = found.Count == 1 ? found[0] : new XElement("xpath-query", found);
@@ -123,7 +150,15 @@ internal sealed class CrmTicketTool : NativeTool
     {
         string name = options["get-attr"]!; // the command
         string? value = tickets.Find(id)?.Attribute(name) ?? options["default"];
-        if (value is null) return output.Fail(NativeExit.NoSuchObject, $"crm_ticket: Ticket '{id}' has no attribute '{name}'");
+        if (value is null)
+        {
+            return output.Fail(
+                NativeExit.NoSuchObject,
+                Report.Error(
+                    "native-ticket-attribute-absent",
+                    $"crm_ticket: Ticket '{id:ticket}' has no attribute '{name:name}'"));
+        }
+
         output.Line(value);
         output.Element(new XElement("tickets", new XElement(
             "ticket",
@@ -144,7 +179,14 @@ internal sealed class CrmTicketTool : NativeTool
             var state = new XElement("ticket_state", deletes ? Recorded?.Attributes() : [new XAttribute("id", id)]);
             foreach (var (name, value) in changes)
             {
-                if (!CibElements.IsName(name) || name == "id") return output.Usage($"'{name}' cannot be the name of a ticket's attribute");
+                if (!CibElements.IsName(name) || name == "id")
+                {
+                    return output.Usage(
+                        Report.Error(
+                            "native-ticket-attribute-invalid",
+                            $"'{name:name}' cannot be the name of a ticket's attribute"));
+                }
+
                 if (name == "granted" && !isForced) return Refuse(CibBoolean.IsTrue(value));
                 state.SetAttributeValue(name, value);
             }
@@ -157,7 +199,10 @@ internal sealed class CrmTicketTool : NativeTool
             if (deletes) return Apply(CibOperationKind.Replace, state);
             if (command != "delete-attr") return Apply(CibOperationKind.Modify, new XElement("status", new XElement("tickets", state)));
             return ticket is null
-                ? output.Fail(NativeExit.NoSuchObject, $"crm_ticket: Could not modify ticket: {NoSuchDevice}", $"no ticket '{id}'")
+                ? output.Fail(
+                    NativeExit.NoSuchObject,
+                    Report.Error("native-nothing-matches", $"crm_ticket: Could not modify ticket: {NoSuchDevice:_}"),
+                    Message.Of("native-ticket-unknown", $"no ticket '{id:ticket}'"))
                 : output.Finish(NativeExit.Ok);
         }
 
@@ -175,7 +220,13 @@ internal sealed class CrmTicketTool : NativeTool
 
         private int Cleanup(SiteTicket? ticket)
         {
-            if (ticket is null && !isForced) return output.Fail(NativeExit.NoSuchObject, $"crm_ticket: No such ticket '{id}'");
+            if (ticket is null && !isForced)
+            {
+                return output.Fail(
+                    NativeExit.NoSuchObject,
+                    Report.Error("native-ticket-unknown", $"crm_ticket: No such ticket '{id:ticket}'"));
+            }
+
             if (ticket is { IsGranted: true } && !isForced) return Refuse(isGrant: false);
             output.Line($"Cleaned up {id}");
             return Recorded is { } recorded
@@ -191,15 +242,34 @@ internal sealed class CrmTicketTool : NativeTool
             var result = CibSource.Of(context).Apply(document, request, context.Environment("CIB_user"));
             return result.IsOk
                 ? output.Finish(NativeExit.Ok)
-                : output.Fail((int)result.Code, $"crm_ticket: Could not change ticket '{id}': {result.Message}");
+                : output.Fail(
+                    (int)result.Code,
+                    Report.Error(
+                        "native-ticket-change-failed",
+                        $"crm_ticket: Could not change ticket '{id:ticket}': {result.Message:reason}"));
         }
 
-        private int Refuse(bool isGrant) => output.Fail(NotPermitted, "crm_ticket: Ticket modification not allowed\n" + (isGrant
-            ? $"This command cannot help you verify whether '{id}' has been already granted elsewhere.\n"
-                + $"If you really want to grant '{id}' to this site now, and you know what you are doing,\nplease specify --force."
-            : $"Revoking '{id}' can trigger the specified 'loss-policy'(s) relating to '{id}'.\n\nYou can check that with:\n"
-                + $"crm_ticket --ticket {id} --constraints\n\nOtherwise before revoking '{id}', you may want to make '{id}' standby with:\n"
-                + $"crm_ticket --ticket {id} --standby\n\n"
-                + $"If you really want to revoke '{id}' from this site now, and you know what you are doing,\nplease specify --force."));
+        private int Refuse(bool isGrant)
+        {
+            var refusal = isGrant ? GrantNeedsForce() : RevocationNeedsForce();
+            return output.Fail(NotPermitted, refusal with { CanForce = true });
+        }
+
+        private Report GrantNeedsForce() => Report.Error(
+            "native-ticket-grant-needs-force",
+            $"crm_ticket: Ticket modification not allowed\n"
+            + $"This command cannot help you verify whether '{id:ticket}' has been already granted elsewhere.\n"
+            + $"If you really want to grant '{id:_}' to this site now, and you know what you are doing,\n"
+            + $"please specify --force.");
+
+        private Report RevocationNeedsForce() => Report.Error(
+            "native-ticket-revocation-needs-force",
+            $"crm_ticket: Ticket modification not allowed\n"
+            + $"Revoking '{id:ticket}' can trigger the specified 'loss-policy'(s) relating to '{id:_}'.\n\n"
+            + $"You can check that with:\ncrm_ticket --ticket {id:_} --constraints\n\n"
+            + $"Otherwise before revoking '{id:_}', you may want to make '{id:_}' standby with:\n"
+            + $"crm_ticket --ticket {id:_} --standby\n\n"
+            + $"If you really want to revoke '{id:_}' from this site now, and you know what you are doing,\n"
+            + $"please specify --force.");
     }
 }

@@ -45,12 +45,15 @@ internal sealed class CrmVerifyTool : NativeTool
         }
         else
         {
-            return output.Usage("No input specified: give --live-check, --xml-file, --xml-text or --xml-pipe");
+            return output.Usage(
+                Report.Error(
+                    "native-verify-input-missing",
+                    "No input specified: give --live-check, --xml-file, --xml-text or --xml-pipe"));
         }
 
         if (loaded.Document is null)
         {
-            return output.Fail(loaded.Code, $"crm_verify: {loaded.Message}");
+            return output.Fail(loaded.ToFailure());
         }
 
         return Check(context, options, output, loaded.Document);
@@ -66,7 +69,10 @@ internal sealed class CrmVerifyTool : NativeTool
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                return output.Fail(73, $"crm_verify: Could not write {target}: {error.Message}");
+                return output.Fail(
+                    73,
+                    Report.Error(
+                        "file-unwritable", $"crm_verify: Could not write {target:file}: {error.Message:reason}"));
             }
         }
 
@@ -74,7 +80,8 @@ internal sealed class CrmVerifyTool : NativeTool
         var isQuiet = options.Has("quiet") && !output.IsXml;
         foreach (var problem in problems.Where(_ => !isQuiet))
         {
-            output.Error($"{(problem.Severity == CibSeverity.Error ? "error" : "warning")}: {problem}");
+            var report = problem.ToReport();
+            output.Error(report, NativeOutput.PrefixOf(report));
         }
 
         foreach (var notice in isQuiet ? [] : HostVerification.Check(context, document)) context.Error.WriteLine($"notice: {notice}");
@@ -89,11 +96,14 @@ internal sealed class CrmVerifyTool : NativeTool
             if (hasErrors && output.IsXml)
             {
                 // The reference says so after any error; its XML output is compared by scripts.
-                output.Error("error: CIB did not pass schema validation");
+                output.Error(Report.Error("native-schema-violated", "error: CIB did not pass schema validation"));
             }
 
             var hint = options.Has("verbose") || output.IsXml ? string.Empty : " (-V may provide more detail)";
-            if (!options.Has("quiet")) output.Error((hasErrors ? "Configuration invalid" : "Configuration may need attention") + hint);
+            var verdict = hasErrors
+                ? Report.Error("native-configuration-invalid", $"Configuration invalid{hint:_}")
+                : Report.Error("native-configuration-doubtful", $"Configuration may need attention{hint:_}");
+            if (!options.Has("quiet")) output.Error(verdict);
         }
 
         return output.Finish(NativeExit.Configuration);

@@ -48,7 +48,9 @@ internal sealed class Iso8601Tool : NativeTool
         {
             if (!CibDateTime.TryParse(text, now, out var parsed))
             {
-                return output.Fail(NativeExit.InvalidParameter, $"iso8601: Invalid date/time specified: {text}");
+                return output.Fail(
+                    NativeExit.InvalidParameter,
+                    Report.Error("native-date-invalid", $"iso8601: Invalid date/time specified: {text:value}"));
             }
 
             date = parsed;
@@ -59,7 +61,9 @@ internal sealed class Iso8601Tool : NativeTool
         {
             if (!CibPeriod.TryParse(periodText, now, out var period) || !IsPair(periodText))
             {
-                return output.Fail(NativeExit.InvalidParameter, $"iso8601: Invalid interval specified: {periodText}");
+                return output.Fail(
+                    NativeExit.InvalidParameter,
+                    Report.Error("native-period-invalid", $"iso8601: Invalid interval specified: {periodText:value}"));
             }
 
             output.Line($"Period: {Text(period.Start, options)} to {Text(period.End, options)}");
@@ -71,7 +75,10 @@ internal sealed class Iso8601Tool : NativeTool
         {
             if (!CibDuration.TryParse(durationText, out var duration))
             {
-                return output.Fail(NativeExit.InvalidParameter, $"iso8601: Invalid duration specified: {durationText}");
+                return output.Fail(
+                    NativeExit.InvalidParameter,
+                    Report.Error(
+                        "native-duration-invalid", $"iso8601: Invalid duration specified: {durationText:value}"));
             }
 
             Show(output, "duration", "Duration", DurationText(duration));
@@ -91,12 +98,12 @@ internal sealed class Iso8601Tool : NativeTool
         {
             return date is { } value
                 ? output.Finish(Text(value, options) == expected ? NativeExit.Ok : NativeExit.Error)
-                : output.Usage("--expected requires -n or -d");
+                : output.Usage(Report.Error("native-expected-needs-date", "--expected requires -n or -d"));
         }
 
         return new[] { "now", "date", "period", "duration" }.Any(options.Has)
             ? output.Finish(NativeExit.Ok)
-            : output.Usage("one of -n, -d, -p, -D is required");
+            : output.Usage(Report.Error("native-command-missing", "one of -n, -d, -p, -D is required"));
     }
 
     /// <summary>Here a period needs both of its parts.</summary>

@@ -31,7 +31,11 @@ internal sealed class ExternalAgent
         _watchesFencing = options.Has("watch-fencing");
         if (!File.Exists(_program))
         {
-            throw new CommandFailure($"there is no program '{_program}' to run (--external-agent)", NativeExit.NoInput);
+            throw CommandFailure.Of(
+                "native-external-agent-missing",
+                $"there is no program '{_program:id}' to run (--external-agent)",
+                ReportCategory.NotFound,
+                NativeExit.NoInput);
         }
     }
 

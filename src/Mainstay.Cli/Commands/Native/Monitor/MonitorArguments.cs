@@ -83,11 +83,12 @@ internal static class MonitorArguments
                 _ when name.StartsWith("bans:", StringComparison.Ordinal) => StatusSections.Bans,
                 _ => Array.Find(s_names, n => n.Name == name) is { Name: not null } known
                     ? known.Sections
-                    : throw new CommandFailure(
-                        $"--{(include ? "include" : "exclude")} options: "
-                            + $"{string.Join(", ", ["all", "default", "none", .. s_names.Select(n => n.Name)])}; "
-                        + $"'{name}' is none{Suggestion.For(name, s_names.Select(n => n.Name))}",
-                        NativeExit.Usage),
+                    : throw CommandFailure.Of(
+                        "native-section-unknown",
+                        $"--{(include ? "include" : "exclude"):option} options: "
+                        + $"{string.Join(", ", ["all", "default", "none", .. s_names.Select(n => n.Name)]):allowed}; "
+                        + $"'{name:name}' is none{Suggestion.For(name, s_names.Select(n => n.Name)):hint}",
+                        exitCode: NativeExit.Usage),
             };
             sections = (name == "none") ^ include ? sections | found : sections & ~found;
         }

@@ -43,7 +43,9 @@ internal static class MonitorDaemon
         // The number in an old file may belong to another program by now.
         if (PidIn(pidFile) is not { } pid || pid == Environment.ProcessId) return;
         if (!TextOf($"/proc/{pid}/cmdline").Contains("\0crm_mon\0", StringComparison.Ordinal)) return;
-        throw new CommandFailure($"{pidFile} belongs to process {pid}: end that crm_mon, or name another file");
+        throw CommandFailure.Of(
+            "native-pid-file-taken",
+            $"{pidFile:file} belongs to process {pid:pid}: end that crm_mon, or name another file");
     }
 
     private static int? PidIn(string pidFile) =>
@@ -69,7 +71,10 @@ internal static class MonitorDaemon
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new CommandFailure($"cannot write {path}: {error.Message}", NativeExit.CannotCreate);
+            throw CommandFailure.Of(
+                "file-unwritable",
+                $"cannot write {path:file}: {error.Message:reason}",
+                exitCode: NativeExit.CannotCreate);
         }
     }
 
@@ -89,6 +94,7 @@ internal static class MonitorDaemon
         shell?.WaitForExit();
         return int.TryParse(answer, CultureInfo.InvariantCulture, out var pid)
             ? pid
-            : throw new CommandFailure("/bin/sh could not start a process in the background");
+            : throw CommandFailure.Of(
+                "native-background-failed", "/bin/sh could not start a process in the background");
     }
 }

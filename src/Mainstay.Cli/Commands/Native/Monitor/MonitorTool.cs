@@ -58,7 +58,12 @@ internal sealed class MonitorTool : ClusterTool
     /// <inheritdoc/>
     protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
-        if (options.Rest.Count > 0) return output.Usage($"unexpected argument '{options.Rest[0]}'");
+        if (options.Rest.Count > 0)
+        {
+            return output.Usage(
+                Report.Error("native-argument-unexpected", $"unexpected argument '{options.Rest[0]:word}'"));
+        }
+
         var args = output.Arguments;
         var format = options.Has("as-xml") && !output.IsXml ? "old-xml" : options["output-as"] ?? "console";
         var wanted = MonitorArguments.Read(options, isXml: format is "xml" or "old-xml");
@@ -90,7 +95,10 @@ internal sealed class MonitorTool : ClusterTool
         catch (CommandFailure failure) when (failure.ExitCode == NativeExit.Disconnected)
         {
             // Monitoring plugins look for these words.
-            throw new CommandFailure($"Connection to cluster failed: {failure.Messages[0]}", failure.ExitCode);
+            throw CommandFailure.Of(
+                "native-connection-failed",
+                $"Connection to cluster failed: {failure.Reports[0].Message:reason}",
+                exitCode: failure.ExitCode);
         }
 
         return PrintRepeatedly(context, args, options, format, wanted);
@@ -109,7 +117,7 @@ internal sealed class MonitorTool : ClusterTool
             }
             catch (CommandFailure failure)
             {
-                output.Line($"Waiting for the cluster: {failure.Messages[0]}");
+                output.Line($"Waiting for the cluster: {failure.Reports[0]}");
                 output.Finish(failure.ExitCode);
             }
         }
@@ -151,5 +159,6 @@ internal sealed class MonitorTool : ClusterTool
     private static TimeSpan Interval(string? text) => text is null
         ? TimeSpan.FromSeconds(5)
         : TimeSpan.FromMilliseconds(DurationText.Milliseconds(text)
-            ?? throw new CommandFailure($"'{text}' is not a valid interval", NativeExit.Usage));
+            ?? throw CommandFailure.Of(
+                "native-interval-invalid", $"'{text:value}' is not a valid interval", exitCode: NativeExit.Usage));
 }

@@ -25,7 +25,7 @@ internal static class AgentActionCommand
     {
         if (options.All("option").FirstOrDefault(pair => pair.IndexOf('=', StringComparison.Ordinal) <= 0) is { } wrong)
         {
-            return output.Usage($"--option {wrong}: NAME=VALUE is expected");
+            return output.Usage(Report.Error("native-pair-invalid", $"--option {wrong:word}: NAME=VALUE is expected"));
         }
 
         var overrides = options.All("option").Select(pair => pair.Split('=', 2))
@@ -56,7 +56,7 @@ internal static class AgentActionCommand
             TimeoutMs = timeout,
             Parameters = configured,
         });
-        return Report(output, options, command.Name, isFree ? null : id, overrides, result);
+        return PrintResult(output, options, command.Name, isFree ? null : id, overrides, result);
     }
 
     private static AgentId Named(GivenOptions options)
@@ -65,10 +65,11 @@ internal static class AgentActionCommand
         var isWhole = agent.Type.Length > 0 && (agent.Standard != AgentStandard.Ocf || agent.Provider.Length > 0);
         return agent.Standard != AgentStandard.Unknown && isWhole
             ? agent
-            : throw new CommandFailure(
-                $"{options["class"]}:{options["provider"]}:{options["agent"]} is not a known resource: give --class, --agent "
-                + "and, for ocf, --provider",
-                NativeExit.Usage);
+            : throw CommandFailure.Of(
+                "native-agent-incomplete",
+                $"{options["class"]:class}:{options["provider"]:provider}:{options["agent"]:type} is not a known "
+                + $"resource: give --class, --agent and, for ocf, --provider",
+                exitCode: NativeExit.Usage);
     }
 
     private static (AgentId Agent, string Id, Dictionary<string, string> Parameters) Configured(
@@ -78,8 +79,11 @@ internal static class AgentActionCommand
         var element = cloned ?? call.Resource;
         if (element.Name != "primitive")
         {
-            throw new CommandFailure(
-                $"Sorry, the {command} option doesn't support {element.Name} resources: name one of its members", NativeExit.Unimplemented);
+            throw CommandFailure.Of(
+                "native-needs-primitive",
+                $"Sorry, the {command:option} option doesn't support {element.Name:kind} resources: name one of its "
+                + $"members",
+                exitCode: NativeExit.Unimplemented);
         }
 
         var node = LocalNode.Name(call.Context);
@@ -87,8 +91,11 @@ internal static class AgentActionCommand
             && call.Locations().Any(place => place.Node == node))
         {
             throw new CommandFailure(
-                $"It is not safe to {task} {call.Id} here: the cluster says that it is active on {node} already. Stop it first "
-                + "(target-role=Stopped), or give --force",
+                Report.Error(
+                    "native-resource-active",
+                    $"It is not safe to {task:task} {call.Id:resource} here: the cluster "
+                    + $"says that it is active on {node:node} already. Stop it first "
+                    + $"(target-role=Stopped), or give --force") with { CanForce = true },
                 NativeExit.Unsafe);
         }
 
@@ -103,7 +110,7 @@ internal static class AgentActionCommand
             new Dictionary<string, string>(parameters, StringComparer.Ordinal));
     }
 
-    private static int Report(
+    private static int PrintResult(
         NativeOutput output, GivenOptions options, string command, string? id, Dictionary<string, string> overrides, ActionResult result)
     {
         var agent = result.Action.Agent;
@@ -139,7 +146,11 @@ internal static class AgentActionCommand
             Printed(result)));
         return result.ExitCode == OcfExitCode.Success
             ? output.Finish(NativeExit.Ok)
-            : output.Fail(result.ExitCode, $"crm_resource: Error performing operation: {NativeExit.Text(result.ExitCode)}");
+            : output.Fail(
+                result.ExitCode,
+                Report.Error(
+                    "native-operation-failed",
+                    $"crm_resource: Error performing operation: {NativeExit.Text(result.ExitCode):reason}"));
     }
 
     private static XElement? Printed(ActionResult result) => result.StandardOutput.Length + result.StandardError.Length == 0

@@ -24,7 +24,10 @@ internal static class AgentQueries
                     .Where(provider => catalog.Types(AgentStandard.Ocf, provider).Contains(argument, StringComparer.Ordinal)).ToList();
                 return having.Count > 0
                     ? List(output, new XElement("providers", new XAttribute("for", argument)), "provider", having)
-                    : output.Fail(NativeExit.NoSuchObject, $"crm_resource: No OCF providers found for {argument}");
+                    : output.Fail(
+                        NativeExit.NoSuchObject,
+                        Report.Error(
+                            "native-providers-none", $"crm_resource: No OCF providers found for {argument:agent}"));
             case "list-agents":
                 var parts = argument.Split(':', 2);
                 var standard = AgentId.ParseStandard(parts[0]);
@@ -34,17 +37,27 @@ internal static class AgentQueries
                     "agents", new XAttribute("standard", parts[0]), parts.Length > 1 ? new XAttribute("provider", parts[1]) : null);
                 return agents.Count > 0
                     ? List(output, list, "agent", agents)
-                    : output.Fail(NativeExit.NoSuchObject, $"crm_resource: No agents found for standard={parts[0]}");
+                    : output.Fail(
+                        NativeExit.NoSuchObject,
+                        Report.Error(
+                            "native-agents-none", $"crm_resource: No agents found for standard={parts[0]:standard}"));
             default:
                 if (!AgentId.TryParse(argument, out var agent) || agent.Standard == AgentStandard.Unknown)
                 {
-                    return output.Usage($"'{argument}' is no agent: give class:provider:type or class:type");
+                    return output.Usage(
+                        Report.Error(
+                            "native-agent-name-invalid",
+                            $"'{argument:value}' is no agent: give class:provider:type or class:type"));
                 }
 
                 if (catalog.Describe(agent) is not { } metadata)
                 {
-                    return output.Fail(NativeExit.Error,
-                        $"crm_resource: Metadata query for {argument} failed: the agent is not installed or does not answer");
+                    return output.Fail(
+                        NativeExit.Error,
+                        Report.Error(
+                            "native-metadata-failed",
+                            $"crm_resource: Metadata query for {argument:agent} failed: the agent is not installed "
+                            + $"or does not answer"));
                 }
 
                 output.Raw("metadata", metadata.Xml.TrimEnd() + "\n");

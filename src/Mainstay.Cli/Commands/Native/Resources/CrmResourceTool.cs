@@ -31,7 +31,8 @@ internal sealed class CrmResourceTool : ClusterTool
         if (options.Rest.Count > 0 && !options.Has("digests"))
         {
             var words = options.Rest.Select((word, index) => $"\n[{index + 1} of {options.Rest.Count}] {word}");
-            return output.Usage($"non-option ARGV-elements:{string.Concat(words)}");
+            return output.Usage(
+                Report.Error("native-arguments-unexpected", $"non-option ARGV-elements:{string.Concat(words):words}"));
         }
 
         var command = options.Given.LastOrDefault(option => s_commands.Contains(option.Name));
@@ -68,20 +69,29 @@ internal sealed class CrmResourceTool : ClusterTool
         };
     }
 
-    private static string? AgentProblem(GivenOptions options, string command)
+    private static Report? AgentProblem(GivenOptions options, string command)
     {
-        const string Names = "--class, --agent, and --provider";
         if (!options.Has("class") && !options.Has("agent") && !options.Has("provider")) return null;
-        if (options.Has("resource")) return $"{Names} cannot be used with -r/--resource";
-        if (command != "validate" && !command.StartsWith("force-", StringComparison.Ordinal))
+        if (options.Has("resource"))
         {
-            return $"{Names} can only be used with --validate and --force-*";
+            return Report.Error(
+                "native-agent-with-resource", "--class, --agent, and --provider cannot be used with -r/--resource");
         }
 
-        return options.Has("provider") && options["class"] is not (null or "ocf") ? "--provider is supported only with --class=ocf" : null;
+        if (command != "validate" && !command.StartsWith("force-", StringComparison.Ordinal))
+        {
+            return Report.Error(
+                "native-agent-with-command",
+                "--class, --agent, and --provider can only be used with --validate and --force-*");
+        }
+
+        return options.Has("provider") && options["class"] is not (null or "ocf")
+            ? Report.Error("native-provider-needs-ocf", "--provider is supported only with --class=ocf")
+            : null;
     }
 
     private static TimeSpan Timeout(GivenOptions options) => options["timeout"] is not { } text ? TimeSpan.FromHours(1)
         : Interval.TryParse(text, out var milliseconds) ? TimeSpan.FromMilliseconds(milliseconds)
-        : throw new CommandFailure($"'{text}' is no time for --timeout", NativeExit.Usage);
+        : throw CommandFailure.Of(
+            "native-timeout-invalid", $"'{text:value}' is no time for --timeout", exitCode: NativeExit.Usage);
 }

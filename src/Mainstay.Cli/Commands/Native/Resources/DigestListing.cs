@@ -16,7 +16,8 @@ internal static class DigestListing
         {
             if (word.Split('=', 2) is not [{ Length: > 0 } name, var value])
             {
-                return call.Output.Usage($"Error parsing '{word}' as a name=value pair");
+                return call.Output.Usage(
+                    Report.Error("native-pair-invalid", $"Error parsing '{word:word}' as a name=value pair"));
             }
 
             overrides[name] = value;
@@ -27,7 +28,9 @@ internal static class DigestListing
         if (call.Resource.Name != "primitive" || ActionParameters.OfRecorded(cib, planning, call.Id, node, overrides) is not { } parameters)
         {
             return call.Output.Fail(
-                NativeExit.Unimplemented, "crm_resource: Error performing operation: Unimplemented", "only primitives have digests");
+                NativeExit.Unimplemented,
+                Report.Error("native-unimplemented", "crm_resource: Error performing operation: Unimplemented"),
+                Message.Of("native-digests-need-primitive", "only primitives have digests"));
         }
 
         var digests = parameters.Digests().ToList();

@@ -17,13 +17,19 @@ internal static class FailCommand
         var node = call.State.FindNode(call.RequiredNode)!;
         if (CibEditor.IsFile(call.Context))
         {
-            throw new CommandFailure("a resource can be failed in a running cluster only", NativeExit.Disconnected);
+            throw CommandFailure.Of(
+                "native-fail-needs-cluster",
+                "a resource can be failed in a running cluster only",
+                exitCode: NativeExit.Disconnected);
         }
 
         if (call.Found().SelectMany(ResourceStatus.Primitives).FirstOrDefault(p => p.ActiveNodes.Contains(node)) is not { } primitive)
         {
             return call.Output.Fail(
-                NativeExit.NoSuchObject, $"crm_resource: {call.Id} is not active on {node.Name}: nothing there can fail");
+                NativeExit.NoSuchObject,
+                Report.Error(
+                    "native-fail-not-active",
+                    $"crm_resource: {call.Id:resource} is not active on {node.Name:node}: nothing there can fail"));
         }
 
         var id = ResourceStatus.Name(primitive);

@@ -16,8 +16,12 @@ internal static class MoveCommands
         {
             return call.Output.Fail(
                 NativeExit.InvalidParameter,
-                $"crm_resource: Cannot operate on clone resource instance '{call.Id}'\nError performing operation: Invalid parameter",
-                $"name the clone, {CibTree.Id(CibTree.Outermost(call.Resource))}");
+                Report.Error(
+                    "native-clone-instance",
+                    $"crm_resource: Cannot operate on clone resource instance '{call.Id:resource}'\nError "
+                    + $"performing operation: Invalid parameter"),
+                Message.Of(
+                    "native-name-the-clone", $"name the clone, {CibTree.Id(CibTree.Outermost(call.Resource)):clone}"));
         }
 
         var node = call.Node;
@@ -36,14 +40,19 @@ internal static class MoveCommands
         {
             return call.Output.Fail(
                 NativeExit.Usage,
-                $"crm_resource: Resource '{call.Id}' not moved: active in {relevant.Count} locations.\n"
-                + $"To prevent '{call.Id}' from running on a specific location, specify a node.");
+                Report.Error(
+                    "native-move-ambiguous",
+                    $"crm_resource: Resource '{call.Id:resource}' not moved: active in {relevant.Count:count} "
+                    + $"locations.\nTo prevent '{call.Id:_}' from running on a specific location, specify a node."));
         }
 
         if (!isBan && node is not null && relevant.Count == 1 && relevant[0].Node == node && !call.Options.Has("force"))
         {
             return call.Output.Fail(
-                Exists, "crm_resource: Error performing operation: Requested item already exists", $"{call.Id} is active on {node}");
+                Exists,
+                Report.Error(
+                    "native-move-needless", "crm_resource: Error performing operation: Requested item already exists"),
+                Message.Of("native-active-on", $"{call.Id:resource} is active on {node:node}"));
         }
 
         var request = new MoveRequest(

@@ -21,7 +21,9 @@ internal static class ParameterCommands
 
         if (value is null)
         {
-            return call.Output.Fail(NativeExit.Ok, $"Attribute '{name}' not found for '{call.Id}'");
+            return call.Output.Fail(
+                NativeExit.Ok,
+                Report.Error("native-parameter-absent", $"Attribute '{name:name}' not found for '{call.Id:resource}'"));
         }
 
         call.Output.Line(value);
@@ -34,7 +36,8 @@ internal static class ParameterCommands
     {
         if (call.Options["parameter-value"] is not { } value)
         {
-            return call.Output.Usage("You need to supply a value with the -v option");
+            return call.Output.Usage(
+                Report.Error("native-value-missing", "You need to supply a value with the -v option"));
         }
 
         if (IsOfElement(call, name))
@@ -76,7 +79,9 @@ internal static class ParameterCommands
         if (found.Count == 0)
         {
             return call.Output.Fail(
-                NativeExit.NoSuchObject, "crm_resource: Error performing operation: No such object", $"'{call.Id}' has no '{name}'");
+                NativeExit.NoSuchObject,
+                Report.Error("native-nothing-matches", "crm_resource: Error performing operation: No such object"),
+                Message.Of("native-parameter-absent", $"'{call.Id:resource}' has no '{name:name}'"));
         }
 
         foreach (var (resource, pair) in found)
@@ -89,7 +94,10 @@ internal static class ParameterCommands
     }
 
     private static bool IsOfElement(ResourceCall call, string name) => call.Options.Has("element")
-        && (CibElements.IsName(name) ? true : throw new CommandFailure($"'{name}' is no name of an XML attribute", NativeExit.Usage));
+        && (CibElements.IsName(name) ? true : throw CommandFailure.Of(
+            "native-xml-attribute-invalid",
+            $"'{name:name}' is no name of an XML attribute",
+            exitCode: NativeExit.Usage));
 
     private static string Kind(ResourceCall call) =>
         call.Options.Has("meta") ? "meta_attributes" : call.Options.Has("utilization") ? "utilization" : "instance_attributes";

@@ -46,22 +46,26 @@ internal sealed class ResourceCall
 
     /// <summary>The resource's element; an instance number in the id does not matter.</summary>
     public XElement Resource => CibTree.FindResource(Cib, Id) ?? CibTree.FindResource(Cib, ResourceStatus.BaseId(Id))
-        ?? throw NotFound($"Resource '{Id}' not found");
+        ?? throw NotFound(
+            Report.Error("native-resource-unknown", $"Resource '{Id:id}' not found", ReportCategory.NotFound));
 
     /// <summary>The node given with <c>-N</c>, by its name in the CIB.</summary>
     /// <exception cref="CommandFailure">There is no such node.</exception>
     public string? Node => Options["node"] is not { Length: > 0 } wanted
-        ? null : State.FindNode(wanted)?.Name ?? throw NotFound($"Node '{wanted}' not found");
+        ? null : State.FindNode(wanted)?.Name
+        ?? throw NotFound(Report.Error("native-node-absent", $"Node '{wanted:id}' not found", ReportCategory.NotFound));
 
     /// <summary>The node given with <c>-N</c>, for commands that cannot do without.</summary>
-    public string RequiredNode => Node ?? throw new CommandFailure("Must supply a node name with -N/--node", NativeExit.Usage);
+    public string RequiredNode => Node ?? throw CommandFailure.Of(
+        "native-node-missing", "Must supply a node name with -N/--node", exitCode: NativeExit.Usage);
 
     /// <summary>Reads the CIB and checks resource and node.</summary>
     public static ResourceCall Open(ToolContext context, GivenOptions options, NativeOutput output, bool needsResource = true)
     {
         if (needsResource && string.IsNullOrEmpty(options["resource"]))
         {
-            throw new CommandFailure("Must supply a resource ID with -r/--resource", NativeExit.Usage);
+            throw CommandFailure.Of(
+                "native-resource-missing", "Must supply a resource ID with -r/--resource", exitCode: NativeExit.Usage);
         }
 
         var call = new ResourceCall(context, options, output, CibEditor.Open(context));
@@ -83,12 +87,19 @@ internal sealed class ResourceCall
         : throw LeftOut(Id);
 
     /// <summary>What is said of a resource that the configuration has and the cluster does not.</summary>
-    public static CommandFailure LeftOut(string id) => new(
-        $"the cluster leaves '{id}' out, because its configuration is not valid: crm_verify says what is wrong", NativeExit.Configuration);
+    public static CommandFailure LeftOut(string id) => CommandFailure.Of(
+        "native-resource-left-out",
+        $"the cluster leaves '{id:resource}' out, because its configuration is not valid: "
+        + $"crm_verify says what is wrong",
+        exitCode: NativeExit.Configuration);
 
     /// <summary>Where the resource is active: names of nodes in order, and whether it is promoted there.</summary>
     public IReadOnlyList<(string Node, bool IsPromoted)> Locations() => ResourceStatus.Locations(Found());
 
-    private static CommandFailure NotFound(string message) =>
-        new([message, "Error performing operation: No such object"], NativeExit.NoSuchObject);
+    private static CommandFailure NotFound(Report report)
+    {
+        var text = report.Text + "\nError performing operation: No such object";
+        return new CommandFailure(
+            report with { Message = report.Message with { Text = text } }, NativeExit.NoSuchObject);
+    }
 }

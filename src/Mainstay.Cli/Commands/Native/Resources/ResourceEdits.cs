@@ -16,12 +16,17 @@ internal static class ResourceEdits
     {
         if (options["resource-type"] is not { } type || !CibElements.IsName(type))
         {
-            return output.Fail(NativeExit.Usage, "crm_resource: You need to specify a resource type with -t", "primitive, group or clone");
+            return output.Fail(
+                NativeExit.Usage,
+                Report.Error(
+                    "native-resource-type-missing", "crm_resource: You need to specify a resource type with -t"),
+                Message.Of("native-resource-types", "primitive, group or clone"));
         }
 
         if (options["resource"] is not { Length: > 0 } id)
         {
-            return output.Usage("Must supply a resource ID with -r/--resource");
+            return output.Usage(
+                Report.Error("native-resource-missing", "Must supply a resource ID with -r/--resource"));
         }
 
         CibEditor.Open(context).Delete("resources", type, id);
@@ -34,8 +39,12 @@ internal static class ResourceEdits
         if (CibEditor.IsFile(call.Context) || !Runs())
         {
             var where = call.Node is null ? "anywhere" : "on " + call.Node;
-            return call.Output.Fail(NativeExit.NoSuchObject,
-                $"crm_resource: Error performing operation: {call.Id} is not running {where} and so cannot be restarted");
+            return call.Output.Fail(
+                NativeExit.NoSuchObject,
+                Report.Error(
+                    "native-restart-not-running",
+                    $"crm_resource: Error performing operation: {call.Id:resource} is not running {where:_} and so "
+                    + $"cannot be restarted"));
         }
 
         var whole = CibTree.Outermost(call.Resource);
@@ -46,13 +55,20 @@ internal static class ResourceEdits
         if (!isIdle || !Idle(call, timeout))
         {
             return call.Output.Fail(
-                ManagerExitCodes.Timeout, $"crm_resource: {call.Id} was not restarted in time; its target role is as before");
+                ManagerExitCodes.Timeout,
+                Report.Error(
+                    "native-restart-timed-out",
+                    $"crm_resource: {call.Id:resource} was not restarted in time; its target role is as before"));
         }
 
         if (!hasStopped || !Runs(anywhere: true))
         {
             var missing = hasStopped ? "started again" : "stopped";
-            return call.Output.Fail(NativeExit.Error, $"crm_resource: {call.Id} has not {missing}: 'mainstay explain {call.Id}' says why");
+            return call.Output.Fail(
+                NativeExit.Error,
+                Report.Error(
+                    "native-restart-incomplete",
+                    $"crm_resource: {call.Id:resource} has not {missing:_}: 'mainstay explain {call.Id:_}' says why"));
         }
 
         call.Output.Line($"{call.Id} successfully restarted");

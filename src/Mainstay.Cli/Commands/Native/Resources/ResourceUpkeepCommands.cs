@@ -67,8 +67,12 @@ internal static class ResourceUpkeepCommands
         var result = LocalManager.Ask(context, (client, token) => client.WaitIdleAsync(timeout, token));
         return result.Idle
             ? output.Finish(NativeExit.Ok)
-            : output.Fail(ManagerExitCodes.Timeout,
-                "crm_resource: Error performing operation: Timeout occurred, the cluster still has actions to run");
+            : output.Fail(
+                ManagerExitCodes.Timeout,
+                Report.Error(
+                    "native-wait-timed-out",
+                    "crm_resource: Error performing operation: Timeout occurred, the cluster still has actions to "
+                    + "run"));
     }
 
     // A file has no cluster that would act on it.

@@ -39,7 +39,7 @@ internal static class SimulateBatch
         string Path(string extension) => System.IO.Path.Combine(folder, $"{name}.{extension}");
         try
         {
-            var input = CibDocument.ParseForPlanning(File.ReadAllBytes(inputFile), inputFile).DocumentOrThrow();
+            var input = CibDocument.ParseForPlanning(InputFile.Read(inputFile), inputFile).DocumentOrThrow();
             bool isUnchecked = string.Equals(input.SchemaName, CibSchema.NoneName, StringComparison.OrdinalIgnoreCase);
             var document = PlanningInput.Prepare(input, out var problems)
                 ?? throw new InvalidDataException(string.Join("; ", problems));

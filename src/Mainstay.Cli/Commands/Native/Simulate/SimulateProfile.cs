@@ -20,7 +20,8 @@ internal static class SimulateProfile
         if (request["repeat"] is { } text
             && (!int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out repeats) || repeats < 1))
         {
-            return output.Usage($"--repeat needs a number from 1 up, not '{text}'");
+            return output.Usage(
+                Report.Error("native-repeat-invalid", $"--repeat needs a number from 1 up, not '{text:value}'"));
         }
 
         string[] files;
@@ -30,7 +31,9 @@ internal static class SimulateProfile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return output.Fail(NativeExit.NoInput, $"crm_simulate: cannot read {folder}: {error.Message}");
+            return output.Fail(
+                NativeExit.NoInput,
+                Report.Error("file-unreadable", $"crm_simulate: cannot read {folder:file}: {error.Message:reason}"));
         }
 
         output.Line("Timings:");
@@ -39,7 +42,7 @@ internal static class SimulateProfile
         {
             if (Time(file, repeats, request, context, out string problem) is not { } seconds)
             {
-                output.Error($"crm_simulate: {file}: {problem}");
+                output.Error(Report.Error("native-profile-failed", $"crm_simulate: {file:file}: {problem:reason}"));
                 continue;
             }
 

@@ -27,18 +27,26 @@ internal sealed class SimulateTool : NativeTool
     /// <inheritdoc/>
     protected override int Run(ToolContext context, GivenOptions options, NativeOutput output)
     {
-        if (options.Rest.Count > 0) return output.Usage($"unexpected argument '{options.Rest[0]}'");
+        if (options.Rest.Count > 0)
+        {
+            return output.Usage(
+                Report.Error("native-argument-unexpected", $"unexpected argument '{options.Rest[0]:word}'"));
+        }
+
         var request = new SimulateRequest(options);
         if (request["batch"] is { } list) return SimulateBatch.Run(context, list);
         if (request["profile"] is { } folder) return SimulateProfile.Run(context, folder, request, output);
 
         // The running cluster, and what stands in for it, is never replaced by a simulation.
         string? inPlace = request.Has("in-place") && !request.Has("live-check") ? request["xml-file"] ?? "-" : null;
-        if (inPlace == "-") return output.Usage("--in-place needs a file: give --xml-file");
+        if (inPlace == "-")
+        {
+            return output.Usage(Report.Error("native-in-place-needs-file", "--in-place needs a file: give --xml-file"));
+        }
 
         context.DeferCollections();
         var loaded = Load(context, request);
-        if (loaded.Document is not { } document) return output.Fail(loaded.Code, $"crm_simulate: {loaded.Message}");
+        if (loaded.Document is not { } document) return output.Fail(loaded.ToFailure());
         return Simulate(context, document, request, output, inPlace);
     }
 
@@ -54,21 +62,27 @@ internal sealed class SimulateTool : NativeTool
     {
         if (string.Equals(input.SchemaName, CibSchema.NoneName, StringComparison.OrdinalIgnoreCase))
         {
-            output.Error(Simulation.ValidationDisabled);
+            output.Error(Report.Warning("native-validation-disabled", $"{Simulation.ValidationDisabled:_}"));
         }
 
         if (PlanningInput.Prepare(input, out var problems) is not { } document)
         {
-            foreach (var problem in problems.Where(p => p.Severity == CibSeverity.Error)) output.Error($"error: {problem}");
-            return output.Fail(NativeExit.Configuration, "crm_simulate: The CIB does not conform to its schema");
+            foreach (var problem in problems.Where(problem => problem.Severity == CibSeverity.Error))
+            {
+                output.Error(problem.ToReport(), "error: ");
+            }
+
+            return output.Fail(
+                NativeExit.Configuration,
+                Report.Error("native-schema-violated", "crm_simulate: The CIB does not conform to its schema"));
         }
 
         if (PlanningInput.Time(document, request["set-datetime"], context.Now, out string timeProblem) is not { } now)
         {
-            return output.Usage(timeProblem);
+            return output.Usage(Refusal(timeProblem));
         }
 
-        if (request.TryOut(document) is { } changeProblem) return output.Usage(changeProblem);
+        if (request.TryOut(document) is { } changeProblem) return output.Usage(Refusal(changeProblem));
         var result = Simulation.Run(document, request.Simulation(now));
         Print(result, request, output, now);
         ReportRefused(result.Modifications, output);
@@ -78,19 +92,29 @@ internal sealed class SimulateTool : NativeTool
         if (result.IsRefused) return output.Finish(NativeExit.NoSuchObject);
         if (!result.IsComplete)
         {
-            output.Error("crm_simulate: these actions wait for each other, or for one that cannot be carried out (look for a loop among "
-                + $"the order constraints): {string.Join(", ", result.Unfinished.Take(UnfinishedMax))}");
+            output.Error(
+                Report.Error(
+                    "native-actions-stuck",
+                    $"crm_simulate: these actions wait for each other, or for one that cannot be carried out (look "
+                    + $"for a loop among the order constraints): "
+                    + $"{string.Join(", ", result.Unfinished.Take(UnfinishedMax)):actions}"));
         }
 
-        if (Save(result, request, inPlace) is { } failure) return output.Fail(CannotCreate, $"crm_simulate: {failure}");
+        if (Save(result, request, inPlace) is { } failure)
+        {
+            return output.Fail(new CommandFailure(failure, CannotCreate));
+        }
+
         return output.Finish(result.IsComplete ? NativeExit.Ok : NativeExit.Data);
     }
+
+    private static Report Refusal(string reason) => Report.Error("native-simulation-refused", $"{reason:reason}");
 
     private static void ReportRefused(IReadOnlyList<SimulationEvent> events, NativeOutput output)
     {
         foreach (var happened in events)
         {
-            if (happened is SimulationEvent.Refused refused) output.Error(refused.Message);
+            if (happened is SimulationEvent.Refused refused) output.Error(Refusal(refused.Message));
         }
     }
 
@@ -110,7 +134,7 @@ internal sealed class SimulateTool : NativeTool
         }
     }
 
-    private static string? Save(SimulationResult result, SimulateRequest request, string? inPlace)
+    private static Report? Save(SimulationResult result, SimulateRequest request, string? inPlace)
     {
         var plan = result.Plan;
         return Write(request["save-input"], () => result.Input.ToXml())
@@ -132,14 +156,14 @@ internal sealed class SimulateTool : NativeTool
         return drawing.ToString();
     }
 
-    private static string? Write(string? file, Func<string> text)
+    private static Report? Write(string? file, Func<string> text)
     {
         if (file is null) return null;
         byte[] bytes = Encoding.UTF8.GetBytes(text());
         return WriteStream(file, stream => stream.Write(bytes));
     }
 
-    private static string? WriteStream(string? file, Action<Stream> write)
+    private static Report? WriteStream(string? file, Action<Stream> write)
     {
         if (file is null) return null;
         try
@@ -150,7 +174,7 @@ internal sealed class SimulateTool : NativeTool
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return $"Could not write {file}: {error.Message}";
+            return Report.Error("file-unwritable", $"Could not write {file:file}: {error.Message:reason}");
         }
     }
 }
