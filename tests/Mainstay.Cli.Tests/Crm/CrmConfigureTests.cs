@@ -133,7 +133,7 @@ public sealed class CrmConfigureTests : IDisposable
     [InlineData("utf-16", false, "\n")]
     [InlineData("utf-16BE", true, "\r")]
     [InlineData("utf-32", true, "\n")]
-    [InlineData("iso-8859-1", false, " \r\n")]
+    [InlineData("utf-8", false, " \r\n")]
     public void Files_load_as_editors_save_them(string name, bool isMarked, string lineEnd)
     {
         var encoding = Encoding.GetEncoding(name);

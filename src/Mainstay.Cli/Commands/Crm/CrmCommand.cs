@@ -26,7 +26,17 @@ internal sealed record CrmCommand(
 }
 
 /// <summary>The arguments are not the command's: its usage is shown.</summary>
-internal sealed class UsageMistake(string message) : Exception(message);
+internal sealed class UsageMistake(Message problem) : Exception(problem.Text)
+{
+    /// <summary>A mistake that has no code yet.</summary>
+    public UsageMistake(string text)
+        : this(Reports.Message.Verbatim(text))
+    {
+    }
+
+    /// <summary>What is wrong with the arguments.</summary>
+    public Message Problem { get; } = problem;
+}
 
 /// <summary>A command has failed, and the reason has been printed.</summary>
 internal sealed class ReportedFailure : Exception;

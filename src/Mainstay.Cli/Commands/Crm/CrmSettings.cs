@@ -62,13 +62,18 @@ internal sealed class CrmSettings(ToolContext context)
         var (section, name, _, choices) = Array.Find(Known, one => path == $"{one.Section}.{one.Name}");
         if (name is null)
         {
-            throw new CommandFailure($"unknown option {path}{Suggestion.For(path, Known.Select(one => $"{one.Section}.{one.Name}"))}");
+            throw CommandFailure.Of(
+                "crm-preference-unknown",
+                $"unknown option {path:option}"
+                + $"{Suggestion.For(path, Known.Select(one => $"{one.Section}.{one.Name}")):hint}");
         }
 
         if (value.Any(char.IsControl) || (choices.Length > 0 && !choices.Contains(value)))
         {
-            throw new CommandFailure(
-                $"{path} cannot be '{value}'{Suggestion.For(value, choices)}: use {string.Join(", ", choices.DefaultIfEmpty("one line"))}");
+            throw CommandFailure.Of(
+                "crm-preference-invalid",
+                $"{path:option} cannot be '{value:value}'{Suggestion.For(value, choices):hint}: use "
+                + $"{string.Join(", ", choices.DefaultIfEmpty("one line")):allowed}");
         }
 
         var lines = Lines(File).FindAll(line => line.Split('=')[0].Trim() != name);

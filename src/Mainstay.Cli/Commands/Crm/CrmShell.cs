@@ -91,11 +91,14 @@ internal sealed class CrmShell(ToolContext context, Toolbox toolbox, GivenOption
     public void DropDraft() => _draft = null;
 
     /// <summary>A question that <c>--force</c> answers with yes.</summary>
-    public bool Confirm(string question)
+    public bool Confirm(Message question)
     {
-        if (IsForced) Reporter.Info(question + " [YES]");
-        return IsForced || Ask(question);
+        if (IsForced) Reporter.Info(Report.Info("crm-answered-yes", $"{question:question} [YES]"));
+        return IsForced || Ask(question.Text);
     }
+
+    /// <summary>The same for a question that has no code yet.</summary>
+    public bool Confirm(string question) => Confirm(Message.Verbatim(question));
 
     /// <summary>A question to the person at the terminal; where there is none, the answer is no.</summary>
     public bool Ask(string question)
@@ -114,9 +117,15 @@ internal sealed class CrmShell(ToolContext context, Toolbox toolbox, GivenOption
     }
 
     /// <summary>Goes on where a question is answered with yes.</summary>
-    public void Insist(string question)
+    public void Insist(Message question)
     {
-        if (!Confirm(question)) throw new CommandFailure($"not confirmed: {question} 'crm --force ...' answers yes");
+        if (!Confirm(question))
+        {
+            throw new CommandFailure(
+                Report.Error(
+                    "crm-not-confirmed",
+                    $"not confirmed: {question:question} 'crm --force ...' answers yes") with { CanForce = true });
+        }
     }
 
     /// <summary>Runs another of Mainstay's tools, which has to succeed; the first word is its name.</summary>
@@ -142,16 +151,21 @@ internal sealed class CrmShell(ToolContext context, Toolbox toolbox, GivenOption
         if ((options.Has("wait") || Settings.IsOn("wait")) && Source.IsLive) Call("crm_resource", "--wait");
     }
 
+    /// <summary>The characters of a text file that the user has named.</summary>
+    public string ReadText(string file) =>
+        InputFile.Decode(Context, ReadFile(file, InputFile.TextSizeMax), InputFile.Title(file));
+
     /// <summary>The content of a file that the user has named.</summary>
-    public byte[] ReadFile(string file)
+    public byte[] ReadFile(string file, int sizeMax = InputFile.FileSizeMax)
     {
         try
         {
-            return InputFile.Read(Context, file);
+            return InputFile.Read(Context, file, sizeMax);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new CommandFailure($"could not open {file}: {(Directory.Exists(file) ? "it is a directory" : error.Message)}");
+            throw CommandFailure.Of(
+                "file-unreadable", $"could not open {file:file}: {InputFile.Reason(file, error):reason}");
         }
     }
 }

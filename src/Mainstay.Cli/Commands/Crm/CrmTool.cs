@@ -32,10 +32,14 @@ internal sealed class CrmTool(Toolbox toolbox) : ITool
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
         var given = Read(args);
-        if (given["show-as"] is not (null or "pcs" or "crm")) given.Error = $"--show-as takes pcs or crm, not '{given["show-as"]}'";
-        if (given.Error is { } error)
+        if (given["show-as"] is not (null or "pcs" or "crm") and var grammar)
         {
-            context.Error.WriteLine($"crm: error: {error}; 'crm --help' lists the options");
+            given.Mistake = Report.Error("crm-grammar-unknown", $"--show-as takes pcs or crm, not '{grammar:value}'");
+        }
+
+        if (given.Mistake is { } mistake)
+        {
+            context.Emit(mistake, $"crm: error: {mistake.Text}; 'crm --help' lists the options", context.Error);
             return 2;
         }
 
@@ -64,7 +68,8 @@ internal sealed class CrmTool(Toolbox toolbox) : ITool
         if (words.Count > 0 && !(interpreter.Execute(words) && interpreter.IsInLevel)) return;
         if (given["file"] is { } file and not InputFile.StandardInput)
         {
-            interpreter.Guard(() => interpreter.RunScript(new StringReader(InputFile.Decode(shell.ReadFile(file), file)), isFile: true));
+            interpreter.Guard(
+                () => interpreter.RunScript(InputFile.Lines(new StringReader(shell.ReadText(file))), isFile: true));
         }
         else if (shell.Context.IsTyped && !given.Has("file"))
         {
@@ -72,7 +77,7 @@ internal sealed class CrmTool(Toolbox toolbox) : ITool
         }
         else
         {
-            interpreter.RunScript(shell.Context.In, isFile: false);
+            interpreter.RunScript(InputFile.Lines(shell.Context), isFile: false);
         }
     }
 

@@ -13,9 +13,7 @@ internal static class HelpText
         var (subject, path) = (levels[^1], levels.Select(level => level.Name).ToList());
         foreach (var word in words.TakeWhile(_ => subject.Commands is not null))
         {
-            subject = Interpreter.Find(subject, word) ?? throw new CommandFailure(
-                $"help: {string.Join(' ', path)} has no command '{word}'"
-                + Suggestion.For(word, subject.Commands!.Value.Select(one => one.Name)));
+            subject = Interpreter.Find(subject, word) ?? throw UnknownCommand(subject, string.Join(' ', path), word);
             path.Add(subject.Name);
         }
 
@@ -49,5 +47,11 @@ internal static class HelpText
         }
 
         return string.Concat(lines.Select(line => line + "\n"));
+    }
+
+    private static CommandFailure UnknownCommand(CrmCommand level, string path, string word)
+    {
+        var hint = Suggestion.For(word, level.Commands!.Value.Select(command => command.Name));
+        return CommandFailure.Of("crm-help-unknown", $"help: {path:level} has no command '{word:word}'{hint:hint}");
     }
 }

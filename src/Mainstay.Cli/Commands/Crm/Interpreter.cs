@@ -45,18 +45,28 @@ internal sealed class Interpreter(CrmShell shell)
     }
 
     /// <summary>Runs commands to their end, then leaves all levels.</summary>
-    /// <param name="reader">The commands.</param>
+    /// <param name="lines">The commands.</param>
     /// <param name="isFile">
     /// After an error nothing is committed but by <c>commit</c>; a pipe's changes are, as scripts for crmsh expect.
     /// </param>
-    public void RunScript(TextReader reader, bool isFile)
+    public void RunScript(IEnumerable<string> lines, bool isFile)
     {
         shell.IsScript = true;
-        foreach (var line in ScriptText.Lines(reader))
+        try
         {
-            shell.Reporter.Line = line.Number;
-            if (!Execute(line.Text) && (isFile || shell.IsStrict)) shell.IsSpoilt = IsConfiguring;
-            if (HasEnded || (shell.IsStrict && shell.Reporter.HasFailed)) break;
+            foreach (var line in ScriptText.Lines(lines))
+            {
+                shell.Reporter.Line = line.Number;
+                if (!Execute(line.Text) && (isFile || shell.IsStrict)) shell.IsSpoilt = IsConfiguring;
+                if (HasEnded || (shell.IsStrict && shell.Reporter.HasFailed)) break;
+            }
+        }
+        catch (CommandFailure unreadable)
+        {
+            // The rest of the script is unknown, so the lines before it may be half of a change.
+            shell.Reporter.Line = null;
+            shell.Reporter.Fail(unreadable.Reports);
+            shell.IsSpoilt = IsConfiguring;
         }
 
         shell.Reporter.Line = null;
@@ -64,7 +74,12 @@ internal sealed class Interpreter(CrmShell shell)
     }
 
     /// <summary>Runs one line, and says whether it has succeeded.</summary>
-    public bool Execute(string line) => Guard(() => Run(ScriptText.Words(line)));
+    public bool Execute(string line) => Guard(() =>
+    {
+        var place = new TextPlace(Source: null, shell.Reporter.Line);
+        foreach (var warning in ScriptText.FindPasted(line)) shell.Reporter.Remark(place.Locate(warning));
+        Run(ScriptText.Words(line));
+    });
 
     /// <summary>The same for its words.</summary>
     public bool Execute(List<string> words) => Guard(() => Run(words));
@@ -85,8 +100,12 @@ internal sealed class Interpreter(CrmShell shell)
         {
             shell.Reporter.HasFailed = true;
         }
-        catch (Exception error) when (error is HostException or UnauthorizedAccessException or FileNotFoundException
-            or DirectoryNotFoundException)
+        catch (HostException failure)
+        {
+            shell.Reporter.Fail(new Report(ReportSeverity.Error, failure.Detail));
+        }
+        catch (Exception error) when (error is UnauthorizedAccessException or FileNotFoundException
+            or DirectoryNotFoundException or InputRefusedException)
         {
             shell.Reporter.Fail(new Report(ReportSeverity.Error, Message.Verbatim(error.Message)));
         }
@@ -98,12 +117,29 @@ internal sealed class Interpreter(CrmShell shell)
     {
     }
 
+    private static void CheckCount(CrmCommand command, string[] args)
+    {
+        if (args.Length < command.Least)
+        {
+            throw new UsageMistake(Message.Of(
+                "crm-arguments-too-few",
+                $"Expected at least {command.Least:least} argument(s), {args.Length:count} given"));
+        }
+
+        if (args.Length > command.Most)
+        {
+            throw new UsageMistake(
+                Message.Of("crm-argument-unexpected", $"Unexpected argument {args[command.Most]:argument}"));
+        }
+    }
+
     private string PathOf(string word) => string.Join('.', _levels.Skip(1).Select(level => level.Name).Append(word));
 
     private void Run(List<string> words)
     {
         var depth = _levels.Count;
         if (words is [] or [['#', ..], ..]) return;
+        ScriptText.RefuseDashes(words);
         try
         {
             var (command, used) = (Resolve(words[0]), 1);
@@ -130,15 +166,26 @@ internal sealed class Interpreter(CrmShell shell)
     private CrmCommand Resolve(string word)
     {
         var known = _levels[^1].Commands!.Value.Concat(Everywhere).Select(one => one.Name);
-        var command = Find(_levels[^1], word is "--help" or "-h" ? "help" : word is ".." ? "up" : word) ?? throw new CommandFailure(
-            $"{PathOf(word)}: No such command{Suggestion.For(word, known)}; 'help' lists the commands");
+        var name = word switch
+        {
+            "--help" or "-h" => "help",
+            ".." => "up",
+            _ => word,
+        };
+        var command = Find(_levels[^1], name) ?? throw CommandFailure.Of(
+            "crm-command-unknown",
+            $"{PathOf(word):command}: No such command{Suggestion.For(word, known):hint}; 'help' lists the commands");
         if (word == command.Name || word is "?" or ".." or ['-', ..]) return command;
         if (command.Aliases.Split(' ').Contains(word))
         {
-            shell.Reporter.Warning($"This command '{word}' is deprecated, please use '{command.Name}'");
+            shell.Reporter.Warning(
+                Report.Warning(
+                    "crm-command-deprecated",
+                    $"This command '{word:word}' is deprecated, please use '{command.Name:command}'"));
         }
 
-        shell.Reporter.Info($"\"{word}\" is accepted as \"{command.Name}\"");
+        shell.Reporter.Info(
+            Report.Info("crm-command-accepted", $"\"{word:word}\" is accepted as \"{command.Name:command}\""));
         return command;
     }
 
@@ -147,16 +194,22 @@ internal sealed class Interpreter(CrmShell shell)
         shell.CommandPath = PathOf(command.Name);
         try
         {
-            if (args is ["--help" or "-h"]) shell.Screen.Page(HelpText.Of(_levels, [command.Name]));
-            else if (args.Length < command.Least) throw new UsageMistake(
-                $"Expected at least {command.Least} argument(s), {args.Length} given");
-            else if (args.Length > command.Most) throw new UsageMistake($"Unexpected argument {args[command.Most]}");
-            else if (Everywhere.Contains(command)) Navigate(command.Name, args);
-            else command.Run(shell, args);
+            if (args is ["--help" or "-h"])
+            {
+                shell.Screen.Page(HelpText.Of(_levels, [command.Name]));
+            }
+            else
+            {
+                CheckCount(command, args);
+                if (Everywhere.Contains(command)) Navigate(command.Name, args);
+                else command.Run(shell, args);
+            }
         }
         catch (UsageMistake mistake)
         {
-            throw new CommandFailure($"{shell.CommandPath}: {mistake.Message}; usage: {command.Name} {command.Usage}".TrimEnd());
+            var usage = $"{command.Name} {command.Usage}".TrimEnd();
+            throw CommandFailure.Of(
+                "crm-usage", $"{shell.CommandPath:command}: {mistake.Problem:problem}; usage: {usage:usage}");
         }
 
         shell.IsSpoilt &= shell.HasChanges;
@@ -173,7 +226,8 @@ internal sealed class Interpreter(CrmShell shell)
             case ("up", _) or ("cd", [".."]): LeaveTo(Math.Max(1, _levels.Count - 1)); break;
             case ("cd", [] or ["/"]): LeaveTo(1); break;
             case ("cd", [var word]):
-                _levels.Add(Resolve(word) is { Commands: not null } level ? level : throw new UsageMistake($"{word} is no level"));
+                _levels.Add(Resolve(word) is { Commands: not null } level ? level : throw new UsageMistake(
+                    Message.Of("crm-level-unknown", $"{word:word} is no level")));
                 break;
             default:
                 LeaveTo(1);
@@ -214,9 +268,12 @@ internal sealed class Interpreter(CrmShell shell)
     {
         if (shell.IsSpoilt || (shell.IsStrict && shell.Reporter.HasFailed && !IsPrompting))
         {
-            throw new CommandFailure("the script had errors: what it has not committed itself is dropped");
+            throw CommandFailure.Of(
+                "crm-script-dropped", "the script had errors: what it has not committed itself is dropped");
         }
 
-        if (!IsPrompting || shell.Confirm("There are changes pending. Do you want to commit them?")) Commit.Run(shell, []);
+        if (!IsPrompting || shell.Confirm(
+            Message.Of(
+                "crm-ask-commit", "There are changes pending. Do you want to commit them?"))) Commit.Run(shell, []);
     }
 }

@@ -14,9 +14,10 @@ internal static class OutsidePrograms
         var file = folder.Write("edit." + extension, text);
         using var editor = Process.Start("/bin/sh", ["-c", shell.Settings["editor"] + " \"$1\"", "sh", file]);
         editor.WaitForExit();
-        return editor.ExitCode == 0 ? File.ReadAllBytes(file) : throw new CommandFailure(
-            $"the editor '{shell.Settings["editor"]}' has ended with {editor.ExitCode}, and nothing is changed; 'options editor' names "
-                + "another");
+        return editor.ExitCode == 0 ? File.ReadAllBytes(file) : throw CommandFailure.Of(
+            "crm-editor-failed",
+            $"the editor '{shell.Settings["editor"]:editor}' has ended with {editor.ExitCode:status}, and nothing "
+            + $"is changed; 'options editor' names another");
     }
 
     /// <summary>What a program makes of a text.</summary>

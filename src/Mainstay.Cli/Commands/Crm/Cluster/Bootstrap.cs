@@ -48,18 +48,24 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
             [] => null,
             [("ssh" or "csync2" or "firewalld" or "corosync" or "sbd" or "cluster" or "admin" or "qdevice") and var word] => word,
             _ => throw new UsageMistake(
-                $"Unknown stage {given.Rest[^1]}{Suggestion.For(given.Rest[^1], ["corosync", "sbd", "cluster", "admin", "qdevice"])}"),
+                Message.Of(
+                    "crm-stage-unknown",
+                    $"Unknown stage {given.Rest[^1]:stage}"
+                    + $"{Suggestion.For(given.Rest[^1], ["corosync", "sbd", "cluster", "admin", "qdevice"]):hint}")),
         };
         if (stage is "ssh" or "csync2" or "firewalld")
         {
-            shell.Reporter.Info($"Nothing to do for {stage}: the node agents on port 2224 carry commands and files");
+            shell.Reporter.Info(
+                Report.Info(
+                    "crm-stage-needless",
+                    $"Nothing to do for {stage:stage}: the node agents on port 2224 carry commands and files"));
         }
 
         if (stage is null or "corosync") SetUp();
         var fencing = stage is null or "sbd" ? SbdLevel.Prepare(shell, given, _questions, isWanted: stage == "sbd") : [];
         if (stage is null or "cluster")
         {
-            shell.Reporter.Info("Starting the cluster");
+            shell.Reporter.Info(Report.Info("crm-cluster-starting", "Starting the cluster"));
             shell.Call("mainstay", "cluster", "enable", "--all");
             shell.Call("mainstay", "cluster", "start", "--all", "--wait=120");
             Configure(["op_defaults", "timeout=600", "record-pending=true"],
@@ -67,7 +73,10 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
             if (fencing.Length == 0)
             {
                 shell.Reporter.Warning(
-                    "Not configuring SBD - STONITH will be disabled. Data is not safe until a fence device is configured.");
+                    Report.Warning(
+                        "crm-init-without-fencing",
+                        "Not configuring SBD - STONITH will be disabled. Data is not safe until a fence device is "
+                        + "configured."));
             }
 
             Configure(fencing.Length == 0 ? [["property", "stonith-enabled=false"]] : fencing);
@@ -79,7 +88,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
 
         if (stage is null or "admin") AddAddress(isWanted: stage == "admin");
         if (stage is null or "qdevice") AddQuorumDevice(isWanted: stage == "qdevice");
-        shell.Reporter.Info("Done");
+        shell.Reporter.Info(Report.Info("crm-done", "Done"));
     }
 
     /// <summary><c>cluster join</c>.</summary>
@@ -89,7 +98,9 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
             given["cluster-node"] ?? _questions.Text("IP address or hostname of existing node (e.g.: 192.168.1.1)", null, "-c"));
         if (new LocalHost(shell.Paths).Ring.IsRunning)
         {
-            throw new CommandFailure("Cluster is currently active - can't run; 'cluster remove' takes this node out first");
+            throw CommandFailure.Of(
+                "crm-join-while-active",
+                "Cluster is currently active - can't run; 'cluster remove' takes this node out first");
         }
 
         _links.Introduce([member]);
@@ -103,18 +114,23 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
             "mainstay", "--enable", "--start", "--wait=120", "--", "cluster", "node", "add-outside", member, shell.Paths.Name,
             .. addresses.Select(address => "addr=" + address), .. given.All("watchdog").Select(path => "watchdog=" + path),
         ]);
-        shell.Reporter.Info("Done");
+        shell.Reporter.Info(Report.Info("crm-done", "Done"));
     }
 
     /// <summary><c>cluster remove</c>.</summary>
     public void Remove()
     {
-        var conf = shell.Paths.ReadConf() ?? throw new CommandFailure("this host is in no cluster");
+        var conf = shell.Paths.ReadConf() ?? throw CommandFailure.Of(
+            "crm-host-in-no-cluster", "this host is in no cluster");
         var isForced = given.Has("force") || shell.IsForced;
         string[] tool = isForced ? ["mainstay", "--force", "--"] : ["mainstay", "--"];
         if (given.Has("qdevice"))
         {
-            if (conf.Device is null) throw new CommandFailure("No QDevice configuration in this cluster");
+            if (conf.Device is null)
+            {
+                throw CommandFailure.Of("crm-no-quorum-device", "No QDevice configuration in this cluster");
+            }
+
             if (!isForced) _questions.Insist("Removing QDevice service and configuration from cluster: Are you sure?");
             shell.Call([.. tool, "quorum", "device", "remove"]);
             return;
@@ -124,7 +140,12 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         if (typed.Count == 0) typed.Add(_questions.Text("IP address or hostname of cluster node (e.g.: 192.168.1.1)", null, "-c"));
         var names = typed.ConvertAll(word => conf.Nodes.FirstOrDefault(node => node.Addresses.Any(link => link.Address == word))?.NodeName
             ?? word);
-        if (names.Contains(shell.Paths.Name) && !isForced) throw new CommandFailure("Removing self requires --force");
+        if (names.Contains(shell.Paths.Name) && !isForced)
+        {
+            throw new CommandFailure(
+                Report.Error("crm-remove-self", "Removing self requires --force") with { CanForce = true });
+        }
+
         if (!isForced) _questions.Insist($"Removing node \"{string.Join(' ', names)}\" from the cluster: Are you sure?");
         shell.Call(conf.NodeNames.All(names.Contains)
             ? ["mainstay", "cluster", "destroy", "--all", "--yes"]
@@ -148,14 +169,17 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         var host = new LocalHost(shell.Paths);
         if (host.Ring.IsRunning)
         {
-            throw new CommandFailure("Cluster is currently active - can't run; name a stage, or stop the cluster first");
+            throw CommandFailure.Of(
+                "crm-init-while-active",
+                "Cluster is currently active - can't run; name a stage, or stop the cluster first");
         }
 
         var replaces = shell.Paths.ReadConf() is not null || host.HasCib;
         if (replaces && !given.Has("force") && !shell.IsForced)
         {
             // Not by -y: it would drop a stopped cluster's configuration.
-            shell.Insist($"{shell.Paths.CorosyncConf} already exists - overwrite?");
+            shell.Insist(
+                Message.Of("crm-ask-overwrite", $"{shell.Paths.CorosyncConf:file} already exists - overwrite?"));
         }
 
         var others = given.All("node").SelectMany(words => words.Split([' ', ';'], StringSplitOptions.RemoveEmptyEntries)).Select(Host)
@@ -168,7 +192,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
             .ToList();
         var port = _questions.Text("Port for ring0", "5405", "");
         var transport = given["transport"] ?? (given.Has("unicast") ? "udpu" : given.Has("multicast") ? "udp" : "knet");
-        shell.Reporter.Info("Configuring corosync");
+        shell.Reporter.Info(Report.Info("crm-configuring-corosync", "Configuring corosync"));
 
         // Whether hosts reset themselves is the question of the stage sbd.
         shell.Call(
@@ -187,10 +211,13 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         var address = given["admin-ip"] ?? _questions.Text("Virtual IP", null, "-A");
         if (!System.Net.IPAddress.TryParse(address, out _))
         {
-            throw new CommandFailure($"'{address}' is no IP address: 'cluster init admin -A ADDRESS' tries again");
+            throw CommandFailure.Of(
+                "crm-admin-address-invalid",
+                $"'{address:address}' is no IP address: 'cluster init admin -A ADDRESS' tries again");
         }
 
-        shell.Reporter.Info($"Configuring virtual IP ({address})");
+        shell.Reporter.Info(
+            Report.Info("crm-configuring-admin-address", $"Configuring virtual IP ({address:address})"));
         Configure(["primitive", "admin-ip", "IPaddr2", "ip=" + address, "op", "monitor", "interval=10", "timeout=20"]);
         shell.Call("crm_resource", "--wait");
     }
@@ -200,7 +227,9 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         if (!given.Has("qnetd-hostname") && !isWanted && !_questions.Wish("Do you want to configure QDevice?")) return;
         var arbiter = Host(
             given["qnetd-hostname"] ?? _questions.Text("HOST or IP of the QNetd server to be used", null, "--qnetd-hostname"));
-        shell.Reporter.Info($"Configuring the quorum device with the arbiter {arbiter}");
+        shell.Reporter.Info(
+            Report.Info(
+                "crm-configuring-quorum-device", $"Configuring the quorum device with the arbiter {arbiter:host}"));
         _links.Introduce([arbiter]);
         _links.StartArbiter(arbiter);
         var checks = (given["qdevice-heuristics"] ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

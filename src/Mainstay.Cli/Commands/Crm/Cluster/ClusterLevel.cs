@@ -21,17 +21,21 @@ internal static class ClusterLevel
         WithOptions("geo_join", "", "Make it a further site", GeoSites.Options, GeoSites.Join) with { Aliases = "geo-join" },
         WithOptions("geo_init_arbitrator", "", "Make this host their arbitrator", GeoSites.Options, GeoSites.Arbitrate)
             with { Aliases = "geo-init-arbitrator" },
-        new("start", Nodes, "Start the cluster on this node, or on others", (shell, args) => Services(shell, "start", args, "started")),
-        new("stop", Nodes, "Stop it", (shell, args) => Services(shell, "stop", args, "stopped")),
+        new("start", Nodes, "Start the cluster on this node, or on others",
+            (shell, args) => Services(shell, "start", args)),
+        new("stop", Nodes, "Stop it", (shell, args) => Services(shell, "stop", args)),
         new("restart", Nodes, "Stop it and start it", (shell, args) =>
         {
-            Services(shell, "stop", args, "stopped");
-            Services(shell, "start", args, "started");
+            Services(shell, "stop", args);
+            Services(shell, "start", args);
         }),
-        new("enable", Nodes, "Start it at boot", (shell, args) => Services(shell, "enable", args, "enabled")),
-        new("disable", Nodes, "Do not start it at boot", (shell, args) => Services(shell, "disable", args, "disabled")),
+        new("enable", Nodes, "Start it at boot", (shell, args) => Services(shell, "enable", args)),
+        new("disable", Nodes, "Do not start it at boot", (shell, args) => Services(shell, "disable", args)),
         new("status", "", "Show the services and links of this node", Status, 0, 0),
-        new("health", "", "Check hosts and network, and what the loss of a node would stop", Health, 0, 0),
+        new("health", "[hawk2|sles16] [--local] [--fix]",
+            "Check hosts and network, and what the loss of a node would stop"
+            + "\nhawk2 checks only the hosts, and sles16 whether the configuration is valid for Pacemaker 3.", Health,
+            0, 3),
         CrmCommand.Forward("run", "COMMAND [NODE...]", "Run a shell command on all nodes", "mainstay -- cluster run", 1, int.MaxValue),
         CrmCommand.Forward("copy", "FILE [NODE...]", "Copy a file to the other nodes", "mainstay -- cluster copy", 1, int.MaxValue),
         CrmCommand.Forward(
@@ -39,18 +43,51 @@ internal static class ClusterLevel
         CrmCommand.Forward("rename", "NAME", "Rename the stopped cluster", "mainstay -- cluster rename", 1, 1),
         new("wait_for_startup", "[SECONDS]", "Wait until this node has joined", (shell, args) =>
         {
-            var limit = DurationText.Milliseconds(args.FirstOrDefault("10")) ?? throw new UsageMistake($"'{args[0]}' is no time");
+            var limit = DurationText.Milliseconds(args.FirstOrDefault("10")) ?? throw new UsageMistake(
+                Message.Of("crm-time-invalid", $"'{args[0]:value}' is no time"));
             if (Waiting.Until(TimeSpan.FromMilliseconds(limit), () => new LocalHost(shell.Paths).Status()?.Coordinator is not null)) return;
-            throw new CommandFailure("Timed out waiting for the cluster: 'mainstay doctor' looks for the reason");
+            throw CommandFailure.Of(
+                "crm-startup-timed-out", "Timed out waiting for the cluster: 'mainstay doctor' looks for the reason");
         }, 0, 1),
     ];
 
     /// <summary><c>cluster health</c>.</summary>
-    public static void Health(CrmShell shell, string[] args) => CrmShell.Require(
-        shell.TryCall(shell.Context, "mainstay", "doctor") & shell.TryCall(shell.Context, "mainstay", "check", "resilience"));
+    public static void Health(CrmShell shell, string[] args)
+    {
+        switch (args.Where(word => word is not ("--local" or "--fix" or "-f")).ToList())
+        {
+            case []:
+                var areHostsSound = shell.TryCall(shell.Context, "mainstay", "doctor");
+                shell.Call("mainstay", "check", "resilience");
+                CrmShell.Require(areHostsSound);
+                break;
+            case ["hawk2"]:
+                Explain(
+                    Report.Info("crm-health-hawk", "The web interface needs no ssh keys: checking the node agents"));
+                shell.Call("mainstay", "doctor");
+                break;
+            case ["sles16"]:
+                Explain(Report.Info(
+                    "crm-health-upgrade",
+                    "Checking the configuration by the rules of Pacemaker 3; the packages of SLES 16 are not checked"));
+                shell.Call("crm_verify", "--live-check", "-V");
+                break;
+            default: throw new UsageMistake(Message.Of("crm-expected-health-check", "Expected hawk2 or sles16"));
+        }
+
+        void Explain(Report scope)
+        {
+            shell.Reporter.Info(scope);
+            if (args.Any(word => word is "--fix" or "-f"))
+            {
+                shell.Reporter.Remark(
+                    Report.Warning("crm-health-fixes-nothing", "--fix changes nothing: follow the advice"));
+            }
+        }
+    }
 
     /// <summary><c>report</c>, with crmsh's options.</summary>
-    public static CrmCommand Report =>
+    public static CrmCommand ReportCommand =>
         WithOptions("report", "[ARCHIVE]", "Collect recordings, configurations, logs and status of all nodes into one archive",
     [
         new('f', "from", "TIME", "Beginning; the default is 12H, twelve hours ago"), new('t', "to", "TIME", "End"),
@@ -78,15 +115,21 @@ internal static class ClusterLevel
         return new(name, usage + operands, help + lines, (shell, args) =>
         {
             var given = OptionReader.Read(options, args);
-            run(shell, given.Error is { } error ? throw new UsageMistake(error) : given);
+            run(shell, given.Mistake is { } mistake ? throw new UsageMistake(mistake.Message) : given);
         });
     }
 
-    private static void Services(CrmShell shell, string verb, string[] args, string done)
+    private static void Services(CrmShell shell, string verb, string[] args)
     {
         // As with crmsh, stopping asks nobody about the quorum.
         shell.Call(["mainstay", "cluster", verb, .. args, .. verb == "stop" ? ["--force"] : Array.Empty<string>()]);
-        shell.Reporter.Info($"Cluster services {done}");
+        shell.Reporter.Info(verb switch
+        {
+            "start" => Report.Info("crm-services-started", "Cluster services started"),
+            "stop" => Report.Info("crm-services-stopped", "Cluster services stopped"),
+            "enable" => Report.Info("crm-services-enabled", "Cluster services enabled"),
+            _ => Report.Info("crm-services-disabled", "Cluster services disabled"),
+        });
     }
 
     private static void Status(CrmShell shell, string[] args)

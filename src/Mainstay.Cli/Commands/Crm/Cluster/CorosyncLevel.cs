@@ -16,7 +16,12 @@ internal static class CorosyncLevel
         {
             var values = Sections(Read(shell), args[0], makes: false).Select(section => section[args[0].Split('.')[^1]]).OfType<string>()
                 .ToList();
-            if (values.Count == 0) throw new CommandFailure($"{args[0]} is not set in {shell.Paths.CorosyncConf}");
+            if (values.Count == 0)
+            {
+                throw CommandFailure.Of(
+                    "crm-corosync-key-unset", $"{args[0]:key} is not set in {shell.Paths.CorosyncConf:file}");
+            }
+
             values.ForEach(shell.Context.Out.WriteLine);
         }, 1, 1),
         new("set", "PATH VALUE [INDEX]", "Set a value in this host's file", Set, 2, 3),
@@ -29,7 +34,7 @@ internal static class CorosyncLevel
         new("pull", "NODE", "Take another node's file", (shell, args) =>
             Write(shell, Encoding.UTF8.GetBytes(shell.Output(shell.Context, "mainstay", "--", "cluster", "corosync", args[0]))), 1, 1),
         CrmCommand.Forward("reload", "", "Have all nodes read their files", "corosync-cfgtool -R"),
-        new("status", "[ring|quorum|qdevice|qnetd]", "Show links and votes", Status, 0, 1),
+        new("status", "[ring|quorum|qdevice|qnetd|cpg]", "Show links, votes or process groups", Status, 0, 1),
         new("log", "", "Show the ring's log", (shell, _) => shell.Screen.Page(new LocalHost(shell.Paths).Ring.Log(20_000)), 0, 0),
         CrmCommand.Level("link", "The links of the ring", () =>
         [
@@ -56,10 +61,11 @@ internal static class CorosyncLevel
     private static void Set(CrmShell shell, string[] args)
     {
         var conf = Read(shell);
-        var sections = args[0].Contains('.') ? Sections(conf, args[0], makes: true) : throw new UsageMistake("Expected SECTION.KEY");
+        var sections = args[0].Contains('.') ? Sections(conf, args[0], makes: true) : throw new UsageMistake(
+            Message.Of("crm-expected-corosync-key", "Expected SECTION.KEY"));
         if (!uint.TryParse(args.ElementAtOrDefault(2) ?? "0", out var index) || index >= sections.Count)
         {
-            throw new UsageMistake($"Expected an index below {sections.Count}");
+            throw new UsageMistake(Message.Of("crm-expected-index", $"Expected an index below {sections.Count:count}"));
         }
 
         sections[(int)index].Set(args[0].Split('.')[^1], args[1]);
@@ -79,11 +85,17 @@ internal static class CorosyncLevel
 
         // The quorum tool ends with 2 where there is no quorum.
         if (args is [] or ["quorum"]) shell.TryCall(shell.Context, "corosync-quorumtool", "-s");
+        if (args is ["cpg"]) shell.Call("corosync-cpgtool", "-e");
         if (args is ["qdevice"]) shell.Call("corosync-qdevice-tool", "-sv");
-        if (args is not ([] or ["ring" or "quorum" or "qdevice" or "qnetd"])) throw new UsageMistake($"Unknown part {args[0]}");
+        if (args is not ([] or ["ring" or "quorum" or "qdevice" or "qnetd" or "cpg"]))
+        {
+            throw new UsageMistake(Message.Of("crm-status-part-unknown", $"Unknown part {args[0]:part}"));
+        }
+
         if (args is not ["qnetd"]) return;
         var conf = Read(shell);
-        var arbiter = conf.Device?.Find("net")?["host"] ?? throw new CommandFailure("No QDevice configuration in this cluster");
+        var arbiter = conf.Device?.Find("net")?["host"] ?? throw CommandFailure.Of(
+            "crm-no-quorum-device", "No QDevice configuration in this cluster");
         shell.Call("mainstay", "--", "cluster", "run", $"corosync-qnetd-tool -lv -c {Text.ShellScript.Quote(conf.ClusterName)}", arbiter);
     }
 }

@@ -45,17 +45,20 @@ internal static class GeoSites
         var (sites, name) = (Array.ConvertAll(Words(given["clusters"]), word => word.Split('=')), shell.Paths.ReadConf()?.ClusterName);
         if (sites.Length == 0 || Array.Exists(sites, site => site.Length != 2))
         {
-            throw new UsageMistake("Expected --clusters 'NAME=ADDRESS NAME=ADDRESS'");
+            throw new UsageMistake(
+                Message.Of("crm-expected-clusters", "Expected --clusters 'NAME=ADDRESS NAME=ADDRESS'"));
         }
 
         return (Array.ConvertAll(sites, site => site[1]),
             Array.Find(sites, site => site[0] == name)?[1]
-                ?? throw new CommandFailure($"this cluster is called '{name}', and --clusters does not name it"));
+                ?? throw CommandFailure.Of(
+                    "crm-site-not-listed", $"this cluster is called '{name:name}', and --clusters does not name it"));
     }
 
     private static void Pull(CrmShell shell, GivenOptions given)
     {
-        var node = (given["cluster-node"] ?? throw new UsageMistake("Expected --cluster-node")).Split('@')[^1];
+        var node = (given["cluster-node"] ?? throw new UsageMistake(
+            Message.Of("crm-expected-cluster-node", "Expected --cluster-node"))).Split('@')[^1];
         new HostLinks(shell, isIpv6: false).Introduce([node]);
         shell.Call("mainstay", "--", "booth", "pull", node);
     }

@@ -17,8 +17,10 @@ internal sealed class HostLinks(CrmShell shell, bool isIpv6)
     /// <summary>The address of an interface; an address stays as it is.</summary>
     public string OfInterface(string name) => IPAddress.TryParse(name, out _) ? name
         : Networks().Where(one => one.Name == name && IsWanted(one.Address)).Select(one => one.Address.ToString()).FirstOrDefault()
-        ?? throw new CommandFailure(
-            $"this host has no interface {name} with an address{Suggestion.For(name, Networks().Select(one => one.Name))}");
+        ?? throw CommandFailure.Of(
+            "crm-interface-unknown",
+            $"this host has no interface {name:name} with an address"
+            + $"{Suggestion.For(name, Networks().Select(one => one.Name)):hint}");
 
     /// <summary>This host's address on the network of another's; null where it has none there.</summary>
     public string? OwnBeside(string address) =>
@@ -38,7 +40,10 @@ internal sealed class HostLinks(CrmShell shell, bool isIpv6)
     {
         if (hosts.Where(name => _known.Find(name) is null).ToList() is not { Count: > 0 } strangers) return;
         shell.Reporter.Info(
-            $"Logging in as hacluster at {string.Join(", ", strangers)}; 'mainstay host invite' there does without a password");
+            Report.Info(
+                "crm-logging-in",
+                $"Logging in as hacluster at {string.Join(", ", strangers):hosts}; 'mainstay host invite' there "
+                + $"does without a password"));
         shell.Call(["mainstay", "-u", "hacluster", "--", "host", "auth", .. strangers]);
     }
 
@@ -57,11 +62,16 @@ internal sealed class HostLinks(CrmShell shell, bool isIpv6)
         try
         {
             var answer = JsonReading.Parse(Ask(host, HostCall.Of("mainstay_run", ("command", Script))), "response");
-            if (answer.NumberAt("code") != 0) throw new CommandFailure($"{host}: {answer.TextAt("stderr")?.Trim()}");
+            if (answer.NumberAt("code") != 0)
+            {
+                throw CommandFailure.Of(
+                    "crm-arbiter-start-failed", $"{host:host}: {answer.TextAt("stderr")?.Trim():output}");
+            }
         }
         catch (HostException error) when (error.Layer == HostLayer.Version)
         {
-            shell.Reporter.Info($"{host} runs pcsd: its corosync-qnetd is taken as it is");
+            shell.Reporter.Info(
+                Report.Info("crm-arbiter-runs-pcsd", $"{host:host} runs pcsd: its corosync-qnetd is taken as it is"));
         }
     }
 

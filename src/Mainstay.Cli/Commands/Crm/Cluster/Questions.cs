@@ -8,7 +8,8 @@ internal sealed class Questions(CrmShell shell, bool takesDefaults)
     /// <param name="usual">The default; null where there is none.</param>
     /// <param name="option">The option that gives it.</param>
     public string Text(string question, string? usual, string option) => (Read($"{question} [{usual}]") is [_, ..] answer ? answer : usual)
-        ?? throw new CommandFailure($"{question}: there is no answer and no default; give {option}");
+        ?? throw CommandFailure.Of(
+            "crm-answer-missing", $"{question:question}: there is no answer and no default; give {option:option}");
 
     /// <summary>Whether something that is left out by default is wanted.</summary>
     public bool Wish(string question) => Read($"{question.TrimEnd('?')} (y/n)?")?.ToLowerInvariant() is "y" or "yes";
@@ -16,7 +17,10 @@ internal sealed class Questions(CrmShell shell, bool takesDefaults)
     /// <summary>Goes on with <c>-y</c>, or where the answer is yes.</summary>
     public void Insist(string question)
     {
-        if (!takesDefaults && !Wish(question)) throw new CommandFailure("not confirmed, and nothing is changed: -y answers yes");
+        if (!takesDefaults && !Wish(question))
+        {
+            throw CommandFailure.Of("crm-setup-not-confirmed", "not confirmed, and nothing is changed: -y answers yes");
+        }
     }
 
     // In a script, the next line is a command.

@@ -11,7 +11,8 @@ internal static class SbdLevel
     [
         CrmCommand.Forward("status", "", "Show it for each node", "mainstay stonith sbd status"),
         new("configure", "show", "Print the settings; 'cluster init sbd' makes them", (shell, args) =>
-            shell.Call(args is ["show"] ? ["mainstay", "stonith", "sbd", "config"] : throw new UsageMistake("Expected show")), 1),
+            shell.Call(args is ["show"] ? ["mainstay", "stonith", "sbd", "config"] : throw new UsageMistake(
+                Message.Of("crm-expected-show", "Expected show"))), 1),
         CrmCommand.Forward("purge", "", "Switch it off", "mainstay stonith sbd disable"),
     ];
 
@@ -50,8 +51,10 @@ internal static class SbdLevel
     {
         if (new LocalHost(shell.Paths).Ring.IsRunning && shell.Active(CibTree.Resources(shell.Draft.Cib).Select(one => one.Id())).Count > 0)
         {
-            throw new CommandFailure(
-                "To start SBD, need to restart cluster service, and resources are running: stop them, and repeat this command");
+            throw CommandFailure.Of(
+                "crm-sbd-needs-restart",
+                "To start SBD, need to restart cluster service, and resources are running: stop them, and repeat "
+                + "this command");
         }
 
         shell.Call("mainstay", "cluster", "stop", "--all");

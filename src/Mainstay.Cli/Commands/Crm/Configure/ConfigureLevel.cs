@@ -86,7 +86,12 @@ internal static class ConfigureLevel
         new("schema", "[NAME]", "Print or change the schema", Schema, 0, 1),
         new("upgrade", "[force]", "Take the configuration to the newest schema", Upgrade, 0, 1),
         CrmCommand.Level("assist", "Rewrite parts of the configuration", () =>
-            [new("template", "RESOURCE...", "Make a template of the agent that resources have in common", EditCommands.MakeTemplate, 1)]),
+        [
+            new("template", "RESOURCE...", "Make a template of the agent that resources have in common",
+                EditCommands.MakeTemplate, 1),
+            new("weak-bond", "RESOURCE...", "Keep resources on one node; if one fails, the others stay",
+                WeakBond.Create, 2),
+        ]),
         CibLevel.Entry, StatusSimulation.Entry, AgentLevel.Entry, HistoryLevel.Entry,
     ];
 

@@ -29,7 +29,8 @@ internal static class AccessSyntax
         role.SetAttributeValue("description", words.TryValue("description"));
         do
         {
-            var kind = words.TryKeyword(s_kinds) ?? throw words.Failure("Expected read, write or deny", s_kinds);
+            var kind = words.TryKeyword(s_kinds) ?? throw words.Failure(
+                Message.Of("crm-expected-permission", "Expected read, write or deny"), s_kinds);
             do role.Add(ReadPermission(words, kind));
             while (words.Next is not null && !words.IsAt(s_kinds));
         }
@@ -40,8 +41,8 @@ internal static class AccessSyntax
     /// <summary><c>acl_target</c>.</summary>
     public static XElement ReadTarget(WordReader words)
     {
-        var target = new XElement("acl_target", new XAttribute("id", words.Take("the name of a user")));
-        do target.Add(new XElement("role", new XAttribute("id", WordReader.Checked(words.Take("a role")))));
+        var target = new XElement("acl_target", new XAttribute("id", words.Take(Expected.UserName)));
+        do target.Add(new XElement("role", new XAttribute("id", WordReader.Checked(words.Take(Expected.Role)))));
         while (words.Next is not null);
         return target;
     }
@@ -76,10 +77,12 @@ internal static class AccessSyntax
             ["tag" or "type", _] => ("object-type", value),
             [var word, .. var rest] when Path(word, rest) is { } path => ("xpath", path),
             _ => throw words.Failure(
-                "Expected xpath:PATH, ref:ID, type:ELEMENT or a short form such as meta:RESOURCE",
+                Message.Of(
+                    "crm-expected-permission-target",
+                    "Expected xpath:PATH, ref:ID, type:ELEMENT or a short form such as meta:RESOURCE"),
                 [.. s_shortForms.Select(form => form.Word), .. s_kinds]),
         };
-        words.Take("what it is about");
+        words.Take(Expected.PermissionTarget);
         permission.SetAttributeValue(name, text);
         if (name == "object-type") attribute ??= TryAttribute(words);
         permission.SetAttributeValue("attribute", attribute);
@@ -87,7 +90,7 @@ internal static class AccessSyntax
     }
 
     private static string? TryAttribute(WordReader words) =>
-        words.Next?.Split(':') is ["attr" or "attribute", _] ? words.Take("an attribute").Split(':')[1] : null;
+        words.Next?.Split(':') is ["attr" or "attribute", _] ? words.Take(Expected.Attribute).Split(':')[1] : null;
 
     private static string? Path(string word, string[] names) => s_shortForms
         .Where(form => form.Word == word

@@ -11,7 +11,7 @@ internal static class ClusterSyntax
     {
         var node = new XElement("node");
         node.SetAttributeValue("id", words.TryValue("$id", "id") ?? words.TryLabel());
-        var parts = words.Take("the name of a node").Split(':', 2);
+        var parts = words.Take(Expected.NodeName).Split(':', 2);
         node.SetAttributeValue("uname", parts[0]);
         if (parts.Length == 2) node.SetAttributeValue("type", words.Choose("type", parts[1], "member", "ping", "remote", "normal"));
         PairSyntax.ReadBeginning(words, node);
@@ -37,16 +37,19 @@ internal static class ClusterSyntax
     /// <summary><c>property</c>, <c>rsc_defaults</c> and <c>op_defaults</c>: a set, inside the element of its section.</summary>
     public static XElement ReadOptions(WordReader words, string section, string kind, string usualId)
     {
-        if (words.Next is null) throw words.Failure("Expected NAME=VALUE");
+        if (words.Next is null) throw words.Failure(Expected.Pair);
         var id = WordReader.Checked(words.TryValue("$id") ?? words.TryLabel() ?? usualId);
         var set = new XElement(kind, new XAttribute("id", id));
         RuleSyntax.ReadAll(words, set);
         while (words.Next is { } word)
         {
-            if (words.NextName is null && word is not ['@', ..]) throw words.Failure("Expected NAME=VALUE");
+            if (words.NextName is null && word is not ['@', ..]) throw words.Failure(Expected.Pair);
             if (word == words.NextName + "=")
             {
-                throw words.Failure($"Empty value for {words.NextName} is not allowed: 'edit {id}' removes it");
+                throw words.Failure(
+                    Message.Of(
+                        "crm-value-empty",
+                        $"Empty value for {words.NextName:option} is not allowed: 'edit {id:id}' removes it"));
             }
 
             set.Add(PairSyntax.ReadPair(words));
@@ -64,7 +67,7 @@ internal static class ClusterSyntax
     public static XElement ReadTag(WordReader words)
     {
         var tag = new XElement("tag", new XAttribute("id", words.TryLabel() is { } label ? WordReader.Checked(label) : words.TakeId()));
-        do tag.Add(new XElement("obj_ref", new XAttribute("id", words.Take("the id of an object"))));
+        do tag.Add(new XElement("obj_ref", new XAttribute("id", words.Take(Expected.ObjectId))));
         while (words.Next is not null);
         return tag;
     }
@@ -79,10 +82,12 @@ internal static class ClusterSyntax
         var topology = new XElement("fencing-topology");
         do
         {
-            var targets = IsTarget(words.Next) ? [words.Take("a target")] : nodes.Select(node => node + ":").ToList();
+            var targets = IsTarget(words.Next)
+                ? [words.Take(Expected.Target)]
+                : nodes.Select(node => node + ":").ToList();
             var levels = new List<string>();
-            while (words.Next is not null && !IsTarget(words.Next)) levels.Add(words.Take("a device"));
-            if (levels.Count == 0) throw words.Failure("Expected a fence device");
+            while (words.Next is not null && !IsTarget(words.Next)) levels.Add(words.Take(Expected.Device));
+            if (levels.Count == 0) throw words.Failure(Expected.FenceDevice);
             topology.Add(targets.SelectMany(target => levels.Select((devices, index) => Level(words, target, index + 1, devices))));
         }
         while (words.Next is not null);
@@ -112,7 +117,8 @@ internal static class ClusterSyntax
     /// <summary><c>alert</c>.</summary>
     public static XElement ReadAlert(WordReader words)
     {
-        var alert = new XElement("alert", new XAttribute("id", words.TakeId()), new XAttribute("path", words.Take("the path of an agent")));
+        var alert = new XElement(
+            "alert", new XAttribute("id", words.TakeId()), new XAttribute("path", words.Take(Expected.AgentPath)));
         alert.SetAttributeValue("description", words.TryValue("description"));
         while (PairSyntax.TryRead(words, alert, "attributes", "meta") || TryReadSelection(words, alert) || TryReadRecipient(words, alert))
         {
@@ -145,7 +151,8 @@ internal static class ClusterSyntax
             ["pattern", [_, ..] pattern] => [("target-pattern", pattern)],
             ["attr", [_, ..] pair] => pair.Split('=', 2) is [var name, var value]
                 ? [("target-attribute", name), ("target-value", value)]
-                : throw words.Failure($"Expected attr:NAME=VALUE for <{target}>"),
+                : throw words.Failure(
+                    Message.Of("crm-expected-attribute-target", $"Expected attr:NAME=VALUE for <{target:target}>")),
             _ => [("target", target[..^1])],
         };
         return new XElement(
@@ -163,7 +170,10 @@ internal static class ClusterSyntax
         {
             var events = CrmObject.Child(select, "select_" + kind);
             if (kind != "attributes" || words.TryKeyword("{") is null) continue;
-            while (words.TryKeyword("}") is null) events.Add(new XElement("attribute", new XAttribute("name", words.Take("}"))));
+            while (words.TryKeyword("}") is null)
+            {
+                events.Add(new XElement("attribute", new XAttribute("name", words.Take(Expected.ClosingBrace))));
+            }
         }
 
         return true;
@@ -173,13 +183,13 @@ internal static class ClusterSyntax
     {
         if (words.TryKeyword("to") is null) return false;
         var isBraced = words.TryKeyword("{") is not null;
-        var recipient = new XElement("recipient", new XAttribute("value", words.Take("a recipient")));
+        var recipient = new XElement("recipient", new XAttribute("value", words.Take(Expected.Recipient)));
         recipient.SetAttributeValue("description", words.TryValue("description"));
         while (PairSyntax.TryRead(words, recipient, "attributes", "meta"))
         {
         }
 
-        if (isBraced && words.TryKeyword("}") is null) throw words.Failure("Expected }");
+        if (isBraced && words.TryKeyword("}") is null) throw words.Failure(Expected.ClosingBrace);
         alert.Add(recipient);
         return true;
     }

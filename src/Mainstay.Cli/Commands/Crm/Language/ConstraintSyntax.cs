@@ -33,7 +33,7 @@ internal static class ConstraintSyntax
     public static XElement ReadLocation(WordReader words)
     {
         var location = new XElement("rsc_location", new XAttribute("id", words.TakeId()));
-        var subject = words.Take("a resource, /PATTERN/ or { RESOURCE... }");
+        var subject = words.Take(Expected.Resources);
         if (subject is ['/', .. var pattern, '/'])
         {
             location.SetAttributeValue("rsc-pattern", pattern);
@@ -41,7 +41,7 @@ internal static class ConstraintSyntax
         else if (subject is ['{', ..])
         {
             List<string> inner = [subject[1..]];
-            while (!inner[^1].EndsWith('}')) inner.Add(words.Take("}"));
+            while (!inner[^1].EndsWith('}')) inner.Add(words.Take(Expected.ClosingBrace));
             inner[^1] = inner[^1][..^1];
             ReadSets(words, location, inner);
         }
@@ -54,7 +54,7 @@ internal static class ConstraintSyntax
         if (!words.IsAt("rule"))
         {
             location.SetAttributeValue("score", RuleSyntax.TakeScore(words, "<score>: <node> or <rule> [<rule> ...]"));
-            location.SetAttributeValue("node", words.Take("a node"));
+            location.SetAttributeValue("node", words.Take(Expected.Node));
             ReadLocationOptions(words, location);
         }
         else
@@ -91,7 +91,7 @@ internal static class ConstraintSyntax
     public static XElement ReadTicket(WordReader words)
     {
         var ticket = new XElement("rsc_ticket", new XAttribute("id", words.TakeId()));
-        ticket.SetAttributeValue("ticket", words.TryLabel() ?? throw words.Failure("Expected <ticket-id>:"));
+        ticket.SetAttributeValue("ticket", words.TryLabel() ?? throw words.Failure(Expected.Syntax("<ticket-id>:")));
         return ReadResources(words, ticket, "loss-policy", value => words.Choose("policy", value, "stop", "demote", "fence", "freeze"));
     }
 
@@ -142,8 +142,9 @@ internal static class ConstraintSyntax
         while (words.Next is not null)
         {
             if (words.TryValue(option) is { } value) constraint.SetAttributeValue(option, check(value));
-            else if (words.NextName is null or "sequential" or "require-all") names.Add(words.Take("a resource"));
-            else throw words.Failure("Unknown attribute", option, "sequential", "require-all");
+            else if (words.NextName is null or "sequential" or "require-all") names.Add(words.Take(Expected.Resource));
+            else throw words.Failure(
+                Message.Of("crm-attribute-unknown", "Unknown attribute"), option, "sequential", "require-all");
         }
 
         var places = Places(constraint);
@@ -175,14 +176,24 @@ internal static class ConstraintSyntax
                 continue;
             }
 
-            if (word is "(" or "[" ? closing != "" : closing != word) throw words.Failure($"Unmatched or nested bracket '{word}'");
+            if (word is "(" or "[" ? closing != "" : closing != word)
+            {
+                throw words.Failure(
+                    Message.Of("crm-bracket-unmatched", $"Unmatched or nested bracket '{word:bracket}'"));
+            }
+
             AddSets(words, constraint, run, closing);
             (run, closing) = ([], word switch { "(" => ")", "[" => "]", _ => "" });
         }
 
-        if (closing != "") throw words.Failure($"Unmatched opening bracket: expected '{closing}'");
+        if (closing != "")
+        {
+            throw words.Failure(
+                Message.Of("crm-bracket-unclosed", $"Unmatched opening bracket: expected '{closing:bracket}'"));
+        }
+
         AddSets(words, constraint, run, closing);
-        if (constraint.Element("resource_set") is null) throw words.Failure("Expected a resource");
+        if (constraint.Element("resource_set") is null) throw words.Failure(Expected.Resource);
     }
 
     private static IEnumerable<string> WithoutBrackets(string word) => word switch

@@ -16,6 +16,7 @@ internal sealed class ObjectSyntax(Func<IReadOnlyList<string>> nodes, Func<strin
     /// <exception cref="CommandFailure">The words are no definition.</exception>
     public XElement Read(IReadOnlyList<string> all)
     {
+        ScriptText.RefuseDashes(all);
         var words = new WordReader(all);
         return all[0].ToLowerInvariant() switch
         {
@@ -39,9 +40,11 @@ internal sealed class ObjectSyntax(Func<IReadOnlyList<string>> nodes, Func<strin
             "acl_target" => AccessSyntax.ReadTarget(words),
             "alert" => ClusterSyntax.ReadAlert(words),
             "xml" => ReadXml(string.Join(' ', all.Skip(1))),
-            _ => throw new CommandFailure(
-                $"syntax: Unknown command near <{all[0]}>{Suggestion.For(all[0], CrmObject.Kinds.Select(kind => kind.Word))}: "
-                + "a file of a configuration has only definitions, and a line that goes on ends in '\\'"),
+            _ => throw CommandFailure.Of(
+                "crm-definition-unknown",
+                $"syntax: Unknown command near <{all[0]:word}>"
+                + $"{Suggestion.For(all[0], CrmObject.Kinds.Select(kind => kind.Word)):hint}: a file of a "
+                + $"configuration has only definitions, and a line that goes on ends in '\\'"),
         };
     }
 
@@ -77,11 +80,14 @@ internal sealed class ObjectSyntax(Func<IReadOnlyList<string>> nodes, Func<strin
     private static XElement ReadXml(string text)
     {
         var root = CibXml.Parse($"<cib>{text}</cib>", "the XML").Root!;
-        var element = root.Elements().ToList() is [var only] ? only : throw new CommandFailure("xml: give exactly one element");
+        var element = root.Elements().ToList() is [var only] ? only : throw CommandFailure.Of(
+            "crm-xml-not-one-element", "xml: give exactly one element");
         if (element.Name.LocalName is "rsc_defaults" or "op_defaults") element = element.Elements().FirstOrDefault() ?? element;
-        return CrmObject.IsObject(element) && CrmObject.Name(element).Length > 0 ? element : throw new CommandFailure(
-            $"xml: <{element.Name}> is no object of a configuration, or has no id"
-            + Suggestion.For(element.Name.LocalName, CrmObject.Kinds.Select(kind => kind.Element)));
+        if (CrmObject.IsObject(element) && CrmObject.Name(element).Length > 0) return element;
+        var hint = Suggestion.For(element.Name.LocalName, CrmObject.Kinds.Select(kind => kind.Element));
+        throw CommandFailure.Of(
+            "crm-xml-no-object",
+            $"xml: <{element.Name:element}> is no object of a configuration, or has no id{hint:hint}");
     }
 
     private static string[] XmlLines(XElement element, TextStyle style)

@@ -52,7 +52,7 @@ internal static class PairSyntax
         var pair = new XElement("nvpair");
         if (words.Next is ['@', ..] && words.NextName is null)
         {
-            var reference = words.Take("a reference")[1..].Split(':', 2);
+            var reference = words.Take(Expected.Reference)[1..].Split(':', 2);
             pair.SetAttributeValue("id-ref", reference[0]);
             pair.SetAttributeValue("name", reference.ElementAtOrDefault(1));
             return pair;
@@ -61,10 +61,13 @@ internal static class PairSyntax
         // A name without a value is allowed. Followed by one with a value, it is more likely a keyword that is misspelt.
         if (words.NextName is null && (CibTree.IdProblem(words.Next!, "name") is not null || IsMisspeltKeyword(words)))
         {
-            throw words.Failure(words.Next is ['#', ..] ? "A comment needs a line of its own" : "Expected NAME=VALUE", Keywords);
+            var problem = words.Next is ['#', ..]
+                ? Message.Of("crm-comment-inside-line", "A comment needs a line of its own")
+                : Expected.Pair;
+            throw words.Failure(problem, Keywords);
         }
 
-        var parts = words.Take("NAME=VALUE").Split('=', 2);
+        var parts = words.Take(Expected.Pair).Split('=', 2);
         var named = parts[0] is ['$', ..] ? parts[0][1..].Split(':', 2) : [];
         if (named.Length == 2) pair.SetAttributeValue("id", named[0]);
         pair.SetAttributeValue("name", named.Length == 2 ? named[1] : parts[0]);

@@ -28,9 +28,9 @@ internal static class ResourceSyntax
             ["ocf", [_, ..] type] => [("class", "ocf"), ("provider", providerOf(type)), ("type", type)],
             ["ocf", [_, ..] provider, [_, ..] type] => [("class", "ocf"), ("provider", provider), ("type", type)],
             [[_, ..] standard and not "ocf", [_, ..], ..] => [("class", standard), ("type", agent[(standard.Length + 1)..])],
-            _ => throw words.Failure("Expected [CLASS:[PROVIDER:]]TYPE or @TEMPLATE"),
+            _ => throw words.Failure(Message.Of("crm-expected-agent", "Expected [CLASS:[PROVIDER:]]TYPE or @TEMPLATE")),
         };
-        words.Take("the agent");
+        words.Take(Expected.Agent);
         primitive.Add(attributes.Select(one => new XAttribute(one.Name, one.Value)));
         PairSyntax.ReadBeginning(words, primitive);
         while (PairSyntax.TryRead(words, primitive, "params", "meta", "utilization") || TryReadOperation(words, primitive))
@@ -49,11 +49,18 @@ internal static class ResourceSyntax
         var elements = new List<XElement>();
         while (words is { Next: not null, NextName: null } && !words.IsAt("params", "meta") && (kind == "group" || members.Count == 0))
         {
-            if (!members.Add(words.Next)) throw words.Failure($"child {words.Next} listed more than once in group {container.Id()}");
-            elements.Add(new XElement(Member, new XAttribute("id", words.Take("a resource"))));
+            if (!members.Add(words.Next))
+            {
+                throw words.Failure(
+                    Message.Of(
+                        "crm-member-listed-twice",
+                        $"child {words.Next:member} listed more than once in group {container.Id():group}"));
+            }
+
+            elements.Add(new XElement(Member, new XAttribute("id", words.Take(Expected.Resource))));
         }
 
-        if (members.Count == 0) throw words.Failure("Expected a resource");
+        if (members.Count == 0) throw words.Failure(Expected.Resource);
         PairSyntax.ReadBeginning(words, container);
         while (PairSyntax.TryRead(words, container, "params", "meta"))
         {
@@ -69,15 +76,18 @@ internal static class ResourceSyntax
     {
         var bundle = new XElement("bundle", new XAttribute("id", words.TakeId()));
         bundle.SetAttributeValue("description", words.TryValue("description"));
-        bundle.Add(WithAttributes(words, words.TryKeyword(s_containers) ?? throw words.Failure("Expected docker or podman", s_containers)));
+        bundle.Add(WithAttributes(words, words.TryKeyword(s_containers) ?? throw words.Failure(
+            Message.Of("crm-expected-container", "Expected docker or podman"), s_containers)));
         while (words.Next is not null)
         {
             if (PairSyntax.TryRead(words, bundle, "params", "meta")) continue;
             string[] parts = ["network", "storage", "primitive"];
             var keyword = words.TryKeyword(parts)
-                ?? throw words.Failure("Expected network, storage, primitive or meta", [.. parts, "meta"]);
+                ?? throw words.Failure(
+                    Message.Of("crm-expected-bundle-part", "Expected network, storage, primitive or meta"),
+                    [.. parts, "meta"]);
             var part = keyword == "primitive"
-                ? new XElement(Member, new XAttribute("id", words.Take("a resource")))
+                ? new XElement(Member, new XAttribute("id", words.Take(Expected.Resource)))
                 : WithAttributes(words, keyword);
             while (keyword != "primitive" && words.TryKeyword(keyword == "network" ? "port-mapping" : "storage-mapping") is { } mapping)
             {
@@ -156,11 +166,11 @@ internal static class ResourceSyntax
             return true;
         }
 
-        if (words.NextName is not null) throw words.Failure("Expected the name of an operation");
-        var operation = new XElement("op", new XAttribute("name", words.Take("the name of an operation")));
+        if (words.NextName is not null) throw words.Failure(Expected.OperationName);
+        var operation = new XElement("op", new XAttribute("name", words.Take(Expected.OperationName)));
         while (words.Next is not null && !words.IsAt(PairSyntax.Keywords))
         {
-            if (words.NextName is null) throw words.Failure("Expected NAME=VALUE", PairSyntax.Keywords);
+            if (words.NextName is null) throw words.Failure(Expected.Pair, PairSyntax.Keywords);
             var name = words.NextName == "$id" ? "id" : words.NextName;
             if (s_operationAttributes.Contains(name)) operation.SetAttributeValue(name, words.TakePair().Value);
             else CrmObject.Child(operation, PairSyntax.Parameters).Add(PairSyntax.ReadPair(words));
@@ -180,7 +190,11 @@ internal static class ResourceSyntax
         var element = new XElement(kind);
         while (words.NextName is { } name)
         {
-            if (CibTree.IdProblem(name, "name") is not null) throw words.Failure($"Expected an option of {kind}");
+            if (CibTree.IdProblem(name, "name") is not null)
+            {
+                throw words.Failure(Message.Of("crm-expected-option-of", $"Expected an option of {kind:kind}"));
+            }
+
             element.SetAttributeValue(name, words.TakePair().Value);
         }
 

@@ -27,7 +27,7 @@ internal static class RuleSyntax
     public static string TakeScore(WordReader words, string expected) =>
         words.Next is [.. var typed, ':'] && ReadScore(typed) is { } score && words.TryLabel() is not null
             ? score
-            : throw words.Failure($"Expected {expected}", "inf:", "-inf:", "rule");
+            : throw words.Failure(Expected.Syntax(expected), "inf:", "-inf:", "rule");
 
     /// <summary>A score with its colon.</summary>
     public static string PrintScore(string? score) => score?.Replace("INFINITY", "inf", StringComparison.Ordinal) + ":";
@@ -66,7 +66,8 @@ internal static class RuleSyntax
         var joint = words.IsAt("or") ? "or" : "and";
         if (joint == "or") rule.SetAttributeValue("boolean-op", joint);
         while (words.TryKeyword(joint) is not null) rule.Add(ReadTest(words));
-        return words.IsAt("and", "or") ? throw words.Failure("Mixing 'and' and 'or' in one rule is not allowed") : rule;
+        return words.IsAt("and", "or") ? throw words.Failure(
+            Message.Of("crm-rule-mixes-operators", "Mixing 'and' and 'or' in one rule is not allowed")) : rule;
     }
 
     private static XElement ReadTest(WordReader words)
@@ -74,17 +75,18 @@ internal static class RuleSyntax
         if (words.TryKeyword("date") is not null) return ReadDate(words);
         if (words.TryKeyword("defined", "not_defined") is { } unary)
         {
-            return new XElement("expression", new XAttribute("operation", unary), new XAttribute("attribute", words.Take("an attribute")));
+            return new XElement("expression", new XAttribute("operation", unary),
+                new XAttribute("attribute", words.Take(Expected.Attribute)));
         }
 
-        var attribute = words.Take("an expression, such as '#uname eq NODE'");
-        var parts = words.Take("a comparison, such as eq").Split(':', 2);
+        var attribute = words.Take(Expected.Expression);
+        var parts = words.Take(Expected.Comparison).Split(':', 2);
         var test = new XElement(
             "expression",
             new XAttribute("operation", words.Choose("comparison", parts[^1], s_comparisons)),
             new XAttribute("attribute", attribute));
         if (parts.Length == 2) test.SetAttributeValue("type", words.Choose("type", parts[0], "string", "integer", "number", "version"));
-        var value = words.Take("a value");
+        var value = words.Take(Expected.Value);
         var (source, name) = value.Split('{', 2) is [("param" or "meta") and var kind, [.. var inner, '}']] ? (kind, inner) : (null, value);
         test.SetAttributeValue("value", name);
         test.SetAttributeValue("value-source", source);
@@ -94,11 +96,12 @@ internal static class RuleSyntax
     private static XElement ReadDate(WordReader words)
     {
         var test = new XElement("date_expression");
-        var operation = words.Choose("test of a date", words.Take("lt, gt, in or spec"), "lt", "gt", "in", "in_range", "spec", "date_spec");
+        var operation = words.Choose(
+            "test of a date", words.Take(Expected.DateTest), "lt", "gt", "in", "in_range", "spec", "date_spec");
         test.SetAttributeValue("operation", operation switch { "in" => "in_range", "spec" => "date_spec", _ => operation });
         if (operation is "lt" or "gt")
         {
-            test.SetAttributeValue(operation == "lt" ? "end" : "start", words.Take("a date"));
+            test.SetAttributeValue(operation == "lt" ? "end" : "start", words.Take(Expected.Date));
         }
         else if (operation is "in" or "in_range")
         {
@@ -117,7 +120,13 @@ internal static class RuleSyntax
 
     private static void TakeDatePart(WordReader words, XElement test, string inner, string[] known)
     {
-        if (!known.Contains(words.NextName)) throw words.Failure($"Expected NAME=VALUE with one of {string.Join(", ", known)}", known);
+        if (!known.Contains(words.NextName))
+        {
+            throw words.Failure(
+                Message.Of("crm-expected-pair-of", $"Expected NAME=VALUE with one of {string.Join(", ", known):names}"),
+                known);
+        }
+
         var (name, value) = words.TakePair();
         (name is "start" or "end" ? test : CrmObject.Child(test, inner)).SetAttributeValue(name, value);
     }

@@ -6,17 +6,28 @@ namespace Mainstay.Cli.Commands.Crm.Language;
 /// <param name="Number">The line on which it begins.</param>
 /// <param name="Text">The command.</param>
 /// <param name="Comments">The comment lines before it.</param>
-internal sealed record ScriptLine(int Number, string Text, IReadOnlyList<string> Comments);
+internal sealed record ScriptLine(int Number, string Text, IReadOnlyList<string> Comments)
+{
+    /// <summary>The warnings for curly quotes, full-width commas and the like in the command.</summary>
+    public IEnumerable<Report> PastedCharacters => ScriptText.FindPasted(Text);
+}
 
 /// <summary>From text to commands, from a command to words, and back (spec/crmsh.md sections 2 and 5).</summary>
 internal static class ScriptText
 {
     /// <summary>The commands, each as soon as it is complete: a pipe may wait for the answer to the last one.</summary>
-    public static IEnumerable<ScriptLine> Lines(TextReader reader)
+    public static IEnumerable<ScriptLine> Lines(TextReader reader) => Lines(InputFile.Lines(reader));
+
+    /// <summary>The same for lines that are read elsewhere.</summary>
+    public static IEnumerable<ScriptLine> Lines(IEnumerable<string> lines)
     {
-        var (text, comments, first) = (new StringBuilder(), new List<string>(), 0);
-        for (var number = 1; reader.ReadLine() is { } read; number++)
+        var text = new StringBuilder();
+        var comments = new List<string>();
+        var first = 0;
+        var number = 0;
+        foreach (var read in lines)
         {
+            number++;
             var line = read.Trim().TrimStart('\uFEFF');
 
             // A continued line may begin with a node attribute, such as #uname.
@@ -34,7 +45,8 @@ internal static class ScriptText
             }
 
             yield return new ScriptLine(first, text.Append(line).ToString().TrimEnd(), comments);
-            (text, comments) = (new StringBuilder(), []);
+            text.Clear();
+            comments = [];
         }
 
         if (text.Length > 0) yield return new ScriptLine(first, text.ToString().TrimEnd(), comments);
@@ -45,27 +57,26 @@ internal static class ScriptText
     public static List<string> Words(string line)
     {
         if (line.StartsWith("xml ", StringComparison.Ordinal) && line[4..].Trim() is ['<', ..] element) return ["xml", element];
-        var (words, quote) = (new List<string>(), '\0');
-        StringBuilder? word = null;
-        for (var index = 0; index < line.Length; index++)
+        var words = Split(line, char.IsWhiteSpace, out var quote);
+        if (quote == '\0') return words;
+        throw CommandFailure.Of(
+            "crm-quote-unclosed", $"No closing quotation: add the {quote:quote} that ends <{words[^1]:word}>");
+    }
+
+    /// <summary>The warnings for pasted characters in a command, also for spaces that are read as blanks.</summary>
+    public static IEnumerable<Report> FindPasted(string line)
+    {
+        if (Ascii.IsValid(line) || line.StartsWith("xml ", StringComparison.Ordinal)) return [];
+        return PastedCharacters.Find(Split(line, letter => letter is ' ' or '\t', out _));
+    }
+
+    /// <summary>Refuses an option or a negative score that begins with a wrong dash.</summary>
+    public static void RefuseDashes(IEnumerable<string> words)
+    {
+        foreach (var word in words)
         {
-            var letter = line[index];
-            if (quote == '\0' && char.IsWhiteSpace(letter))
-            {
-                if (word is not null) words.Add(word.ToString());
-                word = null;
-                continue;
-            }
-
-            word ??= new StringBuilder();
-            if (quote == '\0' ? letter is '"' or '\'' : letter == quote) quote = quote == '\0' ? letter : '\0';
-            else if (line.AsSpan(index) is ['\\', var next, ..] && IsEscaped(next, quote)) word.Append(line[++index]);
-            else word.Append(letter);
+            if (PastedCharacters.RefuseDash(word) is { } refusal) throw new CommandFailure(refusal);
         }
-
-        if (quote != '\0') throw new CommandFailure($"No closing quotation: add the {quote} that ends <{word}>");
-        if (word is not null) words.Add(word.ToString());
-        return words;
     }
 
     /// <summary>A value: in quotes unless it has only letters, digits, dashes, underscores and dots.</summary>
@@ -87,6 +98,33 @@ internal static class ScriptText
         }
 
         return text.Append('"').ToString();
+    }
+
+    // The quote is the one that is still open at the end of the line.
+    private static List<string> Split(string line, Func<char, bool> isBlank, out char quote)
+    {
+        var words = new List<string>();
+        StringBuilder? word = null;
+        quote = '\0';
+        for (var index = 0; index < line.Length; index++)
+        {
+            var letter = line[index];
+            if (quote == '\0' && isBlank(letter))
+            {
+                if (word is not null) words.Add(word.ToString());
+                word = null;
+                continue;
+            }
+
+            word ??= new StringBuilder();
+            if (quote == '\0' && letter is '"' or '\'') quote = letter;
+            else if (quote != '\0' && letter == quote) quote = '\0';
+            else if (line.AsSpan(index) is ['\\', var next, ..] && IsEscaped(next, quote)) word.Append(line[++index]);
+            else word.Append(letter);
+        }
+
+        if (word is not null) words.Add(word.ToString());
+        return words;
     }
 
     private static bool IsEscaped(char next, char quote) => quote == '\0' || (quote == '"' && next is '"' or '\\');

@@ -29,35 +29,50 @@ internal sealed class WordReader(IReadOnlyList<string> words)
     public string? TryLabel() => Next is [_, .., ':'] && NextName is null ? words[_next++][..^1] : null;
 
     /// <summary>Takes any word.</summary>
-    public string Take(string expected) => Next is null ? throw Failure($"Expected {expected}") : words[_next++];
+    public string Take(Message expected) => Next is null ? throw Failure(expected) : words[_next++];
 
     /// <summary>Takes NAME=VALUE.</summary>
     public (string Name, string Value) TakePair() =>
-        NextName is { } name ? (name, words[_next++][(name.Length + 1)..]) : throw Failure("Expected NAME=VALUE");
+        NextName is { } name ? (name, words[_next++][(name.Length + 1)..]) : throw Failure(Expected.Pair);
 
     /// <summary>Takes the id of a new object.</summary>
-    public string TakeId() => Checked(TryValue("id", "$id") ?? Take("an id"));
+    public string TakeId() => Checked(TryValue("id", "$id") ?? Take(Expected.Id));
 
     /// <summary>An id, if it is a possible one.</summary>
     public static string Checked(string id) =>
-        CibTree.IdProblem(id, "id") is { } problem ? throw new CommandFailure($"{id}: invalid object id: {problem}") : id;
+        CibTree.IdProblem(id, "id") is { } problem ? throw CommandFailure.Of(
+            "crm-id-invalid", $"{id:id}: invalid object id: {problem:problem}") : id;
 
     /// <summary>Refuses words that are left.</summary>
     /// <param name="possible">What could have stood here.</param>
     public void End(params string[] possible)
     {
-        if (Next is not null) throw Failure($"Unknown arguments: {string.Join(' ', words.Skip(_next))}", possible);
+        if (Next is null) return;
+        var rest = string.Join(' ', words.Skip(_next));
+        throw Failure(Message.Of("crm-words-left", $"Unknown arguments: {rest:words}"), possible);
     }
 
     /// <summary>A mistake at the next word.</summary>
-    /// <param name="message">What is wrong.</param>
+    /// <param name="problem">What is wrong.</param>
     /// <param name="possible">What could have stood here.</param>
-    public CommandFailure Failure(string message, params string[] possible) => new(
-        $"syntax in {words[0]}: {message} "
-        + (Next is null ? "at the end of the line" : $"near <{Next}>, word {_next + 1}{Suggestion.For(NextName ?? Next, possible)}"));
+    public CommandFailure Failure(Message problem, params string[] possible)
+    {
+        if (Next is null)
+        {
+            return CommandFailure.Of(
+                "crm-syntax-at-end", $"syntax in {words[0]:kind}: {problem:problem} at the end of the line");
+        }
+
+        var hint = Suggestion.For(NextName ?? Next, possible);
+        return CommandFailure.Of(
+            "crm-syntax",
+            $"syntax in {words[0]:kind}: {problem:problem} near <{Next:word}>, word {_next + 1:number}{hint:hint}");
+    }
 
     /// <summary>One of some values, in its own spelling.</summary>
     public string Choose(string what, string typed, params string[] known) =>
-        Array.Find(known, one => one.Equals(typed, StringComparison.OrdinalIgnoreCase)) ?? throw new CommandFailure(
-            $"syntax in {words[0]}: Invalid {what} '{typed}'{Suggestion.For(typed, known)}: use {string.Join(", ", known)}");
+        Array.Find(known, one => one.Equals(typed, StringComparison.OrdinalIgnoreCase)) ?? throw CommandFailure.Of(
+            "crm-keyword-invalid",
+            $"syntax in {words[0]:kind}: Invalid {what:option} '{typed:value}'{Suggestion.For(typed, known):hint}: "
+            + $"use {string.Join(", ", known):allowed}");
 }

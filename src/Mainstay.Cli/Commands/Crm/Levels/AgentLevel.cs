@@ -39,12 +39,18 @@ internal static class AgentLevel
         var (catalog, standard) = (shell.Agents.Catalog, AgentId.ParseStandard(args[0]));
         if (standard == AgentStandard.Unknown)
         {
-            throw new UsageMistake($"class {args[0]} does not exist{Suggestion.For(args[0], catalog.Standards())}");
+            throw new UsageMistake(
+                Message.Of(
+                    "crm-agent-class-unknown",
+                    $"class {args[0]:class} does not exist{Suggestion.For(args[0], catalog.Standards()):hint}"));
         }
 
         if (args is [_, var named] && !catalog.Providers().Contains(named, StringComparer.Ordinal))
         {
-            throw new UsageMistake($"there is no provider {named}{Suggestion.For(named, catalog.Providers())}");
+            throw new UsageMistake(
+                Message.Of(
+                    "crm-agent-provider-unknown",
+                    $"there is no provider {named:provider}{Suggestion.For(named, catalog.Providers()):hint}"));
         }
 
         var providers = args.Length > 1 ? args[1..] : standard == AgentStandard.Ocf ? catalog.Providers() : [""];
@@ -63,7 +69,9 @@ internal static class AgentLevel
         var agent = shell.Agents.Parse(
             args switch { [var type, var standard, .. var provider] => string.Join(':', [standard, .. provider, type]), _ => args[0] });
         var metadata = shell.Agents.Describe(agent)
-            ?? throw new CommandFailure($"{agent}: got no meta-data, does this RA exist?{shell.Agents.Hint(agent)}");
+            ?? throw CommandFailure.Of(
+                "crm-agent-without-metadata",
+                $"{agent:agent}: got no meta-data, does this RA exist?{shell.Agents.Hint(agent):hint}");
 
         // The agent's own line breaks and order of attributes are kept.
         var root = CibXml.Parse($"<cib>{Body(metadata.Xml)}</cib>", agent.ToString()).Root!.Element("resource-agent")

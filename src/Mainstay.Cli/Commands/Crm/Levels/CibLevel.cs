@@ -21,15 +21,23 @@ internal static class CibLevel
         new("commit", "[SHADOW]", "Give a copy's configuration to the cluster", (shell, args) =>
         {
             RequireCommitted(shell);
-            Shadow(shell, "--commit", Name(shell, args), $"committed '{Name(shell, args)}' shadow CIB to the cluster");
+            var name = Name(shell, args);
+            var done = Message.Of("crm-shadow-committed", $"committed '{name:name}' shadow CIB to the cluster");
+            Shadow(shell, "--commit", name, done);
             shell.AwaitCluster();
         }, 0, 1),
         new("reset", "SHADOW", "Make a copy equal to the cluster again", (shell, args) =>
-            Shadow(shell, "--reset", Name(shell, args), $"copied live CIB to {args[0]}"), 1, 1),
+            Shadow(shell, "--reset", Name(shell, args),
+                Message.Of("crm-shadow-reset", $"copied live CIB to {args[0]:name}")),
+            1, 1),
         new("delete", "SHADOW", "Delete a copy", (shell, args) =>
         {
-            if (ShadowCopies.Active(shell.Context) == args[0]) throw new CommandFailure($"{args[0]} is in use: 'cib use live' first");
-            Shadow(shell, "--delete", args[0], $"{args[0]} shadow CIB deleted");
+            if (ShadowCopies.Active(shell.Context) == args[0])
+            {
+                throw CommandFailure.Of("crm-shadow-in-use", $"{args[0]:name} is in use: 'cib use live' first");
+            }
+
+            Shadow(shell, "--delete", args[0], Message.Of("crm-shadow-deleted", $"{args[0]:name} shadow CIB deleted"));
         }, 1, 1),
         new("import", "FILE [NAME]", "Make a copy from a file, and work on it", Import, 1, 2),
     ]);
@@ -45,23 +53,27 @@ internal static class CibLevel
     /// <summary>Refuses to go on while changes are pending.</summary>
     public static void RequireCommitted(CrmShell shell)
     {
-        if (shell.HasChanges) throw new CommandFailure("there are changes pending: 'commit' or 'refresh' first");
+        if (shell.HasChanges)
+        {
+            throw CommandFailure.Of("crm-changes-pending", "there are changes pending: 'commit' or 'refresh' first");
+        }
     }
 
     private static string Name(CrmShell shell, string[] args)
     {
         var name = args.FirstOrDefault() ?? ShadowCopies.Active(shell.Context)
-            ?? throw new CommandFailure("no shadow CIB is in use: 'cib use NAME'");
+            ?? throw CommandFailure.Of("crm-shadow-not-in-use", "no shadow CIB is in use: 'cib use NAME'");
         var known = ShadowCopies.Names(shell.Context);
-        return known.Contains(name) ? name : throw new CommandFailure($"{name}: no such shadow CIB{Suggestion.For(name, known)}");
+        return known.Contains(name) ? name : throw CommandFailure.Of(
+            "crm-shadow-unknown", $"{name:name}: no such shadow CIB{Suggestion.For(name, known):hint}");
     }
 
-    private static void Shadow(CrmShell shell, string command, string name, string done, bool isForced = true)
+    private static void Shadow(CrmShell shell, string command, string name, Message done, bool isForced = true)
     {
         var context = ShadowCopies.Using(shell.Context, command == "--reset" ? name : null);
         shell.Output(context, ["crm_shadow", "--batch", command, name, .. isForced ? ["--force"] : Array.Empty<string>()]);
         shell.DropDraft();
-        shell.Reporter.Info($"{shell.CommandPath}: {done}");
+        shell.Reporter.Info(Report.Info("crm-command-result", $"{shell.CommandPath:command}: {done:result}"));
     }
 
     private static void New(CrmShell shell, string[] args)
@@ -69,11 +81,12 @@ internal static class CibLevel
         RequireCommitted(shell);
         if (args.Where(word => word is not ("withstatus" or "empty" or "--force" or "force")).ToList() is not [var name and not Live])
         {
-            throw new UsageMistake("Expected one name, and not 'live'");
+            throw new UsageMistake(Message.Of("crm-expected-shadow-name", "Expected one name, and not 'live'"));
         }
 
         var isForced = args.Contains("--force") || args.Contains("force") || shell.IsForced;
-        Shadow(shell, args.Contains("empty") ? "--create-empty" : "--create", name, $"{name} shadow CIB created", isForced);
+        var done = Message.Of("crm-shadow-created", $"{name:name} shadow CIB created");
+        Shadow(shell, args.Contains("empty") ? "--create-empty" : "--create", name, done, isForced);
         Use(shell, name);
     }
 

@@ -27,9 +27,7 @@ internal static class ResourceLevel
         new("demote", "RESOURCE", "Keep all its copies unpromoted", (shell, args) => SetRole(shell, args[0], isPromoted: false), 1, 1),
         new("manage", "RESOURCE", "Let the cluster start and stop it", (shell, args) => SetMeta(shell, args, "is-managed", "true"), 1, 1),
         new("unmanage", "RESOURCE", "Let the cluster only watch it", (shell, args) => SetMeta(shell, args, "is-managed", "false"), 1, 1),
-        new("maintenance", "RESOURCE [on|off]", "Let the cluster neither touch nor watch it", (shell, args) => SetMeta(
-            shell, args[..1], "maintenance", (CibBoolean.Parse(args.ElementAtOrDefault(1) ?? "on") ?? throw new UsageMistake("Expected on "
-                + "or off")) ? "true" : "false"), 1, 2),
+        new("maintenance", "RESOURCE [on|off]", "Let the cluster neither touch nor watch it", Maintain, 1, 2),
         new("move", Moving, "Move it to a node; with 'force', keep it off its present one", (shell, args) => Move(shell, args, "Move"), 1,
             4) { Aliases = "migrate" },
         new("ban", Moving, "Keep it off a node", (shell, args) => Move(shell, args, "Ban"), 1, 4),
@@ -37,7 +35,8 @@ internal static class ResourceLevel
         {
             shell.Output(shell.Context, Tool, "--clear", "--resource", args[0]);
             shell.AwaitCluster();
-            shell.Reporter.Info($"Removed migration constraints for {args[0]}");
+            shell.Reporter.Info(
+                Report.Info("crm-moves-cleared", $"Removed migration constraints for {args[0]:resource}"));
         }, 1, 1) { Aliases = "unmove unmigrate unban" },
         new("cleanup", "[RESOURCE] [NODE] [force]", "Forget failures", (shell, args) => Forget(shell, "--cleanup", args), 0, 3),
         new("refresh", "[RESOURCE] [NODE] [force]", "Forget the history, and look again", (shell, args) =>
@@ -99,7 +98,11 @@ internal static class ResourceLevel
         {
             var rival = (name, value) switch { ("maintenance", "true") => "is-managed", ("is-managed", _) => "maintenance", _ => "" };
             var drops = Pairs.Named(resource, PairSyntax.Meta, rival).Any()
-                && shell.Confirm($"'{name}' conflicts with '{rival}' attribute. Remove '{rival}' for resource {resource.Id()}?");
+                && shell.Confirm(
+                    Message.Of(
+                        "crm-ask-remove-rival",
+                        $"'{name:name}' conflicts with '{rival:rival}' attribute. Remove '{rival:_}' for resource "
+                        + $"{resource.Id():resource}?"));
             if (drops) Pairs.Remove(resource, PairSyntax.Meta, rival);
             foreach (var inner in resource.Descendants().Where(CibTree.IsResource).ToList())
             {
@@ -120,21 +123,35 @@ internal static class ResourceLevel
     {
         "always" => true,
         "never" => false,
-        _ => shell.Confirm($"Do you want to override {name} for child resource {inner.Id()}?"),
+        _ => shell.Confirm(
+            Message.Of(
+                "crm-ask-override-member",
+                $"Do you want to override {name:name} for child resource {inner.Id():resource}?")),
     };
+
+    private static void Maintain(CrmShell shell, string[] args)
+    {
+        var isOn = CibBoolean.Parse(args.ElementAtOrDefault(1) ?? "on")
+            ?? throw new UsageMistake(Message.Of("crm-expected-on-or-off", "Expected on or off"));
+        SetMeta(shell, args[..1], "maintenance", isOn ? "true" : "false");
+    }
 
     private static void Restart(CrmShell shell, string[] args)
     {
         var ids = Targets(shell.Draft, args).ConvertAll(resource => resource.Id());
-        shell.Reporter.Info($"ordering {string.Join(", ", ids)} to stop");
+        shell.Reporter.Info(
+            Report.Info("crm-restart-stopping", $"ordering {string.Join(", ", ids):resources} to stop"));
         SetMeta(shell, ids, "target-role", "Stopped");
         var hasStopped = !shell.Source.IsLive || shell.TryCall(shell.Context, Tool, "--wait");
         var running = shell.Active(ids);
-        shell.Reporter.Info($"ordering {string.Join(", ", ids)} to start");
+        shell.Reporter.Info(
+            Report.Info("crm-restart-starting", $"ordering {string.Join(", ", ids):resources} to start"));
         SetMeta(shell, ids, "target-role", "Started");
         if (running.Count > 0)
         {
-            throw new CommandFailure($"{string.Join(", ", running)} did not stop: 'mainstay explain {running[0]}' says why");
+            throw CommandFailure.Of(
+                "crm-restart-did-not-stop",
+                $"{string.Join(", ", running):resources} did not stop: 'mainstay explain {running[0]:first}' says why");
         }
 
         CrmShell.Require(hasStopped);
@@ -142,7 +159,11 @@ internal static class ResourceLevel
 
     private static void SetRole(CrmShell shell, string id, bool isPromoted)
     {
-        if (!ObjectChecks.IsPromotable(shell.Draft.Resource(id))) throw new CommandFailure($"{id} is not a promotable resource");
+        if (!ObjectChecks.IsPromotable(shell.Draft.Resource(id)))
+        {
+            throw CommandFailure.Of("crm-not-promotable", $"{id:resource} is not a promotable resource");
+        }
+
         var role = shell.Draft.HasNewSchema ? isPromoted ? "Promoted" : "Unpromoted" : isPromoted ? "Master" : "Slave";
         Parameter(shell, [id, "set", "target-role", role], "--meta");
     }
@@ -153,9 +174,17 @@ internal static class ResourceLevel
         var words = args[1..].Where(word => word != "force").ToList();
         var lifetime = words.Find(word => shell.Draft.FindNode(word) is null && word is ['P', ..] && CibDuration.TryParse(word, out _));
         var node = words.Find(word => word != lifetime);
+        if (words.Where(word => word != lifetime).ElementAtOrDefault(1) is { } dropped)
+        {
+            throw CommandFailure.Of(
+                "crm-lifetime-invalid",
+                $"'{dropped:value}' is no lifetime: write an ISO 8601 duration, such as PT5M for five minutes");
+        }
+
         if (node is null && verb == "Move" && !isForced)
         {
-            throw new CommandFailure("No target node: Move requires either a target node or 'force'");
+            throw CommandFailure.Of(
+                "crm-move-without-target", "No target node: Move requires either a target node or 'force'");
         }
 
         List<string> line = [verb == "Move" ? "--move" : "--ban", .. Subject(node is null ? [args[0]] : [args[0], node])];
@@ -163,8 +192,12 @@ internal static class ResourceLevel
         if (lifetime is not null) line.Add("--lifetime=" + lifetime);
         if (isForced) line.Add("--force");
         Change(shell, [.. line]);
-        shell.Reporter.Info($"{verb} constraint created for {args[0]}{(node is null ? "" : " to " + node)}");
-        shell.Reporter.Info($"Use `crm resource clear {args[0]}` to remove this constraint");
+        shell.Reporter.Info(node is null
+            ? Report.Info("crm-constraint-created", $"{verb:_} constraint created for {args[0]:resource}")
+            : Report.Info(
+                "crm-constraint-created-on", $"{verb:_} constraint created for {args[0]:resource} to {node:node}"));
+        shell.Reporter.Info(
+            Report.Info("crm-clear-advice", $"Use `crm resource clear {args[0]:resource}` to remove this constraint"));
     }
 
     private static void Forget(CrmShell shell, string command, string[] args) =>
@@ -183,9 +216,12 @@ internal static class ResourceLevel
                     .Select(pair => pair.Text("name") ?? "")
                     .FirstOrDefault(one => one.StartsWith($"fail-count-{id}#", StringComparison.Ordinal));
                 shell.Call("crm_attribute", "--type", "status", "--node", node, "--update", count, "--name",
-                    name ?? throw new CommandFailure($"No failcount on node {node} for resource {id}: only one that is there can be set"));
+                    name ?? throw CommandFailure.Of(
+                        "crm-fail-count-absent",
+                        $"No failcount on node {node:node} for resource {id:resource}: only one that is there can "
+                        + $"be set"));
                 break;
-            default: throw new UsageMistake($"Bad usage: '{args[1]}'");
+            default: throw new UsageMistake(Message.Of("crm-fail-count-verb-unknown", $"Bad usage: '{args[1]:word}'"));
         }
     }
 
@@ -196,8 +232,7 @@ internal static class ResourceLevel
             ["set", var name, var value] => ["--set-parameter", name, "--parameter-value=" + value],
             ["show", var name] => ["--get-parameter", name],
             ["delete", var name] => ["--delete-parameter", name],
-            ["set", _] => throw new UsageMistake("Missing value"),
-            _ => throw new UsageMistake($"Bad usage: '{args[1]}'{Suggestion.For(args[1], ["set", "show", "delete"])}"),
+            _ => throw ValueCommands.Mistake(args),
         };
 
         // What is not there is as good as deleted.

@@ -19,14 +19,15 @@ internal static class RootLevel
     /// <summary>The root.</summary>
     public static CrmCommand Entry { get; } = CrmCommand.Level("crm", "Configure and run the cluster in the words of crmsh", () =>
     [
-        new("status", $"[{string.Join('|', s_views.Select(view => view.Word))}]...", "Show what runs where", Status),
+        new("status", $"[{string.Join('|', s_views.Select(view => view.Word))}]... | simple", "Show what runs where",
+            Status),
         new("verify", "[scores]", "Check the configuration, and show what the cluster is about to do", (shell, args) =>
         {
             var isSound = shell.TryCall(shell.Context, "crm_verify", "--live-check", "-V");
             StatusSimulation.Predict(shell, args);
             CrmShell.Require(isSound);
         }, 0, 1),
-        ClusterLevel.Report,
+        ClusterLevel.ReportCommand,
         CrmCommand.Level("configure", "Define resources, constraints and options", ConfigureLevel.All),
         CrmCommand.Level("resource", "Start, stop and move resources", ResourceLevel.All),
         CrmCommand.Level("node", "Put nodes into standby or maintenance; their attributes", NodeLevel.All),
@@ -40,12 +41,21 @@ internal static class RootLevel
         CibLevel.Entry, StatusSimulation.Entry, AgentLevel.Entry, HistoryLevel.Entry,
     ]);
 
-    private static void Status(CrmShell shell, string[] args) => shell.Call(
-    [
-        "crm_mon", "-1",
-        .. args.DefaultIfEmpty("inactive").Select(word => Array.Find(s_views, view => view.Word == word || view.Option == word).Option
-            ?? throw new UsageMistake($"Unknown view {word}{Suggestion.For(word, s_views.Select(view => view.Word))}")),
-    ]);
+    private static void Status(CrmShell shell, string[] args)
+    {
+        if (args.Contains("simple") || args.Contains("-s"))
+        {
+            shell.Context.Out.WriteLine(SimpleStatus.Of(shell.ReadState()));
+        }
+        else shell.Call(["crm_mon", "-1", .. args.DefaultIfEmpty("inactive").Select(OptionOfView)]);
+    }
+
+    private static string OptionOfView(string word)
+    {
+        if (Array.Find(s_views, view => view.Word == word || view.Option == word).Option is { } option) return option;
+        var hint = Suggestion.For(word, s_views.Select(view => view.Word).Append("simple"));
+        throw new UsageMistake(Message.Of("crm-view-unknown", $"Unknown view {word:word}{hint:hint}"));
+    }
 
     private static CrmCommand[] Maintenance() =>
     [
@@ -83,11 +93,12 @@ internal static class RootLevel
                 shell.Context.Out.WriteLine(
                     $"ticket {args[1]} last time granted on {time.ToOffset(shell.Context.Now.Offset):ddd MMM dd HH:mm:ss yyyy}");
                 break;
-            default: throw new UsageMistake($"Unknown action {args[0]}");
+            default: throw new UsageMistake(Message.Of("crm-action-unknown", $"Unknown action {args[0]:word}"));
         }
 
         string State(string name) => shell.Draft.Cib.Descendants("ticket_state").Where(one => (string?)one.Attribute("id") == args[1])
-            .Attributes(name).FirstOrDefault()?.Value ?? throw new CommandFailure($"apparently nothing to show for ticket {args[1]}");
+            .Attributes(name).FirstOrDefault()?.Value ?? throw CommandFailure.Of(
+                "crm-ticket-without-state", $"apparently nothing to show for ticket {args[1]:ticket}");
     }
 
     private static CrmCommand[] Options() =>
@@ -96,7 +107,11 @@ internal static class RootLevel
         {
             var shown = CrmSettings.Known.Where(one => args is ["all"]
                 || (args is [var path] ? path == $"{one.Section}.{one.Name}" : shell.Settings.IsSet(one.Name))).ToList();
-            if (shown.Count == 0 && args.Length > 0) throw new UsageMistake($"Unknown option {args[0]}");
+            if (shown.Count == 0 && args.Length > 0)
+            {
+                throw new UsageMistake(Message.Of("crm-preference-not-found", $"Unknown option {args[0]:option}"));
+            }
+
             shown.ForEach(one => shell.Context.Out.WriteLine($"{one.Section}.{one.Name} = {shell.Settings[one.Name]}"));
         }, 0, 1),
         new("set", "OPTION VALUE", "Set an option, such as core.editor", (shell, args) => shell.Settings.Set(args[0], args[1]), 2, 2),

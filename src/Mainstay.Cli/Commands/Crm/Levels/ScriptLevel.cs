@@ -74,8 +74,10 @@ internal static partial class ScriptLevel
     private static (string Name, string Summary, string Text) Find(string name) =>
         Array.Find(s_scripts, one => one.Name == name) is { Name: not null } found
         ? found
-        : throw new CommandFailure(
-            $"there is no script {name}{Suggestion.For(name, s_scripts.Select(one => one.Name))}; 'script list' shows them");
+        : throw CommandFailure.Of(
+            "crm-script-unknown",
+            $"there is no script {name:name}{Suggestion.For(name, s_scripts.Select(one => one.Name)):hint}; 'script "
+            + $"list' shows them");
 
     private static List<(string Name, string? Default)> Parameters(string text) =>
         [.. Place().Matches(text).Select(match =>
@@ -105,14 +107,18 @@ internal static partial class ScriptLevel
             var name = pair[0].Split(':')[^1];
             if (pair.Length < 2 || !known.Exists(one => one.Name == name))
             {
-                throw new UsageMistake($"Unknown parameter {pair[0]}{Suggestion.For(name, known.Select(one => one.Name))}");
+                throw new UsageMistake(
+                    Message.Of(
+                        "crm-script-parameter-unknown",
+                        $"Unknown parameter {pair[0]:name}{Suggestion.For(name, known.Select(one => one.Name)):hint}"));
             }
 
             if (name != "id" || name == pair[0]) values[name] = name == "id" ? WordReader.Checked(pair[1]) : pair[1];
         }
 
-        List<string> missing = [.. known.Where(one => one.Default is null && !values.ContainsKey(one.Name))
-            .Select(one => $"Missing required parameter: {one.Name}")];
+        List<Report> missing = [.. known.Where(one => one.Default is null && !values.ContainsKey(one.Name))
+            .Select(parameter =>
+                Report.Error("crm-script-parameter-missing", $"Missing required parameter: {parameter.Name:name}"))];
         if (missing.Count > 0) throw new CommandFailure(missing);
         var lines = text.TrimEnd().Split('\n').Select(line => TextStyle.Join(line.Split(' ').Select(word =>
             Place().Match(word) is { Success: true } place && place.Groups["usual"].Value == "="

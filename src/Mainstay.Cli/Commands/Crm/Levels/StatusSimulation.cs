@@ -22,7 +22,7 @@ internal sealed class StatusSimulation
             "online" => "--node-up",
             "offline" => "--node-down",
             "unclean" => "--node-fail",
-            _ => throw new UsageMistake($"Unknown state {args[1]}"),
+            _ => throw new UsageMistake(Message.Of("crm-state-unknown", $"Unknown state {args[1]:word}")),
         }, args[0]), 2, 2),
         new("op", "OPERATION RESOURCE CODE [NODE]", "Pretend the result of an operation, such as monitor:10s", Operation, 3, 5),
         new("quorum", "true|false", "Pretend that there is quorum, or none", (shell, args) => Pretend(shell, "--quorum", args[0]), 1, 1),
@@ -46,7 +46,10 @@ internal sealed class StatusSimulation
         {
             "scores" => "--show-scores",
             "utilization" => "--show-utilization",
-            _ => throw new UsageMistake($"Unknown argument {word}{Suggestion.For(word, ["scores", "utilization", "actions"])}"),
+            _ => throw new UsageMistake(
+                Message.Of(
+                    "crm-simulation-word-unknown",
+                    $"Unknown argument {word:word}{Suggestion.For(word, ["scores", "utilization", "actions"]):hint}")),
         }),
     ]));
 
@@ -71,7 +74,9 @@ internal sealed class StatusSimulation
     {
         if (option.StartsWith("--node", StringComparison.Ordinal) && shell.Draft.FindNode(value) is null)
         {
-            throw new CommandFailure($"Node \"{value}\" is not a cluster node{Suggestion.ForNode(value, shell.Draft.NodeNames)}");
+            throw CommandFailure.Of(
+                "crm-node-unknown",
+                $"Node \"{value:node}\" is not a cluster node{Suggestion.ForNode(value, shell.Draft.NodeNames):hint}");
         }
 
         // What the simulator refuses is not kept.
@@ -84,13 +89,21 @@ internal sealed class StatusSimulation
         string[] codes = ["success", "generic", "args", "unimplemented", "perm", "installed", "configured", "not_running", "master",
             "failed_master"];
         var code = int.TryParse(args[2], out var number) ? number : Array.IndexOf(codes, args[2]);
-        if (code < 0) throw new UsageMistake($"Unknown code {args[2]}: use a number or {string.Join(", ", codes)}");
+        if (code < 0)
+        {
+            throw new UsageMistake(
+                Message.Of(
+                    "crm-result-code-unknown",
+                    $"Unknown code {args[2]:word}: use a number or {string.Join(", ", codes):allowed}"));
+        }
+
         var (parts, resource) = (args[0].Split(':', 2), shell.Draft.Resource(args[1]));
         var interval = parts.ElementAtOrDefault(1)
             ?? Configure.EditCommands.Operations(resource, parts[0]).FirstOrDefault()?.Text("interval");
         var node = args.Skip(3).LastOrDefault(word => shell.Draft.FindNode(word) is not null)
             ?? ResourceStatus.Copies(ResourceStatus.Find(shell.ReadState(), args[1])).Select(place => place.Node).FirstOrDefault()
-            ?? throw new UsageMistake($"{args[1]} runs nowhere: name a node");
+            ?? throw new UsageMistake(
+                Message.Of("crm-resource-runs-nowhere", $"{args[1]:resource} runs nowhere: name a node"));
         Pretend(
             shell, "--op-inject", $"{args[1]}_{(parts[0] == "probe" ? "monitor" : parts[0])}_{Cib.Interval.Parse(interval)}@{node}={code}");
     }
@@ -104,7 +117,7 @@ internal sealed class StatusSimulation
             _ => CibXml.Load(shell.ReadFile(args[0]), args[0]),
         };
         shell.Simulation._base = (args[0], cib.Root!.DescendantsAndSelf("status").FirstOrDefault()
-            ?? throw new CommandFailure($"{args[0]} has no status"));
+            ?? throw CommandFailure.Of("crm-file-without-status", $"{args[0]:file} has no status"));
         shell.Simulation._events.Clear();
     }
 }

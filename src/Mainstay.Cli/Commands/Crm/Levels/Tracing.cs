@@ -17,7 +17,7 @@ internal static class Tracing
         var (primitive, name, operations) = Choose(shell, [.. args.Where(word => word != folder)]);
         if (operations.Count == 0 && args.ElementAtOrDefault(1) == "monitor")
         {
-            throw new CommandFailure($"No monitor operation configured for {args[0]}");
+            throw CommandFailure.Of("crm-monitor-missing", $"No monitor operation configured for {args[0]:resource}");
         }
 
         shell.Draft.Change(primitive, () =>
@@ -34,16 +34,26 @@ internal static class Tracing
         var type = ConfiguredAgent.AgentOf(primitive)?.Type;
         Commit.Write(shell);
         shell.Reporter.Info(
-            $"Trace for {args[0]}{(name is null ? "" : ":" + name)} is written to {folder ?? "/var/lib/heartbeat/trace_ra"}/{type}");
-        shell.Reporter.Info(
-            $"Trace set, restart {args[0]} to trace {(name is null or "monitor" ? "non-monitor operations" : $"the {name} operation")}");
+            Report.Info(
+                "crm-trace-folder",
+                $"Trace for {args[0]:resource}{(name is null ? "" : ":" + name):operation} is written to "
+                + $"{folder ?? "/var/lib/heartbeat/trace_ra":folder}/{type:type}"));
+        shell.Reporter.Info(name is null or "monitor"
+            ? Report.Info("crm-trace-set", $"Trace set, restart {args[0]:resource} to trace non-monitor operations")
+            : Report.Info(
+                "crm-trace-set-for", $"Trace set, restart {args[0]:resource} to trace the {name:operation} operation"));
     }
 
     /// <summary><c>untrace RESOURCE [OPERATION [INTERVAL]]</c>. An operation that was there only for the trace goes.</summary>
     public static void End(CrmShell shell, string[] args)
     {
         var (primitive, name, operations) = Choose(shell, args);
-        if (operations.Count == 0 && name is not null) throw new CommandFailure($"Operation {name} not found in {args[0]}");
+        if (operations.Count == 0 && name is not null)
+        {
+            throw CommandFailure.Of(
+                "crm-operation-unknown", $"Operation {name:operation} not found in {args[0]:resource}");
+        }
+
         shell.Draft.Change(primitive, () =>
         {
             foreach (var operation in operations.Where(one => Pairs.Named(one, PairSyntax.Parameters, "trace_ra").Any()))
@@ -56,7 +66,9 @@ internal static class Tracing
             primitive.Elements("operations").Where(all => !all.HasElements && !all.HasAttributes).Remove();
         });
         Commit.Write(shell);
-        shell.Reporter.Info($"Stop tracing {args[0]}{(name is null ? "" : " for operation " + name)}");
+        shell.Reporter.Info(name is null
+            ? Report.Info("crm-trace-ended", $"Stop tracing {args[0]:resource}")
+            : Report.Info("crm-trace-ended-for", $"Stop tracing {args[0]:resource} for operation {name:operation}"));
     }
 
     private static (XElement Primitive, string? Name, List<XElement> Operations) Choose(CrmShell shell, string[] args)
