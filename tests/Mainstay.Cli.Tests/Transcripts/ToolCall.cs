@@ -26,14 +26,14 @@ internal sealed partial class ToolCall
         _words = _words[..^2];
     }
 
-    public (int ExitCode, string Output) RunHere()
+    public (int ExitCode, string Output) RunHere(object? agents = null)
     {
         using var output = new StringWriter();
         using var input = new StringReader(_input);
         var context = new ToolContext(_words[0], output, TextWriter.Null, input, _variables.GetValueOrDefault, TerminalFacts.OfProcess(_ => null))
         {
             Clock = Testing.RecordingTime.Clock,
-            StandIns = [NoAgents.Options],
+            StandIns = [agents ?? NoAgents.Options],
         };
         return (ToolRegistry.Run(context, _words[1..]), output.ToString());
     }
