@@ -12,6 +12,8 @@ internal sealed class RecordedPast(ApiSession session)
     private const int EventsMax = 2000;
     private const string BeforeFencing = "fencing:";
 
+    private static readonly Message s_subject = Message.Of("history-subject", "the past");
+
     private NodeRecording? Recording => field ??= Find();
 
     /// <summary>An entry of the fencing history; its times are in seconds.</summary>
@@ -25,15 +27,14 @@ internal sealed class RecordedPast(ApiSession session)
     /// <summary>The state at a moment.</summary>
     public CibMoment At(string moment)
     {
-        session.DemandNoAcls("the past");
+        session.DemandNoAcls(s_subject);
         var fencing = moment.StartsWith(BeforeFencing, StringComparison.Ordinal) ? moment[BeforeFencing.Length..] : null;
         var found = fencing is null ? Until(TimeOf(moment)) : Before(fencing);
         if (found is not null) return found;
         var problem = Message.Of(
             "history-not-recorded",
             $"{session.Paths.Name:node} has no recording of that moment: ask a node that ran then");
-        throw new ApiException(
-            [ApiReport.Error(ApiCodes.NotFound, problem.Text, ("id", moment)) with { Detail = problem }]);
+        throw new ApiException([ApiReport.Of("error", ApiCodes.NotFound, problem).WithParameter("id", moment)]);
     }
 
     /// <summary>What the manager knew last; null without a recording.</summary>
@@ -42,7 +43,7 @@ internal sealed class RecordedPast(ApiSession session)
     /// <summary>What has happened between two moments.</summary>
     public HistoryView Events(string? from, string? to)
     {
-        session.DemandNoAcls("the past");
+        session.DemandNoAcls(s_subject);
         var end = to is null ? long.MaxValue : TimeOf(to);
         var begin = from is null ? Math.Min(end, session.Now) - (long)TimeSpan.FromDays(1).TotalMilliseconds : TimeOf(from);
         var events = new Queue<EventView>();
