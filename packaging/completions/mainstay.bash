@@ -1,7 +1,8 @@
 # bash completion for mainstay, pcs and crm; made by 'mainstay completion bash'
 _mainstay() {
-    local IFS=$'\n'
-    local words=$(mainstay completion words "${COMP_WORDS[@]:1:COMP_CWORD-1}" 2>/dev/null)
+    local IFS=$'\n' kind=words
+    [[ ${COMP_WORDS[COMP_CWORD]} != -* ]] || kind=options
+    local words=$(mainstay completion "$kind" "${COMP_WORDS[@]:1:COMP_CWORD-1}" 2>/dev/null)
     COMPREPLY=($(compgen -W "$words" -- "${COMP_WORDS[COMP_CWORD]}"))
 }
 complete -F _mainstay mainstay pcs

@@ -3,18 +3,22 @@ using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Interactive;
 using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Cli.Commands.Pcs.Declarations;
+using Mainstay.Cli.Commands.Programs;
+using Mainstay.Cli.Tools.Declarations;
 
 namespace Mainstay.Cli;
 
-/// <summary><c>mainstay completion bash</c> prints the shell's part; <c>mainstay completion words ...</c> answers it.</summary>
+/// <summary><c>completion bash</c> prints the shell's script; <c>completion words|options ...</c> answers it.</summary>
 internal sealed class CompletionTool : ITool
 {
     /// <summary>The shell's part: asks for the words that may follow.</summary>
     public const string BashScript = """
         # bash completion for mainstay, pcs and crm; made by 'mainstay completion bash'
         _mainstay() {
-            local IFS=$'\n'
-            local words=$(mainstay completion words "${COMP_WORDS[@]:1:COMP_CWORD-1}" 2>/dev/null)
+            local IFS=$'\n' kind=words
+            [[ ${COMP_WORDS[COMP_CWORD]} != -* ]] || kind=options
+            local words=$(mainstay completion "$kind" "${COMP_WORDS[@]:1:COMP_CWORD-1}" 2>/dev/null)
             COMPREPLY=($(compgen -W "$words" -- "${COMP_WORDS[COMP_CWORD]}"))
         }
         complete -F _mainstay mainstay pcs
@@ -46,18 +50,20 @@ internal sealed class CompletionTool : ITool
             case ["words", ..]:
                 context.Out.Write(string.Concat(Words(context, [.. args.Skip(1)]).Select(w => w + "\n")));
                 return 0;
+            case ["options", ..]:
+                context.Out.Write(string.Concat(Options([.. args.Skip(1)]).Select(option => option + "\n")));
+                return 0;
             default:
                 context.Error.WriteLine("Usage: mainstay completion bash");
                 return 1;
         }
     }
 
-    /// <summary>The words that may follow, sorted: sub-commands, then the ids of resources and names of nodes where no sub-command
-    /// fits.</summary>
+    /// <summary>The words that may follow, sorted: sub-commands, or else resources and nodes.</summary>
     internal static IEnumerable<string> Words(ToolContext context, IReadOnlyList<string> given)
     {
         if (given is ["crm", ..]) return Completion.ForShell(context, ToolRegistry.Toolbox, [.. given.Skip(1)]);
-        var words = given.Where(g => !g.StartsWith('-')).ToList();
+        var words = WithoutOptions(given);
         if (words.Count == 0)
         {
             return PcsCommandTable.GroupNames.Concat(ToolRegistry.Words.Select(w => w.Word)).Order(StringComparer.Ordinal);
@@ -68,15 +74,41 @@ internal sealed class CompletionTool : ITool
             return ExplainWords(context, words);
         }
 
-        if (PcsCommandTable.Group(words[0]) is not { } table)
-        {
-            return [];
-        }
+        var group = Group(words[0]);
+        var next = group.Where(command => command.Pattern.Length > words.Count && command.BeginsWith(words))
+            .SelectMany(command => command.Pattern[words.Count])
+            .Distinct(StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        return next.Count == 0 && group is [PcsCommand, ..] ? Names(context) : next;
+    }
 
-        var next = table.Where(c =>
-            c.Pattern.Length > words.Count && words.Index().All(w => c.Pattern[w.Index].Contains(w.Item, StringComparer.Ordinal)))
-            .SelectMany(c => c.Pattern[words.Count]).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
-        return next.Count > 0 ? next : Names(context);
+    /// <summary>The options of the command that the words name, sorted.</summary>
+    internal static IEnumerable<string> Options(IReadOnlyList<string> given)
+    {
+        var words = WithoutOptions(given);
+        var group = words is [var first, ..] ? Group(first) : [];
+        var command = group.Where(candidate => candidate.Matches(words)).MaxBy(candidate => candidate.Pattern.Length);
+        var common = words.Count == 0 || group is [PcsCommand, ..] ? CommonOptions.Everywhere : [];
+        return common.Concat(command?.Options ?? [])
+            .Select(option => option.Dashed)
+            .Append("--help")
+            .Distinct(StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal);
+    }
+
+    private static IReadOnlyList<CommandDeclaration> Group(string word) =>
+        PcsCommandTable.Group(word) ?? ProgramTable.Group(word);
+
+    // Bash cuts --name=value into three words.
+    private static List<string> WithoutOptions(IReadOnlyList<string> given)
+    {
+        var valued = CommonOptions.Everywhere.Where(option => option.Argument is not null)
+            .Select(option => option.Dashed)
+            .Append("=")
+            .ToList();
+        bool IsValue(int index) => index > 0 && valued.Contains(given[index - 1]);
+        return [.. given.Where((word, index) => !word.StartsWith('-') && word != "=" && !IsValue(index))];
     }
 
     private static IEnumerable<string> ExplainWords(ToolContext context, List<string> words) => words switch

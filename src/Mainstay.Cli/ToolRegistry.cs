@@ -12,14 +12,17 @@ using Mainstay.Cli.Commands.Native.Resources;
 using Mainstay.Cli.Commands.Native.Simulate;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Commands.Programs;
 using Mainstay.Cli.Commands.Ring;
 using Mainstay.Cli.Commands.Simulator;
+using Mainstay.Cli.Text.Manual;
 
 namespace Mainstay.Cli;
 
 /// <summary>
 /// All commands of the executable. Each area adds its own lines here; a tool is created only when it is called, so start-up pays for one.
 /// Native names must also be listed in <c>native-tools.txt</c>, from which the links beside the executable are made.
+/// Every command here needs a declaration in <see cref="ProgramTable"/>.
 /// </summary>
 internal static class ToolRegistry
 {
@@ -80,6 +83,7 @@ internal static class ToolRegistry
         ("completion", "Completion for bash: mainstay completion bash", static () => new CompletionTool()),
         ("demo", "A cluster of three nodes on this machine that really fails over", static () => new DemoTool()),
         ("explain", "Why is it there, why not, what would have to change: explain web on node2", static () => new ExplainTool()),
+        ("manual", "Write the man pages or the command reference into a folder", static () => new ManualTool()),
         ("simulate", "What the cluster would do with a configuration (crm_simulate)", static () => new SimulateTool()),
         ("replay", "What a manager was told and did, step by step, from its flight recorder", static () => new ReplayTool()),
         ("ring", "The ring of this node: status, listen, send, expected, reload", static () => new RingTool()),
@@ -121,6 +125,7 @@ internal static class ToolRegistry
         {
             if (FindWord(args[0]) is { } worded)
             {
+                if (args[^1] == "--help" && TryPrintHelp(context, args)) return 0;
                 return worded.Run(context, [.. args.Skip(1)]);
             }
 
@@ -131,6 +136,18 @@ internal static class ToolRegistry
         }
 
         return new PcsTool(Toolbox).Run(context, args);
+    }
+
+    // A command that passes its arguments on passes --help on too.
+    private static bool TryPrintHelp(ToolContext context, IReadOnlyList<string> args)
+    {
+        var group = ProgramTable.Group(args[0]);
+        var words = args.SkipLast(1).ToList();
+        var passesOn = group.Any(command => command.PassesArgumentsOn && command.Matches(words)
+            && (group.Count == 1 || words.Count > command.Pattern.Length));
+        if (passesOn || words.Contains("--")) return false;
+        context.Out.Write(HelpPage.For("mainstay", group, words));
+        return true;
     }
 
     // Every native tool tells its version; those whose options are no business of getopt leave it to this place.

@@ -12,7 +12,7 @@ namespace Mainstay.Cli.Api;
 internal static class RemoteTools
 {
     private static readonly string[] s_withoutCluster =
-        ["agent", "completion", "crm_diff", "crm_error", "demo", "iso8601", "ring-sim", "sim"];
+        ["agent", "completion", "crm_diff", "crm_error", "demo", "iso8601", "manual", "ring-sim", "sim"];
 
     /// <summary>Runs a command line where it belongs.</summary>
     /// <param name="context">The caller.</param>

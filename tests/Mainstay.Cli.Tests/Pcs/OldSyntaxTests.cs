@@ -77,7 +77,7 @@ public sealed class OldSyntaxTests
         Assert.Equal("pcs " + today, OldSyntax.NoticeOf(line, "pcs", readCib: null)?.Message.ValueOf("command"));
         var command = PcsCommandTable.Find(PcsCommandTable.Group(line.Words[0])!, line.Words);
         Assert.NotNull(command);
-        line.CheckAgainst(command.Options);
+        line.CheckAgainst(command.Options.Select(option => option.Name));
         Assert.False(PcsOptions.Parse(today.Split(' ')).IsRewritten);
     }
 

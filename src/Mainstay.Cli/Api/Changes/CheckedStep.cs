@@ -1,53 +1,69 @@
 using Mainstay.Api;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Cli.Commands.Programs;
 using Mainstay.Cli.Text;
+using Mainstay.Cli.Tools.Declarations;
 
 namespace Mainstay.Cli.Api.Changes;
 
 /// <summary>A step whose command and options are known.</summary>
-internal sealed record CheckedStep(CommandView Command, IReadOnlyList<string> Arguments, IReadOnlyDictionary<string, string> Options)
+internal sealed record CheckedStep(
+    CommandDeclaration Declaration, IReadOnlyList<string> Arguments, IReadOnlyDictionary<string, string> Options)
 {
+    /// <summary>The command as the API shows it.</summary>
+    public CommandView Command { get; } = CommandCatalog.Describe(Declaration);
+
+    /// <summary>The warning that shows today's form, if the step was given in the syntax of an older pcs.</summary>
+    public Report? Notice { get; init; }
+
     /// <summary>The command's words.</summary>
     public string Name => Command.Command;
 
     /// <summary>Whether it removes resources. Only on the running cluster are they stopped first.</summary>
-    public bool IsDeletion => Name is "resource delete" or "stonith delete";
+    public bool IsDeletion => Command.IsEdit && Declaration.Effect == CommandEffect.DeletesResources;
 
     /// <summary>Whether it can be done on a draft and written with others.</summary>
     public bool IsDraftable => Command.IsEdit && !IsDeletion;
 
     /// <summary>Whether it changes the configuration, if only for a while.</summary>
-    public bool NeedsVersion => Command.IsEdit || Name is "resource move" or "resource relocate run" or "resource relocate clear";
+    public bool NeedsVersion => Command.IsEdit || Declaration.Effect == CommandEffect.MovesResources;
 
     /// <summary>The line to be run. Whatever the operands are, they stay operands.</summary>
-    public IReadOnlyList<string> Line => CommandCatalog.IsNative(Name) ? [Name, .. Arguments]
-        : [.. Options.SelectMany(Flag), "--", .. Name.Split(' '), .. Arguments];
+    public IReadOnlyList<string> Line => Declaration is PcsCommand
+        ? [.. Options.SelectMany(Flag), "--", .. Name.Split(' '), .. Arguments]
+        : [Name, .. Arguments];
 
-    /// <summary>The same with another command, and without options that it has not.</summary>
+    /// <summary>The same with another command, and without the options that this command lacks.</summary>
     public CheckedStep As(string command, params IEnumerable<string> arguments)
     {
         var other = CommandCatalog.Resolve(ChangeStep.Of(command, arguments));
-        var known = Options.Where(one => other.Command.Options.Contains(one.Key, StringComparer.Ordinal));
+        var known = Options.Where(option => other.Command.Options.Contains(option.Key, StringComparer.Ordinal));
         return other with { Options = known.ToDictionary(StringComparer.Ordinal) };
     }
 
     /// <summary>The same with or without an option.</summary>
-    public CheckedStep With(string option, bool isGiven) => this with
+    public CheckedStep With(string option, bool isGiven)
     {
-        Options = Options.Where(one => one.Key != option).Concat(isGiven ? [new(option, "")] : []).ToDictionary(StringComparer.Ordinal),
-    };
+        var options = Options.Where(given => given.Key != option).ToDictionary(StringComparer.Ordinal);
+        if (isGiven) options[option] = "";
+        return this with { Options = options };
+    }
 
     /// <summary>The line to be typed, or for a log without secrets.</summary>
     public string Text(string program, bool masks)
     {
-        // What the arguments of other tools mean is not known, and 'cluster run' takes a whole shell command.
-        if (masks && (CommandCatalog.IsNative(Name) || Name == "cluster run")) return $"{Name} ...";
+        // Secrets can be recognised only in the arguments of the pcs grammar.
+        if (masks && Declaration is not PcsCommand { PassesArgumentsOn: false }) return $"{Name} ...";
         var operands = Arguments.Select(word => masks ? Masked(word) : word);
-        IEnumerable<string> words = CommandCatalog.IsPlanner(Name) ? ["mainstay", Name, .. operands]
-            : CommandCatalog.IsNative(Name) ? [Name, .. operands]
-            : Arguments.Any(word => word is ['-', ..]) ? [program, .. Flags(), "--", .. Name.Split(' '), .. operands]
-            : [program, .. Name.Split(' '), .. operands, .. Flags()];
+        IEnumerable<string> words = Declaration switch
+        {
+            OwnCommand => ["mainstay", Name, .. operands],
+            NativeCommand => [Name, .. operands],
+            _ when Arguments.Any(word => word is ['-', ..]) =>
+                [program, .. Flags(), "--", .. Name.Split(' '), .. operands],
+            _ => [program, .. Name.Split(' '), .. operands, .. Flags()],
+        };
         return string.Join(' ', words.Select(ShellScript.Quote));
     }
 
@@ -70,5 +86,5 @@ internal sealed record CheckedStep(CommandView Command, IReadOnlyList<string> Ar
     };
 
     // Typed without its password, a command asks for it: that keeps it off the screen and out of the shell's history.
-    private IEnumerable<string> Flags() => Options.Where(one => one.Key != "p").SelectMany(Flag);
+    private IEnumerable<string> Flags() => Options.Where(option => option.Key != "p").SelectMany(Flag);
 }

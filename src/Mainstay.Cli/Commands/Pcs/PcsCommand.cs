@@ -1,30 +1,32 @@
+using Mainstay.Cli.Tools.Declarations;
+
 namespace Mainstay.Cli.Commands.Pcs;
 
 /// <summary>One command of the pcs grammar.</summary>
 /// <param name="Words">Its words; <c>delete|remove</c> are synonyms.</param>
-/// <param name="Usage">Its arguments, for the usage text.</param>
-/// <param name="Options">The long options that it knows beside the global ones, separated by blanks.</param>
+/// <param name="Usage">Its arguments, for the synopsis.</param>
 /// <param name="Run">Carries it out: the arguments after the words; returns the exit code.</param>
-/// <param name="IsGroup">
-/// A group's default: it takes no arguments of its own, so a word after it is an unknown sub-command.
-/// </param>
-internal sealed record PcsCommand(
-    string Words,
-    string Usage,
-    string Options,
-    Func<PcsSession, IReadOnlyList<string>, int> Run,
-    bool IsGroup = false)
+internal sealed record PcsCommand(string Words, string Usage, Func<PcsSession, IReadOnlyList<string>, int> Run)
+    : CommandDeclaration(Words, Usage)
 {
-    /// <summary>The words, with their synonyms.</summary>
-    public string[][] Pattern { get; } = [.. Words.Split(' ').Select(w => w.Split('|'))];
+    /// <summary>A group's default: it takes no arguments, so a word after it is an unknown sub-command.</summary>
+    public bool IsGroup { get; init; }
 
-    /// <summary>The first spelling of the words.</summary>
-    public string Name => string.Join(' ', Pattern.Select(p => p[0]));
+    /// <summary>Whether it is an edit that only prints a listing when it has no arguments.</summary>
+    public bool ListsWithoutArguments { get; init; }
 
-    /// <summary>Whether it changes the CIB.</summary>
-    public bool IsEdit => Options.Contains("dry-run", StringComparison.Ordinal);
+    /// <summary>Whether all that it does to a draft or a file is to change the configuration.</summary>
+    public bool IsEdit => Effect is CommandEffect.EditsConfiguration or CommandEffect.DeletesResources;
 
-    /// <summary>Whether the words begin a command line.</summary>
-    public bool Matches(IReadOnlyList<string> line) =>
-        line.Count >= Pattern.Length && Pattern.Index().All(p => p.Item.Contains(line[p.Index], StringComparer.Ordinal));
+    /// <summary>Whether it leaves the cluster alone once <c>-f</c> names a file.</summary>
+    public bool WorksOnFile
+    {
+        get => field || IsEdit || Permission is CommandPermission.Read or CommandPermission.Configure;
+        init;
+    }
+
+    /// <summary>Whether the command begins with an empty configuration if the file of <c>-f</c> is missing.</summary>
+    /// <param name="line">The command's words and its arguments.</param>
+    public bool MayCreateFile(IReadOnlyList<string> line) =>
+        IsEdit && !(ListsWithoutArguments && line.Count == Pattern.Length);
 }

@@ -5,43 +5,89 @@ namespace Mainstay.Cli.Commands.Pcs;
 /// <summary>All commands of the pcs grammar, by group; a group's table is made when the group is used.</summary>
 internal static class PcsCommandTable
 {
-    private static readonly (string Name, string Summary, Func<PcsCommand[]> Commands)[] s_groups =
+    private static readonly (string Name, string Summary)[] s_groups =
     [
-        ("acl", "access control lists", AclDeclarations.All),
-        ("alert", "programs that are run on events", AlertDeclarations.All),
-        ("booth", "tickets between sites", BoothDeclarations.All),
-        ("cib", "elements of the configuration", CibDeclarations.All),
-        ("client", "commands as another user than root", ClientDeclarations.All),
-        ("cluster", "set up, start, stop the cluster; its configuration", ClusterDeclarations.All),
-        ("config", "the whole configuration", ConfigDeclarations.All),
-        ("constraint", "where, with whom and after whom resources run", ConstraintDeclarations.All),
-        ("doctor", "what is wrong between the hosts, and what to do", DoctorDeclarations.All),
-        ("dr", "the status of a recovery site beside this one's", DrDeclarations.All),
-        ("host", "hosts that this one may talk to", HostDeclarations.All),
-        ("metrics", "values for Prometheus: print them, or have all nodes serve them", MetricsDeclarations.All),
-        ("node", "nodes: standby, maintenance, attributes, utilization", NodeDeclarations.All),
-        ("pcsd", "the node agent: its certificate and tokens", PcsdDeclarations.All),
-        ("property", "options of the cluster", PropertyDeclarations.All),
-        ("qdevice", "this host as the arbiter of other clusters", QdeviceDeclarations.All),
-        ("quorum", "votes and quorum", QuorumDeclarations.All),
-        ("report", "one archive of all nodes: recordings, configurations, logs, status", ReportDeclarations.All),
-        ("resource", "resources: create, change, move, group, clone", ResourceDeclarations.All),
-        ("status", "what runs where", StatusDeclarations.All),
-        ("stonith", "fence devices and fencing", StonithDeclarations.All),
-        ("tag", "names for sets of resources", TagDeclarations.All),
+        ("acl", "access control lists"),
+        ("alert", "programs that are run on events"),
+        ("booth", "tickets between sites"),
+        ("cib", "elements of the configuration"),
+        ("client", "commands as another user than root"),
+        ("cluster", "set up, start, stop the cluster; its configuration"),
+        ("config", "the whole configuration"),
+        ("constraint", "where, with whom and after whom resources run"),
+        ("doctor", "what is wrong between the hosts, and what to do"),
+        ("dr", "the status of a recovery site beside this one's"),
+        ("host", "hosts that this one may talk to"),
+        ("metrics", "values for Prometheus: print them, or have all nodes serve them"),
+        ("node", "nodes: standby, maintenance, attributes, utilization"),
+        ("pcsd", "the node agent: its certificate and tokens"),
+        ("property", "options of the cluster"),
+        ("qdevice", "this host as the arbiter of other clusters"),
+        ("quorum", "votes and quorum"),
+        ("report", "one archive of all nodes: recordings, configurations, logs, status"),
+        ("resource", "resources: create, change, move, group, clone"),
+        ("status", "what runs where"),
+        ("stonith", "fence devices and fencing"),
+        ("tag", "names for sets of resources"),
+    ];
+
+    /// <summary>The parts of all groups.</summary>
+    public static IReadOnlyList<PcsTopic> Topics { get; } =
+    [
+        new("acl", "acl", "Access control lists", AclDeclarations.All),
+        new("alert", "alert", "Alerts", AlertDeclarations.All),
+        new("booth", "booth", "Tickets between sites", BoothDeclarations.All),
+        new("cib", "cib", "Elements of the configuration", CibDeclarations.All),
+        new("client", "client", "Commands as another user than root", ClientDeclarations.All),
+        new("cluster", "cluster", "Setting up, starting and stopping a cluster", ClusterDeclarations.All),
+        new("cluster", "cluster-ring", "Settings, keys and links of the ring", ClusterRingDeclarations.All),
+        new("cluster", "cluster-node", "Adding and removing nodes", ClusterNodeDeclarations.All),
+        new("cluster", "cluster-cib", "The configuration as XML", ClusterCibDeclarations.All),
+        new("config", "config", "The whole configuration, backups and checkpoints", ConfigDeclarations.All),
+        new("constraint", "constraint", "Constraints, and where resources run", ConstraintDeclarations.All),
+        new(
+            "constraint", "constraint-relations", "Order, colocation and ticket constraints",
+            ConstraintRelationDeclarations.All),
+        new("doctor", "doctor", "Finding problems between hosts", DoctorDeclarations.All),
+        new("dr", "dr", "Recovery sites", DrDeclarations.All),
+        new("host", "host", "Introducing hosts to each other", HostDeclarations.All),
+        new("metrics", "metrics", "Metrics for Prometheus", MetricsDeclarations.All),
+        new("node", "node", "Standby, maintenance and attributes of nodes", NodeDeclarations.All),
+        new("pcsd", "pcsd", "The node agent", PcsdDeclarations.All),
+        new("property", "property", "Properties of the cluster", PropertyDeclarations.All),
+        new("qdevice", "qdevice", "This host as an arbiter", QdeviceDeclarations.All),
+        new("quorum", "quorum", "Votes, quorum and the quorum device", QuorumDeclarations.All),
+        new("report", "report", "Reports for troubleshooting", ReportDeclarations.All),
+        new("resource", "resource", "Creating and changing resources", ResourceDeclarations.All),
+        new("resource", "resource-control", "Starting, stopping and moving resources", ResourceControlDeclarations.All),
+        new("resource", "resource-groups", "Groups, clones and bundles", ResourceCollectionDeclarations.All),
+        new("resource", "resource-defaults", "Defaults of resources and operations", DefaultsDeclarations.OfResources),
+        new("status", "status", "Status", StatusDeclarations.All),
+        new("stonith", "stonith", "Fence devices", StonithDeclarations.All),
+        new("stonith", "stonith-fencing", "Fencing nodes, levels and history", FencingDeclarations.All),
+        new("stonith", "stonith-watchdog", "Watchdogs and sbd", SelfFencingDeclarations.All),
+        new("stonith", "stonith-defaults", "Defaults, under the name stonith", DefaultsDeclarations.OfFenceDevices),
+        new("tag", "tag", "Tags", TagDeclarations.All),
     ];
 
     /// <summary>The groups, sorted.</summary>
-    public static IEnumerable<string> GroupNames => s_groups.Select(g => g.Name);
+    public static IEnumerable<string> GroupNames => s_groups.Select(group => group.Name);
 
     /// <summary>A few words about a group.</summary>
-    public static string Summary(string group) => s_groups.First(g => g.Name == group).Summary;
+    public static string Summary(string name) => s_groups.First(group => group.Name == name).Summary;
 
     /// <summary>The commands of a group, or <see langword="null"/> where there is no such group.</summary>
-    public static PcsCommand[]? Group(string name) =>
-        Array.Find(s_groups, g => g.Name == name) is { Commands: { } commands } ? commands() : null;
+    public static PcsCommand[]? Group(string name)
+    {
+        PcsCommand[] commands = [.. Topics.Where(topic => topic.Group == name).SelectMany(topic => topic.Table())];
+        return commands.Length > 0 ? commands : null;
+    }
 
     /// <summary>The command with the most words that begin the line.</summary>
     public static PcsCommand? Find(IReadOnlyList<PcsCommand> table, IReadOnlyList<string> line) =>
-        table.Where(c => c.Matches(line)).MaxBy(c => c.Pattern.Length);
+        table.Where(command => command.Matches(line)).MaxBy(command => command.Pattern.Length);
+
+    /// <summary>The same in the group that the first word names.</summary>
+    public static PcsCommand? Find(IReadOnlyList<string> line) =>
+        line is [var name, ..] && Group(name) is { } table ? Find(table, line) : null;
 }

@@ -128,10 +128,10 @@ internal sealed class PcsOptions
     }
 
     /// <summary>Refuses options that the command does not know.</summary>
-    /// <param name="known">Names that the command knows, separated by blanks.</param>
-    public void CheckAgainst(string known)
+    /// <param name="known">Names that the command knows.</param>
+    public void CheckAgainst(IEnumerable<string> known)
     {
-        var allowed = known.Split(' ', StringSplitOptions.RemoveEmptyEntries).Concat(s_everywhere).ToHashSet(StringComparer.Ordinal);
+        var allowed = known.Concat(s_everywhere).ToHashSet(StringComparer.Ordinal);
         var unknown = _given.Select(option => option.Key).Except(allowed, StringComparer.Ordinal)
             .Order(StringComparer.Ordinal).ToList();
         if (unknown.Count > 0)

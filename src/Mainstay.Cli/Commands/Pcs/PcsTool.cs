@@ -66,7 +66,7 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
 
         if (options.Has("help") || (words.Count > 1 && words[1] == "help"))
         {
-            context.Out.Write(PcsUsage.Of(context.InvokedName, table, [.. words.Where(w => w != "help")]));
+            context.Out.Write(PcsUsage.Help(context.InvokedName, table, [.. words.Where(w => w != "help")]));
             return 0;
         }
 
@@ -77,7 +77,7 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
             return Unknown(context, table, words);
         }
 
-        options.CheckAgainst(command.Options);
+        options.CheckAgainst(command.Options.Select(option => option.Name));
         try
         {
             // "cluster kill node2" must not kill this node.
@@ -103,7 +103,11 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         const int Overtaken = 103;
         for (var tries = 1; ; tries++)
         {
-            using var session = new PcsSession(context, options) { Toolbox = toolbox, MayCreateFile = command.IsEdit };
+            using var session = new PcsSession(context, options)
+            {
+                Toolbox = toolbox,
+                MayCreateFile = command.MayCreateFile(options.Words),
+            };
             try
             {
                 if (tries == 1) command = FinishOldForm(session, command);

@@ -1,20 +1,18 @@
 using System.Text;
+using Mainstay.Cli.Commands.Pcs.Declarations;
+using Mainstay.Cli.Text.Manual;
 
 namespace Mainstay.Cli.Commands.Pcs;
 
-/// <summary>Usage texts, made from the command tables.</summary>
+/// <summary>Usage texts, made from the declarations.</summary>
 internal static class PcsUsage
 {
     /// <summary>The list of command groups.</summary>
     public static string Overview(string name, Toolbox toolbox)
     {
-        var text = new StringBuilder();
-        text.Append($"Usage: {name} [options] GROUP [SUB-COMMAND] [arguments]\n\nControl and configure a Mainstay cluster.\n\nOptions:\n");
-        foreach (var (option, meaning) in s_options)
-        {
-            text.Append($"  {option,-30}{meaning}\n");
-        }
-
+        var text = new StringBuilder($"Usage: {name} [options] GROUP [SUB-COMMAND] [arguments]\n\n");
+        text.Append("Control and configure a Mainstay cluster.\n\nOptions:\n");
+        text.Append(HelpPage.OptionTable(CommonOptions.Everywhere));
         text.Append("\nGroups:\n");
         foreach (var group in PcsCommandTable.GroupNames)
         {
@@ -27,36 +25,25 @@ internal static class PcsUsage
             text.Append($"  {word,-14}{meaning}\n");
         }
 
-        return text.Append($"\n'{name} GROUP help' lists the sub-commands of a group.\n").ToString();
+        text.Append($"\n'{name} GROUP help' lists the sub-commands of a group.\n");
+        text.Append($"'{name} GROUP SUB-COMMAND --help' explains one, with its options and examples.\n");
+        return text.ToString();
     }
 
-    /// <summary>The usage lines of commands, of those that begin with the given words where there are any.</summary>
+    /// <summary>The usage lines that follow a mistake: of the commands that begin with the words, or of all.</summary>
     public static string Of(string name, IReadOnlyList<PcsCommand> commands, IReadOnlyList<string>? words = null)
     {
-        var shown = words is null ? commands : [.. commands.Where(c => Begins(c, words))];
+        var shown = words is null ? commands : [.. commands.Where(command => command.BeginsWith(words))];
         var text = new StringBuilder("\nUsage:\n");
         foreach (var command in shown.Count > 0 ? shown : commands)
         {
-            text.Append($"  {name} {command.Words}{(command.Usage.Length > 0 ? " " : "")}{command.Usage}\n");
+            text.Append($"  {ManualEntry.SynopsisOf(name, command)}\n");
         }
 
         return text.ToString();
     }
 
-    private static bool Begins(PcsCommand command, IReadOnlyList<string> words) =>
-        words.Count <= command.Pattern.Length && words.Index().All(w => command.Pattern[w.Index].Contains(w.Item, StringComparer.Ordinal));
-
-    private static readonly (string Option, string Meaning)[] s_options =
-    [
-        ("-f FILE", "work on that CIB file instead of the running cluster"),
-        ("--corosync_conf FILE", "work on that corosync.conf instead of the live one"),
-        ("--force", "go on in spite of problems that can be overridden"),
-        ("--wait[=SECONDS]", "wait until the cluster has settled"),
-        ("--output-format text|json|cmd", "format of 'config' commands"),
-        ("--dry-run", "print the change of the CIB instead of making it"),
-        ("--full", "more detail"),
-        ("--yes", "answer the confirmation prompt"),
-        ("--debug", "show what is done"),
-        ("--version, --help", "print the version, print help"),
-    ];
+    /// <summary>What <c>--help</c> prints after the words.</summary>
+    public static string Help(string name, IReadOnlyList<PcsCommand> table, IReadOnlyList<string> words) =>
+        HelpPage.For(name, table, words);
 }

@@ -1,10 +1,32 @@
 using Mainstay.Cli.Commands.Pcs.Hosts;
+using Mainstay.Cli.Tools.Declarations;
+using static Mainstay.Cli.Commands.Pcs.Declarations.CommonOptions;
 
 namespace Mainstay.Cli.Commands.Pcs.Declarations;
 
-/// <summary>The table of the doctor commands.</summary>
+/// <summary>Finding problems between hosts.</summary>
 internal static class DoctorDeclarations
 {
-    /// <summary>The command.</summary>
-    public static PcsCommand[] All() => [new("doctor", "[(NODE [addr=ADDRESS]...)...] [--output-format text|json]", "output-format", Doctor.Run)];
+    private static PcsCommand Default => new(
+        "doctor",
+        "[(NODE [addr=ADDRESS]...)...] [--output-format text|json]",
+        Doctor.Run)
+    {
+        Summary = "Find problems between the hosts",
+        Permission = CommandPermission.Hosts,
+        Effect = CommandEffect.Reads,
+        Description = """
+            Checks names, addresses, firewalls, logins, certificates, clocks, versions and disks. In a cluster, it also
+            compares the members' corosync.conf and keys, and checks the ring, the quorum device and self-fencing. Each
+            problem comes with its host and a remedy.
+
+            Without arguments, it checks the members of this cluster, or all known hosts if there is no cluster. The
+            exit status is 1 if it finds a problem.
+            """,
+        Options = [TextOrJson],
+        Examples = [new("doctor"), new("doctor node1 node2 node3", "Check hosts before you set up a cluster")],
+    };
+
+    /// <summary>The commands, in the order of the manual.</summary>
+    public static PcsCommand[] All() => [Default];
 }

@@ -1,0 +1,66 @@
+using Mainstay.Cli.Commands.Programs;
+
+namespace Mainstay.Cli.Tests.Declarations;
+
+public sealed class HelpTests
+{
+    [Fact]
+    public void Help_has_the_synopsis_the_danger_the_options_and_an_example()
+    {
+        var (code, text) = Declared.Run("pcs", ["stonith", "confirm", "node2", "--help"]);
+
+        Assert.Equal(0, code);
+        Assert.StartsWith("Usage: pcs stonith confirm NODE [--yes]\n\nTell the cluster that a node is off.\n", text);
+        Assert.Contains("can destroy their data", text.Replace('\n', ' '));
+        Assert.EndsWith(
+            """
+            Options:
+              --yes                     Do not ask for confirmation.
+
+            Examples:
+              pcs stonith confirm node2
+
+            """,
+            text);
+    }
+
+    [Fact]
+    public void Every_command_explains_itself() => Declared.AssertNone(
+        from command in Declared.All
+        where command is not (NativeCommand or OwnCommand { PassesArgumentsOn: true })
+        let answer = Declared.Run("mainstay", [.. command.Name.Split(' '), "--help"])
+        let example = $"\n  mainstay {command.Examples[0].Line}\n"
+        where answer.Code != 0 || !answer.Text.Contains(example, StringComparison.Ordinal)
+        select command.Name);
+
+    [Theory]
+    [InlineData("resource group --help", "  mainstay resource group list\n      List the groups and their members\n")]
+    [InlineData("resource help", "  mainstay resource unclone ID\n")]
+    [InlineData("cluster nosuch --help", "  mainstay cluster kill\n")]
+    [InlineData("api token --help", "  mainstay api token delete NAME\n")]
+    [InlineData("api run --help", "Usage: mainstay api run COMMAND...\n")]
+    [InlineData("simulate --help", "--xml-file")]
+    [InlineData("cluster cib-push --help", "diff-against")]
+    public void Help_goes_as_far_as_the_words(string line, string expected) =>
+        Assert.Contains(expected, Declared.Run("mainstay", line.Split(' ')).Text);
+
+    [Fact]
+    public void Options_are_completed_for_the_command()
+    {
+        Assert.Contains("--off", CompletionTool.Options(["stonith", "fence", "node1"]));
+        Assert.Contains("--force", CompletionTool.Options(["-f", "cib.xml", "stonith", "fence"]));
+        Assert.DoesNotContain("--off", CompletionTool.Options(["stonith", "confirm"]));
+        Assert.Equal(["--help", "--id", "--timeout"], CompletionTool.Options(["agent", "run"]));
+    }
+
+    [Theory]
+    [InlineData("-f cib.xml resource group", "add delete list remove")]
+    [InlineData("--request-timeout = 5 resource group", "add delete list remove")]
+    [InlineData("api token", "create delete list")]
+    public void Words_are_completed_behind_options_and_for_own_commands(string line, string expected)
+    {
+        var context = Declared.Context("mainstay", TextWriter.Null);
+
+        Assert.Equal(expected.Split(' '), CompletionTool.Words(context, line.Split(' ')));
+    }
+}
