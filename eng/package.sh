@@ -17,15 +17,20 @@ mkdir -p "$root/usr/sbin" "$man"
 bash eng/native.sh "$lib"
 find "$lib/web" -type f ! -name mainstay-web -exec chmod 644 {} +
 install -m 755 packaging/systemd/stop-manager "$lib/"
+# The daemons' man pages are written in roff. All others come from the declarations of the commands.
+pages=artifacts/package/man
+rm -rf "$pages"
+"$lib/mainstay" manual man "$pages"
+cp packaging/man/*.8 "$pages"
 for program in mainstay mainstay-{ring,manager,node,qdevice,qnetd}; do
     ln -s "../lib/mainstay/$program" "$root/usr/sbin/$program"
-    gzip -9n <"packaging/man/$program.8" >"$man/$program.8.gz"
+    gzip -9n <"$pages/$program.8" >"$man/$program.8.gz"
 done
 while read -r tool; do
     [ -n "$tool" ] || continue
     ln -s ../lib/mainstay/mainstay "$root/usr/sbin/$tool"
     # The package corosync-qnetd may stay beside this one, and has those pages.
-    [[ $tool = corosync-qnetd-* ]] || ln -s mainstay.8.gz "$man/$tool.8.gz"
+    [[ $tool = corosync-qnetd-* ]] || gzip -9n <"$pages/$tool.8" >"$man/$tool.8.gz"
 done < <(cat src/Mainstay.Cli/native-tools.txt; echo pacemakerd; echo corosync)
 install -D -m 644 -t "$root/lib/systemd/system" packaging/systemd/*.service
 # Automation knows the services by these names.
@@ -40,6 +45,7 @@ install -D -m 644 packaging/completions/mainstay.bash "$root/usr/share/bash-comp
 for name in pcs crm; do ln -s mainstay "$root/usr/share/bash-completion/completions/$name"; done
 install -D -m 644 packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/mainstay"
 install -D -m 644 -t "$doc" packaging/debian/copyright docs/*.md
+install -D -m 644 -t "$doc/commands" docs/commands/*.md
 install -D -m 644 -t "$root/usr/share/mainstay/metrics" packaging/metrics/*
 gzip -9n <packaging/debian/changelog >"$doc/changelog.gz"
 gzip -9n <CHANGELOG.md >"$doc/NEWS.gz"
