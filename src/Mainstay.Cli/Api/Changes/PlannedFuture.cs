@@ -59,8 +59,7 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
         }
 
         var cib = Upgraded(draft);
-        var now = PlanningInput.Time(cib, all.FindLast(one => one.Kind == "time-is")?.Subject, session.Context.Now, out var problem)
-            ?? throw new ApiException("value-invalid", problem);
+        var now = TimeOf(cib, all.FindLast(assumption => assumption.Kind == "time-is")?.Subject);
         var options = PlanningInput.Circumstances(now, isSanitized: false);
         var scenario = Scenario(all, Planner.ReadState(cib, options));
         var hasQuorum = !all.Exists(one => one.Kind == "quorum-lost") & ReportLosses(cib, options, scenario);
@@ -186,6 +185,13 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
             $"{service.Resource:resource} would have no primary: {service.Reason:reason}"),
         _ => WouldNotRun(service.Resource, service.Reason),
     };
+
+    private long TimeOf(CibDocument cib, string? date)
+    {
+        if (PlanningInput.Time(cib, date, session.Context.Now, out _) is { } time) return time;
+        throw new ApiException("value-invalid", Message.Of(
+            "planning-date-invalid", $"'{date:value}' is no date: give YYYY-MM-DD hh:mm:ss or another ISO 8601 form"));
+    }
 
     private void Warn(string code, Message message) => reports.Add(ApiReport.Of("warning", code, message));
 

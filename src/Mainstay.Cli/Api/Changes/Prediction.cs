@@ -32,21 +32,23 @@ internal sealed class Prediction(ApiSession session, ChangeRequest request)
         }
 
         _script.CheckVersion(before);
-        var (draft, future) = (new DraftCib(before), new PlannedFuture(session, _script.Reports));
-        var (start, told) = (Shown(before), Shown(before));
+        var draft = new DraftCib(before);
+        var future = new PlannedFuture(session, _script.Reports);
+        var start = Shown(before);
+        var worded = Shown(before);
         foreach (var step in _script.Steps)
         {
             var words = ChangeWords.Crm(step) ?? (step.Command.IsEdit ? null : step.Text("mainstay", masks: false) + "\n");
-            if (words is not null) _crm.Append(ChangeWords.Crm(session, told, Shown(draft.Cib))).Append(words);
+            if (words is not null) _crm.Append(ChangeWords.Crm(session, worded, Shown(draft.Cib))).Append(words);
             Model(step, draft, future);
-            if (words is not null) told = Shown(draft.Cib);
+            if (words is not null) worded = Shown(draft.Cib);
         }
 
         var edited = Shown(draft.Cib);
         _script.Load(draft);
         var after = Shown(draft.Cib);
         if (_script.Text is not null) pcs += ChangeWords.Pcs(session, edited, after);
-        _crm.Append(ChangeWords.Crm(session, told, after));
+        _crm.Append(ChangeWords.Crm(session, worded, after));
         if (session.Source is CibLiveSource live) live.Try(before, draft.Cib);
         var moves = future.Plan(draft.Cib, request.Assumptions ?? [], _passing);
         return new ChangePreview(
@@ -82,17 +84,18 @@ internal sealed class Prediction(ApiSession session, ChangeRequest request)
                 _script.Run(step, draft);
                 break;
             case "resource move" or "resource restart":
-                var isMove = step.Name == "resource move";
-                _script.Run(step, draft,
-                    step.As(isMove ? "resource move-with-constraint" : "resource disable", step.Arguments.Take(isMove ? int.MaxValue : 1)));
-                _script.Reports.RemoveAll(report => report.Message.Contains("cli-ban", StringComparison.Ordinal));
-                _passing.Add(step);
+                ModelPassing(step, draft);
                 break;
             case "resource cleanup" or "resource refresh" or "stonith cleanup" or "stonith refresh":
                 future.CleanUp(draft.Cib, step.Arguments);
                 break;
             case "stonith fence" or "stonith confirm" or "cluster stop" or "cluster start":
-                var kind = step.Name == "cluster start" ? "node-starts" : step.Name == "cluster stop" ? "node-stops" : "node-fails";
+                var kind = step.Name switch
+                {
+                    "cluster start" => "node-starts",
+                    "cluster stop" => "node-stops",
+                    _ => "node-fails",
+                };
                 future.Assumed.AddRange(Nodes().Select(node => new Assumption(kind, node)));
                 if (step.Name == "stonith confirm") future.Confirmed.AddRange(Nodes());
                 break;
@@ -100,5 +103,23 @@ internal sealed class Prediction(ApiSession session, ChangeRequest request)
                 _isPredicted &= step.Command.Scope != ApiScopes.Hosts && step.Command.Scope != ApiScopes.Operate;
                 break;
         }
+    }
+
+    /// <summary>A move or a restart is planned as the edit that it makes first and undoes afterwards.</summary>
+    private void ModelPassing(CheckedStep step, DraftCib draft)
+    {
+        var edit = step.Name == "resource move"
+            ? step.As("resource move-with-constraint", step.Arguments)
+            : step.As("resource disable", step.Arguments.Take(1));
+        var earlierCount = _script.Reports.Count;
+        _script.Run(step, draft, edit);
+
+        // The ban of this step will not stay, so it needs no warning. The ban of an earlier step does.
+        for (var index = _script.Reports.Count - 1; index >= earlierCount; index--)
+        {
+            if (_script.Reports[index].Detail?.Code == "ban-created") _script.Reports.RemoveAt(index);
+        }
+
+        _passing.Add(step);
     }
 }
