@@ -50,7 +50,7 @@ internal sealed record ExplainOptions
         ];
         var given = OptionReader.Read(known, args, new ExplainDialect());
         var format = given["output-format"] ?? "text";
-        problem = given.Error is { } error ? Message.Verbatim(error) : null;
+        problem = given.Mistake?.Message;
         if (format is not ("text" or "json"))
         {
             problem ??= Message.Of("explain-format-invalid", $"--output-format is text or json, not '{format:value}'");

@@ -38,7 +38,7 @@ internal sealed class ResilienceOptions
         var options = new ResilienceOptions { Help = given.Has("help"), Pairs = given.Has("pairs"), Full = given.Has("full") };
         problem = null;
         foreach (var (name, value) in given.Given) problem ??= options.Apply(name, value);
-        if (given.Error is { } error) problem ??= Message.Verbatim(error);
+        problem ??= given.Mistake?.Message;
         return problem is null ? options : null;
     }
 
