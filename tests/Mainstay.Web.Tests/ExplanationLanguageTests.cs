@@ -37,7 +37,8 @@ public sealed class ExplanationLanguageTests
         Assert.Equal(why.Changes, why.ChangesDetail.Select(sentence => sentence.Text));
         Assert.Contains(
             "位置约束 home",
-            why.Scores.SelectMany(score => score.Parts).Select(part => MessageTranslator.Chinese.Translate(part.Detail!)));
+            why.Scores.SelectMany(score => score.Parts)
+                .Select(part => MessageTranslator.Chinese.Translate(part.Detail!)));
 
         var loss = await cluster.Client.GetAsync<ChangePreview>("/nodes/n2/what-if");
         var fencing = Assert.Single(loss.Moves, move => move.Action == "fence");
@@ -57,12 +58,14 @@ public sealed class ExplanationLanguageTests
 
     // Names and numbers have no blank next to a letter. The kind of a reason is shown only if the reason has no text.
     private static bool HasWords(string text) =>
-        Regex.IsMatch(text, "[A-Za-z] | [a-z]") || text is nameof(ReasonKind.Unattributed) or nameof(ReasonKind.Connection);
+        Regex.IsMatch(text, "[A-Za-z] | [a-z]")
+            || text is nameof(ReasonKind.Unattributed) or nameof(ReasonKind.Connection);
 
     private static List<Message> Explanations(string file)
     {
         var context = new ToolContext(
-            "mainstay", TextWriter.Null, TextWriter.Null, TextReader.Null, name => name == "CIB_file" ? file : null, TerminalFacts.Plain)
+            "mainstay", TextWriter.Null, TextWriter.Null, TextReader.Null,
+                name => name == "CIB_file" ? file : null, TerminalFacts.Plain)
         {
             Clock = RecordingTime.Clock,
         };
@@ -92,7 +95,8 @@ public sealed class ExplanationLanguageTests
         {
             var triesChanges = index < 3;
             yield return ExplainTool.Resource(cluster, resource, onNode: null, triesChanges);
-            yield return ExplainTool.Resource(cluster, resource, nodes.ElementAtOrDefault(index % 3)?.Name, triesChanges);
+            yield return ExplainTool.Resource(
+                cluster, resource, nodes.ElementAtOrDefault(index % 3)?.Name, triesChanges);
         }
 
         foreach (var action in cluster.Explanation.Actions().Where(action => !action.Key.Contains(' ')).Take(3))

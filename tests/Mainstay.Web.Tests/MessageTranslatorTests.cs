@@ -12,8 +12,10 @@ public sealed class MessageTranslatorTests
     public void Every_text_of_every_file_is_part_of_the_program()
     {
         var folder = Path.Combine(Repository.Root, "src", "Mainstay.Web", "Language", "Messages");
-        var entries = Directory.GetFiles(folder, "*.zh.resx").SelectMany(file => XDocument.Load(file).Root!.Elements("data"));
-        var plain = entries.Where(entry => !entry.Element("value")!.Value.Contains('{', StringComparison.Ordinal)).ToList();
+        var entries = Directory.GetFiles(folder, "*.zh.resx")
+            .SelectMany(file => XDocument.Load(file).Root!.Elements("data"));
+        var plain = entries
+            .Where(entry => !entry.Element("value")!.Value.Contains('{', StringComparison.Ordinal)).ToList();
         Assert.NotEmpty(plain);
         Assert.All(plain, entry => Assert.Equal(
             entry.Element("value")!.Value, s_chinese.Of(new Message(entry.Attribute("name")!.Value, "English", []))));

@@ -130,7 +130,8 @@ internal sealed partial class ActionReasons
         if (action.Resource is not { } resource) return;
         if (action.Reason == DueTo.NoQuorum || action.Reason == DueTo.QuorumFreeze)
         {
-            reasons.Insert(0, new Reason(action.Reason == DueTo.NoQuorum ? ReasonKind.NoQuorum : ReasonKind.QuorumFreeze)
+            var kind = action.Reason == DueTo.NoQuorum ? ReasonKind.NoQuorum : ReasonKind.QuorumFreeze;
+            reasons.Insert(0, new Reason(kind)
             {
                 Place = recorder.OptionPlace("no-quorum-policy"),
                 Resource = resource,

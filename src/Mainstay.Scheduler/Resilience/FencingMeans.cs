@@ -77,7 +77,8 @@ public sealed class FencingMeans
 
     private static IEnumerable<EnabledFenceDevice> EnabledDevices(XElement? resources)
     {
-        var templates = (resources?.Elements("template") ?? []).ToLookup(template => template.Id(), StringComparer.Ordinal);
+        var templates = (resources?.Elements("template") ?? [])
+            .ToLookup(template => template.Id(), StringComparer.Ordinal);
         foreach (var primitive in resources?.Descendants("primitive") ?? [])
         {
             var template = primitive.Value("template") is { } id ? templates[id].FirstOrDefault() : null;

@@ -45,7 +45,8 @@ public enum LossCause
 /// <param name="After">Active instances after.</param>
 /// <param name="Cause">Why.</param>
 /// <param name="Reason">The cause in words, with the ids of constraints, resources and amounts.</param>
-public sealed record LostService(string Resource, ServiceLoss Loss, int Before, int After, LossCause Cause, Message Reason);
+public sealed record LostService(
+    string Resource, ServiceLoss Loss, int Before, int After, LossCause Cause, Message Reason);
 
 /// <summary>A node that carries more than its capacity after a loss.</summary>
 /// <param name="Node">The node.</param>

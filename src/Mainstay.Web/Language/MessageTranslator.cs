@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Mainstay.Web.Language;
 
-/// <summary>Renders messages in one language. The code selects the text, and the arguments fill its placeholders.</summary>
+/// <summary>Renders messages in one language. The code selects the text, and the arguments fill it in.</summary>
 public sealed partial class MessageTranslator
 {
     private const string PlaceCode = "list-place-and-text";

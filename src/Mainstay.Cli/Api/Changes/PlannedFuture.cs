@@ -69,7 +69,11 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
         var injected = Simulation.Run(cib, new SimulationOptions { Planning = options, Scenario = scenario, Plan = false }).Input;
         var cluster = new PlannedCluster(injected, options, showsLines: false);
         var isRestart = passing.Exists(step => step.Name == "resource restart");
-        foreach (var move in passing.Where(step => step.Name == "resource move")) ReportReturn(injected, options, move.Arguments[0]);
+        foreach (var move in passing.Where(step => step.Name == "resource move"))
+        {
+            ReportReturn(injected, options, move.Arguments[0]);
+        }
+
         ReportIdle(cluster, draft);
         return
         [
@@ -107,12 +111,19 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
         var action = change.Change.ToLowerInvariant();
         var resource = ResourceStatus.BaseId(change.Resource);
         var texts = why.ConvertAll(sentence => sentence.Text);
-        return new PlannedMove(action, resource, change.Origin, change.Destination, change.IsBlocked, texts) { WhyDetail = why };
+        return new PlannedMove(action, resource, change.Origin, change.Destination, change.IsBlocked, texts)
+        {
+            WhyDetail = why,
+        };
     }
 
     private static List<Message> Why(PlannedCluster cluster, PlannedResourceChange change, bool isFull)
     {
-        if (isFull && cluster.Find(change.Resource) is { } resource && Why(cluster, resource) is { Count: > 0 } why) return why;
+        if (isFull && cluster.Find(change.Resource) is { } resource && Why(cluster, resource) is { Count: > 0 } why)
+        {
+            return why;
+        }
+
         return change.Cause is { } cause ? [Message.Of("why-due-to", $"Due to {cause:reason}.")] : [];
     }
 
@@ -165,7 +176,8 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
 
     private static string FailedMonitor(ClusterState state, string id)
     {
-        var running = ResourceStatus.Find(state, id).SelectMany(ResourceStatus.Primitives).Where(ResourceStatus.IsActive);
+        var running =
+            ResourceStatus.Find(state, id).SelectMany(ResourceStatus.Primitives).Where(ResourceStatus.IsActive);
         var active = running.MaxBy(instance => instance.CurrentRole) ?? throw new ApiException(
             ApiCodes.NotFound, Message.Of(
                 "assumption-resource-not-running", $"there is no running resource '{id:id}'"));

@@ -47,17 +47,20 @@ internal static class ClusterProblems
 
         if (status?.PlanningProblem is { } planning)
         {
-            yield return Error("planning-fails", ManagerProblemText.Describe(planning)).About("node", planning.Node);
+            yield return Error("planning-fails", ManagerProblemText.Describe(planning))
+                .WithParameter("node", planning.Node);
         }
 
         if (status?.StorageError is { } storage)
         {
-            yield return Error("storage-fails", Message.Verbatim(storage)).About("node", status.Node);
+            yield return Error("storage-fails", Message.Verbatim(storage))
+                .WithParameter("node", status.Node);
         }
 
         foreach (var fencing in status?.FencingProblems ?? [])
         {
-            yield return Error("fencing-fails", ManagerProblemText.Describe(fencing)).About("node", fencing.Node);
+            yield return Error("fencing-fails", ManagerProblemText.Describe(fencing))
+                .WithParameter("node", fencing.Node);
         }
     }
 
@@ -71,7 +74,8 @@ internal static class ClusterProblems
         }
 
         var properties = state.Options.Values!;
-        var canFence = resources.Exists(resource => resource.Kind == "fence-device") || properties.Boolean("have-watchdog");
+        var canFence = resources.Exists(resource => resource.Kind == "fence-device")
+            || properties.Boolean("have-watchdog");
         if (properties.Boolean("fencing-enabled") && !canFence)
         {
             yield return Error("no-fence-device", Message.Of(
@@ -80,8 +84,8 @@ internal static class ClusterProblems
 
         foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))
         {
-            yield return Warning("node-unfenceable", WatchdogText.DescribeProblem(watchdog)).About(
-                "node", watchdog.Node);
+            yield return Warning("node-unfenceable", WatchdogText.DescribeProblem(watchdog))
+                .WithParameter("node", watchdog.Node);
         }
     }
 
@@ -89,7 +93,8 @@ internal static class ClusterProblems
     {
         if (withoutVote.Count == 0) yield break;
         var message = ManagerProblemText.DescribeMissingVote(withoutVote);
-        yield return Warning("device-vote-missing", message).About("nodes", string.Join(", ", withoutVote));
+        yield return Warning("device-vote-missing", message)
+            .WithParameter("nodes", string.Join(", ", withoutVote));
     }
 
     private static IEnumerable<ApiReport> OfProperties(ClusterState state)
@@ -135,10 +140,4 @@ internal static class ClusterProblems
     private static ApiReport Error(string code, Message message) => ApiReport.Of("error", code, message);
 
     private static ApiReport Warning(string code, Message message) => ApiReport.Of("warning", code, message);
-
-    // The API promises this parameter, whatever the message calls its arguments.
-    private static ApiReport About(this ApiReport report, string name, string value) => report with
-    {
-        Parameters = new Dictionary<string, string>(report.Parameters, StringComparer.Ordinal) { [name] = value },
-    };
 }

@@ -37,7 +37,8 @@ internal static class WhyViews
     private static ScoreView Of(AnswerScores table, AnswerNode node)
     {
         var parts = node.Contributions.Select(Of).ToList();
-        return new ScoreView(table.Resource, table.Kind, node.Node, node.Score, node.Chosen, node.Unavailable?.Text, parts)
+        var unavailable = node.Unavailable?.Text;
+        return new ScoreView(table.Resource, table.Kind, node.Node, node.Score, node.Chosen, unavailable, parts)
         {
             UnavailableDetail = node.Unavailable,
         };

@@ -74,9 +74,12 @@ internal sealed record Alternative(Message Text, Func<CibDocument, bool> Apply)
         return new Alternative(without, cib => Remove(PlannedCluster.Locate(cib, place)));
     }
 
-    private static Alternative? Setting(Reason reason, string value, Message text) => reason.Place is not { } place ? null
-        : new Alternative(text, cib =>
-            Set(PlannedCluster.Locate(cib, place), place.Element == "nvpair" ? "value" : reason.Attribute!, value));
+    private static Alternative? Setting(Reason reason, string value, Message text)
+    {
+        if (reason.Place is not { } place) return null;
+        string attribute = place.Element == "nvpair" ? "value" : reason.Attribute!;
+        return new Alternative(text, cib => Set(PlannedCluster.Locate(cib, place), attribute, value));
+    }
 
     private static Alternative? RemovedOption(Reason reason) => reason.Place is not { } place ? null
         : new Alternative(WithoutOption(reason.Attribute), cib => Remove(PlannedCluster.Locate(cib, place)));

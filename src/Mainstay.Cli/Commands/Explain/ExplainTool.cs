@@ -87,7 +87,7 @@ internal sealed class ExplainTool : ITool
     internal static ClusterNode Node(PlannedCluster cluster, string name) =>
         cluster.State.FindNode(name) ?? throw CommandFailure.Of(
             "explain-node-not-found",
-            $"there is no node '{name:id}'{Suggestion.ForNode(name, cluster.State.Nodes.Select(node => node.Name)):hint}",
+            $"there is no node '{name:id}'{Suggestion.ForNode(name, cluster.State.Nodes.Select(n => n.Name)):hint}",
             ReportCategory.NotFound,
             NativeExit.NoSuchObject);
 

@@ -59,7 +59,7 @@ internal sealed class PlannedCluster
     private static IEnumerable<ClusterResource> Descendants(ClusterResource resource) =>
         resource.Children.SelectMany(Descendants).Prepend(resource);
 
-    /// <summary>Where the primitives of a resource will run, as a text to compare. It is empty if none will run.</summary>
+    /// <summary>Where the primitives of a resource will run, as a text to compare; empty if none will.</summary>
     public static string Outcome(Plan plan, string resourceId) => Places(plan, resourceId).Text;
 
     /// <summary>The sorted list of the nodes where a resource will run, with a mark where it is promoted.</summary>
@@ -84,8 +84,9 @@ internal sealed class PlannedCluster
     {
         var sentence = ReasonText.Sentence(Text.Fact(reason));
         string first = sentence.Text[..^1].Split(' ', ':', ',')[0];
-        bool isWord = first.All(char.IsAsciiLetterLower) && State.FindResource(first) is null && State.FindNode(first) is null;
-        return isWord ? sentence with { Text = char.ToUpperInvariant(sentence.Text[0]) + sentence.Text[1..] } : sentence;
+        bool isName = State.FindResource(first) is not null || State.FindNode(first) is not null;
+        if (isName || !first.All(char.IsAsciiLetterLower)) return sentence;
+        return sentence with { Text = char.ToUpperInvariant(sentence.Text[0]) + sentence.Text[1..] };
     }
 
     /// <summary>The element of a copy that is the one named.</summary>

@@ -23,7 +23,7 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
 
         if (Plan.WillRunOn(resource) is { } node)
         {
-            return resource.NextRole == Role.Promoted ? RunsPromoted(resource, node) : Runs(resource, node);
+            return resource.NextRole == Role.Promoted ? AsPrimary(resource, node) : Runs(resource, node);
         }
 
         if (ActiveNodes(resource) is not { } nodes)
@@ -44,7 +44,7 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
     public static Message AndMore(Message shown, int count) =>
         Message.Of("why-and-more", $"{shown:items} and {count:count} more");
 
-    private static Message RunsPromoted(ClusterResource resource, ClusterNode node) => resource.ActiveNodes.Contains(node)
+    private static Message AsPrimary(ClusterResource resource, ClusterNode node) => resource.ActiveNodes.Contains(node)
         ? Message.Of("why-stays-promoted", $"{resource:resource} runs on {node:node}, promoted, and stays there.")
         : Message.Of("why-will-run-promoted", $"{resource:resource} will run on {node:node}, promoted,.");
 
@@ -173,7 +173,8 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
             var cause = where.Count == 1 ? text : general;
 
             // A sentence that begins with the name of its node needs no introduction.
-            bool isAboutItself = where.Count == 1 && text.Text.StartsWith(where[0].Name + " ", StringComparison.Ordinal);
+            bool isAboutItself = where.Count == 1
+                && text.Text.StartsWith(where[0].Name + " ", StringComparison.Ordinal);
             answer.AddWhyOnce(isAboutItself
                 ? ReasonText.Sentence(cause)
                 : Message.Of("why-not-on", $"Not on {Names(where):nodes}: {cause:reason}."));
@@ -319,7 +320,11 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
         var all = reasons.Concat(trace.ChangesFor(node).Where(c => c.Amount < 0).Select(c => c.Reason))
             .Concat(trace.Chosen is null ? [] : trace.ChangesFor(trace.Chosen).Where(c => c.Amount != 0).Select(c => c.Reason));
         answer.ChangesDetail.AddRange(_alternatives.Try(resource, all, node.Name));
-        if (gap >= 0 && _alternatives.Preference(resource, node, gap) is { } preference) answer.ChangesDetail.Add(preference);
+        if (gap >= 0 && _alternatives.Preference(resource, node, gap) is { } preference)
+        {
+            answer.ChangesDetail.Add(preference);
+        }
+
         if (answer.ChangesDetail.Count > 0) return;
         answer.ChangesDetail.Add(Message.Of(
             "why-no-change-moves", $"No change that was tried would bring {resource:resource} to {node:node}."));

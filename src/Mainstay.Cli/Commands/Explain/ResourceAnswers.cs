@@ -23,7 +23,11 @@ internal sealed class ResourceAnswers(PlannedCluster cluster)
 
         var members = ResourceStatus.Primitives(resource).ToList();
         answer.SummaryDetail.Add(Summary(resource, members));
-        foreach (var member in members.Take(MembersMax)) answer.SummaryDetail.Add(Indented(_primitives.Summary(member)));
+        foreach (var member in members.Take(MembersMax))
+        {
+            answer.SummaryDetail.Add(Indented(_primitives.Summary(member)));
+        }
+
         if (members.Count > MembersMax)
         {
             var rest = Message.Of("why-more-members", $"... and {members.Count - MembersMax:count} more.");

@@ -69,7 +69,9 @@ internal static class ScoreTables
     private static string Signature(AnswerNode node)
     {
         var lines = node.Contributions.Select(c => $"{c.Change} {c.Score} {c.Reason.Text}");
-        string verdict = node.Chosen ? node.Node : node.Unavailable?.Text.Replace(node.Node, "", StringComparison.Ordinal) ?? "";
+        string verdict = node.Chosen
+            ? node.Node
+            : node.Unavailable?.Text.Replace(node.Node, "", StringComparison.Ordinal) ?? "";
         return string.Join('\n', lines.Append(verdict));
     }
 

@@ -43,7 +43,11 @@ internal sealed class ResilienceTool : ITool
             return Refuse(context, Message.Of("check-subject-missing", "say what to check: mainstay check resilience"));
         }
 
-        if (ResilienceOptions.Parse([.. args.Skip(1)], out var problem) is not { } options) return Refuse(context, problem!);
+        if (ResilienceOptions.Parse([.. args.Skip(1)], out var problem) is not { } options)
+        {
+            return Refuse(context, problem!);
+        }
+
         if (options.Help)
         {
             context.Out.Write(Usage);
