@@ -1,5 +1,5 @@
-using System.Text;
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -28,6 +28,24 @@ public sealed record CibProblem(
     CibSeverity Severity, string Message, string? Element = null, string? Id = null, int Line = 0, string? Advice = null,
     string? Source = null)
 {
+    /// <summary><see cref="Message"/> with its code and arguments, if it has them.</summary>
+    public Message? Cause { get; init; }
+
+    /// <summary><see cref="Advice"/> with its code and arguments, if it has them.</summary>
+    public Message? Remedy { get; init; }
+
+    /// <summary>A problem of an element, with a code.</summary>
+    public static CibProblem At(CibSeverity severity, XElement element, Message cause, Message? remedy = null)
+        => At(severity, element, cause.Text, remedy?.Text) with { Cause = cause, Remedy = remedy };
+
+    /// <summary>An error of an element, with a code.</summary>
+    public static CibProblem Error(XElement element, Message cause, Message? remedy = null)
+        => At(CibSeverity.Error, element, cause, remedy);
+
+    /// <summary>A warning about an element, with a code.</summary>
+    public static CibProblem Warning(XElement element, Message cause, Message? remedy = null)
+        => At(CibSeverity.Warning, element, cause, remedy);
+
     /// <summary>A problem of an element; its name, id and line are taken from it.</summary>
     /// <param name="severity">How bad it is.</param>
     /// <param name="element">The element concerned.</param>
@@ -50,24 +68,43 @@ public sealed record CibProblem(
     public static CibProblem Warning(XElement element, string message, string? advice = null)
         => At(CibSeverity.Warning, element, message, advice);
 
+    /// <summary>
+    /// The problem as a report with the code of its cause. The arguments <c>place</c> and <c>advice</c> hold what
+    /// stands before and after the cause.
+    /// </summary>
+    public Report ToReport()
+    {
+        var cause = Cause ?? Mainstay.Reports.Message.Of("configuration-problem", $"{Message:problem}");
+        List<MessageArgument> arguments = [.. cause.Arguments];
+        if (Place() is { Length: > 0 } place)
+        {
+            arguments.Add(new MessageArgument("place", place, Mainstay.Reports.Message.Verbatim(place)));
+        }
+
+        if (Advice is not null) arguments.Add(new MessageArgument("advice", Advice, Remedy));
+        var severity = Severity switch
+        {
+            CibSeverity.Error => ReportSeverity.Error,
+            CibSeverity.Warning => ReportSeverity.Warning,
+            _ => ReportSeverity.Info,
+        };
+        return new Report(severity, new Message(cause.Code, ToString(), arguments));
+    }
+
     /// <summary>One line: <c>SOURCE:LINE: ELEMENT 'ID': MESSAGE (ADVICE)</c>.</summary>
     public override string ToString()
     {
-        var text = new StringBuilder();
-        if (Source is not null || Line > 0)
-        {
-            text.Append(Source ?? "line ");
-            text.Append(Source is not null && Line > 0 ? ":" : string.Empty);
-            text.Append(Line > 0 ? Line.ToString(System.Globalization.CultureInfo.InvariantCulture) : string.Empty).Append(": ");
-        }
+        var text = Place() is { Length: > 0 } place ? $"{place}: {Message}" : Message;
+        return Advice is null ? text : $"{text} ({Advice})";
+    }
 
-        if (Element is not null)
-        {
-            text.Append(Element);
-            text.Append(Id is null ? string.Empty : $" '{Id}'").Append(": ");
-        }
-
-        text.Append(Message);
-        return Advice is null ? text.ToString() : text.Append(" (").Append(Advice).Append(')').ToString();
+    private string Place()
+    {
+        var parts = new List<string>();
+        var line = Line.ToString(System.Globalization.CultureInfo.InvariantCulture);
+        if (Source is not null) parts.Add(Line > 0 ? $"{Source}:{line}" : Source);
+        else if (Line > 0) parts.Add($"line {line}");
+        if (Element is not null) parts.Add(Id is null ? Element : $"{Element} '{Id}'");
+        return string.Join(": ", parts);
     }
 }

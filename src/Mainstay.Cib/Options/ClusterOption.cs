@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Cib;
 
 /// <summary>The kind of value of a cluster option.</summary>
@@ -53,14 +55,19 @@ public sealed record ClusterOption(
     };
 
     /// <summary>What values are legal, in words.</summary>
-    public string Expected => Type switch
+    public string Expected => Expectation.Text;
+
+    /// <summary>What values are legal, as a message.</summary>
+    public Message Expectation => Type switch
     {
-        ClusterOptionType.Boolean => "true or false",
-        ClusterOptionType.Integer => Minimum is { } minimum ? $"an integer of at least {minimum}" : "an integer",
-        ClusterOptionType.Duration => "an interval such as 30s, 5min or PT1H",
-        ClusterOptionType.Score => "an integer, INFINITY or -INFINITY",
-        ClusterOptionType.Choice => "one of " + string.Join(", ", Choices ?? []),
-        ClusterOptionType.Percentage => "a percentage such as 80%",
-        _ => "text",
+        ClusterOptionType.Boolean => Message.Of("expected-true-or-false", "true or false"),
+        ClusterOptionType.Integer when Minimum is { } minimum =>
+            Message.Of("expected-integer-from", $"an integer of at least {minimum:minimum}"),
+        ClusterOptionType.Integer => Message.Of("expected-any-integer", "an integer"),
+        ClusterOptionType.Duration => Message.Of("expected-interval", "an interval such as 30s, 5min or PT1H"),
+        ClusterOptionType.Score => Message.Of("expected-score", "an integer, INFINITY or -INFINITY"),
+        ClusterOptionType.Choice => Message.Of("expected-choice", $"one of {string.Join(", ", Choices ?? []):choices}"),
+        ClusterOptionType.Percentage => Message.Of("expected-percentage", "a percentage such as 80%"),
+        _ => Message.Of("expected-free-text", "text"),
     };
 }

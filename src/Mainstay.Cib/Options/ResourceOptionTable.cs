@@ -5,6 +5,14 @@ public static class ResourceOptionTable
 {
     private static readonly string[] s_fenceActions = ["reboot", "off", "on", "list", "monitor", "status"];
 
+    private static readonly string[] s_otherMeta =
+    [
+        "description", "provides", "restart-type", "interval-origin", "remote-node", "remote-addr", "remote-port",
+        "remote-connect-timeout", "remote-allow-migrate", "notify",
+    ];
+
+    private static readonly string[] s_otherCollectiveMeta = ["master-max", "master-node-max", "collocated", "container"];
+
     /// <summary>Meta-attributes of primitives.</summary>
     public static IEnumerable<ClusterOption> Meta { get; } =
     [
@@ -52,6 +60,21 @@ public static class ResourceOptionTable
             null,
             Choices: ["ignore", "block", "demote", "stop", "restart", "standby", "fence", "restart-container", "migrate", "nothing"]),
     ];
+
+    /// <summary>The attributes that an <c>op</c> element may have.</summary>
+    public static IReadOnlyList<string> OperationNames { get; } =
+    [
+        "description", "enabled", "id", "interval", "interval-origin", "name", "on-fail", "record-pending", "role",
+        "start-delay", "timeout",
+    ];
+
+    /// <summary>All meta-attributes that mean something to the cluster, also those without a rule for their values.</summary>
+    /// <param name="isCollective">Those of clones and groups too.</param>
+    public static IEnumerable<string> MetaNames(bool isCollective)
+    {
+        var names = Meta.Select(option => option.Name).Concat(s_otherMeta);
+        return isCollective ? names.Concat(Collective.Select(option => option.Name)).Concat(s_otherCollectiveMeta) : names;
+    }
 
     /// <summary>Parameters that the cluster itself reads of a fence device.</summary>
     /// <param name="all">Those for unusual agents too.</param>

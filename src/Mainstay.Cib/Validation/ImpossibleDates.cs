@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -12,26 +13,34 @@ public static class ImpossibleDates
         var (start, end) = (expression.Value("start"), expression.Value("end"));
         foreach (var date in new[] { start, end }.Where(date => date is not null && !TryRead(date, out _)))
         {
-            yield return CibProblem.Error(expression, $"'{date}' is not an ISO 8601 date", "write it as 2026-12-31 or 2026-12-31 18:00");
+            yield return CibProblem.Error(
+                expression,
+                Message.Of("date-invalid", $"'{date:value}' is not an ISO 8601 date"),
+                Message.Of("advice-date-format", "write it as 2026-12-31 or 2026-12-31 18:00"));
         }
 
         if (expression.Value("operation") is null or "in_range"
             && TryRead(start, out var first) && TryRead(end, out var last) && first.EpochSeconds > last.EpochSeconds)
         {
-            yield return CibProblem.Error(expression, $"the start '{start}' is later than the end '{end}'", "exchange them");
+            yield return CibProblem.Error(
+                expression,
+                Message.Of("date-range-reversed", $"the start '{start:start}' is later than the end '{end:end}'"),
+                Message.Of("advice-exchange-dates", "exchange them"));
         }
 
         foreach (var part in expression.Elements("date_spec").Attributes())
         {
             if (Advice(part.Name.LocalName, part.Value) is not { } advice) continue;
-            yield return CibProblem.Error(expression, $"invalid {part.Name.LocalName} '{part.Value}' in 'date-spec'", advice);
+            var cause = Message.Of(
+                "date-spec-invalid", $"invalid {part.Name.LocalName:option} '{part.Value:value}' in 'date-spec'");
+            yield return CibProblem.Error(expression, cause, advice);
         }
     }
 
     /// <summary>Reads a date; a time alone is taken to be of any day.</summary>
     internal static bool TryRead(string? text, out CibDateTime value) => CibDateTime.TryParse(text, new CibDateTime(0, 0), out value);
 
-    private static string? Advice(string name, string text)
+    private static Message? Advice(string name, string text)
     {
         var (least, most) = name switch
         {
@@ -48,11 +57,16 @@ public static class ImpossibleDates
         if (most == 0) return null;
         if (!IntegerRange.TryParse(text, out var range) || !Fits(range.First) || !Fits(range.Last))
         {
-            return $"use a number or a range within {least}-{most}{(name == "weekdays" ? "; Monday is 1, Sunday 7" : "")}";
+            return name == "weekdays"
+                ? Message.Of("advice-weekday-range", "use a number or a range within 1-7; Monday is 1, Sunday 7")
+                : Message.Of("advice-number-range", $"use a number or a range within {least:least}-{most:most}");
         }
 
         return range.Last >= 0 && range.First > range.Last
-            ? $"a range does not wrap around: join {range.First}-{most} and {least}-{range.Last} by 'or'"
+            ? Message.Of(
+                "advice-split-range",
+                $"a range does not wrap around: join {range.First:first}-{most:most} and "
+                + $"{least:least}-{range.Last:last} by 'or'")
             : null;
 
         bool Fits(long bound) => bound == -1 || (bound >= least && bound <= most);

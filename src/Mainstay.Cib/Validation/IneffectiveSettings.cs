@@ -1,5 +1,6 @@
 using System.Text;
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -18,37 +19,48 @@ public static class IneffectiveSettings
 
     /// <summary>Finds them, in document order.</summary>
     /// <param name="cib">The root of a CIB.</param>
-    public static IReadOnlyList<CibProblem> Find(XElement? cib)
-    {
-        var found = new List<CibProblem>();
-        foreach (var element in cib?.Element("configuration")?.Descendants() ?? [])
-        {
-            found.AddRange(element.Name.LocalName switch
-            {
-                "meta_attributes" or "instance_attributes" => element.Elements("nvpair").Select(OfPair).OfType<CibProblem>(),
-                "operations" => OfTwins(element),
-                "op" => OfOperation(element),
-                "date_expression" => ImpossibleDates.Find(element),
-                _ => [],
-            });
-        }
+    public static IReadOnlyList<CibProblem> Find(XElement? cib) =>
+        [.. Elements(cib).SelectMany(element => Of(element, withSlips: false))];
 
-        return found;
-    }
+    /// <summary>Finds them and the <see cref="MistypedSettings"/>, in document order.</summary>
+    /// <param name="cib">The root of a CIB.</param>
+    public static IReadOnlyList<CibProblem> FindWithSlips(XElement? cib) => [.. Elements(cib).SelectMany(Of)];
+
+    /// <summary>Those of one element, without those of its children, and with the <see cref="MistypedSettings"/>.</summary>
+    /// <param name="element">An element of a configuration.</param>
+    public static IEnumerable<CibProblem> Of(XElement element) => Of(element, withSlips: true);
 
     /// <summary>Those that a change brings, without lines: the changed document is in no file.</summary>
     /// <param name="before">The root of the CIB as it was.</param>
     /// <param name="after">The root of the CIB as it is to be.</param>
     public static IReadOnlyList<CibProblem> Added(XElement? before, XElement? after)
     {
-        var found = Find(after);
+        var found = FindWithSlips(after);
         if (found.Count == 0) return found;
-        var known = Find(before).Select(problem => (problem.Id, problem.Message)).ToHashSet();
+        var known = FindWithSlips(before).Select(problem => (problem.Id, problem.Message)).ToHashSet();
         return [.. found.Where(problem => !known.Contains((problem.Id, problem.Message))).Select(problem => problem with { Line = 0 })];
+    }
+
+    private static IEnumerable<XElement> Elements(XElement? cib) => cib?.Element("configuration")?.Descendants() ?? [];
+
+    private static IEnumerable<CibProblem> Of(XElement element, bool withSlips)
+    {
+        switch (element.Name.LocalName)
+        {
+            case "nvpair":
+                var problem = OfPair(element);
+                if (withSlips) problem ??= MistypedSettings.Of(element);
+                return problem is null ? [] : [problem];
+            case "operations": return OfTwins(element);
+            case "op": return OfOperation(element);
+            case "date_expression": return ImpossibleDates.Find(element);
+            default: return [];
+        }
     }
 
     private static CibProblem? OfPair(XElement pair)
     {
+        if (pair.Parent!.Name.LocalName is not ("meta_attributes" or "instance_attributes")) return null;
         if (pair.Value("name") is not { } name || pair.Value("value") is not { } value || value == "#default") return null;
         return (pair.Parent!.Parent!.Name.LocalName, pair.Parent.Is("meta_attributes")) switch
         {
@@ -65,37 +77,54 @@ public static class IneffectiveSettings
         if (word == "default") return null;
         var isOfPromotion = name == "target-role" && word is "promoted" or "unpromoted" or "master" or "slave";
         if (!isOfPromotion) return OfValue(pair, Meta, name, value);
-        return MayBePromoted(pair)
-            ? null
-            : CibProblem.Error(pair, $"target-role '{value}' is ignored: only promotable clones have that role", "use Started or Stopped");
+        if (MayBePromoted(pair)) return null;
+        return CibProblem.Error(
+            pair,
+            Message.Of(
+                "role-needs-promotable",
+                $"target-role '{value:value}' is ignored: only promotable clones have that role"),
+            Message.Of("advice-started-or-stopped", "use Started or Stopped"));
     }
 
     private static CibProblem? OfParameter(XElement pair, string name, string value)
     {
         if (value.Length == 0 && name is "password" or "passwd")
         {
-            return CibProblem.Warning(pair, $"{name} is empty", "was a variable not set? Give a value, or remove the parameter");
+            return CibProblem.Warning(
+                pair,
+                Message.Of("password-empty", $"{name:option} is empty"),
+                Message.Of("advice-give-value", "was a variable not set? Give a value, or remove the parameter"));
         }
 
         if (pair.Parent!.Parent!.Value("class") == "stonith") return OfValue(pair, Fencing, name, value);
         var size = Encoding.UTF8.GetByteCount(value);
         return size + name.Length + "OCF_RESKEY_=".Length < VariableSizeMax ? null : CibProblem.Error(
             pair,
-            $"{name} has {size} bytes: the agent cannot be run, since the system allows {VariableSizeMax} in a variable with its name",
-            "keep the content in a file, and give the agent its path");
+            Message.Of(
+                "parameter-too-long",
+                $"{name:option} has {size:size} bytes: the agent cannot be run, since the system allows "
+                + $"{VariableSizeMax:limit} in a variable with its name"),
+            Message.Of("advice-use-file", "keep the content in a file, and give the agent its path"));
     }
 
-    private static CibProblem? OfOperationValue(XElement place, string name, string value) =>
-        name == "interval-origin" && !ImpossibleDates.TryRead(value, out _)
-            ? CibProblem.Error(place, $"interval-origin '{value}' is no date and is ignored", "use ISO 8601, as 02:00 or 2026-03-01 02:00")
-            : OfValue(place, Operation, name, value);
+    private static CibProblem? OfOperationValue(XElement place, string name, string value)
+    {
+        if (name != "interval-origin" || ImpossibleDates.TryRead(value, out _)) return OfValue(place, Operation, name, value);
+        return CibProblem.Error(
+            place,
+            Message.Of("interval-origin-invalid", $"interval-origin '{value:value}' is no date and is ignored"),
+            Message.Of("advice-origin-format", "use ISO 8601, as 02:00 or 2026-03-01 02:00"));
+    }
 
     private static CibProblem? OfValue(XElement place, Dictionary<string, ClusterOption> options, string name, string value)
     {
         if (!options.TryGetValue(Spelling(name), out var option)) return null;
-        if (option.Name != name) return CibProblem.Warning(place, $"'{name}' means nothing to the cluster", $"write '{option.Name}'");
+        if (option.Name != name) return MistypedSettings.Misspelt(place, name, option.Name);
         if (option.IsValid(value) || (option.Type == ClusterOptionType.Score && Score.TryParse(value, out _))) return null;
-        return CibProblem.Error(place, $"'{value}' is no valid value of {name}", $"use {option.Expected}");
+        var cause = place.Is("op")
+            ? Message.Of("operation-value-invalid", $"'{value:value}' is no valid value of {name:option}")
+            : Message.Of("setting-value-invalid", $"'{value:value}' is no valid value of {name:option}");
+        return CibProblem.Error(place, cause, MistypedSettings.Use(option));
     }
 
     private static IEnumerable<CibProblem> OfOperation(XElement op)
@@ -109,17 +138,28 @@ public static class IneffectiveSettings
         var isRecurring = Interval.Parse(op.Value("interval")) > 0;
         if (isRecurring && name is "start" or "stop" or "promote" or "demote" or "reload-agent" or "migrate_to" or "migrate_from")
         {
-            yield return CibProblem.Error(op, $"{name} cannot recur: interval '{op.Value("interval")}' voids it", "use interval 0");
+            yield return CibProblem.Error(
+                op,
+                Message.Of(
+                    "operation-cannot-recur",
+                    $"{name:operation} cannot recur: interval '{op.Value("interval"):interval}' voids it"),
+                Message.Of("advice-interval-zero", "use interval 0"));
         }
 
         var mayDemote = name == "promote" || (name == "monitor" && isRecurring && op.Value("role") is "Promoted" or "Master");
         if (name == "stop" && onFail is "standby" or "stop" or "demote")
         {
-            yield return CibProblem.Error(op, $"on-fail '{onFail}' is ignored for a stop", "use fence or block");
+            yield return CibProblem.Error(
+                op,
+                Message.Of("on-fail-ignored-for-stop", $"on-fail '{onFail:value}' is ignored for a stop"),
+                Message.Of("advice-fence-or-block", "use fence or block"));
         }
         else if (onFail == "demote" && !mayDemote)
         {
-            yield return CibProblem.Error(op, "on-fail 'demote' is ignored here", "set it for promote or a monitor of role Promoted");
+            yield return CibProblem.Error(
+                op,
+                Message.Of("on-fail-demote-ignored", "on-fail 'demote' is ignored here"),
+                Message.Of("advice-demote-place", "set it for promote or a monitor of role Promoted"));
         }
     }
 
@@ -133,8 +173,11 @@ public static class IneffectiveSettings
             if (key.Ms == 0 || first.TryAdd(key, op)) continue;
             yield return CibProblem.Error(
                 op,
-                $"is a duplicate of '{first[key].Id()}' ({key.Name} every {op.Value("interval")}): neither of them runs",
-                "give them different intervals, or remove one");
+                Message.Of(
+                    "operation-duplicate",
+                    $"is a duplicate of '{first[key].Id():other}' ({key.Name:operation} every "
+                    + $"{op.Value("interval"):interval}): neither of them runs"),
+                Message.Of("advice-different-intervals", "give them different intervals, or remove one"));
         }
     }
 

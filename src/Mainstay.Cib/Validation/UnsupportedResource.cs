@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -25,15 +26,23 @@ public enum UnsupportedKind
 public sealed record UnsupportedResource(string Id, UnsupportedKind Kind, XElement Cause)
 {
     /// <summary>What is not supported, and what to do.</summary>
-    public string Message => Kind switch
+    public string Message => Detail.Text;
+
+    /// <summary>The same with a code.</summary>
+    public Message Detail => Kind switch
     {
-        UnsupportedKind.RemoteNode =>
-            $"resource '{Id}' is a remote node, and remote nodes are not supported: make its host a member of the cluster instead",
-        UnsupportedKind.GuestNode =>
-            $"resource '{Id}' is a guest node (remote-node={Cause.Value("value")}), and guest nodes are not supported: "
-            + "leave out 'remote-node', and let the guest start its services itself",
-        _ => $"bundle '{Id}' has the resource '{Cause.Id()}' inside, which is not supported: "
-            + "leave it out, and let the image start the service",
+        UnsupportedKind.RemoteNode => Mainstay.Reports.Message.Of(
+            "remote-node-unsupported",
+            $"resource '{Id:id}' is a remote node, and remote nodes are not supported: make its host a member of the "
+            + $"cluster instead"),
+        UnsupportedKind.GuestNode => Mainstay.Reports.Message.Of(
+            "guest-node-unsupported",
+            $"resource '{Id:id}' is a guest node (remote-node={Cause.Value("value"):node}), and guest nodes are not "
+            + $"supported: leave out 'remote-node', and let the guest start its services itself"),
+        _ => Mainstay.Reports.Message.Of(
+            "bundled-resource-unsupported",
+            $"bundle '{Id:id}' has the resource '{Cause.Id():resource}' inside, which is not supported: "
+            + $"leave it out, and let the image start the service"),
     };
 
     /// <summary>Finds them, in document order.</summary>

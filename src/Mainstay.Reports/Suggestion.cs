@@ -1,7 +1,7 @@
-namespace Mainstay.Cli.Tools;
+namespace Mainstay.Reports;
 
 /// <summary>"Did you mean" hints.</summary>
-internal static class Suggestion
+public static class Suggestion
 {
     /// <summary>A sentence that names the nearest known word, with a leading blank, or nothing where none is near.</summary>
     /// <param name="word">What the user typed.</param>
