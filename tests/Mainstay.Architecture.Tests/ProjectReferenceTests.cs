@@ -17,6 +17,7 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Cib"] = ["Mainstay.Reports"],
         ["Mainstay.Scheduler"] = ["Mainstay.Cib"],
         ["Mainstay.Agents"] = ["Mainstay.Reports"],
+        ["Mainstay.Configuration"] = ["Mainstay.Reports", "Mainstay.Cib", "Mainstay.Agents"],
         ["Mainstay.Client"] = ["Mainstay.Reports"],
         ["Mainstay.Manager.Core"] = ["Mainstay.Cib", "Mainstay.Scheduler"],
         ["Mainstay.Manager"] =
@@ -37,7 +38,7 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Cli"] =
         [
             "Mainstay.Client", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Ring.Core",
-            "Mainstay.Manager.Core", "Mainstay.Hosts", "Mainstay.Api",
+            "Mainstay.Manager.Core", "Mainstay.Hosts", "Mainstay.Api", "Mainstay.Configuration",
         ],
     };
 

@@ -6,13 +6,15 @@ using Mainstay.Scheduler;
 namespace Mainstay.Cli.Cluster;
 
 /// <summary>What a change takes away from a cluster's means of fencing.</summary>
-/// <param name="Message">The consequence, for the user.</param>
+/// <param name="Report">The consequence, for the user.</param>
 /// <param name="NeedsForce">False where other devices remain: a device is often deleted to be replaced.</param>
-internal sealed record FencingLoss(string Message, bool NeedsForce)
+internal sealed record FencingLoss(Report Report, bool NeedsForce)
 {
     // Scripts for pcs know this sentence.
-    private const string NoMeans = "Requested action leaves the cluster with no enabled means to fence nodes, "
-        + "resulting in the cluster not being able to recover from certain failure conditions";
+    private static readonly Report s_noMeans = Report.Error(
+        "fencing-means-lost",
+        "Requested action leaves the cluster with no enabled means to fence nodes, resulting in the cluster not "
+        + "being able to recover from certain failure conditions");
 
     /// <summary>
     /// Compares two CIBs; null where every node that could be fenced still can be, or fencing is off.
@@ -26,19 +28,24 @@ internal sealed record FencingLoss(string Message, bool NeedsForce)
         var bare = nodes.FindAll(node => !HasDevice(will, node) && !HasWatchdog(will, node));
         var hasWatchdogs = nodes.Count > 0 && bare.Count == 0;
         var losesLastDevice = was.Devices.Count > 0 && will.Devices.Count == 0;
-        if (losesLastDevice && !hasWatchdogs) return new FencingLoss(NoMeans, NeedsForce: true);
+        if (losesLastDevice && !hasWatchdogs) return new FencingLoss(s_noMeans, NeedsForce: true);
         if (bare.FindAll(node => HasWatchdog(was, node)) is { Count: > 0 } unwatched)
         {
             return new FencingLoss(
-                $"This change switches self-fencing off, and no fence device covers {Quoted(unwatched)}: a lost node "
-                + "would not be recovered. Create a fence device first",
+                Report.Error(
+                    "self-fencing-lost",
+                    $"This change switches self-fencing off, and no fence device covers "
+                    + $"{Quoted(unwatched):nodes}: a lost node would not be recovered. Create a fence device first"),
                 NeedsForce: true);
         }
 
         var uncovered = bare.FindAll(node => HasDevice(was, node));
         if (uncovered.Count == 0) return null;
         return new FencingLoss(
-            $"No fence device covers {Quoted(uncovered)} after this change: a lost node would not be recovered",
+            Report.Error(
+                "fencing-coverage-lost",
+                $"No fence device covers {Quoted(uncovered):nodes} after this change: a lost node would not be "
+                + $"recovered"),
             NeedsForce: false);
     }
 
@@ -55,8 +62,10 @@ internal sealed record FencingLoss(string Message, bool NeedsForce)
         var bare = all.FindAll(node => !HasDevice(means, node));
         if (bare.Count == 0 || (isRunning && !all.Exists(means.ResetsItself))) return null;
         return new FencingLoss(
-            $"Watchdogs cannot fence two nodes without a quorum device, and no fence device covers {Quoted(bare)}: a "
-            + "lost node would not be recovered. Create a fence device first",
+            Report.Error(
+                "two-node-fencing-lost",
+                $"Watchdogs cannot fence two nodes without a quorum device, and no fence device covers "
+                + $"{Quoted(bare):nodes}: a lost node would not be recovered. Create a fence device first"),
             NeedsForce: true);
     }
 

@@ -62,5 +62,5 @@ internal static class NodeNames
         return members.Concat(guests).Concat(remotes);
     }
 
-    private static string? Pair(XElement owner, string kind, string name) => Cluster.Editing.NvSetEditor.Value(owner, kind, name);
+    private static string? Pair(XElement owner, string kind, string name) => NvSetEditor.Value(owner, kind, name);
 }

@@ -8,7 +8,6 @@ using Mainstay.Hosts;
 using Mainstay.Scheduler;
 
 using CibDocument = Mainstay.Cib.CibDocument;
-using IneffectiveSettings = Mainstay.Cib.IneffectiveSettings;
 using UnsupportedResource = Mainstay.Cib.UnsupportedResource;
 
 namespace Mainstay.Cli.Commands.Pcs;
@@ -17,6 +16,7 @@ namespace Mainstay.Cli.Commands.Pcs;
 internal sealed class PcsSession : IDisposable
 {
     private readonly Lazy<CibSource> _store;
+    private readonly HashSet<Report> _warnings = [];
     private XDocument? _original;
     private XDocument? _cib;
     private IdPool? _ids;
@@ -51,8 +51,8 @@ internal sealed class PcsSession : IDisposable
     public bool MayCreateFile { get; init; }
 
     /// <summary>
-    /// Whether the program was called as <c>pcs</c>. It then refuses what pcs refuses; as <c>mainstay</c> it keeps taking the forms and
-    /// printing the JSON members of its first release.
+    /// Whether the program was called as <c>pcs</c>. It then prints what pcs prints. As <c>mainstay</c> it keeps the
+    /// listings and the JSON members of its first release.
     /// </summary>
     public bool IsPcs => Context.InvokedName == "pcs";
 
@@ -67,7 +67,13 @@ internal sealed class PcsSession : IDisposable
             if (_cib is null)
             {
                 var isNew = MayCreateFile && Options.CibFile is { } file and not InputFile.StandardInput && !Path.Exists(file);
-                if (isNew) Warn($"'{Options.CibFile}' does not exist: beginning with an empty configuration");
+                if (isNew)
+                {
+                    Emit(Report.Warning(
+                        "cib-file-created",
+                        $"'{Options.CibFile:file}' does not exist: beginning with an empty configuration"));
+                }
+
                 _original = isNew ? new XDocument(CibDocument.CreateEmpty().Xml) : Store.Read();
                 _cib = new XDocument(_original);
             }
@@ -88,6 +94,9 @@ internal sealed class PcsSession : IDisposable
     /// <summary>The resource and fence agents of this host.</summary>
     public IAgentCatalog Agents => _agents ??= InstalledAgents.Open(Context);
 
+    /// <summary>What the checks know of this host.</summary>
+    public HostFacts Host => field ??= new HostFacts(Agents) { TrustsPaths = true };
+
     /// <summary>This host and the others.</summary>
     public Peers Peers => LazyInitializer.EnsureInitialized(ref _peers, () => new Peers(this));
 
@@ -97,32 +106,31 @@ internal sealed class PcsSession : IDisposable
     /// <summary>Gives up the claims on hosts.</summary>
     public void Dispose() => _peers?.Dispose();
 
-    /// <summary>Writes the changed CIB, and waits for the cluster to settle where <c>--wait</c> asks for it.</summary>
-    public void Push()
+    /// <summary>Checks the changed CIB and writes it. With <c>--wait</c> it waits for the cluster to settle.</summary>
+    /// <param name="policy">What is done about findings. The default is <see cref="PcsPolicy.Commands"/>.</param>
+    public void Push(CheckPolicy? policy = null)
     {
         if (Options.Has("wait") && !IsLive)
         {
-            throw new CommandFailure("Cannot use '-f' together with '--wait'");
+            throw CommandFailure.Of("wait-needs-cluster", "Cannot use '-f' together with '--wait'");
         }
 
-        if (CibXml.FindUnprintable(Cib.Root) is { } problem)
+        if (CibXml.CheckPrintable(Cib.Root) is { } unprintable) throw new CommandFailure(unprintable);
+        CheckDraft(policy ?? PcsPolicy.Commands);
+        if (SchemaFit.Apply(_original!, Cib))
         {
-            throw new CommandFailure(problem);
+            var schema = Cib.Root!.Text("validate-with");
+            Emit(Report.Info("schema-raised", $"CIB has been upgraded to the schema {schema:schema}."));
         }
 
-        // As with pcs, a rule has to be right; other values may be anything.
-        var ineffective = IneffectiveSettings.Added(_original!.Root, Cib.Root);
-        List<string> dates = [.. ineffective.Where(one => one.Element == "date_expression").Select(one => $"{one.Message}: {one.Advice}")];
-        if (dates.Count > 0) throw new CommandFailure(dates);
-        foreach (var setting in ineffective) Warn(setting.ToString());
-        if (SchemaFit.Apply(_original, Cib)) Info($"CIB has been upgraded to the schema {Cib.Root!.Text("validate-with")}.");
-        if (!IsLive && SchemaFit.NewErrors(_original, Cib) is { Count: > 0 } invalid)
+        if (!IsLive && SchemaFit.CheckChange(_original!, Cib) is { Count: > 0 } invalid)
         {
-            throw new CommandFailure([.. invalid.Select(error => "Unable to update cib: " + error)]);
+            throw new CommandFailure(invalid.ConvertAll(error =>
+                error with { Message = error.Message with { Text = "Unable to update cib: " + error.Text } }));
         }
 
         // A file goes through states that the cluster never sees.
-        if (Store.KnowsNodes) FencingGuard.CheckChange(this, _original, Cib);
+        if (Store.KnowsNodes) FencingGuard.CheckChange(this, _original!, Cib);
         if (Options.Has("dry-run"))
         {
             Out.Write(CibDifference.Describe(_original!, Cib));
@@ -133,7 +141,7 @@ internal sealed class PcsSession : IDisposable
         foreach (var unsupported in IsLive
             ? [] : UnsupportedResource.Added(CibTree.FindSection(_original!, "resources"), CibTree.FindSection(Cib, "resources")))
         {
-            Warn(unsupported.Message);
+            Emit(new Report(ReportSeverity.Warning, unsupported.Detail));
         }
 
         IsAtFirstChange = _changes++ == 0;
@@ -148,14 +156,29 @@ internal sealed class PcsSession : IDisposable
         }
     }
 
+    /// <summary>Runs the checks on what the command has changed so far.</summary>
+    /// <exception cref="CommandFailure">The policy refuses the change.</exception>
+    public void CheckDraft(CheckPolicy policy)
+    {
+        var draft = Cib;
+        Conclude(ConfigurationChecks.Check(_original, draft, Host, Options.Force ? policy.Forced() : policy));
+    }
+
+    /// <summary>Treats findings about words that never reach the draft as those of the draft are treated.</summary>
+    /// <exception cref="CommandFailure">The policy refuses one of them.</exception>
+    public void Judge(params IEnumerable<Report> findings) =>
+        Conclude((Options.Force ? PcsPolicy.Commands.Forced() : PcsPolicy.Commands).Judge(findings));
+
     /// <summary>For a command that acts on the running cluster: who works on a copy does not expect that to be touched.</summary>
     public void RequireLive()
     {
         RefuseFileOption();
         if (Store.FilePath is { } file)
         {
-            throw new CommandFailure(
-                $"this command acts on the running cluster, but you are working on '{file}': unset CIB_shadow and CIB_file first");
+            throw CommandFailure.Of(
+                "command-needs-cluster",
+                $"this command acts on the running cluster, but you are working on '{file:file}': unset "
+                + $"CIB_shadow and CIB_file first");
         }
     }
 
@@ -164,7 +187,8 @@ internal sealed class PcsSession : IDisposable
     {
         if (Options.CibFile is not null)
         {
-            throw new CommandFailure("Specified option '-f' is not supported in this command");
+            throw CommandFailure.Of(
+                "file-option-unsupported", "Specified option '-f' is not supported in this command");
         }
     }
 
@@ -182,12 +206,8 @@ internal sealed class PcsSession : IDisposable
         Emit(error.AsWarning());
     }
 
-    /// <summary>An error for <c>pcs</c>, a warning for <c>mainstay</c> (<see cref="IsPcs"/>).</summary>
-    public void RefuseAsPcs(Report error, int exitCode = 1)
-    {
-        if (IsPcs) throw new CommandFailure(error, exitCode);
-        Emit(error.AsWarning());
-    }
+    /// <summary>Warns of a form that pcs 0.12 refuses and Mainstay's first release accepted.</summary>
+    public void RefuseAsPcs(Report error, int exitCode = 1) => Emit(error.AsWarning());
 
     /// <summary>Progress and other information: standard error, so that output can be piped.</summary>
     public void Info(string message) => Context.Error.WriteLine(message);
@@ -209,12 +229,8 @@ internal sealed class PcsSession : IDisposable
         Warn(message);
     }
 
-    /// <summary>An error for <c>pcs</c>, a warning for <c>mainstay</c> (<see cref="IsPcs"/>).</summary>
-    public void RefuseAsPcs(string message, int exitCode = 1)
-    {
-        if (IsPcs) throw new CommandFailure(message, exitCode);
-        Warn(message);
-    }
+    /// <summary>Warns of a form that pcs 0.12 refuses and Mainstay's first release accepted.</summary>
+    public void RefuseAsPcs(string message, int exitCode = 1) => Warn(message);
 
     /// <summary>Prints lines.</summary>
     /// <returns>The exit code.</returns>
@@ -224,21 +240,24 @@ internal sealed class PcsSession : IDisposable
         return 0;
     }
 
-    /// <summary>Refuses <c>--full</c> beside a format that has everything anyway.</summary>
+    /// <summary>Warns of <c>--full</c> beside a format that has everything anyway.</summary>
     public void CheckFullAgainstFormat()
     {
         if (Options.Has("full") && OutputFormat != "text")
         {
-            RefuseAsPcs($"option '--full' is not compatible with '{OutputFormat}' output format.");
+            Emit(Report.Warning(
+                "full-needs-text", $"option '--full' is not compatible with '{OutputFormat:format}' output format."));
         }
     }
 
     /// <summary>A resource by id.</summary>
     /// <exception cref="CommandFailure">There is none.</exception>
     public XElement Resource(string id) => CibTree.FindResource(Cib, id)
-        ?? throw new CommandFailure(
-            $"bundle / clone / group / resource '{id}' does not exist"
-            + Suggestion.For(id, CibTree.Resources(Cib).Select(r => r.Id())));
+        ?? throw CommandFailure.Of(
+            "resource-not-found",
+            $"bundle / clone / group / resource '{id:id}' does not "
+            + $"exist{Suggestion.For(id, CibTree.Resources(Cib).Select(r => r.Id())):hint}",
+            ReportCategory.NotFound);
 
     /// <summary>Where anything in a resource is active: nodes by name, and whether it is promoted there.</summary>
     public IReadOnlyList<(string Node, bool IsPromoted)> ActiveNodes(XElement resource)
@@ -250,9 +269,11 @@ internal sealed class PcsSession : IDisposable
     /// <summary>A node by name.</summary>
     /// <exception cref="CommandFailure">There is none.</exception>
     public XElement Node(string name) => CibTree.Nodes(Cib).FirstOrDefault(n => n.Text("uname") == name)
-        ?? throw new CommandFailure(
-            $"Node '{name}' does not appear to exist in configuration"
-            + Suggestion.ForNode(name, CibTree.Nodes(Cib).Select(n => n.Text("uname") ?? "")));
+        ?? throw CommandFailure.Of(
+            "node-not-found",
+            $"Node '{name:id}' does not appear to exist in "
+            + $"configuration{Suggestion.ForNode(name, CibTree.Nodes(Cib).Select(n => n.Text("uname") ?? "")):hint}",
+            ReportCategory.NotFound);
 
     /// <summary>
     /// Whether listings are shown as tables: for a person at a terminal who did not ask for a format (spec/cli-pcs.md section 4).
@@ -272,8 +293,7 @@ internal sealed class PcsSession : IDisposable
     {
         null or "text" => false,
         "json" => true,
-        var format => throw new CommandFailure(
-            $"Unknown value '{format}' for '--output-format' option. Supported values are: 'json', 'text'"),
+        var format => throw UnknownFormat(format, "'json', 'text'"),
     };
 
     /// <summary>The output format asked for: text, json or cmd.</summary>
@@ -284,8 +304,20 @@ internal sealed class PcsSession : IDisposable
             var format = Options["output-format"] ?? "text";
             return format is "text" or "json" or "cmd"
                 ? format
-                : throw new CommandFailure(
-                    $"Unknown value '{format}' for '--output-format' option. Supported values are: 'cmd', 'json', 'text'");
+                : throw UnknownFormat(format, "'cmd', 'json', 'text'");
         }
+    }
+
+    private static CommandFailure UnknownFormat(string format, string supported) =>
+        CommandFailure.Of(
+            "output-format-unsupported",
+            $"Unknown value '{format:value}' for '--output-format' option. Supported values are: "
+            + $"{supported:supported}");
+
+    private void Conclude(IEnumerable<Report> findings)
+    {
+        var reports = PcsWording.Of(findings).ToLookup(report => report.Severity == ReportSeverity.Error);
+        foreach (var warning in reports[false].Where(_warnings.Add)) Emit(warning);
+        if (reports[true].Any()) throw new CommandFailure([.. reports[true]]);
     }
 }

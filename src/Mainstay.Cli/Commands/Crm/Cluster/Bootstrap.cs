@@ -159,7 +159,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
     {
         shell.DropDraft();
         new Definitions(shell, shell.Draft)
-            .Apply(Array.ConvertAll(definitions, words => ("", shell.Syntax.Read(words))), isAdding: true, []);
+            .Apply(Array.ConvertAll(definitions, words => (new TextPlace(null), shell.Syntax.Read(words))), isAdding: true, []);
         CrmShell.Require(Commit.Verify(shell, shell.Draft.Changed()) || shell.IsForced);
         Commit.Write(shell);
     }

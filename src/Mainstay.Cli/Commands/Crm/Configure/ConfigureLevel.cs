@@ -55,7 +55,8 @@ internal static class ConfigureLevel
             "Have a program told of events"),
         Definition("xml", "ELEMENT", "Define an object in XML"),
         new("user", "USER role:ROLE...", "Gone: acl_target has taken its place", (_, _) =>
-            throw new CommandFailure("user not supported by the schema: use 'acl_target USER ROLE...'")),
+            throw CommandFailure.Of(
+                "acl-user-obsolete", "user not supported by the schema: use 'acl_target USER ROLE...'")),
         new("monitor", "RESOURCE[:ROLE] INTERVAL[:TIMEOUT]", "Add a monitor to a resource", EditCommands.Monitor, 2, 2),
         new("default-timeouts", "RESOURCE...", "Give operations the timeouts that the agent advises", EditCommands.DefaultTimeouts, 1),
         new("modgroup", "GROUP add|remove RESOURCE [before|after RESOURCE]", "Change the members of a group", EditCommands.ModifyGroup,
@@ -73,7 +74,7 @@ internal static class ConfigureLevel
         new("get_property", "[-t] [NAME...]", "Print a property or its default; with -t, as true or false",
             GetProperty) { Aliases = "get-property" },
         new("verify", "", "Check the configuration as a commit would", (shell, _) =>
-            CrmShell.Require(Commit.Verify(shell, [.. shell.Draft.Objects])), 0, 0),
+            CrmShell.Require(DraftChecks.Verify(shell, allObjects: true)), 0, 0),
         new("validate-all", "RESOURCE", "Ask a resource's agent whether its parameters will do", (shell, args) =>
             shell.Call(MemoryCib.In(shell.Context, shell.Draft.Cib), "crm_resource", "--validate", "--resource", args[0]), 1,
             1) { Aliases = "validate_all" },
@@ -110,7 +111,10 @@ internal static class ConfigureLevel
                 .FirstOrDefault(found => found is not null) ?? option?.Default;
             if (value is null or "")
             {
-                throw new CommandFailure($"{name}: Property not set{Suggestion.For(name, ClusterOptions.All.Select(one => one.Name))}");
+                throw CommandFailure.Of(
+                    "property-without-value",
+                    $"{name:option}: Property not "
+                    + $"set{Suggestion.For(name, ClusterOptions.All.Select(one => one.Name)):hint}");
             }
 
             shell.Context.Out.WriteLine(names.Count == args.Length ? value : CibBoolean.IsTrue(value) ? "true" : "false");
@@ -121,10 +125,14 @@ internal static class ConfigureLevel
     {
         var root = shell.Draft.Cib.Root!;
         if (args is not [var name]) shell.Context.Out.WriteLine(root.Text("validate-with"));
-        else if (shell.Source.IsLive) throw new CommandFailure(
+        else if (shell.Source.IsLive) throw CommandFailure.Of(
+            "schema-of-cluster-fixed",
             "a running cluster keeps the newest schema: choose another for a file or a shadow");
         else if (CibSchema.Find(name) is not null) root.SetAttributeValue("validate-with", name);
-        else throw new CommandFailure($"schema {name} is not known{Suggestion.For(name, CibSchema.All.Select(schema => schema.Name))}");
+        else throw CommandFailure.Of(
+            "schema-not-known",
+            $"schema {name:schema} is not "
+            + $"known{Suggestion.For(name, CibSchema.All.Select(schema => schema.Name)):hint}");
     }
 
     private static void Upgrade(CrmShell shell, string[] args)
@@ -137,7 +145,10 @@ internal static class ConfigureLevel
         }
         else if (!shell.Draft.HasNewSchema)
         {
-            shell.Reporter.Remark($"'upgrade force' takes the configuration to {CibSchema.Newest.Name}, which Pacemaker 2 cannot read");
+            shell.Reporter.Remark(Report.Warning(
+                "upgrade-needs-force",
+                $"'upgrade force' takes the configuration to {CibSchema.Newest.Name:schema}, which Pacemaker 2 "
+                + $"cannot read"));
         }
     }
 }

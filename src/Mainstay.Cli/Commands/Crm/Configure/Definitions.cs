@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 
@@ -19,17 +18,17 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
             var old = draft.Counterpart(element);
             if (old is not null && !(IsAdditive(old) && CrmObject.Word(old) == CrmObject.Word(element))) throw Exists(element, old);
 
-            // As the reference does: the object is made without them.
+            // As with crmsh, the object is made without them.
             foreach (var member in element.Elements(ResourceSyntax.Member).Where(member => draft.Find(member.Id()) is null).ToList())
             {
-                var problem = $"{element.Id()} refers to missing object {member.Id()}{draft.Hint(member.Id())}";
+                var problem = MissingMember(element, member.Id());
                 member.Remove();
                 if (shell.IsStrict || (element.Name != "bundle" && !ResourceSyntax.Members(element).Any()))
                 {
                     throw new CommandFailure(problem);
                 }
 
-                shell.Reporter.Error([problem + ": it is left out"]);
+                shell.Reporter.Error(Report.Error("member-left-out", $"{problem.Message:problem}: it is left out"));
             }
 
             Put(element, isAdding: true);
@@ -40,7 +39,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
     /// <param name="all">The definitions, each with the place for messages.</param>
     /// <param name="isAdding">Whether nodes, properties and defaults keep the values that are not named.</param>
     /// <param name="scope">The objects that go unless they are defined again.</param>
-    public void Apply(IReadOnlyList<(string Place, XElement Element)> all, bool isAdding, IReadOnlyList<XElement> scope)
+    public void Apply(IReadOnlyList<(TextPlace Place, XElement Element)> all, bool isAdding, IReadOnlyList<XElement> scope)
     {
         // A container in XML has its members inside it, and a text has them once more by themselves.
         var own = all.Select(one => CrmObject.Key(one.Element)).ToHashSet(StringComparer.Ordinal);
@@ -54,7 +53,8 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         {
             if (element.Name == "node" && element.Attribute("id") is null) element.Add(new XAttribute("id", NodeId(element)));
             if (keys.Add(CrmObject.Key(element)) || IsAdditive(element)) continue;
-            throw new CommandFailure($"{place}Duplicate resource: {CrmObject.Name(element)}");
+            throw place.Locate(CommandFailure.Of(
+                "definition-repeated", $"Duplicate resource: {CrmObject.Name(element):id}"));
         }
 
         var gone = scope.Where(old => !keys.Contains(CrmObject.Key(old))).ToList();
@@ -68,7 +68,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
             }
             catch (CommandFailure failure)
             {
-                throw new CommandFailure(place + failure.Message);
+                throw place.Locate(failure);
             }
         }
 
@@ -78,7 +78,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
     /// <summary>Gives a container other members; those that it loses stand alone.</summary>
     /// <param name="container">The container.</param>
     /// <param name="ids">The members.</param>
-    /// <param name="next">The part that isUntouched them; null for none.</param>
+    /// <param name="next">The part that follows them, or null.</param>
     public void SetMembers(XElement container, IReadOnlyList<string> ids, XElement? next = null)
     {
         var members = CheckedMembers(container, ids);
@@ -104,9 +104,11 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
     private static string Commentary(XElement element) =>
         string.Concat(element.Nodes().OfType<XComment>().SelectMany(comment => comment.Value).Where(char.IsLetterOrDigit));
 
-    private static CommandFailure Exists(XElement element, XElement old) => new(
-        $"Cannot create {CrmObject.Word(element)} with ID '{CrmObject.Name(element)}': Found existing {CrmObject.Word(old)} with same ID. "
-        + "'edit', 'set' and 'load update' change an object");
+    private static CommandFailure Exists(XElement element, XElement old) => CommandFailure.Of(
+        "object-exists",
+        $"Cannot create {CrmObject.Word(element):kind} with ID '{CrmObject.Name(element):id}': Found existing "
+        + $"{CrmObject.Word(old):existing} with same ID. 'edit', 'set' and 'load update' change an object",
+        ReportCategory.AlreadyExists);
 
     private static void AddPairs(XElement set, XElement more)
     {
@@ -153,7 +155,8 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         {
             if (CibTree.OwnsId(element) && element.Name != "acl_target" && draft.HasId(element.Id()))
             {
-                throw new CommandFailure($"{element.Id()}: id is already in use");
+                throw CommandFailure.Of(
+                    "id-taken", $"{element.Id():id}: id is already in use", ReportCategory.AlreadyExists);
             }
 
             element.Elements(ResourceSyntax.Member).Remove();
@@ -185,13 +188,16 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         node.SetAttributeValue("id", node.Text("id") ?? NodeId(node));
         if (draft.FindNode(node.Text("uname")) is { } namesake && namesake != old && isUntouched?.Invoke(CrmObject.Key(namesake)) != false)
         {
-            throw new CommandFailure($"the node {node.Text("uname")} has the id {namesake.Id()}, not {node.Id()}: leave the id out");
+            throw CommandFailure.Of(
+                "node-id-differs",
+                $"the node {node.Text("uname"):node} has the id {namesake.Id():id}, not {node.Id():given}: leave "
+                + $"the id out");
         }
     }
 
     private void AddTo(XElement old, XElement element)
     {
-        // Before they are merged, as the reference gives them.
+        // Before they are merged, as crmsh gives them.
         if (old.Name == "node") draft.Ids.Complete(element);
         draft.Change(old, () =>
         {
@@ -208,21 +214,37 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         static string? RuleOf(XElement set) => set.Element("rule") is { } rule ? RuleSyntax.Print(rule, TextStyle.Plain) : null;
     }
 
-    private List<XElement> CheckedMembers(XElement container, IReadOnlyList<string> ids) => [.. ids.Select(id =>
+    private Report MissingMember(XElement container, string id) =>
+        Report.Error(
+            "resource-not-found",
+            $"{container.Id():container} refers to missing object {id:id}{draft.Hint(id):hint}",
+            ReportCategory.NotFound);
+
+    private List<XElement> CheckedMembers(XElement container, IReadOnlyList<string> ids) =>
+        [.. ids.Select(id => CheckedMember(container, id))];
+
+    private XElement CheckedMember(XElement container, string id)
     {
-        var member = draft.Find(id) ?? throw new CommandFailure($"{container.Id()} refers to missing object {id}{draft.Hint(id)}");
+        var member = draft.Find(id) ?? throw new CommandFailure(MissingMember(container, id));
         if (!CanHold(container, member))
         {
-            throw new CommandFailure(
-                $"a {CrmObject.Word(container)} may contain only {(CibTree.IsClone(container) ? "a primitive or a group" : "primitives")}; "
-                + $"{id} is {CrmObject.Word(member)}");
+            var kind = CrmObject.Word(container);
+            throw CibTree.IsClone(container)
+                ? CommandFailure.Of(
+                    "clone-member-invalid",
+                    $"a {kind:kind} may contain only a primitive or a group; {id:id} is "
+                    + $"{CrmObject.Word(member):found}")
+                : CommandFailure.Of(
+                    "group-member-not-primitive",
+                    $"a {kind:kind} may contain only primitives; {id:id} is {CrmObject.Word(member):found}");
         }
 
-        return CibTree.Parent(member) is { } other && other != container
-            ? throw new CommandFailure(
-                $"Cannot create {CrmObject.Title(container)}: Child {CrmObject.Title(member)} already in {CrmObject.Title(other)}")
-            : member;
-    })];
+        if (CibTree.Parent(member) is not { } other || other == container) return member;
+        throw CommandFailure.Of(
+            "member-has-container",
+            $"Cannot create {CrmObject.Title(container):container}: Child {CrmObject.Title(member):member} "
+            + $"already in {CrmObject.Title(other):other}");
+    }
 
     /// <summary>A reference may name the object whose part it means.</summary>
     private void ResolveReferences(XElement element)

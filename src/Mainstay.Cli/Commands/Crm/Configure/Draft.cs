@@ -19,7 +19,8 @@ internal sealed class Draft
 
     private Draft(XDocument original, XDocument cib)
     {
-        (Original, Cib) = (original, cib);
+        Original = original;
+        Cib = cib;
         foreach (var element in Objects) Register(element);
     }
 
@@ -68,17 +69,22 @@ internal sealed class Draft
 
     /// <summary>The object of a name.</summary>
     /// <exception cref="CommandFailure">There is none.</exception>
-    public XElement Require(string name) => Find(name) ?? throw new CommandFailure($"object {name} does not exist{Hint(name)}");
+    public XElement Require(string name) => Find(name) ?? throw CommandFailure.Of(
+        "object-not-found", $"object {name:id} does not exist{Hint(name):hint}", ReportCategory.NotFound);
 
     /// <summary>A resource.</summary>
     /// <exception cref="CommandFailure">There is none.</exception>
     public XElement Resource(string id) => Find(id) is { } found && CibTree.IsResource(found)
         ? found
-        : throw new CommandFailure($"Resource not found: {id}{Suggestion.For(id, CibTree.Resources(Cib).Select(one => one.Id()))}");
+        : throw CommandFailure.Of(
+            "resource-not-found",
+            $"Resource not found: "
+            + $"{id:id}{Suggestion.For(id, CibTree.Resources(Cib).Select(resource => resource.Id())):hint}",
+            ReportCategory.NotFound);
 
     /// <summary>The nearest name of an object, in brackets, or nothing.</summary>
-    public string Hint(string name) =>
-        Suggestion.For(name, Objects.Select(element => element.Text("uname") ?? CrmObject.Name(element)))?.Text ?? "";
+    public Message? Hint(string name) =>
+        Suggestion.For(name, Objects.Select(element => element.Text("uname") ?? CrmObject.Name(element)));
 
     /// <summary>Whether an object or a part has the id.</summary>
     public bool HasId(string id) => _ids.Contains(id);

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 using CibBoolean = Mainstay.Cib.CibBoolean;
@@ -18,7 +17,10 @@ internal static class EditCommands
         if (word == "ms")
         {
             var meta = args.Contains("meta") ? "" : " meta";
-            shell.Reporter.Warning($"\"ms\" is deprecated. Please use \"clone {string.Join(' ', args)}{meta} promotable=true\"");
+            shell.Reporter.Warning(Report.Warning(
+                "ms-deprecated",
+                $"\"ms\" is deprecated. Please use \"clone {string.Join(' ', args):words}{meta:meta} "
+                + $"promotable=true\""));
         }
 
         if (word == "property"
@@ -30,18 +32,24 @@ internal static class EditCommands
         new Definitions(shell, shell.Draft).Create(element);
         if (word == CrmObject.Topology && shell.Source.IsLive && !args[0].Contains(':'))
         {
-            shell.Reporter.Remark("the levels are for today's nodes: one that joins later has none, unless the target is 'pattern:.*'");
+            shell.Reporter.Remark(Report.Warning(
+                "levels-for-present-nodes",
+                "the levels are for today's nodes: one that joins later has none, unless the target is "
+                + "'pattern:.*'"));
         }
     }
 
     /// <summary><c>monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]</c>.</summary>
     public static void Monitor(CrmShell shell, string[] args)
     {
-        var (names, times) = (args[0].Split(':', 2), args[1].Split(':', 2));
+        var names = args[0].Split(':', 2);
+        var times = args[1].Split(':', 2);
         var primitive = Primitive(shell, names[0]);
         if (Operations(primitive, "monitor").Any(one => one.Text("interval") == times[0]))
         {
-            throw new CommandFailure($"{primitive.Id()} already has a monitor op with interval {times[0]}");
+            throw CommandFailure.Of(
+                "operation-duplicate",
+                $"{primitive.Id():id} already has a {"monitor":operation} op with interval {times[0]:interval}");
         }
 
         var role = names is [_, var typed] ? new WordReader(["monitor"]).Choose("role", typed, RuleSyntax.Roles) : null;
@@ -57,10 +65,14 @@ internal static class EditCommands
         {
             var agent = ConfiguredAgent.AgentOf(primitive);
             var metadata = (agent is null ? null : shell.Agents.Describe(agent))
-                ?? throw new CommandFailure($"{agent}: no such resource agent");
+                ?? throw CommandFailure.Of(
+                    "agent-not-installed",
+                    $"{agent:agent}: no such resource "
+                    + $"agent{(agent is null ? null : shell.Agents.Hint(agent)):hint}",
+                    ReportCategory.AgentMissing);
             shell.Draft.Change(primitive, () =>
             {
-                foreach (var name in ObjectChecks.Implied(primitive).Where(name => !Operations(primitive, name).Any()))
+                foreach (var name in AgentAdvice.ImpliedOperations(primitive).Where(name => !Operations(primitive, name).Any()))
                 {
                     var timeout = Advised(metadata, name, null) ?? (agent!.Standard == AgentStandard.Stonith ? "20s" : null);
                     if (timeout is not null) AddOperation(primitive, name, ("timeout", timeout), ("interval", "0"));
@@ -74,32 +86,36 @@ internal static class EditCommands
         }
 
         static string? Advised(AgentMetadata metadata, string? name, string? role) =>
-            ObjectChecks.Advice(metadata, name, role) is { Timeout: [_, ..] timeout } ? timeout : null;
+            AgentAdvice.For(metadata, name, role) is { Timeout: [_, ..] timeout } ? timeout : null;
     }
 
     /// <summary><c>modgroup GROUP add RESOURCE [before|after RESOURCE] | remove RESOURCE</c>.</summary>
     public static void ModifyGroup(CrmShell shell, string[] args)
     {
         var group = shell.Draft.Require(args[0]);
-        if (group.Name != "group") throw new CommandFailure($"element {args[0]} is not a group");
+        if (group.Name != "group") throw CommandFailure.Of("not-a-group", $"element {args[0]:id} is not a group");
         var members = ResourceSyntax.Members(group).Select(member => member.Id()).ToList();
         switch (args[1..])
         {
-            case ["add", var id, ..] when members.Contains(id): throw new CommandFailure($"{id} is a member of {args[0]} already");
+            case ["add", var id, ..] when members.Contains(id): throw CommandFailure.Of(
+                "group-has-member", $"{id:id} is a member of {args[0]:group} already", ReportCategory.AlreadyExists);
             case ["add", var id]: members.Add(id); break;
             case ["add", var id, ("before" or "after") and var side, var other]:
                 members.Insert(Place(other) + (side == "after" ? 1 : 0), id);
                 break;
             case ["remove", var id]: members.RemoveAt(Place(id)); break;
-            default: throw new UsageMistake($"Expected add or remove{Suggestion.For(args[1], ["add", "remove"])}");
+            default: throw new UsageMistake(Message.Of(
+                "modgroup-verb-expected", $"Expected add or remove{Suggestion.For(args[1], ["add", "remove"]):hint}"));
         }
 
-        if (members.Count == 0) throw new CommandFailure($"a group needs a member: 'delete {args[0]}' dissolves it");
+        if (members.Count == 0) throw CommandFailure.Of(
+            "group-needs-member", $"a group needs a member: 'delete {args[0]:id}' dissolves it");
         new Definitions(shell, shell.Draft).SetMembers(group, members);
 
         int Place(string id) => members.IndexOf(id) is >= 0 and var place
             ? place
-            : throw new CommandFailure($"{id} is not member of {args[0]}{Suggestion.For(id, members)}");
+            : throw CommandFailure.Of(
+                "not-a-group-member", $"{id:id} is not member of {args[0]:group}{Suggestion.For(id, members):hint}");
     }
 
     /// <summary><c>set ID.[OPERATION.[INTERVAL.]]NAME VALUE</c>: of a value that is there.</summary>
@@ -109,7 +125,8 @@ internal static class EditCommands
         var words = args[0].Split('.');
         var length = Enumerable.Range(1, words.Length - 1)
             .LastOrDefault(count => shell.Draft.Find(string.Join('.', words[..count])) is not null, 1);
-        if (words.Length < 2) throw new UsageMistake($"Invalid path: \"{args[0]}\"");
+        if (words.Length < 2) throw new UsageMistake(Message.Of(
+            "attribute-path-invalid", $"Invalid path: \"{args[0]:path}\""));
         var element = shell.Draft.Require(string.Join('.', words[..length]));
         var rest = words[length..];
         var pairs = CrmObject.Parts(element).Where(part => part.Name == "nvpair").ToList();
@@ -125,13 +142,18 @@ internal static class EditCommands
             .ToList();
         if (operations.Count > 1)
         {
-            throw new CommandFailure($"Should specify interval of {rest[0]}: {element.Id()}.{rest[0]}.INTERVAL.{rest[^1]}");
+            throw CommandFailure.Of(
+                "operation-ambiguous",
+                $"Should specify interval of {rest[0]:operation}: "
+                + $"{element.Id():id}.{rest[0]:_}.INTERVAL.{rest[^1]:option}");
         }
 
-        if (operations is not [var operation] || CibTree.IdProblem(rest[^1], "name") is not null)
+        if (operations is not [var operation] || CibTree.CheckId(rest[^1], "name") is not null)
         {
-            throw new CommandFailure(
-                $"Attribute not found: {args[0]}{Suggestion.For(rest[^1], pairs.Select(pair => pair.Text("name") ?? ""))}");
+            throw CommandFailure.Of(
+                "attribute-path-not-found",
+                $"Attribute not found: "
+                + $"{args[0]:path}{Suggestion.For(rest[^1], pairs.Select(pair => pair.Text("name") ?? "")):hint}");
         }
 
         var inner = operation.Descendants("nvpair").FirstOrDefault(pair => pair.Text("name") == rest[^1]);
@@ -141,7 +163,8 @@ internal static class EditCommands
     /// <summary><c>delete [--force] ID...</c>: those that exist go, also where another does not.</summary>
     public static void Delete(CrmShell shell, string[] args)
     {
-        var (objects, missing) = (new List<XElement>(), new List<string>());
+        var objects = new List<XElement>();
+        var missing = new List<Report>();
         foreach (var name in args.Where(word => word is not ("--force" or "-f")))
         {
             try
@@ -150,7 +173,7 @@ internal static class EditCommands
             }
             catch (CommandFailure failure)
             {
-                missing.Add(failure.Message);
+                missing.AddRange(failure.Reports);
             }
         }
 
@@ -168,7 +191,8 @@ internal static class EditCommands
     /// <summary><c>erase [nodes]</c>: the nodes, or all else.</summary>
     public static void Erase(CrmShell shell, string[] args)
     {
-        if (args is not ([] or ["nodes"])) throw new UsageMistake($"Unknown argument {args[0]}");
+        if (args is not ([] or ["nodes"])) throw new UsageMistake(Message.Of(
+            "configure-argument-unknown", $"Unknown argument {args[0]:word}"));
         var objects = shell.Draft.Objects.Where(element => element.Name == "node" == args.Length > 0).ToList();
         new Removal(shell, shell.Draft).RequireStopped(objects.Where(one => one.Name == "primitive"), "erase");
         objects.Reverse();
@@ -189,7 +213,8 @@ internal static class EditCommands
         var users = args.Select(id => Primitive(shell, id)).ToList();
         if (users.Select(ResourceSyntax.AgentName).Distinct(StringComparer.Ordinal).ToList() is not [[_, ..]])
         {
-            throw new CommandFailure("the resources need one and the same agent, and no template yet");
+            throw CommandFailure.Of(
+                "template-needs-one-agent", "the resources need one and the same agent, and no template yet");
         }
 
         var stem = CibTree.CleanId("template-" + users[0].Text("type")!.ToLowerInvariant());
@@ -197,7 +222,7 @@ internal static class EditCommands
         shell.Draft.Add(new XElement("template", new XAttribute("id", id), users[0].Attributes().Where(IsOfAgent)));
         users.Attributes().Where(IsOfAgent).Remove();
         users.ForEach(user => user.SetAttributeValue("template", id));
-        shell.Reporter.Info($"{shell.CommandPath}: Template created: {id}");
+        shell.Reporter.Info(Report.Info("template-created", $"{shell.CommandPath:command}: Template created: {id:id}"));
 
         static bool IsOfAgent(XAttribute attribute) => attribute.Name.LocalName is "class" or "provider" or "type";
     }
@@ -206,7 +231,7 @@ internal static class EditCommands
     public static XElement Primitive(CrmShell shell, string id) =>
         shell.Draft.Require(id) is { Name.LocalName: "primitive" or "template" } found
         ? found
-        : throw new CommandFailure($"{id} is not a primitive");
+        : throw CommandFailure.Of("not-a-primitive", $"{id:id} is not a primitive");
 
     /// <summary>The operations of a name.</summary>
     public static IEnumerable<XElement> Operations(XElement primitive, string name) =>

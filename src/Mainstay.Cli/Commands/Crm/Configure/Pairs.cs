@@ -26,7 +26,12 @@ internal static class Pairs
         present.ForEach(pair => pair.SetAttributeValue("value", value));
         if (present.Exists(pair => pair.Parent!.Element("rule") is null)) return;
         var set = owner.Elements(kind).FirstOrDefault(one => one.Attribute("id-ref") is null && one.Element("rule") is null);
-        if (set is null) owner.Add(set = new XElement(kind, setId is null ? null : new XAttribute("id", setId())));
+        if (set is null)
+        {
+            set = new XElement(kind, setId is null ? null : new XAttribute("id", setId()));
+            owner.Add(set);
+        }
+
         set.Add(Make(name, value));
     }
 
@@ -47,11 +52,11 @@ internal static class Pairs
         foreach (var owner in owners.ToList())
         {
             var kind = owner.Name == "node" ? PairSyntax.Parameters : PairSyntax.Meta;
-            if (Named(owner, kind, name).Any()
-                && shell.Confirm($"'{name}' attribute already exists in {owner.Text("uname") ?? owner.Id()}. Remove it?"))
-            {
-                shell.Draft.Change(owner, () => Remove(owner, kind, name));
-            }
+            if (!Named(owner, kind, name).Any()) continue;
+            var question = Message.Of(
+                "question-remove-attribute",
+                $"'{name:option}' attribute already exists in {owner.Text("uname") ?? owner.Id():id}. Remove it?");
+            if (shell.Confirm(question)) shell.Draft.Change(owner, () => Remove(owner, kind, name));
         }
     }
 

@@ -37,7 +37,9 @@ internal sealed class References(CrmShell shell, Draft draft)
         {
             var references = ConstraintSyntax.References(constraint).Where(reference => reference.Value == from).ToList();
             references.ForEach(reference => reference.Value = to);
-            if (references.Count > 0) shell.Reporter.Info($"modified {CrmObject.Title(constraint)} from {from} to {to}");
+            if (references.Count > 0) shell.Reporter.Info(Report.Info(
+                "constraint-redirected",
+                $"modified {CrmObject.Title(constraint):constraint} from {from:from} to {to:to}"));
         }
     }
 
@@ -47,10 +49,13 @@ internal sealed class References(CrmShell shell, Draft draft)
         var old = element.Id();
         if (element.Name.LocalName is "node" or "fencing-topology")
         {
-            throw new CommandFailure($"cannot rename {CrmObject.Word(element)}s: 'mainstay cluster node rename' renames a node");
+            throw CommandFailure.Of(
+                "object-not-renamable",
+                $"cannot rename {CrmObject.Word(element):kind}s: 'mainstay cluster node rename' renames a node");
         }
 
-        if (draft.HasId(WordReader.Checked(id))) throw new CommandFailure($"{id}: id is already in use");
+        if (draft.HasId(WordReader.Checked(id))) throw CommandFailure.Of(
+            "id-taken", $"{id:id}: id is already in use", ReportCategory.AlreadyExists);
         draft.Change(element, () => element.SetAttributeValue("id", id));
         if (element.Name == "acl_target") return;
         Redirect(draft.Constraints, old, id);

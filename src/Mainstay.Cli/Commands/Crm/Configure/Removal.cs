@@ -16,7 +16,9 @@ internal sealed class Removal(CrmShell shell, Draft draft)
         var resources = objects.Where(CibTree.IsResource).ToList();
         if (resources.Count == 0 || shell.IsForced) return;
         var problems = shell.Active(resources.Select(one => one.Id()))
-            .ConvertAll(id => $"resource {id} is running, can't {what} it: stop it first, or use --force");
+            .Select(id => Report.Error(
+                "resource-still-running", $"resource {id:id} is running, can't {what:_} it: stop it first"))
+            .Select(error => error with { CanForce = true, OverrideHint = ", or use --force" }).ToList();
         if (problems.Count > 0) throw new CommandFailure(problems);
     }
 
@@ -27,12 +29,17 @@ internal sealed class Removal(CrmShell shell, Draft draft)
     {
         _stays = stays ?? _stays;
 
-        // What names others goes first, and so without a word; then containers, from the outside.
-        foreach (var element in objects.OrderBy(one => CrmObject.Section(one) != "resources" ? 0 : one.Name == "primitive" ? 2 : 1)
-            .ToList())
+        foreach (var element in objects.OrderBy(Turn).ToList())
         {
             if (element.Document is not null) Delete(element);
         }
+    }
+
+    // What names others goes first, and so without a message. Containers follow, from the outside.
+    private static int Turn(XElement element)
+    {
+        if (CrmObject.Section(element) != "resources") return 0;
+        return element.Name == "primitive" ? 2 : 1;
     }
 
     private List<XElement> Constraints() => [.. draft.Constraints.Where(constraint => !_stays(constraint.Id()))];
@@ -40,47 +47,48 @@ internal sealed class Removal(CrmShell shell, Draft draft)
     private void Delete(XElement element)
     {
         if (CibTree.Parent(element) is { } parent && ResourceSyntax.Members(parent).Count() == 1) Delete(parent);
-        var (id, isResource) = (CrmObject.Name(element), CrmObject.Section(element) == "resources");
+        var id = CrmObject.Name(element);
+        var isResource = CrmObject.Section(element) == "resources";
         if (isResource && ResourceSyntax.Members(element).FirstOrDefault() is { } heir) _references.Redirect(Constraints(), id, heir.Id());
         draft.Remove(element);
         if (element.Name.LocalName is "node" or "acl_target" or "acl_group") return;
-        foreach (var holder in draft.Configuration.Elements().Where(section => section.Name.LocalName is "tags" or "acls").Elements()
-            .ToList())
-        {
-            var mentions = holder.Elements().Where(one => (one.Name == "acl_permission" ? one.Text("reference") : one.Id()) == id).ToList();
-            if (mentions.Count == 0 || _stays(CrmObject.Key(holder))) continue;
-            draft.Change(holder, mentions.Remove);
-            if (holder is { Name.LocalName: "tag", HasElements: false }) DeleteHanging(holder);
-        }
-
-        if (isResource || element.Name == "tag") Constraints().ForEach(constraint => Leave(constraint, id));
+        RemoveReferences(id);
         if (element.Name != "template") return;
         CibTree.Resources(draft.Cib).Where(user => user.Text("template") == id && !_stays(user.Id())).ToList().ForEach(DeleteHanging);
     }
 
-    private void Leave(XElement constraint, string id)
+    private void RemoveReferences(string id)
     {
-        var mentions = ConstraintSyntax.References(constraint).Where(reference => reference.Value == id).Select(one => one.Parent!)
-            .ToList();
-        if (mentions.Count == 0) return;
-        if (mentions[0] == constraint
-            || ConstraintSyntax.References(constraint).Count() - mentions.Count < ConstraintSyntax.Places(constraint).Length)
+        // crmsh leaves the fencing levels alone, and 'verify' names a device that they lack.
+        var removal = new ReferenceRemoval(draft.Cib)
         {
-            DeleteHanging(constraint);
-            return;
+            NeedsTwoResources = true,
+            IsKept = holder => holder.Name == "fencing-level" || _stays(CrmObject.Key(holder)),
+            Change = draft.Change,
+            Delete = draft.Remove,
+        };
+        foreach (var reference in removal.Remove(id).DistinctBy(reference => (reference.Holder, reference.EndsHolder)))
+        {
+            var holder = reference.Holder;
+            if (reference.EndsHolder)
+            {
+                ReportHanging(holder);
+            }
+            else if (holder.Parent?.Name == "constraints")
+            {
+                draft.Change(holder, () => References.Simplify(holder));
+                shell.Reporter.Info(Report.Info(
+                    "constraint-updated", $"constraint {CrmObject.Title(holder):constraint} updated"));
+            }
         }
-
-        draft.Change(constraint, () =>
-        {
-            mentions.Remove();
-            References.Simplify(constraint);
-        });
-        shell.Reporter.Info($"constraint {CrmObject.Title(constraint)} updated");
     }
+
+    private void ReportHanging(XElement element) => shell.Reporter.Info(Report.Info(
+        "hanging-object-deleted", $"hanging {CrmObject.Title(element):object} deleted"));
 
     private void DeleteHanging(XElement element)
     {
-        shell.Reporter.Info($"hanging {CrmObject.Title(element)} deleted");
+        ReportHanging(element);
         Delete(element);
     }
 }

@@ -16,14 +16,15 @@ internal static class TextCommands
         var given = OptionReader.Read([Option.Valued("show-as")], args);
         switch (given["show-as"] ?? shell.Options["show-as"])
         {
-            case var _ when given.Error is { } error: throw new UsageMistake(error);
+            case var _ when given.Mistake is { } mistake: throw new UsageMistake(mistake.Message);
             case "pcs" when given.Rest.Count == 0:
                 shell.Screen.Page(PcsText.Of(shell, shell.Draft.Cib));
                 return;
             case "crm":
                 shell.Screen.Page(Whole(shell, isXml: false, Selection.Of(shell, given.Rest)));
                 return;
-            case not null: throw new UsageMistake("--show-as takes crm, or pcs without a selection");
+            case not null: throw new UsageMistake(Message.Of(
+                "show-as-with-selection", "--show-as takes crm, or pcs without a selection"));
         }
 
         var words = given.Rest.ToLookup(word => word.StartsWith("obscure:", StringComparison.Ordinal));
@@ -48,16 +49,20 @@ internal static class TextCommands
     public static void Load(CrmShell shell, string[] args)
     {
         var isXml = args[0] == "xml";
-        if (args[(isXml ? 1 : 0)..] is not [var method, var file]) throw new UsageMistake("Expected a method and a file");
+        if (args[(isXml ? 1 : 0)..] is not [var method, var file]) throw new UsageMistake(Message.Of(
+            "load-arguments-expected", "Expected a method and a file"));
         if (method is not ("replace" or "update" or "push"))
         {
-            throw new UsageMistake($"Unknown method {method}{Suggestion.For(method, ["replace", "update", "push"])}");
+            throw new UsageMistake(Message.Of(
+                "load-method-unknown",
+                $"Unknown method {method:method}{Suggestion.For(method, ["replace", "update", "push"]):hint}"));
         }
 
         // The nodes of a running cluster are the ring's to say.
         var keepsNodes = method == "replace" || shell.Source.IsLive;
         var scope = shell.Draft.Objects.Where(element => method != "update" && !(keepsNodes && element.Name == "node")).ToList();
-        Take(shell, Read(shell, Fetch(shell, file), InputFile.Title(file), isXml), isAdding: method == "update", scope);
+        var read = Read(shell, Fetch(shell, file), InputFile.Title(file), isXml, isUsersFile: true);
+        Take(shell, read, isAdding: method == "update", scope);
     }
 
     /// <summary><c>edit [xml] [SELECTION...]</c>. After a mistake the text is offered again as it was left.</summary>
@@ -65,7 +70,7 @@ internal static class TextCommands
     {
         if (shell.IsScript)
         {
-            shell.Reporter.Info("edit not allowed in batch mode");
+            shell.Reporter.Info(Report.Info("edit-in-script", "edit not allowed in batch mode"));
             throw new ReportedFailure();
         }
 
@@ -80,7 +85,7 @@ internal static class TextCommands
             }
             catch (CommandFailure failure)
             {
-                shell.Reporter.Error(failure.Messages);
+                shell.Reporter.Error(failure.Reports);
                 if (!shell.Ask("Edit or discard changes (yes to edit, no to discard)")) throw new ReportedFailure();
             }
         }
@@ -95,23 +100,31 @@ internal static class TextCommands
     }
 
     /// <summary>The definitions in a text or in a CIB, each with its place; all mistakes at once.</summary>
-    public static List<(string Place, XElement Element)> Read(CrmShell shell, byte[] content, string source, bool isXml)
+    public static List<(TextPlace Place, XElement Element)> Read(
+        CrmShell shell, byte[] content, string source, bool isXml, bool isUsersFile = false)
     {
+        var whole = TextPlace.Of(shell.Context, source);
         if (isXml)
         {
-            var root = CibXml.Load(content, source).Root!;
+            var root = CibXml.Load(content, whole.Source).Root!;
             var configuration = root.Name == "configuration" ? root : root.Element("configuration")
                 ?? new XElement(
                     "configuration", root.Name == "resources" || !CrmObject.IsObject(root) ? root : new XElement("resources", root));
             return [.. CrmObject.All(configuration).Where(element => CibTree.Parent(element) is null)
-                .Select(element => ($"{source}: ", element))];
+                .Select(element => (whole, element))];
         }
 
-        var (read, mistakes, nodes) = (new List<(string, XElement)>(), new List<string>(), shell.Draft.NodeNames.ToList());
+        var read = new List<(TextPlace, XElement)>();
+        var mistakes = new List<Report>();
+        var nodes = shell.Draft.NodeNames.ToList();
         var syntax = new ObjectSyntax(() => nodes, shell.Agents.ProviderOf);
-        foreach (var line in ScriptText.Lines(new StringReader(InputFile.Decode(content, source))))
+
+        // What an editor or a filter returns began as Mainstay's own UTF-8, whatever the locale is.
+        var decoded = isUsersFile ? InputFile.Decode(shell.Context, content, source) : InputFile.Decode(content, source);
+        foreach (var line in ScriptText.Lines(new StringReader(decoded)))
         {
-            var place = $"{source}, line {line.Number}: ";
+            var place = whole with { Line = line.Number };
+            foreach (var warning in line.PastedCharacters) shell.Reporter.Remark(place.Locate(warning));
             try
             {
                 var element = syntax.Read(ScriptText.Words(line.Text));
@@ -121,17 +134,19 @@ internal static class TextCommands
             }
             catch (CommandFailure failure) when (mistakes.Count < Cib.CibValidator.ProblemCountMax)
             {
-                mistakes.Add(place + failure.Message);
+                mistakes.AddRange(failure.Reports.Select(place.Locate));
             }
         }
 
-        return mistakes.Count > 0 ? throw new CommandFailure([.. mistakes, "nothing of it was taken"]) : read;
+        if (mistakes.Count == 0) return read;
+        throw new CommandFailure([.. mistakes, Report.Error("nothing-taken", "nothing of it was taken")]);
     }
 
     /// <summary>Puts definitions into the draft, or after a mistake none.</summary>
-    public static void Take(CrmShell shell, List<(string Place, XElement Element)> read, bool isAdding, List<XElement> scope)
+    public static void Take(CrmShell shell, List<(TextPlace Place, XElement Element)> read, bool isAdding, List<XElement> scope)
     {
-        var (before, trial) = (shell.Draft, shell.Draft.Copy());
+        var before = shell.Draft;
+        var trial = before.Copy();
         new Definitions(shell, trial).Apply(read, isAdding, [.. scope.Select(trial.Counterpart).OfType<XElement>()]);
         new Removal(shell, before).RequireStopped(
             CibTree.Resources(before.Cib).Where(one => one.Name == "primitive" && trial.Counterpart(one) is null), "delete");
@@ -158,7 +173,7 @@ internal static class TextCommands
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException)
         {
-            throw new CommandFailure($"could not open {file}: {error.Message}");
+            throw CommandFailure.Of("download-failed", $"could not open {file:address}: {error.Message:reason}");
         }
     }
 }

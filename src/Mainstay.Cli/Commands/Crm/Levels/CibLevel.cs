@@ -93,7 +93,7 @@ internal static class CibLevel
     private static void Import(CrmShell shell, string[] args)
     {
         var name = args.ElementAtOrDefault(1) ?? Path.GetFileNameWithoutExtension(args[0]);
-        var cib = Mainstay.Cli.Cluster.Editing.CibXml.Load(shell.ReadFile(args[0]), args[0]);
+        var cib = CibXml.Load(shell.ReadFile(args[0]), args[0]);
         New(shell, [name, "empty"]);
         shell.Source.Write(shell.Source.Read(), cib);
     }

@@ -159,7 +159,7 @@ internal static class ResourceLevel
 
     private static void SetRole(CrmShell shell, string id, bool isPromoted)
     {
-        if (!ObjectChecks.IsPromotable(shell.Draft.Resource(id)))
+        if (!CibTree.IsPromotable(shell.Draft.Resource(id)))
         {
             throw CommandFailure.Of("crm-not-promotable", $"{id:resource} is not a promotable resource");
         }

@@ -129,6 +129,6 @@ internal static partial class ScriptLevel
             shell, TextCommands.Read(shell, Encoding.UTF8.GetBytes(string.Join('\n', lines)), args[0], isXml: false), isAdding: true, []);
         shell.Context.Out.Write(Selection.Text(shell, Selection.Of(shell, ["changed"]), TextStyle.Plain));
         if (commits) Commit.Run(shell, []);
-        else CrmShell.Require(Commit.Verify(shell, shell.Draft.Changed()));
+        else CrmShell.Require(DraftChecks.Verify(shell));
     }
 }

@@ -22,7 +22,8 @@ internal static class Tracing
 
         shell.Draft.Change(primitive, () =>
         {
-            var missing = name is null ? ObjectChecks.Implied(primitive).Where(one => !EditCommands.Operations(primitive, one).Any())
+            var missing = name is null ? AgentAdvice.ImpliedOperations(primitive)
+                    .Where(implied => !EditCommands.Operations(primitive, implied).Any())
                 : operations.Count == 0 ? [name] : [];
             operations.AddRange(missing.ToList().Select(one => EditCommands.AddOperation(primitive, one, ("interval", "0"))));
             foreach (var operation in operations)

@@ -95,7 +95,7 @@ internal static class ClusterCib
         if (problems.Contains(true)) throw new CommandFailure([.. problems[true].Select(CibReports.Error)]);
         foreach (var change in problems[false]) session.Emit(CibReports.Warning(change));
         session.Cib.Root!.ReplaceWith(new XElement(result.Document.Root));
-        session.Push();
+        session.Push(PcsPolicy.WholeConfiguration);
         session.Emit(Report.Info("cib-upgrade-done", "Cluster CIB has been upgraded to latest version"));
         return 0;
     }

@@ -12,7 +12,7 @@ internal static class ClusterVerify
     public static int Run(PcsSession session, IReadOnlyList<string> args)
     {
         var document = CibDocument.FromRoot(new XElement(session.Cib.Root!));
-        var ineffective = IneffectiveSettings.Find(document.Root).ToLookup(p => p.Severity == CibSeverity.Error);
+        var ineffective = IneffectiveSettings.FindWithSlips(document.Root).ToLookup(p => p.Severity == CibSeverity.Error);
         foreach (var doubt in ineffective[false].Concat(HostVerification.Check(session.Context, document)))
         {
             session.Emit(CibReports.Warning(doubt));
@@ -25,7 +25,7 @@ internal static class ClusterVerify
                 "more-problems", $"{problems.Count - 5:count} more: use --full to see all")];
         }
 
-        problems.AddRange(FencingLevels.Problems(session.Cib).Select(problem => Report.Error("cib-problem", $"{problem:problem}")));
+        problems.AddRange(FencingLevels.Check(session));
         return problems.Count > 0 ? throw new CommandFailure([Report.Error(
             "cib-verification-failed", "invalid cib:"), .. problems]) : 0;
     }

@@ -48,7 +48,7 @@ internal static class NodeRenaming
         {
             session.Emit(Report.Info("rename-needs-no-change", "No CIB configuration changes needed for node rename"));
         }
-        else session.Push();
+        else session.Push(PcsPolicy.WholeConfiguration);
         return 0;
     }
 

@@ -56,9 +56,9 @@ internal static class ClusterProperties
             }
 
             yield return $"Cluster Properties: {set.Id()}{(set.Text("score") is { } score ? $" score={score}" : "")}";
-            foreach (var (name, value) in pairs.OrderBy(p => p.Key, StringComparer.Ordinal))
+            foreach (var pair in pairs.ByName())
             {
-                yield return $"  {name}={value}";
+                yield return "  " + ListedAttributes.Words([pair]);
             }
 
             foreach (var line in set.Elements("rule").SelectMany(r => RuleText.Lines(r, withIds: false)))

@@ -12,10 +12,6 @@ namespace Mainstay.Cli.Commands.Pcs.Properties;
 /// <summary><c>property ...</c> (spec/cli-pcs.md section 10).</summary>
 internal static class PropertyCommands
 {
-    // Set by the cluster itself.
-    private static readonly string[] s_reserved = ["cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog",
-        "last-lrm-refresh"];
-
     /// <summary><c>property config</c>.</summary>
     public static int Config(PcsSession session, IReadOnlyList<string> args)
     {
@@ -23,7 +19,9 @@ internal static class PropertyCommands
         session.Options.CheckExclusive("all", "defaults");
         if (new[] { "all", "defaults", "output-format" }.Count(session.Options.Has) + Math.Min(1, args.Count) > 1)
         {
-            session.RefuseAsPcs("Only one of --all, --defaults, --output-format and names of properties can be used");
+            session.Emit(Report.Warning(
+                "property-views-exclusive",
+                "Only one of --all, --defaults, --output-format and names of properties can be used"));
         }
 
         if (session.Options.Has("defaults"))
@@ -44,7 +42,7 @@ internal static class PropertyCommands
                 break;
             case "cmd":
                 session.Out.Write(ShellScript.Join(
-                    sets.Select(set => NvSetEditor.Pairs(set).Where(pair => !s_reserved.Contains(pair.Key)).ToList())
+                    sets.Select(set => NvSetEditor.Pairs(set).Where(pair => !PropertyChecks.ReadOnlyNames.Contains(pair.Key)).ToList())
                         .Where(pairs => pairs.Count > 0)
                     .Select(pairs =>
                         "pcs property set --force --" + string.Concat(pairs.Select(pair => " \\\n  " + ShellScript.Pairs([pair]))))));
@@ -90,7 +88,8 @@ internal static class PropertyCommands
 
     private static void RefuseForce(PcsSession session)
     {
-        if (session.Options.Force) session.RefuseAsPcs("Specified option '--force' is not supported in this command");
+        if (session.Options.Force) session.Emit(Report.Warning(
+            "force-has-no-effect", "Specified option '--force' is not supported in this command"));
     }
 
     private static void PrintDefaults(PcsSession session, Func<ClusterOption, bool> shown)
@@ -111,14 +110,15 @@ internal static class PropertyCommands
         RefuseForce(session);
         if (session.WantsJson)
         {
-            if (args.Count > 0) throw new CommandFailure("property filtering is not supported with --output-format=json");
+            if (args.Count > 0) throw CommandFailure.Of(
+                "property-filter-with-json", "property filtering is not supported with --output-format=json");
             var described = ClusterOptions.All.Select(option => Json.Object(
                 ("name", option.Name), ("shortdesc", option.Expected), ("type", option.Type.ToString().ToLowerInvariant()),
                 ("default", option.Default),
                 ("enum_values", option.Choices is { } words ? Json.Array(words.Select(w => (JsonNode)w)) : null)));
             return session.Print([Json.Line(Json.Object(
                 ("properties_metadata", Json.Array(described)),
-                ("readonly_properties", Json.Array(s_reserved.Select(name => (JsonNode)name)))))]);
+                ("readonly_properties", Json.Array(PropertyChecks.ReadOnlyNames.Select(name => (JsonNode)name)))))]);
         }
 
         var options = args.Count == 0 ? [.. ClusterOptions.All] : args.Select(Find).ToList();
@@ -142,10 +142,7 @@ internal static class PropertyCommands
         }
 
         var pairs = PcsArguments.Pairs(args);
-        foreach (var (name, value) in pairs)
-        {
-            Check(session, name, value);
-        }
+        session.Judge(pairs.Keys.Select(PropertyChecks.CheckWritable).OfType<Report>());
 
         var set = ClusterProperties.Set(session);
         foreach (var (name, value) in pairs)
@@ -155,8 +152,10 @@ internal static class PropertyCommands
 
         if (pairs.GetValueOrDefault("stonith-enabled") is "false" or "0" or "no" or "off")
         {
-            session.Warn("fencing is switched off: a node that fails without telling cannot be isolated, and data shared with it is at "
-                + "risk");
+            session.Emit(Report.Warning(
+                "fencing-switched-off",
+                "fencing is switched off: a node that fails without telling cannot be isolated, and data shared "
+                + "with it is at risk"));
         }
 
         session.Push();
@@ -171,12 +170,15 @@ internal static class PropertyCommands
             throw new UsageFailure();
         }
 
+        session.Judge(args.Select(PropertyChecks.CheckWritable).OfType<Report>());
         foreach (var name in args)
         {
-            Reserved(name);
             if (ClusterProperties.Value(session.Cib, name) is null)
             {
-                session.Overridable($"Cannot remove property '{name}', it is not present in property set '{ClusterProperties.SetId}'");
+                session.Overridable(Report.Error(
+                    "property-not-set",
+                    $"Cannot remove property '{name:option}', it is not present in property set "
+                    + $"'{ClusterProperties.SetId:set}'"));
             }
 
             SetOne(session, ClusterProperties.Set(session), name, "");
@@ -203,40 +205,10 @@ internal static class PropertyCommands
         }
     }
 
-    private static void Check(PcsSession session, string name, string value)
-    {
-        Reserved(name);
-        if (value.Length == 0)
-        {
-            return;
-        }
-
-        if (ClusterOptions.Find(name) is not { } option)
-        {
-            session.Overridable(PcsArguments.InvalidOptions([name], Known(), "cluster property "));
-            return;
-        }
-
-        if (!option.IsValid(value))
-        {
-            session.Overridable($"'{value}' is not a valid {name} value, use {option.Expected}");
-        }
-    }
-
-    private static void Reserved(string name)
-    {
-        if (s_reserved.Contains(name, StringComparer.Ordinal))
-        {
-            throw new CommandFailure(name == "cluster-name"
-                ? "Cannot change property 'cluster-name': use 'cluster rename' instead"
-                : $"Cannot change property '{name}': the cluster sets it itself");
-        }
-    }
-
-    private static List<string> Known() =>
-        [.. ClusterOptions.All.SelectMany(o => new[] { o.Name, o.LegacyName }).OfType<string>()
-        .Where(n => !s_reserved.Contains(n, StringComparer.Ordinal))];
+    private static IEnumerable<string> Known() => ClusterOptions.Names.Except(PropertyChecks.ReadOnlyNames, StringComparer.Ordinal);
 
     private static ClusterOption Find(string name) => ClusterOptions.Find(name)
-        ?? throw new CommandFailure($"No description for property: '{name}'{Suggestion.For(name, Known())}");
+        ?? throw CommandFailure.Of(
+            "property-not-described",
+            $"No description for property: '{name:option}'{Suggestion.For(name, Known()):hint}");
 }

@@ -10,11 +10,14 @@ internal static class AgentListing
 {
     /// <summary><c>resource standards</c>.</summary>
     public static int Standards(PcsSession session, IReadOnlyList<string> args) =>
-        Lines(session, session.Agents.Standards().Where(s => s != "stonith"), "No resource agent standards are available");
+        Lines(
+            session,
+            session.Agents.Standards().Where(standard => standard != "stonith"),
+            Report.Error("no-agent-standards", "No resource agent standards are available"));
 
     /// <summary><c>resource providers</c>.</summary>
     public static int Providers(PcsSession session, IReadOnlyList<string> args) =>
-        Lines(session, session.Agents.Providers(), "No OCF providers are available");
+        Lines(session, session.Agents.Providers(), Report.Error("no-ocf-providers", "No OCF providers are available"));
 
     /// <summary><c>resource agents [STANDARD[:PROVIDER]]</c>.</summary>
     public static int Agents(PcsSession session, IReadOnlyList<string> args)
@@ -26,7 +29,10 @@ internal static class AgentListing
             .Select(a => a.Type)
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.OrdinalIgnoreCase);
-        return Lines(session, types, $"No agents found{(args.Count > 0 ? $" for {args[0]}" : "")}");
+        var nothing = args.Count > 0
+            ? Report.Error("no-agents-of-standard", $"No agents found for {args[0]:standard}")
+            : Report.Error("no-agents-found", "No agents found");
+        return Lines(session, types, nothing);
     }
 
     /// <summary><c>resource list [FILTER] [--nodesc]</c>.</summary>
@@ -34,8 +40,10 @@ internal static class AgentListing
     {
         var agents = All(session).Where(a => args.Count == 0 || a.ToString().Contains(args[0], StringComparison.OrdinalIgnoreCase))
             .ToList();
-        return Print(session, agents, static a =>
-            a.ToString(), args.Count > 0 ? $"No resource agents matching '{args[0]}'" : "No resource agents available");
+        var nothing = args.Count > 0
+            ? Report.Error("no-agents-matching", $"No resource agents matching '{args[0]:filter}'")
+            : Report.Error("no-resource-agents", "No resource agents available");
+        return Print(session, agents, static agent => agent.ToString(), nothing);
     }
 
     /// <summary><c>stonith list [FILTER]</c>.</summary>
@@ -44,7 +52,9 @@ internal static class AgentListing
         var agents = session.Agents.Types(AgentStandard.Stonith, "")
             .Where(t => args.Count == 0 || t.Contains(args[0], StringComparison.OrdinalIgnoreCase))
             .Select(t => new AgentId(AgentStandard.Stonith, "", t)).ToList();
-        return Print(session, agents, static a => a.Type, "No stonith agents available. Do you have fence agents installed?");
+        var nothing = Report.Error(
+            "no-fence-agents", "No stonith agents available. Do you have fence agents installed?");
+        return Print(session, agents, static agent => agent.Type, nothing);
     }
 
     /// <summary><c>resource describe AGENT [--full]</c>.</summary>
@@ -58,7 +68,7 @@ internal static class AgentListing
         var agent = AgentResolver.ResolveResource(session.Agents, name, out var assumed);
         if (assumed is not null)
         {
-            session.Info(assumed);
+            session.Emit(Report.Info("agent-name-assumed", $"Assumed agent name '{agent:agent}' (deduced from '{name:typed}')"));
         }
 
         return Describe(session, agent, agent.ToString(), "Resource");
@@ -84,7 +94,7 @@ internal static class AgentListing
         }
     }
 
-    private static int Lines(PcsSession session, IEnumerable<string> lines, string nothing)
+    private static int Lines(PcsSession session, IEnumerable<string> lines, Report nothing)
     {
         var text = string.Concat(lines.Select(l => l + "\n"));
         if (text.Length == 0)
@@ -96,7 +106,7 @@ internal static class AgentListing
         return 0;
     }
 
-    private static int Print(PcsSession session, List<AgentId> agents, Func<AgentId, string> name, string nothing)
+    private static int Print(PcsSession session, List<AgentId> agents, Func<AgentId, string> name, Report nothing)
     {
         var text = new StringBuilder();
         var descriptions = session.Options.Has("nodesc") ? null : session.Agents.ShortDescriptions(agents);
@@ -118,9 +128,11 @@ internal static class AgentListing
     private static int Describe(PcsSession session, AgentId agent, string name, string kind)
     {
         var metadata = session.Agents.Describe(agent)
-            ?? throw new CommandFailure(
-                $"Agent '{agent}' is not installed or does not provide valid "
-                    + $"metadata{Suggestion.For(agent.Type, session.Agents.Types(agent.Standard, agent.Provider))}");
+            ?? throw CommandFailure.Of(
+                "agent-not-installed",
+                $"Agent '{agent:agent}' is not installed or does not provide valid "
+                + $"metadata{Suggestion.For(agent.Type, session.Agents.Types(agent.Standard, agent.Provider)):hint}",
+                ReportCategory.AgentMissing);
         var text = new StringBuilder(name);
         text.Append(metadata.ShortDescription.Length > 0 ? $" - {metadata.ShortDescription}\n" : "\n");
         if (metadata.LongDescription.Length > 0)

@@ -19,12 +19,20 @@ internal static class AwaitedState
     public static void Check(PcsSession session, IEnumerable<string> ids, bool isRunning)
     {
         if (!session.Options.Has("wait") || session.Options.Has("dry-run")) return;
-        var state = isRunning ? "not running on any node" : "still running";
-        List<string> problems =
-        [
-            .. ids.Where(id => session.ActiveNodes(session.Resource(id)).Count > 0 != isRunning)
-                .Select(id => $"resource '{id}' is {state}: 'mainstay explain {id}' says why"),
-        ];
+        var problems = new List<Report>();
+        foreach (var id in ids)
+        {
+            var isActive = session.ActiveNodes(session.Resource(id)).Count > 0;
+            if (isActive == isRunning) continue;
+            problems.Add(isRunning
+                ? Report.Error(
+                    "awaited-not-running",
+                    $"resource '{id:id}' is not running on any node: 'mainstay explain {id:_}' says why")
+                : Report.Error(
+                    "awaited-still-running",
+                    $"resource '{id:id}' is still running: 'mainstay explain {id:_}' says why"));
+        }
+
         if (problems.Count > 0) throw new CommandFailure(problems);
     }
 }

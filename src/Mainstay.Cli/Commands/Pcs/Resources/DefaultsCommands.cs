@@ -85,9 +85,11 @@ internal static class DefaultsCommands
         var sets = owner.Elements("meta_attributes").Count();
         if (sets > 1)
         {
-            throw new CommandFailure(
-                $"Several sets of defaults exist; 'defaults update' works on one: use 'defaults set update SETID', sets are: "
-                + PcsArguments.Quoted(owner.Elements("meta_attributes").Select(m => m.Id())));
+            throw CommandFailure.Of(
+                "defaults-ambiguous",
+                $"Several sets of defaults exist; 'defaults update' works on one: use 'defaults set update "
+                + $"SETID', sets are: "
+                + $"{PcsArguments.Quoted(owner.Elements("meta_attributes").Select(m => m.Id())):sets}");
         }
 
         NvSetEditor.Set(owner, "meta_attributes", PcsArguments.Pairs(args), session.Ids, $"{section}-meta_attributes");
@@ -171,9 +173,15 @@ internal static class DefaultsCommands
     {
         var sets = CibTree.FindSection(session.Cib, section)?.Elements("meta_attributes").ToList() ?? [];
         return sets.FirstOrDefault(s => s.Id() == id)
-            ?? throw new CommandFailure($"Specified options set '{id}' does not exist{Suggestion.For(id, sets.Select(s => s.Id()))}");
+            ?? throw CommandFailure.Of(
+                "defaults-set-not-found",
+                $"Specified options set '{id:id}' does not "
+                + $"exist{Suggestion.For(id, sets.Select(s => s.Id())):hint}",
+                ReportCategory.NotFound);
     }
 
     private static void Warn(PcsSession session) =>
-        session.Warn("Defaults do not apply to resources which override them with their own defined values");
+        session.Emit(Report.Warning(
+            "defaults-overridden",
+            "Defaults do not apply to resources which override them with their own defined values"));
 }

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Constraints;
+using CibBoolean = Mainstay.Cib.CibBoolean;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
@@ -9,13 +10,6 @@ namespace Mainstay.Cli.Commands.Pcs.Resources;
 /// <param name="Options">Its attributes; <c>OCF_CHECK_LEVEL</c> becomes an instance attribute.</param>
 internal sealed record GivenOperation(string Name, Dictionary<string, string> Options)
 {
-    /// <summary>The names that an operation may have (spec/cli-pcs.md section 6).</summary>
-    public static readonly string[] OptionNames =
-    [
-        "OCF_CHECK_LEVEL", "description", "enabled", "id", "interval", "interval-origin", "name", "on-fail", "record-pending", "role",
-        "start-delay", "timeout",
-    ];
-
     private static readonly string[] s_onFail = ["block", "demote", "fence", "ignore", "restart", "restart-container", "standby", "stop"];
 
     /// <summary>The interval in milliseconds.</summary>
@@ -33,7 +27,9 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
             }
             else if (result.Count == 0)
             {
-                throw new CommandFailure($"When using 'op' you must specify an operation name: '{word}' comes too early");
+                throw CommandFailure.Of(
+                    "operation-name-missing",
+                    $"When using 'op' you must specify an operation name: '{word:word}' comes too early");
             }
             else
             {
@@ -42,12 +38,21 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
         }
 
         if (skipsBareNames) result.RemoveAll(operation => operation.Words.Count == 0);
-        else if (result.Count == 0) throw new CommandFailure("When using 'op' you must specify an operation name and at least one option");
+        if (!skipsBareNames && result.Count == 0)
+        {
+            throw CommandFailure.Of(
+                "operation-words-missing",
+                "When using 'op' you must specify an operation name and at least one option");
+        }
+
         foreach (var (name, options) in result)
         {
             if (options.Count == 0)
             {
-                throw new CommandFailure($"When using 'op' you must specify an operation name and at least one option: '{name}' has none");
+                throw CommandFailure.Of(
+                    "operation-options-missing",
+                    $"When using 'op' you must specify an operation name and at least one option: "
+                    + $"'{name:operation}' has none");
             }
         }
 
@@ -57,29 +62,44 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
     /// <summary>Checks names and values, and brings roles into their present spelling.</summary>
     public GivenOperation Check(PcsSession session, bool isOfNewResource = false)
     {
-        PcsArguments.CheckNames(Options.Keys, OptionNames, "resource operation ");
+        var unknown = Options.Keys.Except(OperationChecks.OptionNames, StringComparer.Ordinal);
+        session.Judge(unknown.Select(name => OperationChecks.UnknownOption(Name, name)));
         var options = new Dictionary<string, string>(Options, StringComparer.Ordinal);
         foreach (var (name, value) in Options.Where(option => option.Value.Length > 0 || option.Key == "interval"))
         {
             switch (name)
             {
                 case "interval" or "timeout" or "start-delay" when DurationText.Milliseconds(value) is null:
-                    throw new CommandFailure($"'{value}' is not a valid {name} value, use time interval (e.g. 1, 2s, 3m, 4h, ...)");
+                    throw InvalidValue(name, value, ValueRule.Time.Expected);
                 case "role":
                     options[name] = ConstraintParts.RequireRole(session, value, takesOldNames: isOfNewResource);
                     break;
                 case "on-fail":
-                    options[name] = ConstraintParts.OneOf(name, value, s_onFail).ToLowerInvariant();
+                    if (!s_onFail.Contains(value, StringComparer.OrdinalIgnoreCase))
+                    {
+                        var choices = PcsArguments.Quoted(s_onFail);
+                        throw InvalidValue(name, value, Message.Verbatim(choices), Suggestion.For(value, s_onFail));
+                    }
+
+                    options[name] = value.ToLowerInvariant();
                     break;
                 case "enabled" or "record-pending":
-                    options[name] = ConstraintParts.Boolean(name, value).ToLowerInvariant();
+                    if (CibBoolean.Parse(value) is null)
+                    {
+                        throw InvalidValue(name, value, Message.Of(
+                            "expected-pacemaker-boolean", "a pacemaker boolean value: 'true' or 'false'"));
+                    }
+
+                    options[name] = value.ToLowerInvariant();
                     break;
             }
         }
 
         if (options.ContainsKey("interval-origin") && options.ContainsKey("start-delay"))
         {
-            throw new CommandFailure("Only one of resource operation options 'interval-origin', 'start-delay' can be used");
+            throw CommandFailure.Of(
+                "operation-origin-and-delay",
+                "Only one of resource operation options 'interval-origin', 'start-delay' can be used");
         }
 
         if (!options.ContainsKey("interval"))
@@ -117,4 +137,10 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
 
         return element;
     }
+
+    private static CommandFailure InvalidValue(string name, string value, Message expected, Message? hint = null) =>
+        CommandFailure.Of(
+            "operation-value-invalid",
+            $"'{value:value}' is not a valid {name:option} value, use {expected:expected}{hint:hint}",
+            ReportCategory.ValueInvalid);
 }

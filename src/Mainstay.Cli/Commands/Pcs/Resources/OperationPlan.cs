@@ -19,9 +19,7 @@ internal static class OperationPlan
         AgentMetadata? metadata,
         bool isFenceDevice)
     {
-        CheckNames(session, given, metadata);
         var operations = given.Select(o => o.Check(session, isOfNewResource: true)).ToList();
-        RefuseClashes(operations);
 
         var advised = Advised(metadata, isFenceDevice, session.Options.Has("no-default-ops"))
             .Where(a => operations.All(o => o.Name != a.Name))
@@ -34,24 +32,6 @@ internal static class OperationPlan
         }
 
         return [.. operations.OrderBy(o => o.Name, StringComparer.Ordinal)];
-    }
-
-    /// <summary>Refuses the name of an action that the agent does not have.</summary>
-    public static void CheckNames(PcsSession session, IEnumerable<GivenOperation> given, AgentMetadata? metadata)
-    {
-        if (metadata is null || metadata.Actions.Count == 0)
-        {
-            return;
-        }
-
-        var known = metadata.Actions.Select(a => a.Name)
-            .Concat(["start", "stop", "monitor"]).Distinct(StringComparer.Ordinal).ToList();
-        foreach (var name in given.Select(o => o.Name).Where(n => !known.Contains(n, StringComparer.Ordinal))
-            .Distinct(StringComparer.Ordinal))
-        {
-            session.Overridable(
-                $"'{name}' is not a valid operation name value, use {PcsArguments.Quoted(known)}{Suggestion.For(name, known)}");
-        }
     }
 
     private static IEnumerable<GivenOperation> Advised(AgentMetadata? metadata, bool isFenceDevice, bool monitorOnly)
@@ -83,17 +63,6 @@ internal static class OperationPlan
         }
     }
 
-    private static void RefuseClashes(List<GivenOperation> operations)
-    {
-        var clashes = operations.GroupBy(o => (o.Name, o.IntervalMs)).Where(g => g.Count() > 1)
-            .Select(g => $"{g.Key.Name} with intervals {string.Join(", ", g.Select(o => o.Options["interval"]))}")
-            .ToList();
-        if (clashes.Count > 0)
-        {
-            throw new CommandFailure($"multiple specification of the same operation with the same interval: {string.Join("; ", clashes)}");
-        }
-    }
-
     // An agent may advise two monitors of one interval; the later one moves to the next free second.
     private static void MoveClashes(PcsSession session, List<GivenOperation> advised)
     {
@@ -108,9 +77,10 @@ internal static class OperationPlan
 
             if (interval != operation.IntervalMs)
             {
-                session.Warn(
-                    $"changing a {operation.Name} operation interval from {operation.Options["interval"]} to {interval / 1000} to make "
-                        + $"the operation unique");
+                session.Emit(Report.Warning(
+                    "operation-interval-moved",
+                    $"changing a {operation.Name:operation} operation interval from "
+                    + $"{operation.Options["interval"]:from} to {interval / 1000:to} to make the operation unique"));
                 operation.Options["interval"] = $"{interval / 1000}";
             }
         }

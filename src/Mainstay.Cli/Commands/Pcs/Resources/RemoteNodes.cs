@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 
 using UnsupportedKind = Mainstay.Cib.UnsupportedKind;
@@ -26,7 +25,7 @@ internal static class RemoteNodes
         var hasAddress = args is [_, not ("op" or "meta") and var second, ..] && !PcsArguments.IsPair(second);
         if (args.Any(word => word.StartsWith("server=", StringComparison.Ordinal)))
         {
-            throw new UsageFailure("give the address without 'server='");
+            throw new UsageFailure(Message.Of("remote-address-form", "give the address without 'server='"));
         }
 
         string[] words = [$"server={args[hasAddress ? 1 : 0]}", .. args.Skip(hasAddress ? 2 : 1)];
@@ -42,12 +41,15 @@ internal static class RemoteNodes
     {
         if (args.Count < 2) throw new UsageFailure();
         RefuseLive(session, args[1], UnsupportedKind.GuestNode, args[0]);
-        var (options, findings) = (PcsArguments.Pairs(args.Skip(2)), new Findings(session));
+        var options = PcsArguments.Pairs(args.Skip(2));
+        var findings = new Findings(session);
         findings.Check("guest", options, s_guest);
         findings.StopIfAny();
         var resource = session.Resource(args[1]);
-        if (resource.Name != "primitive") throw new CommandFailure($"'{args[1]}' is not a primitive resource");
-        if (NodeOf(resource) is not null) throw new CommandFailure($"the resource '{args[1]}' is already a node");
+        if (resource.Name != "primitive") throw CommandFailure.Of(
+            "not-a-primitive", $"'{args[1]:id}' is not a primitive resource");
+        if (NodeOf(resource) is not null) throw CommandFailure.Of(
+            "resource-is-node", $"the resource '{args[1]:id}' is already a node");
         options["remote-node"] = args[0];
         options.TryAdd("remote-addr", args[0]);
         NvSetEditor.SetInFront(resource, "meta_attributes", options.ByName(), session.Ids);
@@ -59,7 +61,7 @@ internal static class RemoteNodes
     /// <summary><c>cluster node delete-remote NODE|ADDRESS</c>.</summary>
     public static int DeleteRemote(PcsSession session, IReadOnlyList<string> args)
     {
-        ResourceRemoval.Remove(session, Find(session, args, isGuest: false));
+        DependantRemoval.Remove(session, Find(session, args, isGuest: false));
         session.Push();
         return 0;
     }
@@ -80,32 +82,45 @@ internal static class RemoteNodes
         var others = CibTree.Resources(session.Cib).Where(other => other != primitive).Select(NodeOf).OfType<Attached>().ToList();
         if (others.Exists(other => other.Name == name) || (isGuest && session.Ids.Contains(name)))
         {
-            throw new CommandFailure($"Cannot name the node '{name}': that id already exists in the cluster configuration");
+            throw CommandFailure.Of(
+                "node-name-taken",
+                $"Cannot name the node '{name:id}': that id already exists in the cluster configuration");
         }
 
         if (others.Find(other => other.Address == address) is { } holder)
         {
-            throw new CommandFailure($"Node address '{address}' is already used by node '{holder.Name}': use another address");
+            throw CommandFailure.Of(
+                "remote-address-taken",
+                $"Node address '{address:address}' is already used by node '{holder.Name:node}': use another "
+                + $"address");
         }
     }
 
     /// <summary>Guest nodes come and go by their own commands.</summary>
     public static void CheckMetaChange(PcsSession session, XElement resource, Dictionary<string, string> meta)
     {
-        if (session.IsLive || !session.IsPcs || !meta.TryGetValue("remote-node", out var name) || name == (NodeOf(resource)?.Name ?? ""))
+        if (session.IsLive || !meta.TryGetValue("remote-node", out var name) || name == (NodeOf(resource)?.Name ?? ""))
         {
             return;
         }
 
-        if (session.Ids.Contains(name)) throw new CommandFailure($"Cannot name the node '{name}': that id already exists");
-        session.Overridable(
-            $"this command is not sufficient for a guest node, use 'pcs cluster node {(name.Length > 0 ? "add" : "delete")}-guest'");
+        if (session.Ids.Contains(name))
+        {
+            session.Emit(Report.Warning(
+                "node-name-taken", $"Cannot name the node '{name:id}': that id already exists"));
+        }
+
+        var command = name.Length > 0 ? "add-guest" : "delete-guest";
+        session.Emit(Report.Warning(
+            "use-guest-command",
+            $"this command is not sufficient for a guest node, use 'pcs cluster node {command:command}'"));
     }
 
     private static void RefuseLive(PcsSession session, string resource, UnsupportedKind kind, string node)
     {
         if (!session.IsLive) return;
-        throw new CommandFailure(new UnsupportedResource(resource, kind, new XElement("nvpair", new XAttribute("value", node))).Message);
+        var unsupported = new UnsupportedResource(resource, kind, new XElement("nvpair", new XAttribute("value", node)));
+        throw new CommandFailure(new Report(ReportSeverity.Error, unsupported.Detail));
     }
 
     private static List<XElement> Find(PcsSession session, IReadOnlyList<string> args, bool isGuest)
@@ -117,12 +132,18 @@ internal static class RemoteNodes
             .ToList();
         if (found.Count > 1)
         {
-            session.Overridable($"more than one resource for '{word}' found: {PcsArguments.Quoted(found.Select(one => one.Id()))}");
+            session.Overridable(Report.Error(
+                "remote-node-ambiguous",
+                $"more than one resource for '{word:word}' found: "
+                + $"{PcsArguments.Quoted(found.Select(one => one.Id())):resources}"));
         }
 
         return found.Count > 0
             ? found
-            : throw new CommandFailure($"{(isGuest ? "guest" : "remote")} node '{word}' does not appear to exist in configuration");
+            : throw CommandFailure.Of(
+                "attached-node-not-found",
+                $"{(isGuest ? "guest" : "remote"):_} node '{word:id}' does not appear to exist in configuration",
+                ReportCategory.NotFound);
     }
 
     private static Attached? NodeOf(XElement resource)

@@ -16,7 +16,9 @@ internal static class ResourceBundles
             ("host-netmask", ValueRule.Between(1, 128))),
         ["port-map"] = ValueRule.Table(
             ("id", ValueRule.Any), ("port internal-port", ValueRule.Port),
-            ("range", new("port-port", value => value.Split('-') is { Length: 2 } ends && ends.All(ValueRule.Port.Accepts)))),
+            ("range", new(
+                Message.Verbatim("port-port"),
+                value => value.Split('-') is { Length: 2 } ends && ends.All(ValueRule.Port.Accepts)))),
         ["storage-map"] = ValueRule.Table(("id options source-dir source-dir-root target-dir", ValueRule.Any)),
     };
 
@@ -29,7 +31,7 @@ internal static class ResourceBundles
         var bundle = session.Resource(id);
         if (bundle.Name != "bundle")
         {
-            throw new CommandFailure($"'{id}' is not a bundle");
+            throw CommandFailure.Of("not-a-bundle", $"'{id:id}' is not a bundle");
         }
 
         if (!forPrimitive)
@@ -39,15 +41,19 @@ internal static class ResourceBundles
 
         if (bundle.Element("primitive") is { } inner)
         {
-            throw new CommandFailure($"bundle '{id}' already contains resource '{inner.Id()}', a bundle may contain at most one resource");
+            throw CommandFailure.Of(
+                "bundle-occupied",
+                $"bundle '{id:id}' already contains resource '{inner.Id():resource}', a bundle may contain at "
+                + $"most one resource");
         }
 
         var network = bundle.Element("network");
         if (network?.Attribute("control-port") is null && network?.Attribute("ip-range-start") is null)
         {
-            session.Overridable(
-                $"Resource in bundle '{id}' would not be accessible. Set 'control-port' or 'ip-range-start' of the bundle's network to "
-                    + $"enable access");
+            session.Overridable(Report.Error(
+                "bundle-not-accessible",
+                $"Resource in bundle '{id:id}' would not be accessible. Set 'control-port' or 'ip-range-start' "
+                + $"of the bundle's network to enable access"));
         }
 
         return bundle;
@@ -63,9 +69,11 @@ internal static class ResourceBundles
         }
 
         var groups = Groups(session, args);
-        var container = PcsArguments.Single(groups, "container") ?? throw new UsageFailure("'container' is missing");
+        var container = PcsArguments.Single(groups, "container") ?? throw new UsageFailure(Message.Of(
+            "bundle-container-missing", "'container' is missing"));
         var isTyped = container is [var first, ..] && !PcsArguments.IsPair(first);
-        if (!isTyped) session.RefuseAsPcs("the type of the container is missing, use 'docker', 'podman'");
+        if (!isTyped) session.Emit(Report.Warning(
+            "bundle-container-type-missing", "the type of the container is missing, use 'docker', 'podman'"));
         var type = isTyped ? container[0] : "docker";
         if (ValueRule.OneOf("docker", "podman").Problem("container type", type) is { } problem) throw new CommandFailure(problem);
         if (isTyped) container.RemoveAt(0);
@@ -94,12 +102,16 @@ internal static class ResourceBundles
 
         var bundle = Find(session, args[0]);
         var groups = Groups(session, args);
-        var (runtime, container) = (Runtime(bundle), PcsArguments.Single(groups, "container") ?? []);
+        var runtime = Runtime(bundle);
+        var container = PcsArguments.Single(groups, "container") ?? [];
         if (container.Remove("masters=")) runtime.SetAttributeValue("masters", null);
         Apply(runtime, Checked(session, container, "container"));
         if (runtime.Text("masters") is not null && runtime.Text("promoted-max") is not null)
         {
-            throw new CommandFailure("Cannot set container option 'promoted-max' because 'masters' is set: add 'masters=' to remove that");
+            throw CommandFailure.Of(
+                "bundle-masters-set",
+                "Cannot set container option 'promoted-max' because 'masters' is set: add 'masters=' to remove "
+                + "that");
         }
 
         if (PcsArguments.Single(groups, "network") is { } network)
@@ -120,10 +132,11 @@ internal static class ResourceBundles
     private static List<(string Keyword, List<string> Words)> Groups(PcsSession session, IReadOnlyList<string> args)
     {
         var groups = PcsArguments.Groups(args.Skip(1), [.. s_rules.Keys, "meta"]);
-        if (groups[0].Words is [var stray, ..]) throw new UsageFailure($"unexpected '{stray}'");
+        if (groups[0].Words is [var stray, ..]) throw new UsageFailure(Message.Of(
+            "bundle-word-unexpected", $"unexpected '{stray:word}'"));
         foreach (var (keyword, _) in groups.Skip(1).Where(group => group.Words.Count == 0))
         {
-            session.RefuseAsPcs($"No {keyword} options specified");
+            session.Emit(Report.Warning("bundle-options-missing", $"No {keyword:keyword} options specified"));
         }
 
         return groups;
@@ -131,7 +144,9 @@ internal static class ResourceBundles
 
     private static XElement Runtime(XElement bundle) =>
         bundle.Elements().FirstOrDefault(part => part.Name.LocalName is "docker" or "podman")
-        ?? throw new CommandFailure($"Bundle '{bundle.Id()}' has neither a docker nor a podman container: delete it and create it anew");
+        ?? throw CommandFailure.Of(
+            "bundle-runtime-unsupported",
+            $"Bundle '{bundle.Id():id}' has neither a docker nor a podman container: delete it and create it anew");
 
     private static int Fill(PcsSession session, XElement bundle, List<(string Keyword, List<string> Words)> groups)
     {
@@ -166,13 +181,17 @@ internal static class ResourceBundles
                 foreach (var id in ids)
                 {
                     var found = bundle.Descendants(isPort ? "port-mapping" : "storage-mapping").FirstOrDefault(m => m.Id() == id)
-                        ?? throw new CommandFailure($"{keyword} '{id}' does not exist in bundle '{bundle.Id()}'");
+                        ?? throw CommandFailure.Of(
+                            "bundle-map-not-found",
+                            $"{keyword:keyword} '{id:id}' does not exist in bundle '{bundle.Id():bundle}'",
+                            ReportCategory.NotFound);
                     found.Remove();
                 }
 
                 break;
             default:
-                throw new UsageFailure($"write '{keyword} add name=value...' or '{keyword} delete ID...'");
+                throw new UsageFailure(Message.Of(
+                    "bundle-map-form", $"write '{keyword:keyword} add name=value...' or '{keyword:_} delete ID...'"));
         }
     }
 
@@ -198,7 +217,8 @@ internal static class ResourceBundles
 
     private static Dictionary<string, string> Checked(PcsSession session, IEnumerable<string> words, string what, params string[] required)
     {
-        var (options, findings) = (PcsArguments.Pairs(words), new Findings(session));
+        var options = PcsArguments.Pairs(words);
+        var findings = new Findings(session);
         findings.Require(what, options, required);
         findings.Check(what, options, s_rules[what]);
         findings.StopIfAny();
@@ -212,7 +232,8 @@ internal static class ResourceBundles
     {
         if (options.ContainsKey("port") == options.ContainsKey("range"))
         {
-            throw new CommandFailure("exactly one of port-map options 'port' and 'range' is needed");
+            throw CommandFailure.Of(
+                "bundle-port-or-range", "exactly one of port-map options 'port' and 'range' is needed");
         }
 
         options.Remove("id", out var named);
@@ -226,7 +247,9 @@ internal static class ResourceBundles
     {
         if (options.ContainsKey("source-dir") == options.ContainsKey("source-dir-root") || !options.ContainsKey("target-dir"))
         {
-            throw new CommandFailure("storage-map needs 'target-dir' and exactly one of 'source-dir' and 'source-dir-root'");
+            throw CommandFailure.Of(
+                "bundle-storage-incomplete",
+                "storage-map needs 'target-dir' and exactly one of 'source-dir' and 'source-dir-root'");
         }
 
         options.Remove("id", out var named);

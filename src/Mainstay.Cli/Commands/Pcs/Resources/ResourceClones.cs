@@ -1,10 +1,6 @@
 using System.Xml.Linq;
-using Mainstay.Agents;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Constraints;
-
-using CibBoolean = Mainstay.Cib.CibBoolean;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
@@ -27,12 +23,12 @@ internal static class ResourceClones
 
         var resource = session.Resource(id);
         var clone = resource.AncestorsAndSelf().FirstOrDefault(CibTree.IsClone)
-            ?? throw new CommandFailure($"'{id}' is not a clone resource");
+            ?? throw CommandFailure.Of("not-a-clone", $"'{id:id}' is not a clone resource");
         var inner = resource == clone ? clone.Elements().First(CibTree.IsResource) : resource;
         var leavesOthers = inner.Parent != clone && inner.Parent!.Elements("primitive").Count() > 1;
         inner.Remove();
         CibTree.Section(session.Cib, "resources").Add(inner);
-        if (!leavesOthers) ResourceRemoval.Remove(session, [clone]);
+        if (!leavesOthers) DependantRemoval.Remove(session, [clone]);
         session.Push();
         return 0;
     }
@@ -48,43 +44,18 @@ internal static class ResourceClones
             pairs.TryAdd("promotable", "true");
         }
 
-        CheckOptions(session, clone, pairs);
         NvSetEditor.Set(clone, "meta_attributes", pairs, session.Ids);
         return clone;
     }
 
-    /// <summary>Refuses to hear twice whether a clone is promotable.</summary>
+    /// <summary>Warns if the words say twice whether a clone is promotable.</summary>
     public static void CheckKeyword(PcsSession session, Dictionary<string, string> meta, bool isPromotable)
     {
         if (isPromotable && meta.ContainsKey("promotable"))
         {
-            session.RefuseAsPcs("you cannot specify both promotable option and promotable keyword");
+            session.Emit(Report.Warning(
+                "promotable-given-twice", "you cannot specify both promotable option and promotable keyword"));
         }
-    }
-
-    /// <summary>Refuses options of a clone that the agents inside cannot follow.</summary>
-    public static void CheckOptions(PcsSession session, XElement clone, IReadOnlyDictionary<string, string> meta)
-    {
-        var findings = new Findings(session);
-        foreach (var option in new[] { "globally-unique", "promotable" }.Where(name => CibBoolean.IsTrue(meta.GetValueOrDefault(name))))
-        {
-            foreach (var primitive in CibTree.Primitives(clone))
-            {
-                if (ConfiguredAgent.AgentOf(primitive) is not { } agent) continue;
-                var problem = $"Clone option '{option}' is not compatible with '{agent}' resource agent of resource '{primitive.Id()}'";
-                if (agent.Standard != AgentStandard.Ocf)
-                {
-                    findings.Add(problem + ": it takes an 'ocf' agent");
-                }
-                else if (option == "promotable" && session.Agents.Describe(agent) is { } told
-                    && !(told.Supports("promote") && told.Supports("demote")))
-                {
-                    findings.Add(problem, isOverridable: true);
-                }
-            }
-        }
-
-        findings.StopIfAny();
     }
 
     // A constraint may not name what is inside a clone: it follows the resource to its new outside.
@@ -115,19 +86,26 @@ internal static class ResourceClones
         var resource = ResourceSort.Find(session, args[0]);
         if (resource.Name.LocalName is not ("primitive" or "group"))
         {
-            throw new CommandFailure($"'{args[0]}' is not a group or a primitive: only these can be cloned");
+            throw CommandFailure.Of(
+                "not-cloneable", $"'{args[0]:id}' is not a group or a primitive: only these can be cloned");
         }
 
         if (CibTree.Primitives(resource).Any(CibTree.IsFenceDevice))
         {
-            session.Overridable($"No need to clone the stonith resource in '{args[0]}': a fence device is usable by every node anyway");
+            session.Overridable(Report.Error(
+                "fence-device-cloned",
+                $"No need to clone the stonith resource in '{args[0]:id}': a fence device is usable by every "
+                + $"node anyway"));
         }
 
         if (CibTree.Outermost(resource) is var outer && outer.Name.LocalName is "clone" or "master" or "bundle")
         {
-            throw new CommandFailure(outer.Name == "bundle"
-                ? $"'{args[0]}' is inside bundle '{outer.Id()}' and cannot be cloned"
-                : $"{args[0]} is already a clone resource: it is inside '{outer.Id()}'");
+            throw outer.Name == "bundle"
+                ? CommandFailure.Of(
+                    "clone-inside-bundle",
+                    $"'{args[0]:id}' is inside bundle '{outer.Id():bundle}' and cannot be cloned")
+                : CommandFailure.Of(
+                    "already-cloned", $"{args[0]:id} is already a clone resource: it is inside '{outer.Id():clone}'");
         }
 
         var rest = args.Skip(1).ToList();
@@ -136,7 +114,7 @@ internal static class ResourceClones
         CheckKeyword(session, meta, isPromotable);
         var clone = Wrap(session, new XElement(resource), id, meta, isPromotable);
         resource.Remove();
-        if (outer != resource && outer.Element("primitive") is null) ResourceRemoval.Remove(session, [outer]);
+        if (outer != resource && outer.Element("primitive") is null) DependantRemoval.Remove(session, [outer]);
         CibTree.Section(session.Cib, "resources").Add(clone);
         PointConstraintsTo(session, resource.Id(), clone.Id());
         session.Push();

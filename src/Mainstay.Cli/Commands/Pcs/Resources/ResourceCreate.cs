@@ -21,20 +21,21 @@ internal static class ResourceCreate
         var agent = AgentResolver.ResolveResource(session.Agents, args[1], out var assumed);
         if (agent.Standard == AgentStandard.Stonith)
         {
-            throw new CommandFailure("fence devices are made with 'stonith create', not 'resource create'");
+            throw CommandFailure.Of(
+                "create-is-for-resources", "fence devices are made with 'stonith create', not 'resource create'");
         }
 
         if (assumed is not null)
         {
-            session.Info(assumed);
+            session.Emit(Report.Info("agent-name-assumed", $"Assumed agent name '{agent:agent}' (deduced from '{args[1]:typed}')"));
         }
 
         var words = new CreateWords(session, args.Skip(2), isFenceDevice: false);
         CheckRemote(session, agent, words);
-        var (metadata, _) = Metadata(session, agent);
-        var primitive = Build(session, args[0], agent, metadata, words);
+        var primitive = Build(session, args[0], agent, words);
         RemoteNodes.CheckNew(session, primitive);
         Place(session, primitive, words);
+        AgentValidation.Check(session, primitive);
         session.Push();
         AwaitedState.CheckNew(session, primitive);
         return 0;
@@ -51,20 +52,15 @@ internal static class ResourceCreate
         var type = args[1].StartsWith("stonith:", StringComparison.Ordinal) ? args[1]["stonith:".Length..] : args[1];
         if (type.Contains(':', StringComparison.Ordinal))
         {
-            throw new CommandFailure($"Invalid stonith agent name '{type}': it cannot contain ':'");
+            throw CommandFailure.Of(
+                "fence-agent-name-invalid", $"Invalid stonith agent name '{type:agent}': it cannot contain ':'");
         }
 
         var agent = new AgentId(AgentStandard.Stonith, "", type);
         var words = new CreateWords(session, args.Skip(2), isFenceDevice: true);
-        var (metadata, _) = Metadata(session, agent);
-        ResourceParameters.RefuseFenceAction(session, words.Attributes);
-        var primitive = Build(session, args[0], agent, metadata, words);
-        if (session.Options.Has("disabled"))
-        {
-            NvSetEditor.SetInFront(primitive, "meta_attributes", [new("target-role", "Stopped")], session.Ids);
-        }
-
-        CibTree.Section(session.Cib, "resources").Add(primitive);
+        var primitive = Build(session, args[0], agent, words);
+        Place(session, primitive, words);
+        AgentValidation.Check(session, primitive);
         session.Push();
         AwaitedState.CheckNew(session, primitive);
         return 0;
@@ -72,31 +68,15 @@ internal static class ResourceCreate
 
     /// <summary>A primitive that stands nowhere yet, from parameters, operations and meta attributes.</summary>
     public static XElement Primitive(PcsSession session, string id, AgentId agent, IEnumerable<string> words) =>
-        Build(session, id, agent, Metadata(session, agent).Metadata, new CreateWords(session, words, isFenceDevice: true));
+        Build(session, id, agent, new CreateWords(session, words, isFenceDevice: true));
 
-    /// <summary>
-    /// The agent's description. Where it cannot be had the command stops, unless forced; a systemd unit on a host without systemd is taken
-    /// on trust, because nothing here could know it.
-    /// </summary>
-    private static (AgentMetadata? Metadata, bool IsInstalled) Metadata(PcsSession session, AgentId agent)
+    /// <summary>The agent's description. A unit on a host without systemd gets the one that all units have.</summary>
+    private static AgentMetadata? Metadata(PcsSession session, AgentId agent)
     {
-        if (session.Agents.Describe(agent) is { } metadata)
-        {
-            return (metadata, true);
-        }
-
-        if (agent.Standard == AgentStandard.Systemd && !session.Options.Force
-            && !session.Agents.Standards().Contains("systemd", StringComparer.Ordinal))
-        {
-            session.Warn($"cannot check unit '{agent.Type}': systemd does not run on this host; the default times of systemd units are "
-                + $"used");
-            return (SystemdDefaults.Describe(agent.Type), false);
-        }
-
-        IEnumerable<string> known = session.Agents.Types(agent.Standard, agent.Provider);
-        session.Overridable(
-            $"Agent '{agent}' is not installed or does not provide valid metadata on this host{Suggestion.For(agent.Type, known)}");
-        return (null, false);
+        if (session.Host.Describe(agent) is { } metadata) return metadata;
+        var isUnchecked = agent.Standard == AgentStandard.Systemd && !session.Host.HasSystemd;
+        if (isUnchecked && !session.Options.Force) return SystemdDefaults.Describe(agent.Type);
+        return null;
     }
 
     private static void CheckRemote(PcsSession session, AgentId agent, CreateWords words)
@@ -109,25 +89,27 @@ internal static class ResourceCreate
 
         if (agent is { Standard: AgentStandard.Ocf, Provider: "pacemaker", Type: "remote" })
         {
-            session.Overridable(
-                "this command is not sufficient for creating a remote connection, use 'pcs cluster node add-remote'");
+            session.Overridable(Report.Error(
+                "create-is-not-for-remote",
+                "this command is not sufficient for creating a remote connection, use 'pcs cluster node "
+                + "add-remote'"));
         }
 
         if (words.Meta.ContainsKey("remote-node"))
         {
-            session.Overridable("this command is not sufficient for creating a guest node, use 'pcs cluster node add-guest'");
+            session.Overridable(Report.Error(
+                "create-is-not-for-guest",
+                "this command is not sufficient for creating a guest node, use 'pcs cluster node add-guest'"));
         }
     }
 
-    private static XElement Build(PcsSession session, string id, AgentId agent, AgentMetadata? metadata, CreateWords words)
+    private static XElement Build(PcsSession session, string id, AgentId agent, CreateWords words)
     {
         session.Ids.TakeNamed(id, agent.Standard == AgentStandard.Stonith ? "stonith name" : "resource name");
-        ResourceParameters.RefuseEmpty(session, words.Attributes);
-        if (metadata is not null)
-        {
-            ResourceParameters.CheckNew(session, agent, metadata, words.Attributes);
-        }
 
+        // An empty value removes a parameter, so it never reaches the draft.
+        session.Judge(words.Attributes.Where(pair => pair.Value.Length == 0).Select(pair => ParameterChecks.Empty(id, pair.Key)));
+        var metadata = Metadata(session, agent);
         var operations = OperationPlan.Make(session, words.Operations, metadata, agent.Standard == AgentStandard.Stonith);
         var primitive = new XElement(
             "primitive",
@@ -138,7 +120,6 @@ internal static class ResourceCreate
         NvSetEditor.Set(primitive, "instance_attributes", words.Attributes.ByName(), session.Ids);
         NvSetEditor.Set(primitive, "meta_attributes", words.Meta.ByName(), session.Ids);
         primitive.Add(new XElement("operations", operations.Select(o => o.Write(id, session.Ids, isOfNewResource: true))));
-        ResourceParameters.AskAgent(session, primitive);
         return primitive;
     }
 
@@ -182,26 +163,33 @@ internal static class ResourceCreate
             var cloneIndex = groups.FindIndex(g => g.Keyword is "clone" or "promotable");
             var isLate = groups.Index().Where(g => g.Item.Keyword == "meta")
                 .ToLookup(g => cloneIndex >= 0 && g.Index > cloneIndex, g => g.Item.Words);
-            var (early, late) = (isLate[false].SelectMany(pairs => pairs), isLate[true].SelectMany(pairs => pairs));
+            var early = isLate[false].SelectMany(pairs => pairs);
+            var late = isLate[true].SelectMany(pairs => pairs);
             var isFuture = session.Options.Has("future");
             if (isLate.Contains(true) && !isFuture)
             {
-                session.Deprecated(
-                    "Configuring meta attributes of the base resource after 'clone' or 'promotable' is deprecated; "
-                    + "put 'meta' before it, or use --future to set meta attributes of the clone");
+                session.Deprecated(Message.Of(
+                    "meta-after-clone-deprecated",
+                    "Configuring meta attributes of the base resource after 'clone' or 'promotable' is "
+                    + "deprecated; put 'meta' before it, or use --future to set meta attributes of the clone"));
             }
 
             Meta = PcsArguments.Pairs(isFuture ? early : early.Concat(late));
             var cloneMeta = PcsArguments.Pairs(isFuture ? late : []);
             Clone = ParseClone(groups, cloneMeta);
             ResourceClones.CheckKeyword(session, cloneMeta, Clone is { IsPromotable: true });
-            Bundle = PcsArguments.Single(groups, "bundle") is { } bundle
-                ? bundle is [var id] ? id : throw new CommandFailure("you have to specify exactly one bundle")
-                : null;
+            if (PcsArguments.Single(groups, "bundle") is { } bundle)
+            {
+                if (bundle.Count != 1) throw CommandFailure.Of(
+                    "bundle-count-invalid", "you have to specify exactly one bundle");
+                Bundle = bundle[0];
+            }
+
             ParseGroup(session, groups);
             if (new object?[] { Clone, Bundle, Group }.Count(o => o is not null) > 1)
             {
-                throw new CommandFailure("you can specify only one of clone, promotable, bundle or --group");
+                throw CommandFailure.Of(
+                    "containers-exclusive", "you can specify only one of clone, promotable, bundle or --group");
             }
         }
 
@@ -233,7 +221,8 @@ internal static class ResourceCreate
 
             if (found.Count > 1)
             {
-                throw new CommandFailure("only one of 'clone' and 'promotable' can be used, and once");
+                throw CommandFailure.Of(
+                    "clone-keyword-repeated", "only one of 'clone' and 'promotable' can be used, and once");
             }
 
             var words = found[0].Words;
@@ -258,18 +247,20 @@ internal static class ResourceCreate
                     [var id] => (id, (string?)null, (string?)null),
                     [var id, "before", var member] => (id, member, null),
                     [var id, "after", var member] => (id, null, member),
-                    _ => throw new CommandFailure("write 'group GROUP [before RESOURCE | after RESOURCE]'"),
+                    _ => throw CommandFailure.Of(
+                        "group-words-invalid", "write 'group GROUP [before RESOURCE | after RESOURCE]'"),
                 };
             }
 
             if (Group is null && (Before ?? After) is not null)
             {
-                throw new CommandFailure("you cannot specify --before or --after without specifying --group");
+                throw CommandFailure.Of(
+                    "position-needs-group", "you cannot specify --before or --after without specifying --group");
             }
 
             if (Before is not null && After is not null)
             {
-                throw new CommandFailure("Only one of --after, --before can be used");
+                throw CommandFailure.Of("positions-exclusive", "Only one of --after, --before can be used");
             }
         }
     }

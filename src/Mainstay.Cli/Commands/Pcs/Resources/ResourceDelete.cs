@@ -25,31 +25,38 @@ internal static class ResourceDelete
         {
             if (CibTree.IsFenceDevice(resource) != isFence)
             {
-                throw new CommandFailure(isFence
-                    ? $"'{resource.Id()}' is not a stonith resource: use 'resource delete'"
-                    : $"'{resource.Id()}' is a stonith resource: use 'stonith delete'");
+                throw isFence
+                    ? CommandFailure.Of(
+                        "use-resource-delete", $"'{resource.Id():id}' is not a stonith resource: use 'resource delete'")
+                    : CommandFailure.Of(
+                        "use-stonith-delete", $"'{resource.Id():id}' is a stonith resource: use 'stonith delete'");
             }
 
             if (resource.Text("type") == "remote" && resource.Text("provider") == "pacemaker" && !session.Options.Force)
             {
-                throw new CommandFailure(
-                    $"'{resource.Id()}' is a remote node: use 'cluster node delete-remote {resource.Id()}' to stop it in order, or "
-                    + $"--force");
+                var error = Report.Error(
+                    "use-delete-remote",
+                    $"'{resource.Id():id}' is a remote node: use 'cluster node delete-remote {resource.Id():_}' "
+                    + $"to stop it in order");
+                throw new CommandFailure(error with { CanForce = true, OverrideHint = ", or --force" });
             }
         }
 
         if (isFence || session.Store.KnowsNodes) FencingGuard.CheckRemoval(session, resources);
         Stop(session, resources);
-        ResourceRemoval.Remove(session, Find(session, args));
+        DependantRemoval.Remove(session, Find(session, args));
         session.Push();
         return 0;
     }
 
     private static List<XElement> Find(PcsSession session, IReadOnlyList<string> ids)
     {
-        var missing = ids.Where(id => CibTree.FindResource(session.Cib, id) is null)
-            .Select(id => $"Unable to find resource '{id}': it does not exist"
-                + $"{Suggestion.For(id, CibTree.Resources(session.Cib).Select(r => r.Id()))}")
+        var known = CibTree.Resources(session.Cib).Select(resource => resource.Id());
+        var missing = ids.Except(known, StringComparer.Ordinal)
+            .Select(id => Report.Error(
+                "resource-not-found",
+                $"Unable to find resource '{id:id}': it does not exist{Suggestion.For(id, known):hint}",
+                ReportCategory.NotFound))
             .ToList();
         return missing.Count > 0 ? throw new CommandFailure(missing) : [.. ids.Distinct(StringComparer.Ordinal).Select(session.Resource)];
     }
@@ -59,7 +66,12 @@ internal static class ResourceDelete
     {
         if (!session.IsLive)
         {
-            session.Warn("Resources are not going to be stopped before deletion because the command does not run on a live cluster");
+            // The API always works on a draft, and its callers need not know.
+            if (session.Context.ReportSink is not null) return;
+            session.Emit(Report.Warning(
+                "deleted-without-stop",
+                "Resources are not going to be stopped before deletion because the command does not run on a "
+                + "live cluster"));
             return;
         }
 
@@ -69,7 +81,10 @@ internal static class ResourceDelete
         }
 
         var ids = resources.Select(r => r.Id()).ToList();
-        session.Info($"Stopping resource{(ids.Count > 1 ? "s" : "")} {PcsArguments.Quoted(ids)} before deleting");
+        session.Emit(Report.Info(
+            "stopping-before-delete",
+            $"Stopping resource{(ids.Count > 1 ? "s" : ""):_} {PcsArguments.Quoted(ids):resources} before "
+            + $"deleting"));
         foreach (var resource in resources)
         {
             NvSetEditor.Set(resource, "meta_attributes", [new("target-role", "Stopped")], session.Ids);

@@ -31,18 +31,23 @@ internal static class ResourceGroups
         if (members.Distinct().Count() != members.Count)
         {
             var twice = args.Skip(1).GroupBy(a => a, StringComparer.Ordinal).Where(g => g.Count() > 1).Select(g => g.Key);
-            throw new CommandFailure($"resources specified more than once: {PcsArguments.Quoted(twice)}");
+            throw CommandFailure.Of(
+                "group-members-repeated",
+                $"resources specified more than once: {PcsArguments.Quoted(twice):resources}");
         }
 
         var anchor = session.Options["before"] ?? session.Options["after"];
         if (anchor is not null && members.Any(m => m.Id() == anchor))
         {
-            throw new CommandFailure($"Cannot put resource '{anchor}' next to itself");
+            throw CommandFailure.Of("group-anchor-is-member", $"Cannot put resource '{anchor:id}' next to itself");
         }
 
         if (anchor is null && members.Find(member => member.Parent!.Id() == args[0]) is { } present)
         {
-            session.RefuseAsPcs($"'{present.Id()}' already exists in '{args[0]}'");
+            session.Emit(Report.Warning(
+                "group-has-member",
+                $"'{present.Id():id}' already exists in '{args[0]:group}'",
+                ReportCategory.AlreadyExists));
         }
 
         // The ids of the members count as taken, also while they stand nowhere.
@@ -73,23 +78,27 @@ internal static class ResourceGroups
         foreach (var id in args.Skip(1))
         {
             leaving.Add(members.FirstOrDefault(m => m.Id() == id)
-                ?? throw new CommandFailure(
-                    $"'{id}' is not a member of group '{args[0]}'{Suggestion.For(id, members.Select(m => m.Id()))}"));
+                ?? throw CommandFailure.Of(
+                    "not-a-group-member",
+                    $"'{id:id}' is not a member of group "
+                    + $"'{args[0]:group}'{Suggestion.For(id, members.Select(m => m.Id())):hint}"));
         }
 
         leaving = leaving.Count == 0 ? members : leaving;
         var outer = CibTree.Outermost(group);
         if (outer != group && leaving.Count > 1 && leaving.Count == members.Count)
         {
-            throw new CommandFailure(
-                $"Cannot remove all resources from a cloned group '{args[0]}': a clone holds one resource; use 'resource unclone' first");
+            throw CommandFailure.Of(
+                "cloned-group-emptied",
+                $"Cannot remove all resources from a cloned group '{args[0]:id}': a clone holds one resource; "
+                + $"use 'resource unclone' first");
         }
 
         // The last member of a cloned group stays in the clone.
         var isEmptied = members.TrueForAll(leaving.Contains);
         leaving.Distinct().Remove();
         (isEmptied ? group : outer).Parent!.Add(leaving.Distinct());
-        if (isEmptied) ResourceRemoval.Remove(session, [group]);
+        if (isEmptied) DependantRemoval.Remove(session, [group]);
         session.Push();
         return 0;
     }
@@ -102,7 +111,7 @@ internal static class ResourceGroups
         {
             if (before is not null || after is not null)
             {
-                throw new CommandFailure($"there is no resource '{before ?? after}' in the group '{id}'");
+                throw NoMember(id, (before ?? after)!, []);
             }
 
             session.Ids.TakeNamed(id, "group name");
@@ -112,15 +121,13 @@ internal static class ResourceGroups
 
         if (existing.Name != "group")
         {
-            throw new CommandFailure($"'{id}' is not a group");
+            throw NotAGroup(id);
         }
 
         if ((before ?? after) is { } anchorId)
         {
             var anchor = existing.Elements("primitive").FirstOrDefault(p => p.Id() == anchorId)
-                ?? throw new CommandFailure(
-                    $"there is no resource '{anchorId}' in the group "
-                        + $"'{id}'{Suggestion.For(anchorId, existing.Elements("primitive").Select(p => p.Id()))}");
+                ?? throw NoMember(id, anchorId, existing.Elements("primitive").Select(member => member.Id()));
             if (before is not null)
             {
                 anchor.AddBeforeSelf(members);
@@ -148,25 +155,39 @@ internal static class ResourceGroups
     public static XElement Group(PcsSession session, string id)
     {
         var found = session.Resource(id);
-        return found.Name == "group" ? found : throw new CommandFailure($"'{id}' is not a group");
+        return found.Name == "group" ? found : throw NotAGroup(id);
     }
+
+    private static CommandFailure NotAGroup(string id) => CommandFailure.Of("not-a-group", $"'{id:id}' is not a group");
+
+    private static CommandFailure NoMember(string group, string id, IEnumerable<string> members) =>
+        CommandFailure.Of(
+            "group-member-not-found",
+            $"there is no resource '{id:id}' in the group '{group:group}'{Suggestion.For(id, members):hint}",
+            ReportCategory.NotFound);
 
     private static XElement Member(PcsSession session, string id)
     {
         var resource = session.Resource(id);
         if (resource.Name != "primitive")
         {
-            throw new CommandFailure($"'{id}' is not a primitive: only primitives can be members of a group");
+            throw CommandFailure.Of(
+                "group-member-not-primitive",
+                $"'{id:id}' is not a primitive: only primitives can be members of a group");
         }
 
         if (CibTree.IsFenceDevice(resource))
         {
-            throw new CommandFailure($"'{id}' is a stonith resource, it cannot be put into a group");
+            session.Emit(Report.Warning(
+                "fence-device-in-group", $"'{id:id}' is a stonith resource: pcs 0.12 does not put it into a group"));
         }
 
         if (CibTree.Parent(resource) is { } parent && (CibTree.IsClone(parent) || parent.Name == "bundle"))
         {
-            throw new CommandFailure($"'{id}' cannot be put into a group because its parent is a {parent.Name.LocalName} resource");
+            throw CommandFailure.Of(
+                "group-member-has-parent",
+                $"'{id:id}' cannot be put into a group because its parent is a {parent.Name.LocalName:kind} "
+                + $"resource");
         }
 
         return resource;
@@ -177,10 +198,10 @@ internal static class ResourceGroups
         var constraints = ConstraintRemoval.Mentioning(session, group.Id()).Select(c => c.Id()).ToList();
         if (constraints.Count > 0)
         {
-            throw new CommandFailure(
-                $"Cannot remove group '{group.Id()}', which becomes empty, because constraints refer to it: "
-                    + $"{PcsArguments.Quoted(constraints)}; "
-                + "remove them with 'constraint delete' first");
+            throw CommandFailure.Of(
+                "emptied-group-constrained",
+                $"Cannot remove group '{group.Id():id}', which becomes empty, because constraints refer to it: "
+                + $"{PcsArguments.Quoted(constraints):constraints}; remove them with 'constraint delete' first");
         }
 
         ResourceRemoval.RemoveElement(group);

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Constraints;
 
@@ -30,10 +29,9 @@ internal static class ResourceOperations
         }
 
         var primitive = Primitive(session, args[0]);
-        if (PcsArguments.IsPair(args[1])) throw new CommandFailure($"{args[1]} does not appear to be a valid operation action");
+        if (PcsArguments.IsPair(args[1])) throw CommandFailure.Of(
+            "operation-action-invalid", $"{args[1]:word} does not appear to be a valid operation action");
         var raw = new GivenOperation(args[1], PcsArguments.Pairs(args.Skip(2)));
-        var agent = ConfiguredAgent.AgentOf(primitive);
-        OperationPlan.CheckNames(session, [raw], agent is null ? null : session.Agents.Describe(agent));
         var operation = raw.Check(session);
         RefuseDuplicate(session, primitive, operation);
         Block(primitive).Add(operation.Write(primitive.Id(), session.Ids));
@@ -48,13 +46,16 @@ internal static class ResourceOperations
         {
             case [var id]:
                 var byId = CibTree.Resources(session.Cib).Descendants("op").Where(o => o.Id() == id).Distinct().ToList();
-                return Remove(session, byId, $"unable to find operation id: {id}");
+                return Remove(session, byId, Report.Error(
+                    "operation-id-not-found", $"unable to find operation id: {id:operation}"));
             case [var resource, var action, ..]:
                 var options = PcsArguments.Pairs(args.Skip(2));
                 var found = Primitive(session, resource).Elements("operations").Elements("op")
                     .Where(o => o.Text("name") == action && options.All(p => Matches(o, p.Key, p.Value)))
                     .ToList();
-                return Remove(session, found, $"Unable to find operation matching: {string.Join(' ', args.Skip(1))}");
+                var words = string.Join(' ', args.Skip(1));
+                return Remove(session, found, Report.Error(
+                    "operation-not-matched", $"Unable to find operation matching: {words:words}"));
             default:
                 throw new UsageFailure();
         }
@@ -67,7 +68,7 @@ internal static class ResourceOperations
                 || (name == "interval" && DurationText.Milliseconds(value) is { } wanted
                     && wanted == DurationText.Milliseconds(operation.Text(name) ?? "0"));
 
-    private static int Remove(PcsSession session, List<XElement> operations, string notFound)
+    private static int Remove(PcsSession session, List<XElement> operations, Report notFound)
     {
         if (operations.Count == 0)
         {
@@ -82,10 +83,13 @@ internal static class ResourceOperations
     private static XElement Primitive(PcsSession session, string id)
     {
         var resource = ResourceSort.Find(session, id);
-        return resource.Name == "primitive"
-            ? resource
-            : throw new CommandFailure($"'{id}' is a {resource.Name.LocalName}: operations belong to primitives"
-                + (resource.Descendants("primitive").FirstOrDefault() is { } inner ? $" (such as '{inner.Id()}')" : ""));
+        if (resource.Name == "primitive") return resource;
+        var example = resource.Descendants("primitive").FirstOrDefault() is { } inner
+            ? Message.Of("hint-inner-primitive", $" (such as '{inner.Id():id}')")
+            : null;
+        throw CommandFailure.Of(
+            "operations-need-primitive",
+            $"'{id:id}' is a {resource.Name.LocalName:kind}: operations belong to primitives{example:example}");
     }
 
     /// <summary>Refuses a second operation of one interval, and an added one that would do what another does.</summary>
@@ -97,20 +101,24 @@ internal static class ResourceOperations
             .ToList();
         if (sameInterval.Count > 0)
         {
-            throw new CommandFailure(
-                $"operation {operation.Name} with interval {operation.Options["interval"]} already specified for {primitive.Id()}: "
-                + string.Join("; ", sameInterval.Select(Words)));
+            throw CommandFailure.Of(
+                "operation-duplicate",
+                $"operation {operation.Name:operation} with interval {operation.Options["interval"]:interval} "
+                + $"already specified for {primitive.Id():id}: "
+                + $"{string.Join("; ", sameInterval.Select(Words)):present}");
         }
 
         var role = operation.Options.GetValueOrDefault("role", "Started");
         var level = operation.Options.GetValueOrDefault("OCF_CHECK_LEVEL");
         var sameRole = sameName.FindAll(
             o => (o.Shown("role") ?? "Started") == role && NvSetEditor.Value(o, "instance_attributes", "OCF_CHECK_LEVEL") == level);
-        if (isAdded && sameRole.Count > 0 && (operation.Name == "monitor" || session.IsPcs))
-        {
-            session.Overridable($"operation {operation.Name} already specified for {primitive.Id()}: "
-                + $"{string.Join("; ", sameRole.Select(Words))}");
-        }
+        if (!isAdded || sameRole.Count == 0) return;
+        var present = string.Join("; ", sameRole.Select(Words));
+        var second = Report.Error(
+            "operation-second-of-role",
+            $"operation {operation.Name:operation} already specified for {primitive.Id():id}: {present:present}");
+        if (operation.Name == "monitor") session.Overridable(second);
+        else session.Emit(second.AsWarning());
     }
 
     private static string Words(XElement operation) =>

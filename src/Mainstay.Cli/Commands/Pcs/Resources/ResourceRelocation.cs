@@ -27,6 +27,7 @@ internal static class ResourceRelocation
         session.RequireLive();
         if (Constraints(session, args) is not { Count: > 0 } constraints) return 0;
         ConstraintParts.Section(session).Add(constraints);
+        var ids = constraints.ConvertAll(constraint => constraint.Id());
         session.Push();
         try
         {
@@ -34,7 +35,8 @@ internal static class ResourceRelocation
         }
         finally
         {
-            Clear(session, []);
+            ids.ForEach(id => ReportRemoval(session, id));
+            ResourceMove.RemoveConstraints(session, ids);
         }
 
         return 0;
@@ -46,13 +48,16 @@ internal static class ResourceRelocation
         foreach (var left in ConstraintListing.All(session.Cib).Where(one => one.Id().StartsWith(Prefix, StringComparison.Ordinal))
             .ToList())
         {
-            session.Info($"Removing constraint {left.Id()}");
+            ReportRemoval(session, left.Id());
             left.Remove();
         }
 
         session.Push();
         return 0;
     }
+
+    private static void ReportRemoval(PcsSession session, string id) =>
+        session.Emit(Report.Info("relocation-constraint-removed", $"Removing constraint {id:id}"));
 
     private static HashSet<string> Named(PcsSession session, IReadOnlyList<string> ids) =>
         (ids.Count == 0 ? CibTree.TopResources(session.Cib) : ids.Select(id => ResourceSort.Find(session, id)))
@@ -82,7 +87,10 @@ internal static class ResourceRelocation
         var constraints = new List<XElement>();
         foreach (var (id, node, isPromoted) in moves)
         {
-            session.Info($"Creating location constraint: {id} prefers {node}=INFINITY{(isPromoted ? " role=Promoted" : "")}");
+            session.Emit(Report.Info(
+                "relocation-constraint-created",
+                $"Creating location constraint: {id:id} prefers "
+                + $"{node:node}=INFINITY{(isPromoted ? " role=Promoted" : ""):role}"));
             constraints.Add(new XElement(
                 "rsc_location",
                 new XAttribute("id", session.Ids.Take(Prefix + id)),

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Constraints;
 
@@ -29,7 +28,9 @@ internal static class ResourceUpdate
         {
             if (operations.Count > 0)
             {
-                throw new CommandFailure($"op settings must be changed on base resource, not the clone '{resource.Id()}'");
+                throw CommandFailure.Of(
+                    "clone-has-no-operations",
+                    $"op settings must be changed on base resource, not the clone '{resource.Id():id}'");
             }
 
             foreach (var (name, value) in attributes)
@@ -39,13 +40,16 @@ internal static class ResourceUpdate
         }
         else if (attributes.Count + operations.Count > 0)
         {
-            throw new CommandFailure(
-                $"'{resource.Id()}' is a {resource.Name.LocalName}: only its meta attributes can be updated, write 'meta name=value'");
+            throw CommandFailure.Of(
+                "container-has-only-meta",
+                $"'{resource.Id():id}' is a {resource.Name.LocalName:kind}: only its meta attributes can be "
+                + $"updated, write 'meta name=value'");
         }
 
         if (resource.Name.LocalName is "group" or "bundle")
         {
-            session.RefuseAsPcs($"'{resource.Id()}' is a {resource.Name}: use 'resource meta'");
+            session.Emit(Report.Warning(
+                "update-is-for-primitives", $"'{resource.Id():id}' is a {resource.Name:kind}: use 'resource meta'"));
         }
 
         return SetMeta(session, resource, meta);
@@ -71,11 +75,10 @@ internal static class ResourceUpdate
             session.Out.Write("Resource Utilization:\n");
             foreach (var resource in CibTree.Resources(session.Cib).Where(r => args.Count == 0 || r.Id() == args[0]))
             {
-                var pairs = resource.Elements("utilization").SelectMany(NvSetEditor.Pairs).ByName().Select(p => $"{p.Key}={p.Value}")
-                    .ToList();
+                var pairs = resource.Elements("utilization").SelectMany(NvSetEditor.Pairs).ByName().ToList();
                 if (pairs.Count > 0 || args.Count > 0)
                 {
-                    session.Out.WriteLine($" {resource.Id()}: {string.Join(' ', pairs)}");
+                    session.Out.WriteLine($" {resource.Id()}: {ListedAttributes.Words(pairs)}");
                 }
             }
 
@@ -94,10 +97,7 @@ internal static class ResourceUpdate
     {
         foreach (var (name, value) in values)
         {
-            if (value.Length > 0 && !int.TryParse(value, out _))
-            {
-                throw new CommandFailure($"Value of utilization attribute must be integer: '{name}={value}'");
-            }
+            if (SettingChecks.CheckUtilization(name, value) is { } error) throw new CommandFailure(error);
         }
     }
 
@@ -109,7 +109,6 @@ internal static class ResourceUpdate
             NvSetEditor.Set(resource, "meta_attributes", [new("promotable", "true")], session.Ids);
         }
 
-        if (resource.Name == "clone") ResourceClones.CheckOptions(session, resource, meta);
         RemoteNodes.CheckMetaChange(session, resource, meta);
         NvSetEditor.Set(resource, "meta_attributes", meta, session.Ids);
         session.Push();
@@ -122,25 +121,19 @@ internal static class ResourceUpdate
         Dictionary<string, string> attributes,
         List<GivenOperation> operations)
     {
-        var agent = ConfiguredAgent.AgentOf(primitive);
-        var metadata = agent is null || attributes.Count + operations.Count == 0 ? null : session.Agents.Describe(agent);
-        if (agent is not null && metadata is not null)
+        if (attributes.Count > 0 && ConfiguredAgent.AgentOf(primitive) is { } agent && session.Host.Describe(agent) is null)
         {
-            ResourceParameters.CheckChange(session, primitive, agent, metadata, attributes);
-            OperationPlan.CheckNames(session, operations, metadata);
-        }
-
-        if (agent is not null && metadata is null && attributes.Count > 0 && session.IsPcs)
-        {
-            session.Overridable($"Agent '{agent}' is not installed or does not provide valid metadata on this host");
+            // The checks report only what is new, but the user should know that these parameters were not checked.
+            session.Emit(AgentChecks.Missing(session.Host, agent).AsWarning());
         }
 
         NvSetEditor.Set(primitive, "instance_attributes", attributes, session.Ids);
-        ResourceParameters.AskAgent(session, primitive);
         foreach (var operation in operations)
         {
             ReplaceOperation(session, primitive, operation.Check(session));
         }
+
+        AgentValidation.Check(session, primitive);
     }
 
     private static void ReplaceOperation(PcsSession session, XElement primitive, GivenOperation operation)

@@ -77,7 +77,10 @@ internal static class ResourceUpkeep
         var resource = session.Resource(id);
         if (session.ActiveNodes(resource).Count == 0)
         {
-            throw new CommandFailure($"'{id}' is not running: nothing to restart; 'resource enable {id}' starts a disabled resource");
+            throw CommandFailure.Of(
+                "restart-not-running",
+                $"'{id:id}' is not running: nothing to restart; 'resource enable {id:_}' starts a disabled "
+                + $"resource");
         }
 
         var before = NvSetEditor.Value(resource, "meta_attributes", "target-role") ?? "";
@@ -99,11 +102,14 @@ internal static class ResourceUpkeep
         ClusterWait.UntilIdle(session, session.Options["wait"]);
         if (!hasStopped || session.ActiveNodes(resource).Count == 0)
         {
-            throw new CommandFailure(
-                $"'{id}' has not {(hasStopped ? "started again" : "stopped")}: 'mainstay explain {id}' says why");
+            throw hasStopped
+                ? CommandFailure.Of(
+                    "restart-not-started", $"'{id:id}' has not started again: 'mainstay explain {id:_}' says why")
+                : CommandFailure.Of(
+                    "restart-not-stopped", $"'{id:id}' has not stopped: 'mainstay explain {id:_}' says why");
         }
 
-        session.Info($"{id} successfully restarted");
+        session.Emit(Report.Info("resource-restarted", $"{id:id} successfully restarted"));
         return 0;
     }
 
@@ -142,12 +148,13 @@ internal static class ResourceUpkeep
             (client, token) => refresh ? client.RefreshAsync(request, token) : client.CleanupAsync(request, token));
         foreach (var item in result.Items)
         {
-            session.Info($"Cleaned up {item.Resource} on {item.Node}");
+            session.Emit(Report.Info("resource-cleaned-up", $"Cleaned up {item.Resource:id} on {item.Node:node}"));
         }
 
         if (result.Items.Count == 0)
         {
-            session.Info(resource is null ? "Cleaned up all resources on all nodes" : $"There was nothing to clean up for {resource}");
+            if (resource is null) session.Emit(Report.Info("all-cleaned-up", "Cleaned up all resources on all nodes"));
+            else session.Emit(Report.Info("nothing-to-clean-up", $"There was nothing to clean up for {resource:id}"));
         }
 
         if (session.Options.Has("wait"))

@@ -30,9 +30,13 @@ internal static class SideEffects
             Simulate(session, session.Cib, account);
         }
 
-        throw new CommandFailure(
-            $"{doing} specified resource{(named.Count > 1 ? "s" : "")} would have an effect on "
-            + $"{(others.Count > 1 ? "these resources" : "this resource")}: {PcsArguments.Quoted(others)}{account.ToString().TrimEnd()}");
+        var plural = named.Count > 1 ? "s" : "";
+        var these = others.Count > 1 ? "these resources" : "this resource";
+        var simulation = account.ToString().TrimEnd();
+        throw CommandFailure.Of(
+            "change-affects-others",
+            $"{doing:_} specified resource{plural:_} would have an effect on {these:_}: "
+            + $"{PcsArguments.Quoted(others):resources}{simulation:simulation}");
     }
 
     /// <summary>Prints the simulator's account of a configuration.</summary>

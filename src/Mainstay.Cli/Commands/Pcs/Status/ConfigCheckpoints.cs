@@ -41,7 +41,7 @@ internal static class ConfigCheckpoints
         old.Element("nodes")?.ReplaceNodes(
             nodes.ConvertAll(now => then.Find(one => one.Id() == now.Id() && one.Text("uname") == now.Text("uname")) ?? now));
         CibTree.Configuration(session.Cib).ReplaceWith(old);
-        session.Push();
+        session.Push(PcsPolicy.WholeConfiguration);
         return 0;
     }
 

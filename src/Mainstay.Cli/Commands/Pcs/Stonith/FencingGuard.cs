@@ -40,7 +40,7 @@ internal static class FencingGuard
     /// <summary>The same for a step towards a larger cluster, which is never refused.</summary>
     public static void WarnOfRing(PcsSession session, RingChange change)
     {
-        if (RingLoss(session, change) is { } loss) session.Warn(loss.Message);
+        if (RingLoss(session, change) is { } loss) session.Emit(loss.Report.AsWarning());
     }
 
     private static FencingLoss? RingLoss(PcsSession session, RingChange change)
@@ -63,8 +63,8 @@ internal static class FencingGuard
     private static void Report(PcsSession session, FencingLoss? loss)
     {
         if (loss is null) return;
-        if (loss.NeedsForce) session.Overridable(loss.Message);
-        else session.Warn(loss.Message);
+        if (loss.NeedsForce) session.Overridable(loss.Report);
+        else session.Emit(loss.Report.AsWarning());
         session.HasReportedFencingLoss = true;
     }
 }

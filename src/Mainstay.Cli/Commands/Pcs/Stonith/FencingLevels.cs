@@ -44,7 +44,7 @@ internal static class FencingLevels
     /// <summary>The commands that make the levels.</summary>
     public static IEnumerable<string> Commands(XDocument cib) => All(cib).OrderBy(Rank).Select(level =>
         $"pcs stonith level add --force -- {level.Text("index")} {Quoted(TargetWord(level))} "
-        + $"{string.Join(' ', FencingLevelEdit.Devices(level).Select(ShellScript.Quote))} id={level.Id()}");
+        + $"{string.Join(' ', CibTree.LevelDevices(level).Select(ShellScript.Quote))} id={level.Id()}");
 
     /// <summary>The levels below a listing of devices; nothing where there are none.</summary>
     public static IEnumerable<string> Block(XDocument cib) =>
@@ -59,7 +59,7 @@ internal static class FencingLevels
             yield return group.Key;
             foreach (var level in group.OrderBy(l => int.TryParse(l.Text("index"), out var index) ? index : 0))
             {
-                yield return $"  Level {level.Text("index")?.TrimStart('0')}: {string.Join(' ', FencingLevelEdit.Devices(level))}";
+                yield return $"  Level {level.Text("index")?.TrimStart('0')}: {string.Join(' ', CibTree.LevelDevices(level))}";
             }
         }
     }
@@ -71,7 +71,7 @@ internal static class FencingLevels
         foreach (var level in All(cib).OrderBy(TargetWord, StringComparer.Ordinal)
             .ThenBy(l => int.TryParse(l.Text("index"), out var index) ? index : 0))
         {
-            listing.Add(TargetWord(level), level.Text("index"), string.Join(' ', FencingLevelEdit.Devices(level)), level.Id());
+            listing.Add(TargetWord(level), level.Text("index"), string.Join(' ', CibTree.LevelDevices(level)), level.Id());
         }
 
         return listing;
@@ -92,24 +92,18 @@ internal static class FencingLevels
         var devices = words.Skip(2).ToList();
         if (devices.Any(d => d.Contains(',', StringComparison.Ordinal)))
         {
-            throw new CommandFailure("Separate devices by blanks: lists with commas are not accepted any more");
+            throw CommandFailure.Of(
+                "level-devices-with-commas", "Separate devices by blanks: lists with commas are not accepted any more");
         }
 
         CheckDeviceIds(devices);
-        ResourceSort.Check(session, devices);
-        CheckTarget(session, target);
-        foreach (var device in devices.Where(d => CibTree.FindResource(session.Cib, d) is not { } r || !CibTree.IsFenceDevice(r)))
-        {
-            session.Overridable(
-                $"Stonith resource '{device}' does not "
-                    + $"exist{Suggestion.For(device, CibTree.Resources(session.Cib).Where(CibTree.IsFenceDevice).Select(r => r.Id()))}");
-        }
-
         if (All(session.Cib).Any(l =>
-            Matches(l, target) && l.Text("index") == index && FencingLevelEdit.Devices(l).SequenceEqual(devices, StringComparer.Ordinal)))
+            Matches(l, target) && l.Text("index") == index && CibTree.LevelDevices(l).SequenceEqual(devices, StringComparer.Ordinal)))
         {
-            throw new CommandFailure(
-                $"Fencing level for '{target.Value}' at level '{index}' with device(s) {PcsArguments.Quoted(devices)} already exists");
+            throw CommandFailure.Of(
+                "level-duplicate",
+                $"Fencing level for '{target.Value:target}' at level '{index:level}' with device(s) "
+                + $"{PcsArguments.Quoted(devices):devices} already exists");
         }
 
         var id = named is null
@@ -138,18 +132,27 @@ internal static class FencingLevels
 
         var index = Index(args[0]);
         var groups = Selection(args.Skip(1));
-        if (groups[0].Words.Count > 0) session.RefuseAsPcs("Say what the names are: 'target NODE', 'stonith DEVICE...'");
-        var target = PcsArguments.Single(groups, "target") is [var word] ? Target(word) : groups[0].Words is [var bare, ..] ? Target(bare)
-            : null;
+        if (groups[0].Words.Count > 0) session.Emit(Report.Warning(
+            "level-words-unlabelled", "Say what the names are: 'target NODE', 'stonith DEVICE...'"));
+        var targetWords = PcsArguments.Single(groups, "target") ?? groups[0].Words;
+        var target = targetWords.Count > 0 ? Target(targetWords[0]) : null;
         var devices = PcsArguments.Single(groups, "stonith") ?? [.. groups[0].Words.Skip(1)];
         var found = All(session.Cib)
             .Where(l => l.Text("index") == index)
             .Where(l => target is null || Matches(l, target))
-            .Where(l => devices.Count == 0 || FencingLevelEdit.Devices(l).SequenceEqual(devices, StringComparer.Ordinal))
+            .Where(l => devices.Count == 0 || CibTree.LevelDevices(l).SequenceEqual(devices, StringComparer.Ordinal))
             .ToList();
         if (found.Count == 0)
         {
-            throw new CommandFailure($"Fencing level{(target is null ? "" : $" for '{target.Value}'")} at level '{index}' does not exist");
+            throw target is null
+                ? CommandFailure.Of(
+                    "level-not-found",
+                    $"Fencing level at level '{index:level}' does not exist",
+                    ReportCategory.NotFound)
+                : CommandFailure.Of(
+                    "level-of-target-not-found",
+                    $"Fencing level for '{target.Value:target}' at level '{index:level}' does not exist",
+                    ReportCategory.NotFound);
         }
 
         found.ForEach(l => l.Remove());
@@ -163,17 +166,20 @@ internal static class FencingLevels
         var groups = Selection(args);
         if (groups[0].Words.Count > 0)
         {
-            throw new CommandFailure("Say what the name is: 'target NODE' or 'stonith DEVICE...'");
+            throw CommandFailure.Of(
+                "level-word-unlabelled", "Say what the name is: 'target NODE' or 'stonith DEVICE...'");
         }
 
         var target = PcsArguments.Single(groups, "target") is [var word] ? Target(word) : null;
         var devices = PcsArguments.Single(groups, "stonith");
-        if (target is not null && devices is not null) session.RefuseAsPcs("Only one of 'target' and 'stonith' can be used");
+        if (target is not null && devices is not null) session.Emit(Report.Warning(
+            "level-selections-exclusive", "Only one of 'target' and 'stonith' can be used"));
         var found = All(session.Cib)
             .Where(l => target is null || Matches(l, target))
-            .Where(l => devices is null || FencingLevelEdit.Devices(l).SequenceEqual(devices, StringComparer.Ordinal))
+            .Where(l => devices is null || CibTree.LevelDevices(l).SequenceEqual(devices, StringComparer.Ordinal))
             .ToList();
-        if (found.Count == 0 && args.Count > 0) session.RefuseAsPcs($"Fencing level with {string.Join(' ', args)} does not exist");
+        if (found.Count == 0 && args.Count > 0) session.Emit(Report.Warning(
+            "level-not-matched", $"Fencing level with {string.Join(' ', args):words} does not exist"));
         found.Remove();
         session.Push();
         return 0;
@@ -182,27 +188,12 @@ internal static class FencingLevels
     /// <summary><c>stonith level verify</c>: every device and node exists.</summary>
     public static int Verify(PcsSession session, IReadOnlyList<string> args)
     {
-        var problems = Problems(session.Cib).ToList();
+        var problems = Check(session);
         return problems.Count > 0 ? throw new CommandFailure(problems) : 0;
     }
 
-    /// <summary>What is wrong with the levels.</summary>
-    public static IEnumerable<string> Problems(XDocument cib)
-    {
-        foreach (var level in All(cib))
-        {
-            foreach (var device in FencingLevelEdit.Devices(level)
-                .Where(d => CibTree.FindResource(cib, d) is not { } r || !CibTree.IsFenceDevice(r)))
-            {
-                yield return $"Stonith resource '{device}' of fencing level '{level.Id()}' does not exist";
-            }
-
-            if (level.Text("target") is { } node && CibTree.Nodes(cib).All(n => n.Text("uname") != node))
-            {
-                yield return $"Node '{node}' of fencing level '{level.Id()}' does not appear to exist in configuration";
-            }
-        }
-    }
+    /// <summary>The errors about nodes and devices that the levels name and the configuration lacks.</summary>
+    public static List<Report> Check(PcsSession session) => [.. ConfigurationChecks.CheckLevels(session.Cib, session.Host)];
 
     private static IEnumerable<XElement> All(XDocument cib) =>
         CibTree.FindSection(cib, "fencing-topology")?.Elements("fencing-level") ?? [];
@@ -221,9 +212,11 @@ internal static class FencingLevels
         var groups = PcsArguments.Groups(words, "target", "stonith");
         foreach (var (keyword, values) in groups.Skip(1))
         {
-            if (values.Count == 0) throw new CommandFailure($"Missing value after '{keyword}'");
+            if (values.Count == 0) throw CommandFailure.Of(
+                "level-value-missing", $"Missing value after '{keyword:keyword}'");
             if (keyword == "stonith") CheckDeviceIds(values);
-            else if (values.Count > 1) throw new CommandFailure("At most one target can be specified");
+            else if (values.Count > 1) throw CommandFailure.Of(
+                "level-targets-repeated", "At most one target can be specified");
         }
 
         return groups;
@@ -231,13 +224,16 @@ internal static class FencingLevels
 
     private static void CheckDeviceIds(List<string> devices)
     {
-        List<string> problems = [.. devices.Select(id => CibTree.IdProblem(id, "device id")).OfType<string>()];
+        List<Report> problems = [.. devices.Select(id => CibTree.CheckId(id, "device id")).OfType<Report>()];
         if (problems.Count > 0) throw new CommandFailure(problems);
     }
 
     private static string Index(string text) => text.TrimStart('0') is [>= '1' and <= '9']
         ? text
-        : throw new CommandFailure($"'{text}' is not a valid level value, use 1..9");
+        : throw CommandFailure.Of(
+            "level-index-invalid",
+            $"'{text:value}' is not a valid {"level":option} value, use 1..9",
+            ReportCategory.ValueInvalid);
 
     private static LevelTarget Target(string text)
     {
@@ -249,19 +245,12 @@ internal static class FencingLevels
             "node" or "" => new LevelTarget("target", value, null),
             "regexp" => new LevelTarget("target-pattern", value, null),
             "attrib" when equals > 0 => new LevelTarget("target-attribute", value[(equals + 1)..], value[..equals]),
-            "attrib" => throw new CommandFailure($"write 'attrib%NAME=VALUE' instead of '{text}'"),
-            _ => throw new CommandFailure($"'{type}' is not an allowed type for '{text}', use attrib, node, regexp"),
+            "attrib" => throw CommandFailure.Of(
+                "level-attribute-form", $"write 'attrib%NAME=VALUE' instead of '{text:value}'"),
+            _ => throw CommandFailure.Of(
+                "level-target-type-invalid",
+                $"'{type:type}' is not an allowed type for '{text:value}', use attrib, node, regexp"),
         };
-    }
-
-    private static void CheckTarget(PcsSession session, LevelTarget target)
-    {
-        if (target.Attribute == "target" && CibTree.Nodes(session.Cib).All(n => n.Text("uname") != target.Value))
-        {
-            session.Overridable(
-                $"Node '{target.Value}' does not appear to exist in configuration"
-                + Suggestion.ForNode(target.Value, CibTree.Nodes(session.Cib).Select(n => n.Text("uname") ?? "")));
-        }
     }
 
     private static bool Matches(XElement level, LevelTarget target) => target.Extra is null
@@ -283,7 +272,7 @@ internal static class FencingLevels
         ("id", level.Id()),
         .. target.Select(t => (t.Name, (JsonNode?)t.Value)),
         ("index", int.TryParse(level.Text("index"), out var index) ? index : 0),
-        ("devices", Json.Array(FencingLevelEdit.Devices(level).Select(d => JsonValue.Create(d)))),
+        ("devices", Json.Array(CibTree.LevelDevices(level).Select(d => JsonValue.Create(d)))),
     ]);
 
     private sealed record LevelTarget(string Attribute, string Value, string? Extra);

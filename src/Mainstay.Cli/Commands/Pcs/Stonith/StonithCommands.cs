@@ -5,6 +5,8 @@ internal static class StonithCommands
 {
     /// <summary><c>stonith update-scsi-devices</c>.</summary>
     public static int UpdateScsiDevices(PcsSession session, IReadOnlyList<string> args) =>
-        throw new CommandFailure(
-            "not supported: 'stonith update ID devices=...' changes the disks, and restarts the resources that need unfencing");
+        throw CommandFailure.Of(
+            "scsi-update-unsupported",
+            "not supported: 'stonith update ID devices=...' changes the disks, and restarts the resources that "
+            + "need unfencing");
 }

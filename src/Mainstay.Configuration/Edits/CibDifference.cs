@@ -1,10 +1,10 @@
 using System.Text;
 using System.Xml.Linq;
 
-namespace Mainstay.Cli.Cluster.Editing;
+namespace Mainstay.Configuration.Edits;
 
 /// <summary>The difference of two CIBs in lines, for <c>--dry-run</c>.</summary>
-internal static class CibDifference
+public static class CibDifference
 {
     /// <summary>Lines with <c>-</c> and <c>+</c>, each with the elements that hold it; a sentence where nothing differs.</summary>
     public static string Describe(XDocument before, XDocument after)

@@ -1,10 +1,10 @@
 using System.Xml.Linq;
 
-namespace Mainstay.Cli.Cluster.Editing;
+namespace Mainstay.Configuration.Edits;
 
 /// <summary>The ids that a CIB uses; gives free ones (spec/cli-pcs.md section 16: a taken id gets the suffix <c>-1</c>, <c>-2</c>
 /// ...).</summary>
-internal sealed class IdPool
+public sealed class IdPool
 {
     private readonly HashSet<string> _taken;
 
@@ -32,11 +32,13 @@ internal sealed class IdPool
     /// <exception cref="CommandFailure">It is malformed or in use.</exception>
     public string TakeNamed(string id, string what)
     {
-        if (CibTree.IdProblem(id, what) is { } problem)
+        if (CibTree.CheckId(id, what) is { } problem)
         {
             throw new CommandFailure(problem);
         }
 
-        return _taken.Add(id) ? id : throw new CommandFailure($"id '{id}' already exists, choose another one");
+        if (_taken.Add(id)) return id;
+        throw CommandFailure.Of(
+            "id-taken", $"id '{id:id}' already exists, choose another one", ReportCategory.AlreadyExists);
     }
 }

@@ -1,12 +1,14 @@
 using System.Xml.Linq;
 
-namespace Mainstay.Cli.Cluster.Editing;
+namespace Mainstay.Configuration.Edits;
 
 /// <summary>Finding things in a CIB document.</summary>
-internal static class CibTree
+public static class CibTree
 {
     private static readonly HashSet<string> s_resourceNames =
         new(["primitive", "group", "clone", "master", "bundle"], StringComparer.Ordinal);
+
+    private static readonly string[] s_constraintSides = ["rsc", "with-rsc", "first", "then"];
 
     // Elements whose id attribute names another object.
     private static readonly HashSet<string> s_references =
@@ -15,7 +17,9 @@ internal static class CibTree
     /// <summary>The <c>configuration</c> element.</summary>
     public static XElement Configuration(XDocument cib) =>
         cib.Root?.Element("configuration")
-            ?? throw new CommandFailure("the CIB has no 'configuration' element: this is not a cluster configuration");
+            ?? throw CommandFailure.Of(
+                "cib-without-configuration",
+                "the CIB has no 'configuration' element: this is not a cluster configuration");
 
     /// <summary>A section of the configuration, made where it is missing.</summary>
     public static XElement Section(XDocument cib, string name)
@@ -35,7 +39,9 @@ internal static class CibTree
     public static XElement? FindSection(XDocument cib, string name) => cib.Root?.Element("configuration")?.Element(name);
 
     /// <summary>The id of an element; empty where it has none.</summary>
-    public static string Id(this XElement element) => element.Attribute("id")?.Value ?? "";
+    /// <remarks>It is generic so that a file that imports <c>Mainstay.Cib</c> gets that namespace's <c>Id</c>.</remarks>
+    public static string Id<T>(this T element)
+        where T : XElement => element.Attribute("id")?.Value ?? "";
 
     /// <summary>An attribute's text, or <see langword="null"/>.</summary>
     public static string? Text(this XElement element, string attribute) => element.Attribute(attribute)?.Value;
@@ -45,6 +51,22 @@ internal static class CibTree
 
     /// <summary>Whether the element is a clone, also in the old form <c>master</c>.</summary>
     public static bool IsClone(XElement element) => element.Name.LocalName is "clone" or "master";
+
+    /// <summary>Whether the element is a clone whose copies are promoted.</summary>
+    public static bool IsPromotable(XElement resource)
+    {
+        if (resource.Name == "master") return true;
+        return resource.Name == "clone" && Cib.CibBoolean.IsTrue(NvSetEditor.Value(resource, "meta_attributes", "promotable"));
+    }
+
+    /// <summary>The attributes of a constraint and of its sets that name a resource, a template or a tag.</summary>
+    public static IEnumerable<XAttribute> ResourceReferences(XElement constraint) =>
+        s_constraintSides.Select(name => constraint.Attribute(name)).OfType<XAttribute>()
+            .Concat(constraint.Elements("resource_set").Elements("resource_ref").Attributes("id"));
+
+    /// <summary>The devices of a fencing level.</summary>
+    public static List<string> LevelDevices(XElement level) =>
+        [.. (level.Text("devices") ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
 
     /// <summary>Whether the element is a primitive of class stonith.</summary>
     public static bool IsFenceDevice(XElement element) => element.Name == "primitive" && element.Text("class") == "stonith";
@@ -82,21 +104,26 @@ internal static class CibTree
     /// <summary>
     /// What an id may begin with and consist of (spec/cli-pcs.md section 2); <see langword="null"/> where the id is good, else the reason.
     /// </summary>
-    public static string? IdProblem(string id, string what)
+    public static Report? CheckId(string id, string what)
     {
-        if (id.Length == 0)
-        {
-            return $"{what} cannot be empty";
-        }
-
+        if (id.Length == 0) return Report.Error("id-empty", $"{what:what} cannot be empty");
         if (!IsIdStart(id[0]))
         {
-            return $"invalid {what} '{id}', '{id[0]}' is not a valid first character for a {what}";
+            return Report.Error(
+                "id-first-character-invalid",
+                $"invalid {what:what} '{id:id}', '{id[0]:character}' is not a valid first character for a "
+                + $"{what:_}");
         }
 
         var bad = id.FirstOrDefault(c => !IsIdPart(c));
-        return bad == '\0' ? null : $"invalid {what} '{id}', '{bad}' is not a valid character for a {what}";
+        if (bad == '\0') return null;
+        return Report.Error(
+            "id-character-invalid",
+            $"invalid {what:what} '{id:id}', '{bad:character}' is not a valid character for a {what:_}");
     }
+
+    /// <summary>The English text of <see cref="CheckId"/>.</summary>
+    public static string? IdProblem(string id, string what) => CheckId(id, what)?.Text;
 
     /// <summary>The text without characters that an id cannot have.</summary>
     public static string CleanId(string text)

@@ -1,9 +1,9 @@
 using Mainstay.Agents;
 
-namespace Mainstay.Cli.Cluster;
+namespace Mainstay.Configuration;
 
 /// <summary>The resource and fence agents that commands know of: those of this host, or a test's own.</summary>
-internal interface IAgentCatalog
+public interface IAgentCatalog
 {
     /// <summary>Classes of agents that this host can run.</summary>
     IReadOnlyList<string> Standards();

@@ -1,9 +1,9 @@
 using System.Xml.Linq;
 
-namespace Mainstay.Cli.Cluster.Editing;
+namespace Mainstay.Configuration.Edits;
 
 /// <summary>Joins two changes of one configuration: a long session's, and what the cluster and others have written meanwhile.</summary>
-internal sealed class CibMerge
+public sealed class CibMerge
 {
     /// <summary>The elements that both have changed in different ways. The result has ours.</summary>
     public List<string> Conflicts { get; } = [];

@@ -1,11 +1,11 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Configuration.Edits;
 
-namespace Mainstay.Cli.Cluster;
+namespace Mainstay.Configuration;
 
 /// <summary>Which agent a primitive has, and which parameters it may be given.</summary>
-internal static class ConfiguredAgent
+public static class ConfiguredAgent
 {
     private static readonly string[] s_fenceActions = ["list", "metadata", "monitor", "off", "on", "reboot", "status", "validate"];
 

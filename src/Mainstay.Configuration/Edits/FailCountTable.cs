@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 
-namespace Mainstay.Cli.Cluster.Editing;
+namespace Mainstay.Configuration.Edits;
 
 /// <summary>A fail count of the status section.</summary>
 /// <param name="Node">Node name.</param>
@@ -8,10 +8,10 @@ namespace Mainstay.Cli.Cluster.Editing;
 /// <param name="Operation">Operation that failed.</param>
 /// <param name="IntervalMs">Its interval.</param>
 /// <param name="Value">A number or INFINITY.</param>
-internal sealed record FailCount(string Node, string Resource, string Operation, long IntervalMs, string Value);
+public sealed record FailCount(string Node, string Resource, string Operation, long IntervalMs, string Value);
 
 /// <summary>Reads fail counts: transient attributes <c>fail-count-RSC#OP_INTERVAL</c>.</summary>
-internal static class FailCountTable
+public static class FailCountTable
 {
     private const string Prefix = "fail-count-";
 

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 using CibDateTime = Mainstay.Cib.CibDateTime;
 using CibDuration = Mainstay.Cib.CibDuration;
 
-namespace Mainstay.Cli.Cluster.Editing;
+namespace Mainstay.Configuration.Edits;
 
 /// <summary>A wish to move a resource.</summary>
 /// <param name="Resource">The resource.</param>
@@ -11,10 +11,10 @@ namespace Mainstay.Cli.Cluster.Editing;
 /// <param name="IsPromoted">Concerns the promoted role only.</param>
 /// <param name="Lifetime">How long it holds, as an ISO 8601 duration; <see langword="null"/>: until it is cleared.</param>
 /// <param name="CurrentNode">Where the resource is active; needed without a node.</param>
-internal sealed record MoveRequest(XElement Resource, string? Node, bool IsBan, bool IsPromoted, string? Lifetime, string? CurrentNode);
+public sealed record MoveRequest(XElement Resource, string? Node, bool IsBan, bool IsPromoted, string? Lifetime, string? CurrentNode);
 
 /// <summary>The constraints <c>cli-prefer-...</c> and <c>cli-ban-...</c> of move and ban (spec/cli-crm.md section 5).</summary>
-internal static class MoveConstraints
+public static class MoveConstraints
 {
     /// <summary>Makes the constraint of a move or ban; older ones of the same resource that contradict it go.</summary>
     /// <param name="cib">The CIB that is changed.</param>
@@ -26,7 +26,8 @@ internal static class MoveConstraints
         var resource = request.Resource.Id();
         var isBan = request.IsBan || request.Node is null;
         var node = request.Node ?? request.CurrentNode
-            ?? throw new CommandFailure($"resource '{resource}' is not active on exactly one node: name the node");
+            ?? throw CommandFailure.Of(
+                "move-source-unknown", $"resource '{resource:id}' is not active on exactly one node: name the node");
         var section = CibTree.Section(cib, "constraints");
         var id = isBan ? $"cli-ban-{resource}-on-{node}" : $"cli-prefer-{resource}";
         var replaced = new List<string> { id };
@@ -80,8 +81,10 @@ internal static class MoveConstraints
 
         if (!CibDuration.TryParse(request.Lifetime, out var duration))
         {
-            throw new CommandFailure(
-                $"'{request.Lifetime}' is not a valid lifetime: an ISO 8601 duration is expected, such as PT1H or P2D");
+            throw CommandFailure.Of(
+                "lifetime-invalid",
+                $"'{request.Lifetime:value}' is not a valid lifetime: an ISO 8601 duration is expected, such as "
+                + $"PT1H or P2D");
         }
 
         var end = new CibDateTime(now.ToUnixTimeSeconds()).Add(duration).ToUtc();

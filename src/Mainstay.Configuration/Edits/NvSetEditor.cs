@@ -1,10 +1,10 @@
 using System.Xml.Linq;
 
-namespace Mainstay.Cli.Cluster.Editing;
+namespace Mainstay.Configuration.Edits;
 
 /// <summary>Writing of nvsets: <c>instance_attributes</c>, <c>meta_attributes</c>, <c>utilization</c>,
 /// <c>cluster_property_set</c>.</summary>
-internal static class NvSetEditor
+public static class NvSetEditor
 {
     /// <summary>The first block of that kind that holds its pairs itself, or <see langword="null"/>.</summary>
     public static XElement? Find(XElement owner, string kind) =>

@@ -3,16 +3,16 @@ using CibDocument = Mainstay.Cib.CibDocument;
 using CibSeverity = Mainstay.Cib.CibSeverity;
 using CibWriter = Mainstay.Cib.CibWriter;
 
-namespace Mainstay.Cli.Cluster.Editing;
+namespace Mainstay.Configuration.Edits;
 
 /// <summary>Reading and printing of CIB documents for the command line.</summary>
-internal static class CibXml
+public static class CibXml
 {
     /// <summary>Parses a document; line numbers are kept for messages.</summary>
     /// <param name="bytes">The bytes.</param>
     /// <param name="source">Name of the source, for messages.</param>
     /// <exception cref="CommandFailure">It is no well-formed XML, has a document type definition, or is too large.</exception>
-    public static XDocument Load(byte[] bytes, string source) => Checked(CibDocument.Parse(bytes, source));
+    public static XDocument Load(byte[] bytes, string? source) => Checked(CibDocument.Parse(bytes, source));
 
     /// <inheritdoc cref="Load"/>
     public static XDocument Parse(string text, string source) => Checked(CibDocument.Parse(text, source));
@@ -23,20 +23,27 @@ internal static class CibXml
 
     /// <summary>Says which value has a character that XML cannot hold: printed, it would be another value.</summary>
     /// <param name="element">An element with what is in it.</param>
-    public static string? FindUnprintable(XElement? element)
+    public static Report? CheckPrintable(XElement? element)
     {
         foreach (var attribute in element?.DescendantsAndSelf().Attributes() ?? [])
         {
             foreach (var character in attribute.Value)
             {
                 if (CibWriter.CanHold(character)) continue;
-                return $"{attribute.Parent!.Name.LocalName} '{attribute.Parent.Id()}': the {attribute.Name.LocalName} has the character "
-                    + $"U+{(int)character:X4}, which a configuration cannot hold";
+                var owner = attribute.Parent!;
+                var number = $"U+{(int)character:X4}";
+                return Report.Error(
+                    "character-not-storable",
+                    $"{owner.Name.LocalName:element} '{owner.Id():id}': the {attribute.Name.LocalName:attribute} "
+                    + $"has the character {number:character}, which a configuration cannot hold");
             }
         }
 
         return null;
     }
+
+    /// <summary>The English text of <see cref="CheckPrintable"/>.</summary>
+    public static string? FindUnprintable(XElement? element) => CheckPrintable(element)?.Text;
 
     /// <summary>Counts <c>epoch</c> up and resets <c>num_updates</c>, where the configuration differs (spec/cib-model.md section
     /// 2).</summary>
@@ -54,8 +61,10 @@ internal static class CibXml
 
     private static XDocument Checked(Mainstay.Cib.CibParseResult result)
     {
-        var errors = result.Problems.Where(p => p.Severity == CibSeverity.Error).Select(p => p.ToString()).ToList();
-        return result.Document?.Xml ?? throw new CommandFailure(errors.Count > 0 ? errors : ["the CIB cannot be read"]);
+        if (result.Document is { } document) return document.Xml;
+        var errors = result.Problems.Where(problem => problem.Severity == CibSeverity.Error).ToList();
+        if (errors.Count == 0) throw CommandFailure.Of("cib-not-readable", "the CIB cannot be read");
+        throw new CommandFailure(errors.ConvertAll(problem => problem.ToReport()));
     }
 
     private static long Number(XElement? element, string name) =>

@@ -1,0 +1,59 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Agents.Fencing;
+using Mainstay.Cli.Cluster;
+
+namespace Mainstay.Cli.Commands.Pcs.Resources;
+
+/// <summary><c>--agent-validation</c>: the agent itself judges the parameters (spec/cli-pcs.md section 6).</summary>
+internal static class AgentValidation
+{
+    private const string Action = "validate-all";
+    private const int TimeoutMs = 20_000;
+
+    /// <summary>Refuses the parameters of a primitive in the draft if its agent does.</summary>
+    public static void Check(PcsSession session, XElement primitive)
+    {
+        if (!session.Options.Has("agent-validation") || ConfiguredAgent.AgentOf(primitive) is not { } agent) return;
+
+        // The checks name a missing or unknown parameter more clearly than an agent does.
+        session.CheckDraft(PcsPolicy.Commands);
+        if (session.Host.Describe(agent)?.Supports(Action) != true)
+        {
+            session.Emit(Report.Warning(
+                "agent-cannot-validate",
+                $"agent '{agent:agent}' offers no action 'validate-all' on this host: it was not asked"));
+            return;
+        }
+
+        if (Ask(session.Context, agent, primitive) is not var (exitCode, reason)) return;
+        session.Overridable(Report.Error(
+            "agent-refuses-parameters", $"Validation result from agent (exit code {exitCode:code}): {reason:reason}"));
+    }
+
+    /// <summary>The agent's refusal, or null if it accepts the parameters.</summary>
+    private static (string ExitCode, string Reason)? Ask(ToolContext context, AgentId agent, XElement primitive)
+    {
+        var parameters = primitive.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs)
+            .DistinctBy(pair => pair.Key, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+        if (agent.Standard == AgentStandard.Stonith)
+        {
+            var call = new DeviceCall { DeviceId = primitive.Id(), Action = Action, TimeoutMs = TimeoutMs };
+            var answer = AgentCall.Run(context, agent.Type, parameters, call);
+            return answer.IsSuccess ? null : ($"{answer.ExitStatus}", $"{answer.Reason}");
+        }
+
+        var result = AgentCall.Run(context, new ResourceAction
+        {
+            CallId = 1,
+            ResourceId = primitive.Id(),
+            Agent = agent,
+            Name = Action,
+            TimeoutMs = TimeoutMs,
+            Parameters = parameters,
+        });
+        if (result.ExitCode == OcfExitCode.Success) return null;
+        var reason = result.ExitReason.Length > 0 ? result.ExitReason : (result.StandardError + result.StandardOutput).Trim();
+        return ($"{result.ExitCode}", reason);
+    }
+}

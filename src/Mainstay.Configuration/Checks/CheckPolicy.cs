@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+
+namespace Mainstay.Configuration.Checks;
+
+/// <summary>A table that gives the code of each finding a <see cref="Treatment"/>. Each tool has one.</summary>
+public sealed record CheckPolicy
+{
+    private static readonly string[] s_errors =
+    [
+        "template-not-found", "resource-not-found", "clone-option-unsupported", "utilization-not-integer",
+        "operation-duplicate", "operation-repeated", "operation-value-invalid",
+        "date-invalid", "date-range-reversed", "date-spec-invalid",
+    ];
+
+    private static readonly string[] s_forceable =
+    [
+        "agent-not-installed", "agent-not-promotable",
+        "parameter-missing", "parameter-unknown", "parameter-empty", "parameter-too-long", "parameter-not-unique",
+        "parameter-group-not-unique", "fence-parameter-missing", "fence-action-set",
+        "operation-unknown", "operation-option-unknown", "operation-option-misspelt",
+        "property-unknown", "property-value-invalid", "cluster-name-read-only",
+        "setting-value-invalid", "role-needs-promotable", "constraint-inside-clone",
+        "level-node-unknown", "level-device-not-found", "level-device-not-fencing",
+    ];
+
+    private static readonly string[] s_warnings =
+    [
+        "unit-unchecked", "parameter-value-invalid", "password-empty", "alert-program-missing",
+        "operation-cannot-recur", "monitor-not-recurring", "timeout-below-advice", "interval-origin-invalid",
+        "on-fail-ignored-for-stop", "on-fail-demote-ignored",
+        "meta-unknown", "setting-misspelt", "node-attribute-value-invalid", "property-read-only",
+        "constraint-node-unknown", "rule-node-unknown", "constraint-inside-group", "score-misspelt",
+    ];
+
+    private static readonly string[] s_silent = ["fence-operation-unused"];
+
+    private CheckPolicy(ImmutableDictionary<string, Treatment> table) => Table = table;
+
+    /// <summary>The policy of Mainstay's own interfaces. It lists every code that the checks report.</summary>
+    public static CheckPolicy Strict { get; } = new(ImmutableDictionary.CreateRange(
+        StringComparer.Ordinal,
+        [
+            .. Rows(Treatment.Error, s_errors),
+            .. Rows(Treatment.Forceable, s_forceable),
+            .. Rows(Treatment.Warning, s_warnings),
+            .. Rows(Treatment.Silent, s_silent),
+        ]));
+
+    /// <summary>Whether a changed object is reported with the findings that it had before the change.</summary>
+    public bool RepeatsOldFindings { get; init; }
+
+    /// <summary>The treatment of each code.</summary>
+    public ImmutableDictionary<string, Treatment> Table { get; private init; }
+
+    /// <summary>The same policy with another treatment of some codes.</summary>
+    /// <exception cref="ArgumentException">No check reports one of the codes.</exception>
+    public CheckPolicy With(Treatment treatment, params string[] codes)
+    {
+        if (Array.Find(codes, code => !Table.ContainsKey(code)) is { } unknown)
+        {
+            throw new ArgumentException($"no check reports '{unknown}'", nameof(codes));
+        }
+
+        return this with { Table = Table.SetItems(Rows(treatment, codes)) };
+    }
+
+    /// <summary>The same policy for a caller who forces the change.</summary>
+    public CheckPolicy Forced() => With(Treatment.Warning, CodesOf(Treatment.Forceable));
+
+    /// <summary>The same policy, but no finding refuses the change.</summary>
+    public CheckPolicy WarningsOnly() => Forced().With(Treatment.Warning, CodesOf(Treatment.Error));
+
+    /// <summary>Gives findings their severities, and drops the silent ones.</summary>
+    public IEnumerable<Report> Judge(IEnumerable<Report> findings)
+    {
+        foreach (var finding in findings)
+        {
+            var error = finding with { Severity = ReportSeverity.Error };
+            switch (Table.GetValueOrDefault(finding.Code, Treatment.Warning))
+            {
+                case Treatment.Error: yield return error; break;
+                case Treatment.Forceable: yield return error.AsForceable(); break;
+                case Treatment.Warning: yield return finding.AsWarning(); break;
+            }
+        }
+    }
+
+    private static IEnumerable<KeyValuePair<string, Treatment>> Rows(Treatment treatment, string[] codes) =>
+        codes.Select(code => KeyValuePair.Create(code, treatment));
+
+    private string[] CodesOf(Treatment treatment) => [.. Table.Where(row => row.Value == treatment).Select(row => row.Key)];
+}

@@ -1,0 +1,56 @@
+using Mainstay.Agents;
+
+namespace Mainstay.Configuration.Checks;
+
+/// <summary>What the checks know of this host: its agents, each asked once, and its programs.</summary>
+/// <param name="catalog">The agents of the host.</param>
+public sealed class HostFacts(IAgentCatalog catalog)
+{
+    private const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
+
+    private readonly Dictionary<AgentId, AgentMetadata?> _described = [];
+
+    /// <summary>
+    /// Whether an agent whose name is a path is asked too. This is for names that a user types. A file that is loaded
+    /// must not run a program of its choice.
+    /// </summary>
+    public bool TrustsPaths { get; init; }
+
+    /// <summary>Whether systemd can be asked about its units.</summary>
+    public bool HasSystemd => catalog.Standards().Contains("systemd", StringComparer.Ordinal);
+
+    /// <summary>Whether the path names a file that can be run.</summary>
+    public static bool IsProgram(string path) =>
+        File.Exists(path) && (OperatingSystem.IsWindows() || (File.GetUnixFileMode(path) & Executable) != 0);
+
+    /// <summary>What an agent says of itself, or null if this host has no such agent.</summary>
+    public AgentMetadata? Describe(AgentId agent)
+    {
+        if (agent.Standard == AgentStandard.Unknown || (!TrustsPaths && ConfiguredAgent.IsPath(agent))) return null;
+        if (!_described.TryGetValue(agent, out var metadata))
+        {
+            metadata = catalog.Describe(agent);
+            _described[agent] = metadata;
+        }
+
+        return metadata;
+    }
+
+    /// <summary>What may have been meant by an agent that this host lacks, in brackets.</summary>
+    public Message? Hint(AgentId agent)
+    {
+        switch (agent.Standard)
+        {
+            case AgentStandard.Ocf when agent.Type.StartsWith("fence_", StringComparison.Ordinal):
+                return Message.Of("did-you-mean", $" (did you mean '{"stonith:" + agent.Type:word}'?)");
+            case AgentStandard.Ocf:
+                var types = catalog.Providers().SelectMany(provider => catalog.Types(AgentStandard.Ocf, provider));
+                return Suggestion.For(agent.Type, types);
+            case AgentStandard.Unknown:
+                var classes = string.Join(", ", catalog.Standards());
+                return Message.Of("hint-agent-classes", $" (the classes are {classes:classes})");
+            default:
+                return Suggestion.For(agent.Type, catalog.Types(agent.Standard, ""));
+        }
+    }
+}
