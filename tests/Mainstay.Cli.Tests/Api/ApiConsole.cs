@@ -106,7 +106,7 @@ internal sealed class ApiConsole : IDisposable
         }
     }
 
-    private string? Variable(string name) => name switch
+    public string? Variable(string name) => name switch
     {
         "CIB_file" => Cluster is null ? CibPath : null,
         "MAINSTAY_STATE_DIR" or "MAINSTAY_RUN_DIR" or "HOME" => _folder.FullName,
