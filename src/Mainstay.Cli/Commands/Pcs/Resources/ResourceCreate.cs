@@ -35,7 +35,7 @@ internal static class ResourceCreate
         var primitive = Build(session, args[0], agent, words);
         RemoteNodes.CheckNew(session, primitive);
         Place(session, primitive, words);
-        AgentValidation.Check(session, primitive);
+        ValidationByAgent.Check(session, primitive);
         session.Push();
         AwaitedState.CheckNew(session, primitive);
         return 0;
@@ -60,7 +60,7 @@ internal static class ResourceCreate
         var words = new CreateWords(session, args.Skip(2), isFenceDevice: true);
         var primitive = Build(session, args[0], agent, words);
         Place(session, primitive, words);
-        AgentValidation.Check(session, primitive);
+        ValidationByAgent.Check(session, primitive);
         session.Push();
         AwaitedState.CheckNew(session, primitive);
         return 0;

@@ -133,7 +133,7 @@ internal static class ResourceUpdate
             ReplaceOperation(session, primitive, operation.Check(session));
         }
 
-        AgentValidation.Check(session, primitive);
+        ValidationByAgent.Check(session, primitive);
     }
 
     private static void ReplaceOperation(PcsSession session, XElement primitive, GivenOperation operation)

@@ -6,7 +6,7 @@ using Mainstay.Cli.Cluster;
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
 /// <summary><c>--agent-validation</c>: the agent itself judges the parameters (spec/cli-pcs.md section 6).</summary>
-internal static class AgentValidation
+internal static class ValidationByAgent
 {
     private const string Action = "validate-all";
     private const int TimeoutMs = 20_000;
