@@ -15,6 +15,7 @@ internal static class PcsCapabilities
         corosync.quorum.device.client.model.net.certificates.local corosync.quorum.device.heuristics corosync.quorum.device.model.net
         corosync.quorum.set-expected-votes-runtime corosync.quorum.status corosync.quorum.unblock corosync.totem.block_unlisted_ips
         corosync.uidgid node.add node.add.enable node.add.separated-name-and-address node.add.start node.add.start.wait node.attributes
+        node.attributes.output-formats
         node.attributes.set-list-for-node node.confirm-off node.fence node.kill node.maintenance node.maintenance.all
         node.maintenance.list node.maintenance.wait node.remove node.remove-from-caches node.remove.list node.standby node.standby.all
         node.standby.list node.standby.wait node.start-stop-enable-disable node.start-stop-enable-disable.all

@@ -31,6 +31,16 @@ internal static class QuorumStatus
         return 0;
     }
 
+    /// <summary><c>status corosync</c>. pcs lists only the members; <c>mainstay</c> keeps its released output.</summary>
+    public static int Members(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (!session.IsPcs || session.WantsJson) return Run(session, args);
+        session.RefuseFileOption();
+        var facts = Ask(session, static ring => QuorumFacts.ReadAsync(ring, CancellationToken.None));
+        session.Out.Write(QuorumToolText.Nodes(facts, new QuorumToolStyle()));
+        return 0;
+    }
+
     /// <summary><c>quorum expected-votes VOTES</c>.</summary>
     public static int ExpectedVotes(PcsSession session, IReadOnlyList<string> args)
     {

@@ -1,3 +1,4 @@
+using Mainstay.Agents;
 using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Hosts;
@@ -14,13 +15,13 @@ internal static class ConfigArchives
     public static int Backup(PcsSession session, IReadOnlyList<string> args)
     {
         session.RefuseFileOption();
-        if (args is [var file]) return Save(session, file, ConfigurationBackup.Create(session.Paths));
+        if (args is [var file]) return Save(session, file, Create(session));
         if (args.Count > 0 || session.Context.Terminal.IsInteractive || session.Out is not StreamWriter output)
         {
             throw new UsageFailure(Message.Of("backup-needs-file", "name a file, or use a pipe"));
         }
 
-        output.BaseStream.Write(ConfigurationBackup.Create(session.Paths));
+        output.BaseStream.Write(Create(session));
         return 0;
     }
 
@@ -50,6 +51,26 @@ internal static class ConfigArchives
         Peers.All(hosts, name => peers.Call(name, call).Trim() is not "Succeeded" and var text ? throw new HostException(text) : name)
             .ForEach(name => session.Emit(Report.Info("host-succeeded", $"{name:host}: Succeeded")));
         return 0;
+    }
+
+    private static byte[] Create(PcsSession session)
+    {
+        var archive = ConfigurationBackup.Create(session.Paths);
+        var cib = CibXml.Load(ConfigurationBackup.Unpack(archive)["cib.xml"], "cib.xml of the archive");
+        var secrets = (
+            from pair in cib.Descendants("nvpair")
+            where pair.Text("value") == SecretFiles.Marker
+            let resource = pair.Ancestors().FirstOrDefault(element => element.Name != "instance_attributes")
+            select $"{resource?.Text("id")} {pair.Text("name")}").ToList();
+        if (secrets.Count > 0)
+        {
+            session.Emit(Report.Warning(
+                "backup-lacks-secrets",
+                $"the backup does not contain the secrets {PcsArguments.Quoted(secrets):secrets}: "
+                + $"keep their values elsewhere, and run 'cibsecret set' for each after a restore"));
+        }
+
+        return archive;
     }
 
     private static int Save(PcsSession session, string name, byte[] archive)
