@@ -27,6 +27,7 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Api"] = ["Mainstay.Reports"],
         ["Mainstay.Web"] = ["Mainstay.Api"],
         ["Mainstay.Hosts"] = ["Mainstay.Api", "Mainstay.Client", "Mainstay.Ring.Core"],
+        ["Mainstay.Operations"] = ["Mainstay.Configuration", "Mainstay.Hosts", "Mainstay.Ring.Client"],
         ["Mainstay.Node"] = ["Mainstay.Hosts"],
         ["Mainstay.Qnetd"] = [],
         ["Mainstay.Qdevice"] = ["Mainstay.Qnetd", "Mainstay.Hosts", "Mainstay.Ring.Client"],
@@ -38,7 +39,7 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Cli"] =
         [
             "Mainstay.Client", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Ring.Core",
-            "Mainstay.Manager.Core", "Mainstay.Hosts", "Mainstay.Api", "Mainstay.Configuration",
+            "Mainstay.Manager.Core", "Mainstay.Hosts", "Mainstay.Api", "Mainstay.Operations", "Mainstay.Configuration",
         ],
     };
 

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Mainstay.Manager.Watchdog;
 
 /// <summary>Whether a watchdog counts as a means of fencing, and why.</summary>
-internal enum WatchdogStanding
+public enum WatchdogStanding
 {
     /// <summary>The host has no usable watchdog.</summary>
     Unusable,
@@ -28,7 +28,7 @@ internal enum WatchdogStanding
 }
 
 /// <summary>How far a test of the watchdog has come.</summary>
-internal enum WatchdogTestOutcome
+public enum WatchdogTestOutcome
 {
     /// <summary>The tester waits for the reset.</summary>
     Running,
@@ -50,7 +50,7 @@ internal enum WatchdogTestOutcome
 /// <param name="TimeoutMs">The timeout that the driver used.</param>
 /// <param name="AliveMs">How long the host is known to have lived after the last feeding.</param>
 /// <param name="Reason">Why the test is inconclusive.</param>
-internal sealed record WatchdogTestRun(
+public sealed record WatchdogTestRun(
     string Id, DateTimeOffset Began, WatchdogTestOutcome Outcome, int TimeoutMs, long AliveMs, string? Reason = null);
 
 /// <summary>What <c>mainstay-manager --watchdog-task</c> prints about the watchdog of its host.</summary>
@@ -62,7 +62,7 @@ internal sealed record WatchdogTestRun(
 /// <param name="Identity">The driver's identity, if it is published.</param>
 /// <param name="IsNoWayOut">The device cannot be stopped once it has been opened.</param>
 /// <param name="LastTest">The latest test of this device.</param>
-internal sealed record WatchdogReport(
+public sealed record WatchdogReport(
     string Device,
     WatchdogStanding Standing,
     string Detail,
@@ -77,10 +77,11 @@ internal sealed record WatchdogReport(
         Standing is WatchdogStanding.KnownDriver or WatchdogStanding.PassedTest or WatchdogStanding.Trusted;
 }
 
+/// <summary>The JSON of the report.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
     UseStringEnumConverter = true,
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(WatchdogReport))]
-internal sealed partial class WatchdogReportJson : JsonSerializerContext;
+public sealed partial class WatchdogReportJson : JsonSerializerContext;

@@ -86,27 +86,16 @@ internal static class PcsArguments
         var bad = names.Where(n => !allowed.Contains(n, StringComparer.Ordinal)).ToList();
         if (bad.Count > 0)
         {
-            throw new CommandFailure(InvalidOptions(bad, allowed, what));
+            throw new CommandFailure(OptionNames.Invalid(bad, allowed, what));
         }
     }
 
-    /// <summary>The error about unknown option names.</summary>
-    public static Report InvalidOptions(IReadOnlyList<string> bad, IReadOnlyCollection<string> allowed, string what)
-    {
-        var sorted = bad.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
-        var others = string.Concat(sorted.Skip(1).Select(name => $", '{name}'"));
-        var plural = bad.Count > 1 ? "s:" : "";
-        var hint = bad.Count == 1 ? Suggestion.For(bad[0], allowed) : null;
-        return Report.Error(
-            "options-not-allowed",
-            $"invalid {what:_}option{plural:_} '{sorted[0]:option}'{others:others}, "
-            + $"allowed options are: {Quoted(allowed):allowed}{hint:hint}",
-            ReportCategory.OptionUnknown);
-    }
+    /// <inheritdoc cref="OptionNames.Invalid"/>
+    public static Report InvalidOptions(IReadOnlyList<string> bad, IReadOnlyCollection<string> allowed, string what) =>
+        OptionNames.Invalid(bad, allowed, what);
 
-    /// <summary>Words in quotes, sorted, separated by commas.</summary>
-    public static string Quoted(IEnumerable<string> words) =>
-        string.Join(", ", words.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).Select(w => $"'{w}'"));
+    /// <inheritdoc cref="OptionNames.Quoted"/>
+    public static string Quoted(IEnumerable<string> words) => OptionNames.Quoted(words);
 
     /// <summary>Pairs in the order of their names, in which new ones are written.</summary>
     public static IEnumerable<KeyValuePair<string, string>> ByName(this IEnumerable<KeyValuePair<string, string>> pairs) =>

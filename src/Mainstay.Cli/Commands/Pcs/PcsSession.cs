@@ -13,7 +13,7 @@ using UnsupportedResource = Mainstay.Cib.UnsupportedResource;
 namespace Mainstay.Cli.Commands.Pcs;
 
 /// <summary>What one command of the pcs grammar works with: its options, the CIB, the agents, and the streams.</summary>
-internal sealed class PcsSession : IDisposable
+internal sealed class PcsSession : IReportReceiver, IDisposable
 {
     private readonly Lazy<CibSource> _store;
     private readonly HashSet<Report> _warnings = [];
@@ -21,7 +21,7 @@ internal sealed class PcsSession : IDisposable
     private XDocument? _cib;
     private IdPool? _ids;
     private IAgentCatalog? _agents;
-    private Peers? _peers;
+    private HostSession? _hosts;
     private int _changes;
 
     /// <summary>A session over the CIB that the options or the environment name.</summary>
@@ -98,13 +98,20 @@ internal sealed class PcsSession : IDisposable
     public HostFacts Host => field ??= new HostFacts(Agents) { TrustsPaths = true };
 
     /// <summary>This host and the others.</summary>
-    public Peers Peers => LazyInitializer.EnsureInitialized(ref _peers, () => new Peers(this));
+    public Peers Peers => Hosts.Peers;
+
+    /// <summary>The same command as an operation on hosts.</summary>
+    public HostSession Hosts =>
+        LazyInitializer.EnsureInitialized(ref _hosts, () => LocalCluster.Open(Context, PcsHostOptions.Of(Options)));
+
+    /// <inheritdoc/>
+    public bool IsForced => Options.Force;
 
     /// <summary>The files of this host.</summary>
     public HostPaths Paths => field ??= HostPaths.Of(Context.Environment);
 
     /// <summary>Gives up the claims on hosts.</summary>
-    public void Dispose() => _peers?.Dispose();
+    public void Dispose() => _hosts?.Dispose();
 
     /// <summary>Checks the changed CIB and writes it. With <c>--wait</c> it waits for the cluster to settle.</summary>
     /// <param name="policy">What is done about findings. The default is <see cref="PcsPolicy.Commands"/>.</param>

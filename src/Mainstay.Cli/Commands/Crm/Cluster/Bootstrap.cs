@@ -66,8 +66,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         if (stage is null or "cluster")
         {
             shell.Reporter.Info(Report.Info("crm-cluster-starting", "Starting the cluster"));
-            shell.Call("mainstay", "cluster", "enable", "--all");
-            shell.Call("mainstay", "cluster", "start", "--all", "--wait=120");
+            HostWork.EnableAndStartAll(shell);
             Configure(["op_defaults", "timeout=600", "record-pending=true"],
                 ["rsc_defaults", "build-resource-defaults:", "resource-stickiness=1", "migration-threshold=3"]);
             if (fencing.Length == 0)
@@ -108,7 +107,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         var named = given.All("interface").Select(_links.OfInterface).ToList();
         var addresses = theirs.Select((link, index) => _questions.Text(
             $"Address for ring{link.Link}", named.ElementAtOrDefault(index) ?? _links.OwnBeside(link.Address), "-i")).ToList();
-        _links.OpenDoor();
+        _links.EnableAgent();
         shell.Call(
         [
             "mainstay", "--enable", "--start", "--wait=120", "--", "cluster", "node", "add-outside", member, shell.Paths.Name,
@@ -123,7 +122,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         var conf = shell.Paths.ReadConf() ?? throw CommandFailure.Of(
             "crm-host-in-no-cluster", "this host is in no cluster");
         var isForced = given.Has("force") || shell.IsForced;
-        string[] tool = isForced ? ["mainstay", "--force", "--"] : ["mainstay", "--"];
+        using var hosts = shell.OpenHosts("cluster remove", isForced);
         if (given.Has("qdevice"))
         {
             if (conf.Device is null)
@@ -132,7 +131,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
             }
 
             if (!isForced) _questions.Insist("Removing QDevice service and configuration from cluster: Are you sure?");
-            shell.Call([.. tool, "quorum", "device", "remove"]);
+            new QuorumDeviceSetup(hosts).Delete();
             return;
         }
 
@@ -147,9 +146,8 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         }
 
         if (!isForced) _questions.Insist($"Removing node \"{string.Join(' ', names)}\" from the cluster: Are you sure?");
-        shell.Call(conf.NodeNames.All(names.Contains)
-            ? ["mainstay", "cluster", "destroy", "--all", "--yes"]
-            : [.. tool, "cluster", "node", "remove", .. names]);
+        if (conf.NodeNames.All(names.Contains)) new ClusterDaemons(hosts).Destroy(conf.NodeNames);
+        else new ClusterMembers(hosts).Remove(names);
     }
 
     // Guides name the user of ssh too.
@@ -193,16 +191,21 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         var port = _questions.Text("Port for ring0", "5405", "");
         var transport = given["transport"] ?? (given.Has("unicast") ? "udpu" : given.Has("multicast") ? "udp" : "knet");
         shell.Reporter.Info(Report.Info("crm-configuring-corosync", "Configuring corosync"));
+        var plan = new SetupPlan(given["name"] ?? "hacluster", transport);
+        plan.Nodes.Add((shell.Paths.Name, addresses));
+        plan.Nodes.AddRange(others.Select(name => (name, addresses.ConvertAll(address => _links.Beside(name, address)))));
+        if (port != "5405") plan.Links.Add(new Dictionary<string, string>(StringComparer.Ordinal) { ["mcastport"] = port });
+        Create(plan, replaces);
+        _links.EnableAgent();
+    }
+
+    private void Create(SetupPlan plan, bool replaces)
+    {
+        if (plan.Check() is { Count: > 0 } problems) throw new CommandFailure(problems);
+        using var hosts = shell.OpenHosts("cluster init", isForced: replaces);
 
         // Whether hosts reset themselves is the question of the stage sbd.
-        shell.Call(
-        [
-            "mainstay", "--without-watchdog", .. replaces ? ["--force"] : Array.Empty<string>(), "--", "cluster", "setup",
-            given["name"] ?? "hacluster", shell.Paths.Name, .. addresses.Select(address => "addr=" + address),
-            .. others.SelectMany(name => addresses.Select(address => "addr=" + _links.Beside(name, address)).Prepend(name)),
-            "transport", transport, .. port == "5405" ? Array.Empty<string>() : ["link", "mcastport=" + port],
-        ]);
-        _links.OpenDoor();
+        new ClusterCreation(hosts, new SetupChoices { WithoutWatchdog = true }).Run(plan);
     }
 
     private void AddAddress(bool isWanted)
@@ -233,15 +236,18 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         _links.Introduce([arbiter]);
         _links.StartArbiter(arbiter);
         var checks = (given["qdevice-heuristics"] ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        shell.Call(
-        [
-            "mainstay", "--", "quorum", "device", shell.Paths.ReadConf()?.Device is null ? "add" : "update", "model",
-            .. shell.Paths.ReadConf()?.Device is null ? ["net"] : Array.Empty<string>(), "host=" + arbiter,
-            "algorithm=" + (given["qdevice-algo"] ?? "ffsplit"),
-            .. given.All("qdevice-port").Select(port => "port=" + port), .. given.All("qdevice-tls").Select(tls => "tls=" + tls),
-            .. given.All("qdevice-tie-breaker").Select(node => "tie_breaker=" + node),
-            .. checks.Length == 0 ? Array.Empty<string>() : ["heuristics", "mode=" + (given["qdevice-heuristics-mode"] ?? "sync")],
-            .. checks.Select((command, index) => $"exec_check{index}={command}"),
-        ]);
+        var settings = new QuorumDeviceSettings();
+        settings.Model["host"] = arbiter;
+        settings.Model["algorithm"] = given["qdevice-algo"] ?? "ffsplit";
+        if (given["qdevice-port"] is { } port) settings.Model["port"] = port;
+        if (given["qdevice-tls"] is { } tls) settings.Model["tls"] = tls;
+        if (given["qdevice-tie-breaker"] is { } tieBreaker) settings.Model["tie_breaker"] = tieBreaker;
+        if (checks.Length > 0) settings.Heuristics["mode"] = given["qdevice-heuristics-mode"] ?? "sync";
+        foreach (var (index, command) in checks.Index()) settings.Heuristics[$"exec_check{index}"] = command;
+
+        using var hosts = shell.OpenHosts("cluster init qdevice");
+        var device = new QuorumDeviceSetup(hosts);
+        if (shell.Paths.ReadConf()?.Device is null) device.Add("net", settings);
+        else device.Update(settings);
     }
 }

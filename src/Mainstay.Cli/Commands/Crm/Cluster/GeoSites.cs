@@ -16,26 +16,29 @@ internal static class GeoSites
     public static void Init(CrmShell shell, GivenOptions given)
     {
         var (sites, own) = Sites(shell, given);
-        shell.Call(["mainstay", "--", "booth", "setup", "sites", .. sites, .. given.All("arbitrator")
-            .SelectMany(address => new[] { "arbitrators", address })]);
-        foreach (var ticket in Words(given["tickets"])) shell.Call("mainstay", "--", "booth", "ticket", "add", ticket, "expire=600");
-        Serve(shell, own);
+        using var hosts = shell.OpenHosts("cluster geo_init");
+        var booth = new BoothInstance(hosts);
+        booth.SetUp(sites, [.. given.All("arbitrator")]);
+        var options = new Dictionary<string, string>(StringComparer.Ordinal) { ["expire"] = "600" };
+        foreach (var ticket in Words(given["tickets"])) booth.AddTicket(ticket, options);
+        Serve(shell, booth, own);
     }
 
     /// <summary><c>geo_join</c>.</summary>
     public static void Join(CrmShell shell, GivenOptions given)
     {
         var own = Sites(shell, given).Own;
-        Pull(shell, given);
-        Serve(shell, own);
+        using var hosts = shell.OpenHosts("cluster geo_join");
+        Serve(shell, Pull(shell, hosts, given), own);
     }
 
     /// <summary><c>geo_init_arbitrator</c>.</summary>
     public static void Arbitrate(CrmShell shell, GivenOptions given)
     {
-        Pull(shell, given);
-        shell.Call("mainstay", "booth", "enable");
-        shell.Call("mainstay", "booth", "start");
+        using var hosts = shell.OpenHosts("cluster geo_init_arbitrator");
+        var daemon = Pull(shell, hosts, given).Daemon;
+        daemon.SetEnabled(isEnabled: true);
+        daemon.Start();
     }
 
     private static string[] Words(string? text) => (text ?? "").Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries);
@@ -55,17 +58,19 @@ internal static class GeoSites
                     "crm-site-not-listed", $"this cluster is called '{name:name}', and --clusters does not name it"));
     }
 
-    private static void Pull(CrmShell shell, GivenOptions given)
+    private static BoothInstance Pull(CrmShell shell, HostSession hosts, GivenOptions given)
     {
         var node = (given["cluster-node"] ?? throw new UsageMistake(
             Message.Of("crm-expected-cluster-node", "Expected --cluster-node"))).Split('@')[^1];
         new HostLinks(shell, isIpv6: false).Introduce([node]);
-        shell.Call("mainstay", "--", "booth", "pull", node);
+        var booth = new BoothInstance(hosts);
+        booth.Pull(node);
+        return booth;
     }
 
-    private static void Serve(CrmShell shell, string address)
+    private static void Serve(CrmShell shell, BoothInstance booth, string address)
     {
-        shell.Call("mainstay", "booth", "sync");
+        booth.Sync();
         shell.Call("mainstay", "--", "booth", "create", "ip", address);
     }
 }

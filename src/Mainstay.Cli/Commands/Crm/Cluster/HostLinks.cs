@@ -48,7 +48,7 @@ internal sealed class HostLinks(CrmShell shell, bool isIpv6)
     }
 
     /// <summary>A node is reached by those that join later.</summary>
-    public void OpenDoor()
+    public void EnableAgent()
     {
         var agent = new LocalHost(shell.Paths).Agent;
         agent.Start();

@@ -30,14 +30,15 @@ internal static class SbdLevel
         }
 
         var disks = typed.Where(word => word != "none").SelectMany(word => word.Split(';', StringSplitOptions.RemoveEmptyEntries)).ToList();
-        var devices = disks.ConvertAll(disk => "device=" + disk);
         if (disks.Count > 0)
         {
             questions.Insist($"All data on {string.Join(", ", disks)} will be destroyed! Are you sure?");
-            shell.Call(["mainstay", "--yes", "--", "stonith", "sbd", "device", "setup", .. devices]);
+            shell.Context.Out.Write(SbdSetup.Format(disks, timeouts: []));
         }
 
-        shell.Call(["mainstay", "--", "stonith", "sbd", "enable", .. devices, .. given.All("watchdog").Select(path => "watchdog=" + path)]);
+        using var hosts = shell.OpenHosts("cluster init sbd");
+        var hardware = new SbdHardware([.. given.All("watchdog")], disks);
+        new SbdSetup(hosts).Enable(hardware, new Dictionary<string, string>(StringComparer.Ordinal));
 
         // Twice the watchdog's time, and for a disk also sbd's wait for a message, with some to spare.
         return disks.Count == 0
@@ -57,8 +58,7 @@ internal static class SbdLevel
                 + "this command");
         }
 
-        shell.Call("mainstay", "cluster", "stop", "--all");
-        shell.Call("mainstay", "cluster", "start", "--all", "--wait=120");
+        HostWork.RestartAll(shell);
         configure();
     }
 }

@@ -11,24 +11,8 @@ internal static class ClusterConfig
 {
     private static readonly string[] s_structure = ["version", "cluster_name", "cluster_uuid", "transport"];
 
-    /// <summary>The file that a command works on: <c>--corosync_conf</c>, else that of this host.</summary>
-    public static string PathOf(PcsSession session) => session.Options["corosync_conf"] ?? session.Paths.CorosyncConf;
-
-    /// <summary>Reads that file.</summary>
-    /// <exception cref="CommandFailure">It does not exist or cannot be parsed.</exception>
-    public static CorosyncConf Read(PcsSession session)
-    {
-        var path = PathOf(session);
-        try
-        {
-            return CorosyncConf.Parse(File.ReadAllBytes(path), path, session.Warn);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            throw CommandFailure.Of(
-                "ring-configuration-unreadable", $"Unable to read '{path:file}': {e.Message:reason}");
-        }
-    }
+    /// <summary>Reads the file of <c>--corosync_conf</c>, else this host's.</summary>
+    public static CorosyncConf Read(PcsSession session) => session.Hosts.ReadRing();
 
     /// <summary><c>cluster corosync</c>: the file as it is.</summary>
     public static int Raw(PcsSession session, IReadOnlyList<string> args)

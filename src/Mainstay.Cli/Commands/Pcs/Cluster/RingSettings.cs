@@ -1,5 +1,3 @@
-using Mainstay.Cli.Cluster.Editing;
-using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Text;
 using Mainstay.Hosts;
 
@@ -15,50 +13,23 @@ internal static class RingSettings
     {
         var groups = PcsArguments.Groups(args, s_groups);
         if (groups[0].Words.Count > 0) throw new UsageFailure();
-        var change = new RingChange(session);
-        SetupOptions.Update(
-            change.Conf, change.Conf.Require("totem"), [.. s_groups.Select(name => (name, PcsArguments.Single(groups, name) ?? []))]);
-        if (args.Any(word => word.Split('=')[0] is "ip_version" or "netmtu"))
-        {
-            change.RequireStopped(Message.Of("setting-ip-version-and-mtu", "ip_version and netmtu"));
-        }
-
-        return change.Commit();
+        var options = Array.ConvertAll(s_groups, name => (name, PcsArguments.Pairs(PcsArguments.Single(groups, name) ?? [])));
+        new RingMaintenance(session.Hosts).Update(options);
+        return 0;
     }
 
     /// <summary><c>cluster config uuid generate</c>.</summary>
     public static int GenerateUuid(PcsSession session, IReadOnlyList<string> args)
     {
-        var change = new RingChange(session);
-        if (change.Conf.Require("totem")["cluster_uuid"] is not null)
-        {
-            session.Overridable(Report.Error("cluster-uuid-is-set", "Cluster UUID has already been set"));
-        }
-
-        change.Conf.Require("totem").Set("cluster_uuid", ClusterSetup.NewUuid(session));
-        return change.Commit();
+        new RingMaintenance(session.Hosts).GenerateUuid();
+        return 0;
     }
 
     /// <summary><c>cluster rename NAME</c>.</summary>
     public static int Rename(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not [var name]) throw new UsageFailure();
-        if (name.Length is 0 or > 256)
-        {
-            throw CommandFailure.Of("cluster-name-length", "The name of the cluster must have 1 to 256 characters");
-        }
-
-        var change = RingChange.OfCluster(session);
-        if (change.Conf.Device is not null)
-        {
-            session.Overridable(Report.Error(
-                "rename-with-quorum-device",
-                "the quorum device's certificate has the old name: remove the device first, and add it again"));
-        }
-
-        change.RequireStopped(Message.Of("setting-cluster-name", "The name"));
-        change.Conf.Require("totem").Set("cluster_name", name);
-        change.Commit();
+        new RingMaintenance(session.Hosts).Rename(name);
         session.Emit(Report.Warning(
             "rename-needs-attribute",
             $"status and rules know the old name until, after the start, 'crm_attribute -n cluster-name -v "
@@ -75,43 +46,22 @@ internal static class RingSettings
             throw CommandFailure.Of("ring-key-size", $"'{args[0]:file}' has to be a file of 128 to 4096 bytes");
         }
 
-        var (change, peers) = (RingChange.OfCluster(session), session.Peers);
-        var totem = change.Conf.Require("totem");
-        if (totem["key"] is not null || (totem["keyfile"] ?? session.Paths.RingKey) != session.Paths.RingKey)
-        {
-            throw CommandFailure.Of(
-                "ring-key-elsewhere",
-                $"corosync.conf names another key than {session.Paths.RingKey:file}: change that one on all nodes, "
-                + $"then 'cluster reload corosync'");
-        }
-
-        var old = HostFile.Read(session.Paths.RingKey) ?? key;
-        change.Replace("The key", name => peers.Put(name, "corosync_authkey", key), name => peers.Put(name, "corosync_authkey", old));
+        new RingMaintenance(session.Hosts).ChangeKey(key);
         return 0;
     }
 
-    /// <summary><c>cluster sync</c>: this host's corosync.conf, with the keys that belong to it.</summary>
+    /// <summary><c>cluster sync</c>.</summary>
     public static int Sync(PcsSession session, IReadOnlyList<string> args)
     {
         if (args is not ([] or ["corosync"])) throw new UsageFailure();
-        var members = session.Peers.Reach(session.Peers.Members);
-        session.Peers.Claim(members);
-        if (members.Count > 1) session.Peers.Introduce(session.Peers.Members, members);
-        session.Peers.ShareFiles(members);
-        RingChange.SendOwn(session, members);
-        foreach (var name in members) session.Emit(Report.Info("host-succeeded", $"{name:host}: Succeeded"));
+        new RingMaintenance(session.Hosts).Sync();
         return 0;
     }
 
     /// <summary><c>cluster reload corosync</c>.</summary>
     public static int Reload(PcsSession session, IReadOnlyList<string> args)
     {
-        if (!RingChange.Reload(session.Peers, [session.Paths.Name]))
-        {
-            throw CommandFailure.Of("cluster-not-running-here", "the cluster is not running on this node");
-        }
-
-        session.Emit(Report.Info("ring-reloaded", "Corosync reloaded"));
+        new RingMaintenance(session.Hosts).Reload();
         return 0;
     }
 

@@ -97,14 +97,14 @@ internal static class StatusDeclarations
         Examples = [new("status nodes")],
     };
 
-    private static PcsCommand Corosync => new("status corosync", "", QuorumStatus.Run)
+    private static PcsCommand Corosync => new("status corosync", "", QuorumStatus.Members)
     {
         Summary = "List the members of the ring",
         Permission = CommandPermission.Read,
         Effect = CommandEffect.Reads,
         Description = """
-            Shows the nodes that this node sees, with their ids and votes. `quorum status` also shows whether they have
-            quorum.
+            Shows the nodes that this node sees, with their ids and votes. Under the name `mainstay` the command
+            also shows whether they have quorum, as `quorum status` does.
             """,
         Options = [TextOrJson],
         Examples = [new("status corosync")],

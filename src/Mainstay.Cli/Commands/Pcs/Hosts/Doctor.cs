@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Quorum;
 using Mainstay.Cli.Commands.Pcs.Status;
@@ -16,8 +17,8 @@ internal static class Doctor
     {
         var own = session.Paths.ReadConf();
         var hosts = args.Count > 0 ? args : session.Peers.Known.All().Select(host => host.Name).DefaultIfEmpty(session.Paths.Name);
-        var conf = own is not null && args.All(own.NodeNames.Contains) ? own : SetupPlan.Parse(session, ["doctor", .. hosts]).ToConf(null);
-        var checkup = new Checkup(session, conf, conf == own && args.Count > 0 ? args : conf.NodeNames);
+        var conf = own is not null && args.All(own.NodeNames.Contains) ? own : SetupSyntax.Parse(session, ["doctor", .. hosts]).ToConf(null);
+        var checkup = new Checkup(session.Hosts, conf, conf == own && args.Count > 0 ? args : conf.NodeNames);
         checkup.CheckLinks();
         foreach (var host in checkup.Reports)
         {
@@ -26,7 +27,7 @@ internal static class Doctor
 
         if (conf == own) CompareMembers(session, checkup, own);
         else checkup.Reports.FindAll(host => !host.IsFree && host.Conf != own?.Print()).ForEach(checkup.AddLeftOver);
-        var watchdogs = HostWatchdogs.Promises(session)
+        var watchdogs = new LocalCluster(session.Context).Promises()
             .Where(watchdog => conf == own && (args.Count == 0 || args.Contains(watchdog.Node, StringComparer.Ordinal)))
             .ToList();
         foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))

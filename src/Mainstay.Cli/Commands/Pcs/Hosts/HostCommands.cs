@@ -82,7 +82,7 @@ internal static class HostCommands
     {
         if (hosts.Count == 0) return;
         var (peers, login) = (session.Peers, Credentials(session));
-        if (hosts.Find(host => peers.IsLocal(host.Name)) is { } own) peers.OpenDoor(own.Name);
+        if (hosts.Find(host => peers.IsLocal(host.Name)) is { } own) peers.StartAgent(own.Name);
 
         // Automation replaces certificates and logs in again, and knows no option for that.
         var takesNew = session.Options.Force || session.IsPcs;
@@ -123,7 +123,7 @@ internal static class HostCommands
         findings.StopIfAny();
         var lifetime = TimeSpan.FromMilliseconds(
             DurationText.Milliseconds(options.GetValueOrDefault("lifetime", "")) ?? 15 * TimeSpan.MillisecondsPerMinute);
-        var own = session.Peers.OpenDoor(session.Paths.Name);
+        var own = session.Peers.StartAgent(session.Paths.Name);
         if (options.TryGetValue("addr", out var address)) session.Peers.Known.Change([own = own with { Address = address }]);
         var place = new UriBuilder("https", own.Address, own.Port);
         var where = own.Address == own.Name && own.Port == KnownHost.UsualPort
@@ -146,7 +146,7 @@ internal static class HostCommands
             throw new UsageFailure();
         }
 
-        var own = session.Peers.OpenDoor(session.Paths.Name);
+        var own = session.Peers.StartAgent(session.Paths.Name);
         var call = HostCall.Of(
             "mainstay_join", ("invitation", secret), ("name", own.Name), ("data_json", own.ToEntry(withFingerprint: true).ToJsonString()));
         Remember(session, Peers.All([host.Name], _ => Exchange(session, host, call)));

@@ -18,7 +18,7 @@ internal static class MetricsCommands
     {
         var (folder, peers) = (args is [var given] ? Path.GetFullPath(given) : throw new UsageFailure(), session.Peers);
         var members = peers.Reach(peers.Members);
-        if (members.Find(peers.IsLocal) is { } own) peers.OpenDoor(own);
+        if (members.Find(peers.IsLocal) is { } own) peers.StartAgent(own);
 
         // Kept before any node takes it, and used again: a repetition, as for a new node, does not lock a Prometheus out.
         var tokenFile = Path.Combine(folder, "token");

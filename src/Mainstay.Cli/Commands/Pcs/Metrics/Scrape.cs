@@ -88,7 +88,7 @@ internal sealed class Scrape(PcsSession session)
             .LastOrDefault(pair => pair.Key == "SBD_DEVICE").Value ?? "";
 
         // At once: a dead disk takes its time.
-        StorageMetrics.AddSbd(set, Hosts.Peers.All(
+        StorageMetrics.AddSbd(set, Peers.All(
             disks.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
             disk => (disk, Limited("sbd", "-d", disk, "dump"))));
     }

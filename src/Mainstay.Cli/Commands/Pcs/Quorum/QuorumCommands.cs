@@ -55,25 +55,7 @@ internal static class QuorumCommands
             throw new UsageFailure();
         }
 
-        var change = new RingChange(session);
-        var quorum = change.Conf.Require("quorum");
-        SetupOptions.Update(change.Conf, quorum, ("quorum", args));
-        if (change.Conf.Device is not null && QuorumDevice.Incompatible.Any(name => quorum[name] is not (null or "0")))
-        {
-            throw CommandFailure.Of(
-                "quorum-options-with-device",
-                $"Quorum options {PcsArguments.Quoted(QuorumDevice.Incompatible):options} cannot be used together "
-                + $"with a quorum device");
-        }
-
-        // Nodes that count votes by different rules could both go on after a split.
-        if (change.Conf.Nodes.Count > 1)
-        {
-            change.RequireStopped(Message.Of("setting-quorum-options", "The quorum options"));
-        }
-
-        change.SetTwoNode();
-        FencingGuard.CheckRing(session, change);
-        return change.Commit();
+        new RingMaintenance(session.Hosts).UpdateQuorum(PcsArguments.Pairs(args));
+        return 0;
     }
 }

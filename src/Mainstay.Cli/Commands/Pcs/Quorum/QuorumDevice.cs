@@ -1,18 +1,8 @@
-using System.Net.Sockets;
-using System.Text;
-using Mainstay.Cli.Commands.Pcs.Cluster;
-using Mainstay.Cli.Commands.Pcs.Hosts;
-using Mainstay.Cli.Commands.Pcs.Stonith;
-using Mainstay.Hosts;
-
 namespace Mainstay.Cli.Commands.Pcs.Quorum;
 
-/// <summary><c>quorum device ...</c>: the cluster's side of a quorum device (spec/pcsd-protocol.md section 3.5).</summary>
+/// <summary><c>quorum device ...</c>.</summary>
 internal static class QuorumDevice
 {
-    /// <summary>Options of the quorum that a device takes the place of.</summary>
-    public static readonly string[] Incompatible = ["auto_tie_breaker", "last_man_standing", "last_man_standing_window"];
-
     /// <summary><c>quorum device add</c>.</summary>
     public static int Add(PcsSession session, IReadOnlyList<string> args)
     {
@@ -22,96 +12,31 @@ internal static class QuorumDevice
             throw new UsageFailure(Message.Of("quorum-device-model-missing", "'model net' is missing"));
         }
 
-        var change = new RingChange(session);
-        if (change.Conf.Device is not null)
-        {
-            throw CommandFailure.Of(
-                "quorum-device-exists",
-                "quorum device is already defined: change it with 'quorum device update', or delete it first");
-        }
-
-        if (model != "net")
-        {
-            session.Overridable(Report.Error(
-                "quorum-device-model-unknown",
-                $"'{model:value}' is not a valid model value, use 'net'",
-                ReportCategory.ValueInvalid));
-        }
-
-        var quorum = change.Conf.Require("quorum");
-        quorum.Add("device");
-        Apply(session, change.Conf, groups, model);
-        foreach (var option in Incompatible) quorum.Set(option, null);
-        change.SetTwoNode();
-        if (change.IsOneFile || model != "net")
-        {
-            if (!session.Options.Has("corosync_conf") && !QuorumStatus.HasLivingDevice(session))
-            {
-                session.Overridable(Report.Error(
-                    "quorum-device-cannot-start",
-                    "no quorum device answers on this host, and this command cannot start one on the nodes "
-                    + "('cluster auth' introduces them): the cluster would expect votes that never come"));
-            }
-
-            return change.Commit();
-        }
-
-        var answers = CheckArbiter(session, change.Conf);
-        Certify(session, change);
-        change.Commit();
-        Tell(session, change, "qdevice_client_enable", "qdevice_client_start");
-        if (!answers) return 0;
-        var hasVote = Waiting.Until(TimeSpan.FromSeconds(20), () =>
-            !Peers.Each(change.Members, name => QuorumReport.Ask(session.Peers, name)).Exists(seen => seen.Value is { DeviceVotes: 0 }));
-        if (!hasVote)
-        {
-            session.Emit(Report.Warning(
-                "quorum-device-not-voting",
-                "the device is configured, but does not vote on all nodes yet: 'quorum device status' there says "
-                + "why"));
-        }
-
+        new QuorumDeviceSetup(session.Hosts).Add(model, Read(session, groups, model));
         return 0;
     }
 
     /// <summary><c>quorum device update</c>.</summary>
     public static int Update(PcsSession session, IReadOnlyList<string> args)
     {
-        var change = args.Count > 0 ? new RingChange(session) : throw new UsageFailure();
-        var device = Device(change);
-        var before = (device.Find("net")?["host"], device.Find("net")?["tls"]);
-        Apply(session, change.Conf, PcsArguments.Groups(args, "model", "heuristics"), device["model"] ?? "net");
-        if (!change.IsOneFile && before != (device.Find("net")?["host"], device.Find("net")?["tls"]))
-        {
-            CheckArbiter(session, change.Conf);
-            Certify(session, change);
-        }
-
-        return CommitAndRestart(session, change);
+        if (args.Count == 0) throw new UsageFailure();
+        var model = session.Hosts.ReadRing().Device?["model"] ?? "net";
+        new QuorumDeviceSetup(session.Hosts).Update(Read(session, PcsArguments.Groups(args, "model", "heuristics"), model));
+        return 0;
     }
 
     /// <summary><c>quorum device delete</c>.</summary>
     public static int Delete(PcsSession session, IReadOnlyList<string> args)
     {
-        var change = new RingChange(session);
-        RequireDispensable(session, change);
-        change.Conf.Require("quorum").Sections.Remove(Device(change));
-        change.SetTwoNode();
-        FencingGuard.CheckRing(session, change);
-        Tell(session, change, "qdevice_client_stop");
-        if (change.IsOneFile) return change.Commit();
-        Peers.AllOrNothing(
-            change.Members, () => change.Commit(), name => session.Peers.Call(name, "qdevice_client_start"), Message.Of(
-                "remedy-start-cluster", "run 'cluster start' there"));
-        return Tell(session, change, "qdevice_client_disable", "qdevice_net_client_destroy");
+        new QuorumDeviceSetup(session.Hosts).Delete();
+        return 0;
     }
 
     /// <summary><c>quorum device heuristics delete</c>.</summary>
     public static int DeleteHeuristics(PcsSession session, IReadOnlyList<string> args)
     {
-        var change = new RingChange(session);
-        Device(change).Sections.RemoveAll(section => section.Name == "heuristics");
-        return CommitAndRestart(session, change);
+        new QuorumDeviceSetup(session.Hosts).DeleteHeuristics();
+        return 0;
     }
 
     /// <summary><c>quorum device status [--full]</c>.</summary>
@@ -123,104 +48,9 @@ internal static class QuorumDevice
         return 0;
     }
 
-    /// <summary>Gives new nodes the cluster's certificate, if it has one; the arbiter is not needed for that.</summary>
-    public static void ShareCertificate(PcsSession session, List<string> hosts)
+    private static QuorumDeviceSettings Read(PcsSession session, List<(string Keyword, List<string> Words)> groups, string model)
     {
-        if (NssDatabase.OfClient(session.Paths) is { Exists: true } own && session.Paths.ReadConf()?.Device is not null)
-        {
-            Share(session, own, hosts);
-        }
-    }
-
-    private static CorosyncConf Device(RingChange change) =>
-        change.Conf.Device ?? throw CommandFailure.Of(
-            "quorum-device-absent", "no quorum device is defined in this cluster");
-
-    private static int Tell(PcsSession session, RingChange change, params string[] calls)
-    {
-        foreach (var call in calls) Peers.All(change.Members, name => session.Peers.Call(name, call));
-        return 0;
-    }
-
-    // All at once: the arbiter refuses a client whose algorithm is not that of the others.
-    private static int CommitAndRestart(PcsSession session, RingChange change)
-    {
-        RequireDispensable(session, change);
-        change.Commit();
-        return Tell(session, change, "qdevice_client_stop", "qdevice_client_start");
-    }
-
-    private static void RequireDispensable(PcsSession session, RingChange change)
-    {
-        Device(change);
-        if (Peers.Each(change.Members, name => QuorumReport.Ask(session.Peers, name))
-            .Exists(answer => answer.Value is { Spare: >= 0 } seen && seen.DeviceVotes > seen.Spare))
-        {
-            session.Overridable(Report.Error(
-                "quorum-rests-on-device",
-                "the quorum rests on the device now, which has to stop for this: start the missing nodes first"));
-        }
-    }
-
-    private static bool CheckArbiter(PcsSession session, CorosyncConf conf)
-    {
-        var net = conf.Device!.Require("net");
-        var (host, port) = (net["host"]!, ushort.TryParse(net["port"], out var given) ? given : 5403);
-        try
-        {
-            using var client = new TcpClient();
-            client.ConnectAsync(host, port).WaitAsync(TimeSpan.FromSeconds(5)).GetAwaiter().GetResult();
-            return true;
-        }
-        catch (Exception error) when (error is SocketException or TimeoutException)
-        {
-            session.Emit(Report.Warning(
-                "arbiter-silent",
-                $"no arbiter answers at {host:host} port {port:port} ({error.Message:reason}): until one does, "
-                + $"the device has no vote. Run 'pcs qdevice start net' there, and open the port"));
-            return false;
-        }
-    }
-
-    // In a database of its own: the nodes keep theirs until the arbiter has signed.
-    private static void Certify(PcsSession session, RingChange change)
-    {
-        var (net, peers, members) = (change.Conf.Device!.Require("net"), session.Peers, change.Members);
-        if (net["tls"] == "off") return;
-        var arbiter = peers.Known.All().FirstOrDefault(host => host.Address == net["host"])?.Name ?? net["host"]!;
-        var scratch = Directory.CreateTempSubdirectory("mainstay-").FullName;
-        try
-        {
-            var database = NssDatabase.OfClient(session.Paths) with { Folder = Path.Combine(scratch, "nssdb") };
-            database.CreateClient(Fetch(HostCall.Of("qdevice_net_get_ca_certificate")));
-            var request = Convert.ToBase64String(database.Request(change.Conf.ClusterName));
-            database.Accept(
-                Fetch(
-                    HostCall.Of(
-                        "qdevice_net_sign_node_certificate", ("certificate_request", request), ("cluster_name", change.Conf.ClusterName))));
-            Share(session, database, members);
-            session.Emit(Report.Info(
-                "arbiter-signed", $"{arbiter:host} has signed the certificate of '{change.Conf.ClusterName:cluster}'"));
-        }
-        finally
-        {
-            HostFile.Delete(scratch);
-        }
-
-        byte[] Fetch(HostCall call) => Peers.All([arbiter], name => HostCall.Decode(peers.Call(name, call), "the certificate"))[0];
-    }
-
-    private static void Share(PcsSession session, NssDatabase source, List<string> hosts)
-    {
-        var (authority, identity) =
-            (Convert.ToBase64String(Encoding.ASCII.GetBytes(source.ReadAuthority())), Convert.ToBase64String(source.Export()));
-        session.Peers.Tell(hosts, HostCall.Of("qdevice_net_client_init_certificate_storage", ("ca_certificate", authority)));
-        session.Peers.Tell(hosts, HostCall.Of("qdevice_net_client_import_certificate", ("certificate", identity)));
-    }
-
-    private static void Apply(PcsSession session, CorosyncConf conf, List<(string Keyword, List<string> Words)> groups, string model)
-    {
-        var (device, findings, generic) = (conf.Device!, new Findings(session), PcsArguments.Pairs(groups[0].Words));
+        var generic = PcsArguments.Pairs(groups[0].Words);
         if (generic.ContainsKey("model"))
         {
             throw CommandFailure.Of("quorum-device-model-misplaced", "Model cannot be specified in generic options");
@@ -232,47 +62,12 @@ internal static class QuorumDevice
                 "quorum-device-options-missing", $"No {keyword:keyword} options specified"));
         }
 
-        var options = PcsArguments.Pairs((PcsArguments.Single(groups, "model") ?? []).Where((word, index) => index > 0 || word != model));
-        var heuristics = PcsArguments.Pairs(PcsArguments.Single(groups, "heuristics") ?? []);
-        SetupOptions.Apply(device, "device", generic);
-        device.Set("model", model);
-        if (options.TryGetValue("algorithm", out var algorithm)) device.Set("votes", algorithm == "ffsplit" ? "1" : null);
-        SetupOptions.Apply(device.Require(model), "device", options);
-        SetupOptions.Apply(device.Require("heuristics"), "device", heuristics);
-        device.Sections.RemoveAll(section => section.Keys.Count == 0);
-
-        if (model == "net")
+        var modelWords = PcsArguments.Single(groups, "model") ?? [];
+        return new QuorumDeviceSettings
         {
-            var isNew = session.Options.Words[2] == "add";
-            findings.Require(
-                "quorum device model", options, Array.FindAll(["algorithm", "host"], name => isNew || options.ContainsKey(name)));
-            findings.Check("quorum device model", options, NetRules(conf), isOverridable: true);
-        }
-
-        findings.Check("quorum device", generic, ValueRule.Table(("sync_timeout timeout", ValueRule.Positive)), isOverridable: true);
-        var rules = ValueRule.Table(("interval sync_timeout timeout", ValueRule.Positive), ("mode", ValueRule.OneOf("off", "on", "sync")),
-            ("exec_NAME", ValueRule.Any));
-        foreach (var name in heuristics.Keys.Where(IsCommand)) rules[name] = ValueRule.Any;
-        findings.Check("heuristics", heuristics, rules, isOverridable: true);
-        findings.StopIfAny();
-        if (device.Find("heuristics") is { } all && all["mode"] is "on" or "sync" && !all.Keys.Exists(key => IsCommand(key.Key)))
-        {
-            session.Emit(Report.Warning(
-                "heuristics-without-commands",
-                "No exec_NAME options are specified, so heuristics are effectively disabled"));
-        }
-
-        static bool IsCommand(string name) =>
-            name.StartsWith("exec_", StringComparison.Ordinal) && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '-');
+            Generic = generic,
+            Model = PcsArguments.Pairs(modelWords.Where((word, index) => index > 0 || word != model)),
+            Heuristics = PcsArguments.Pairs(PcsArguments.Single(groups, "heuristics") ?? []),
+        };
     }
-
-    private static Dictionary<string, ValueRule> NetRules(CorosyncConf conf) => ValueRule.Table(
-        ("algorithm", ValueRule.OneOf("ffsplit", "lms")),
-        ("connect_timeout", ValueRule.Between(1000, 120_000)),
-        ("force_ip_version", ValueRule.OneOf("0", "4", "6")),
-        ("host", ValueRule.Any),
-        ("keep_active_partition_tie_breaker", ValueRule.OneOf("no", "off", "on", "yes")),
-        ("port", ValueRule.Port),
-        ("tie_breaker", ValueRule.OneOf(["lowest", "highest", .. conf.Nodes.Select(node => node["nodeid"]).OfType<string>()])),
-        ("tls", ValueRule.OneOf("off", "on", "required")));
 }

@@ -58,20 +58,6 @@ internal static class QuorumStatus
         return 0;
     }
 
-    /// <summary>Whether a quorum device is registered at this host's ring daemon and polls in time.</summary>
-    public static bool HasLivingDevice(PcsSession session)
-    {
-        try
-        {
-            var votes = Ask(session, ring => ring.Votes.GetAsync(ring.Identity.LocalNodeId, CancellationToken.None));
-            return votes.Flags.HasFlag(RingVoteFlags.DeviceAlive);
-        }
-        catch (CommandFailure)
-        {
-            return false;
-        }
-    }
-
     /// <summary><c>quorum unblock</c>: a person vouches that the nodes waited for are off.</summary>
     public static int Unblock(PcsSession session, IReadOnlyList<string> args)
     {
@@ -99,41 +85,6 @@ internal static class QuorumStatus
         return 0;
     }
 
-    /// <summary>
-    /// The members that this host reaches by none but the given links. One that has just been added gets a moment to come up.
-    /// </summary>
-    public static List<string> ReachedOnlyBy(PcsSession session, List<int> links)
-    {
-        List<string> lost = [];
-        Waiting.Until(TimeSpan.FromSeconds(5), () =>
-        {
-            var (identity, status) = Ask(
-                session, static async ring => (ring.Identity, await ring.Administration.GetLinksAsync(CancellationToken.None)));
-            lost = [.. status.Links.Where(link => link.IsConnected && link.NodeId != identity.LocalNodeId).GroupBy(link => link.NodeId)
-                .Where(node => node.All(link => links.Contains(link.Link))).Select(node => $"node {node.Key}")];
-            return lost.Count == 0;
-        });
-        return lost;
-    }
-
-    private static T Ask<T>(PcsSession session, Func<RingClient, Task<T>> question)
-    {
-        try
-        {
-            return AskAsync().GetAwaiter().GetResult();
-        }
-        catch (RingException e)
-        {
-            throw CommandFailure.Of(
-                "quorum-status-unavailable",
-                $"Unable to get quorum status: {e.Message:reason}; start the cluster on this host with 'mainstay "
-                + $"cluster start'");
-        }
-
-        async Task<T> AskAsync()
-        {
-            await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(session.Context, null), session.Context.Cancellation);
-            return await question(ring);
-        }
-    }
+    private static T Ask<T>(PcsSession session, Func<RingClient, Task<T>> question) =>
+        new RingQuestions(session.Hosts).Ask(question);
 }

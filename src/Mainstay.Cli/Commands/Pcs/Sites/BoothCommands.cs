@@ -15,14 +15,18 @@ internal static class BoothCommands
     /// <summary><c>booth config</c>.</summary>
     public static int Config(PcsSession session, IReadOnlyList<string> args)
     {
-        var files = new BoothFiles(session);
-        var content = args.Count == 0 ? files.Content : files.Fetch(args).TextAt("config", "data") ?? "";
+        var files = BoothFiles.Chosen(session);
+        if (args.Count > 1) throw new UsageFailure();
+        var content = args.Count == 0 ? files.Content : files.Fetch(args[0]).TextAt("config", "data") ?? "";
         return session.Print([content.TrimEnd()]);
     }
 
     /// <summary><c>booth sync</c>.</summary>
-    public static int Sync(PcsSession session, IReadOnlyList<string> args) =>
-        new BoothFiles(session).Send(session.Peers.Reach(session.Peers.Members));
+    public static int Sync(PcsSession session, IReadOnlyList<string> args)
+    {
+        BoothFiles.Chosen(session).Sync();
+        return 0;
+    }
 
     /// <summary><c>booth delete</c>.</summary>
     public static int Delete(PcsSession session, IReadOnlyList<string> args) =>
@@ -43,25 +47,15 @@ internal static class BoothCommands
     {
         foreach (var (heading, question) in new[] { ("TICKETS:", "list"), ("PEERS:", "peers"), ("DAEMON STATUS:", "status") })
         {
-            session.Print([heading, HostProgram.Require("booth", question, "-c", new BoothFiles(session).Conf).TrimEnd()]);
+            session.Print([heading, HostProgram.Require("booth", question, "-c", BoothFiles.Chosen(session).Conf).TrimEnd()]);
         }
 
         return 0;
     }
 
-    /// <summary>Gives new nodes the files of all instances.</summary>
-    public static void ShareAll(PcsSession session, List<string> hosts)
-    {
-        var folder = session.Paths.InEtc("booth");
-        foreach (var file in Directory.Exists(folder) ? Directory.GetFiles(folder, "*.conf") : [])
-        {
-            new BoothFiles(session, Path.GetFileNameWithoutExtension(file)).Send(hosts);
-        }
-    }
-
     private static XElement? Service(PcsSession session) => CibTree.Resources(session.Cib)
         .FirstOrDefault(one =>
-            one.Text("type") == "booth-site" && NvSetEditor.Value(one, "instance_attributes", "config") == new BoothFiles(session).Conf);
+            one.Text("type") == "booth-site" && NvSetEditor.Value(one, "instance_attributes", "config") == BoothFiles.Chosen(session).Conf);
 
     /// <summary>The address, where it and the service are all of their group, and the service.</summary>
     private static List<XElement> Parts(PcsSession session)
@@ -69,7 +63,7 @@ internal static class BoothCommands
         var service = Service(session)
             ?? throw CommandFailure.Of(
                 "booth-not-in-cluster",
-                $"booth instance '{new BoothFiles(session).Instance:instance}' is not in the cluster: use 'booth "
+                $"booth instance '{BoothFiles.Chosen(session).Instance:instance}' is not in the cluster: use 'booth "
                 + $"create'");
         return CibTree.Parent(service)?.Elements("primitive").ToList() is [var first, _] && first.Text("type") == "IPaddr2"
             ? [first, service]
@@ -81,7 +75,7 @@ internal static class BoothCommands
     {
         if (args is not ["ip", var address]) throw new UsageFailure();
         if (ValueRule.Address.Problem("ip", address) is { } problem) throw new CommandFailure(problem);
-        var files = new BoothFiles(session);
+        var files = BoothFiles.Chosen(session);
         if (Service(session) is { } present)
         {
             throw CommandFailure.Of(
@@ -104,7 +98,7 @@ internal static class BoothCommands
     /// <summary><c>booth destroy</c>.</summary>
     public static int Destroy(PcsSession session, IReadOnlyList<string> args)
     {
-        var files = new BoothFiles(session);
+        var files = BoothFiles.Chosen(session);
         if (Daemon(session) is { IsRunning: true } or { IsEnabled: true }
             || (session.Peers.Local.Manager.IsRunning && Service(session) is not null))
         {
@@ -119,7 +113,7 @@ internal static class BoothCommands
         return 0;
     }
 
-    private static HostService Daemon(PcsSession session) => new(session.Paths, "booth@" + new BoothFiles(session).Instance);
+    private static HostService Daemon(PcsSession session) => BoothFiles.Chosen(session).Daemon;
 
     /// <summary><c>booth enable|disable|start|stop</c>.</summary>
     public static int Arbitrator(PcsSession session, IReadOnlyList<string> args)
@@ -143,7 +137,7 @@ internal static class BoothCommands
             [_, var named] => named,
             _ => throw new UsageFailure(),
         };
-        HostProgram.Require("booth", session.Options.Words[2], "-c", new BoothFiles(session).Conf, "-s", site
+        HostProgram.Require("booth", session.Options.Words[2], "-c", BoothFiles.Chosen(session).Conf, "-s", site
             ?? throw new UsageFailure(Message.Of("booth-site-missing", "name the site")), args[0]);
         return 0;
     }
@@ -152,7 +146,7 @@ internal static class BoothCommands
     public static int CleanUp(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 1) throw new UsageFailure();
-        var files = new BoothFiles(session);
+        var files = BoothFiles.Chosen(session);
         var tickets = args.Count > 0
             ? args
             : session.Cib.Descendants("ticket_state").Where(state => state.Text("booth-cfg-name") == files.Instance)

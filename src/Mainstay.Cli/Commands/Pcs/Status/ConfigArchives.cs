@@ -37,7 +37,7 @@ internal static class ConfigArchives
         };
         var (files, peers) = (ConfigurationBackup.Unpack(archive), session.Peers);
         CibXml.Load(files["cib.xml"], "cib.xml of the archive");
-        var conf = CorosyncConf.Parse(files["corosync.conf"], "corosync.conf of the archive", session.Warn);
+        var conf = session.Hosts.ParseRing(files["corosync.conf"], "corosync.conf of the archive");
         var hosts = session.Options.Has("local") ? [session.Paths.Name] : conf.NodeNames;
         peers.Claim(hosts);
         if (RingChange.Running(peers, hosts) is { Count: > 0 } running)

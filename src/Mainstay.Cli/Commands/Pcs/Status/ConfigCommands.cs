@@ -26,7 +26,7 @@ internal static class ConfigCommands
         }
 
         var cib = session.Cib;
-        var conf = File.Exists(ClusterConfig.PathOf(session)) ? ClusterConfig.Read(session) : null;
+        var conf = File.Exists(session.Hosts.RingFile) ? ClusterConfig.Read(session) : null;
         var text = new StringBuilder(
             $"Cluster Name: {conf?.Require("totem")["cluster_name"] ?? ClusterProperties.Value(cib, "cluster-name") ?? ""}\n");
         if (conf is not null)

@@ -133,7 +133,7 @@ internal static class StatusCommand
             return name;
         }
 
-        var path = ClusterConfig.PathOf(session);
+        var path = session.Hosts.RingFile;
         return (snapshot.IsLive || session.Options["corosync_conf"] is not null) && File.Exists(path)
             ? ClusterConfig.Read(session).Require("totem")["cluster_name"] ?? ""
             : "";

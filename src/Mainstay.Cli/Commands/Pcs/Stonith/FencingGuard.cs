@@ -26,38 +26,13 @@ internal static class FencingGuard
     /// <summary>Judges switching self-fencing off.</summary>
     public static void CheckWithoutWatchdogs(PcsSession session)
     {
-        if (ClusterCib(session, out _) is not { } before) return;
+        session.RefuseFileOption();
+        if (new LocalCluster(session.Context).ReadCib(out _) is not { } before) return;
         var after = new XDocument(before);
         CibTree.FindSection(after, "crm_config")?.Descendants("nvpair")
             .Where(pair => pair.Text("name") is "stonith-watchdog-timeout" or "fencing-watchdog-timeout")
             .Remove();
         CheckChange(session, before, after);
-    }
-
-    /// <summary>Judges a change of corosync.conf, before any node is stopped for it.</summary>
-    public static void CheckRing(PcsSession session, RingChange change) => Report(session, RingLoss(session, change));
-
-    /// <summary>The same for a step towards a larger cluster, which is never refused.</summary>
-    public static void WarnOfRing(PcsSession session, RingChange change)
-    {
-        if (RingLoss(session, change) is { } loss) session.Emit(loss.Report.AsWarning());
-    }
-
-    private static FencingLoss? RingLoss(PcsSession session, RingChange change)
-    {
-        if (session.Options.Has("corosync_conf") || change.Conf.Find("quorum")?["two_node"] != "1") return null;
-        if (ClusterConfig.Read(session).Find("quorum")?["two_node"] == "1") return null;
-        return ClusterCib(session, out var isRunning) is { } cib
-            ? FencingLoss.OfTwoNode(cib, isRunning, change.Conf.NodeNames, session.Context.Now)
-            : null;
-    }
-
-    /// <summary>The CIB of the running cluster, else the one on this host's disk; null where there is none.</summary>
-    private static XDocument? ClusterCib(PcsSession session, out bool isRunning)
-    {
-        isRunning = session.Peers.Local.Status() is not null;
-        if (isRunning) return new CibLiveSource(session.Context, user: null).Read();
-        return CibLoad.OfFile(Path.Combine(session.Paths.CibDir, "cib.xml")).Document?.Xml;
     }
 
     private static void Report(PcsSession session, FencingLoss? loss)

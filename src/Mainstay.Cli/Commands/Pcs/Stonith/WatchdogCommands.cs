@@ -29,7 +29,7 @@ internal static class WatchdogCommands
     public static int Status(PcsSession session, IReadOnlyList<string> nodes)
     {
         if (nodes.Count == 0) nodes = session.Paths.ReadConf()?.NodeNames ?? [session.Paths.Name];
-        var answers = HostWatchdogs.AskEach(session, nodes);
+        var answers = HostWatchdogs.AskEach(session.Hosts, nodes);
         if (session.WantsJson) session.Print([Json.Print(Json.Object(("nodes", Json.Array(answers.Select(ToJson)))))]);
         else session.Print(answers.SelectMany(Lines));
         return answers.Exists(answer => answer.Failure is not null) ? 1 : 0;
@@ -38,7 +38,7 @@ internal static class WatchdogCommands
     private static int Change(PcsSession session, IReadOnlyList<string> nodes, string call)
     {
         if (nodes.Count == 0) throw new UsageFailure();
-        var answers = Peers.Each(nodes, node => HostWatchdogs.Ask(session, node, call));
+        var answers = Peers.Each(nodes, node => HostWatchdogs.Ask(session.Hosts, node, call));
         session.Print(answers.Where(answer => answer.Failure is null).SelectMany(Lines));
         Peers.Require(answers);
         return 0;
@@ -49,7 +49,7 @@ internal static class WatchdogCommands
     {
         if (args is not [var node]) throw new UsageFailure();
         var limit = ClusterWait.Limit(session.Options["wait"] is { Length: > 0 } given ? given : DefaultWaitSeconds);
-        var before = Peers.All([node], name => HostWatchdogs.Ask(session, name))[0];
+        var before = Peers.All([node], name => HostWatchdogs.Ask(session.Hosts, name))[0];
         if (before.Standing == WatchdogStanding.Unusable)
         {
             throw CommandFailure.Of("watchdog-unusable", $"{node:node}: {before.Detail:reason}");
@@ -69,7 +69,7 @@ internal static class WatchdogCommands
         }
 
         // A host with a short timeout may be reset before its answer arrives.
-        var start = Peers.Try(node, name => HostWatchdogs.Ask(session, name, "mainstay_test_watchdog"));
+        var start = Peers.Try(node, name => HostWatchdogs.Ask(session.Hosts, name, "mainstay_test_watchdog"));
         if (start.Failure is { Layer: not HostLayer.Route }) throw new CommandFailure(start.Error!);
 
         var report = AwaitResult(session, node, before.LastTest?.Id, limit);
@@ -116,7 +116,7 @@ internal static class WatchdogCommands
         }
 
         Confirmation.Require(session, warning);
-        if (isRunning) Peers.Require(ClusterServices.StopInOrder(session, [node]));
+        if (isRunning) new ClusterDaemons(session.Hosts).StopRegardless([node]);
         return isRunning;
     }
 
@@ -127,7 +127,7 @@ internal static class WatchdogCommands
         var wasSilent = false;
         while (clock.GetElapsedTime(began) < limit && !session.Context.Cancellation.WaitHandle.WaitOne(s_pollPeriod))
         {
-            var answer = Peers.Try(node, name => HostWatchdogs.Ask(session, name));
+            var answer = Peers.Try(node, name => HostWatchdogs.Ask(session.Hosts, name));
             if (answer.Value is { LastTest: { Outcome: not WatchdogTestOutcome.Running } test } report
                 && test.Id != earlierTest)
             {

@@ -1,7 +1,7 @@
-namespace Mainstay.Cli.Tools;
+namespace Mainstay.Configuration;
 
 /// <summary>Time values of the command line.</summary>
-internal static class DurationText
+public static class DurationText
 {
     /// <summary>Milliseconds of <c>30</c>, <c>30s</c>, <c>5min</c>, <c>100ms</c>; <see langword="null"/> where the text is none.</summary>
     public static long? Milliseconds(string text)

@@ -1,29 +1,26 @@
-using Mainstay.Cli.Commands.Pcs.Hosts;
-using Mainstay.Cli.Commands.Pcs.Quorum;
-using Mainstay.Hosts;
-
-namespace Mainstay.Cli.Commands.Pcs.Cluster;
+namespace Mainstay.Operations;
 
 /// <summary>A change of corosync.conf: in the file of <c>--corosync_conf</c>, or on all members or none, with a reload.</summary>
-internal sealed class RingChange
+public sealed class RingChange
 {
     private static readonly Message s_resend = Message.Of("remedy-sync", "run 'cluster sync' here when they answer");
-    private readonly PcsSession _session;
+    private readonly HostSession _session;
     private string _before;
 
     /// <summary>Reads the configuration. No host is asked until <see cref="Members"/> is.</summary>
-    public RingChange(PcsSession session)
+    public RingChange(HostSession session)
     {
-        (_session, _before) = (session, HostFile.ReadText(ClusterConfig.PathOf(session)) ?? "");
-        Conf = ClusterConfig.Read(session);
-        if (Conf.IsExample && !session.Options.Has("corosync_conf"))
+        _session = session;
+        _before = HostFile.ReadText(session.RingFile) ?? "";
+        Conf = session.ReadRing();
+        if (Conf.IsExample && !session.UsesRingFile)
         {
             throw CommandFailure.Of(
                 "ring-configuration-is-example",
                 $"'{session.Paths.CorosyncConf:file}' is only Debian's example: use 'cluster setup' first");
         }
 
-        IsOneFile = session.Options.Has("corosync_conf") || session.Peers.AreStrangers(Conf.NodeNames);
+        IsOneFile = session.UsesRingFile || session.Peers.AreStrangers(Conf.NodeNames);
     }
 
     /// <summary>What the command changes.</summary>
@@ -36,7 +33,7 @@ internal sealed class RingChange
     public List<string> Members => field ??= IsOneFile ? [] : Gather();
 
     /// <summary>For a command that makes no sense on one file.</summary>
-    public static RingChange OfCluster(PcsSession session) => session.Options.Has("corosync_conf")
+    public static RingChange OfCluster(HostSession session) => session.UsesRingFile
         ? throw CommandFailure.Of(
             "ring-file-option-unsupported", "Specified option '--corosync_conf' is not supported in this command")
         : new RingChange(session) { IsOneFile = false };
@@ -46,7 +43,7 @@ internal sealed class RingChange
         HostFile.Write(path, conf.Print(), File.Exists(path) ? new FileInfo(path).UnixFileMode : HostFile.Open);
 
     /// <summary>Gives hosts this one's file.</summary>
-    public static void SendOwn(PcsSession session, IEnumerable<string> hosts) =>
+    public static void SendOwn(HostSession session, IEnumerable<string> hosts) =>
         Peers.All(hosts, name => session.Peers.PutConf(name, HostFile.ReadText(session.Paths.CorosyncConf) ?? ""));
 
     /// <summary>One running node makes all read their files again.</summary>
@@ -73,7 +70,7 @@ internal sealed class RingChange
         if (IsOneFile || Running(_session.Peers, Members) is not { Count: > 0 } running) return;
         throw CommandFailure.Of(
             "change-needs-stopped-cluster",
-            $"{what:what} cannot change while the cluster runs on {PcsArguments.Quoted(running):nodes}: use "
+            $"{what:what} cannot change while the cluster runs on {OptionNames.Quoted(running):nodes}: use "
             + $"'cluster stop --all' first");
     }
 
@@ -84,14 +81,34 @@ internal sealed class RingChange
         quorum.Set("two_node", Conf.Nodes.Count == 2 && Conf.Device is null && quorum["auto_tie_breaker"] != "1" ? "1" : null);
     }
 
+    /// <summary>The means of fencing that the change takes away, or null. Under <c>two_node</c> no node resets itself.</summary>
+    public Report? FencingLoss()
+    {
+        if (_session.UsesRingFile || Conf.Find("quorum")?["two_node"] != "1") return null;
+        if (_session.ReadRing().Find("quorum")?["two_node"] == "1") return null;
+        return _session.Cluster.FencingLossUnderTwoNode(Conf.NodeNames);
+    }
+
+    /// <summary>Refuses a change that takes a means of fencing away, before any node is stopped for it.</summary>
+    public void GuardFencing()
+    {
+        if (FencingLoss() is { } loss) _session.Overridable(loss);
+    }
+
+    /// <summary>A node's section.</summary>
+    public static CorosyncConf FindNode(CorosyncConf conf, string name) =>
+        conf.Nodes.FirstOrDefault(node => node.NodeName == name) ?? throw CommandFailure.Of(
+            "ring-node-not-found",
+            $"Node '{name:id}' does not appear to exist in configuration{Suggestion.ForNode(name, conf.NodeNames):hint}",
+            ReportCategory.NotFound);
+
     /// <summary>Makes the change.</summary>
-    /// <returns>The exit code.</returns>
-    public int Commit()
+    public void Commit()
     {
         if (IsOneFile)
         {
-            WriteFile(ClusterConfig.PathOf(_session), Conf);
-            if (!_session.Options.Has("corosync_conf"))
+            WriteFile(_session.RingFile, Conf);
+            if (!_session.UsesRingFile)
             {
                 _session.Emit(Report.Info(
                     "ring-configuration-changed-here",
@@ -99,7 +116,7 @@ internal sealed class RingChange
                     + $"nodes and restart the cluster"));
             }
 
-            return 0;
+            return;
         }
 
         if (ulong.TryParse(Conf.Find("totem")?["config_version"], out var version))
@@ -110,7 +127,6 @@ internal sealed class RingChange
         var text = Conf.Print();
         Replace("corosync.conf", name => _session.Peers.PutConf(name, text), name => _session.Peers.PutConf(name, _before));
         _before = text;
-        return 0;
     }
 
     /// <summary>Replaces a file of the ring on all members and reloads; after a failure the old one is in place and in force.</summary>
@@ -134,15 +150,16 @@ internal sealed class RingChange
             Peers.All(Members, putNew);
             isWritten = true;
             var nodes = Message.Join(ListStyle.Commas, Members);
-        _session.Emit(Reload(_session.Peers, Members)
-            ? Report.Info("ring-file-reloaded", $"{file:file} has been changed and reloaded on {nodes:nodes}")
-            : Report.Info("ring-file-changed", $"{file:file} has been changed on {nodes:nodes}"));
+            _session.Emit(Reload(_session.Peers, Members)
+                ? Report.Info("ring-file-reloaded", $"{file:file} has been changed and reloaded on {nodes:nodes}")
+                : Report.Info("ring-file-changed", $"{file:file} has been changed on {nodes:nodes}"));
         }
     }
 
     private List<string> Gather()
     {
-        var (peers, read) = (_session.Peers, CorosyncConf.Parse(_before));
+        var peers = _session.Peers;
+        var read = CorosyncConf.Parse(_before);
         var members = peers.Reach(read.NodeNames);
         peers.Claim(members);
 
@@ -166,7 +183,7 @@ internal sealed class RingChange
         {
             _session.Overridable(Report.Error(
                 "ring-configuration-differs",
-                $"corosync.conf on {PcsArguments.Quoted(differing):nodes} is not the one read here: run 'cluster "
+                $"corosync.conf on {OptionNames.Quoted(differing):nodes} is not the one read here: run 'cluster "
                 + $"sync' on the node that has the right one"));
         }
 

@@ -1,44 +1,21 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using Mainstay.Hosts;
 using Mainstay.Ring.Core.Configuration;
 
-namespace Mainstay.Cli.Commands.Pcs.Hosts;
-
-/// <summary>What a host has told of itself.</summary>
-/// <param name="Name">The host.</param>
-/// <param name="Check">Its answer to <c>check_host</c>.</param>
-/// <param name="Facts">What only Mainstay's agent tells; null from a pcsd.</param>
-/// <param name="Conf">Its corosync.conf without comments and layout, or null.</param>
-/// <param name="Skew">Seconds by which its clock differs from ours at least.</param>
-internal sealed record HostReport(string Name, JsonNode? Check, JsonNode? Facts, string? Conf, long Skew)
-{
-    public bool IsRunning =>
-        Array.Exists(["corosync", "pacemaker", "pacemaker_remote"], name => Check.IsTrueAt("services", name, "running"));
-
-    public bool IsFree => !IsRunning && !Check.IsTrueAt("cluster_configuration_exists");
-
-    /// <summary>Whether it has ever run in a cluster, as far as can be known.</summary>
-    public bool HasState => IsRunning || (Facts is null ? !IsFree : Facts.IsTrueAt("has_cib"));
-
-    public string Version => Facts is null
-        ? string.Join(
-            ", ", Array.ConvertAll(["pacemaker", "corosync", "pcsd"], name => $"{name} {Check.TextAt("services", name, "version")}"))
-        : "Mainstay " + Facts.TextAt("version");
-}
+namespace Mainstay.Operations;
 
 /// <summary>Whether hosts can be a cluster: the checks of <c>cluster setup</c>, <c>cluster node add</c> and <c>doctor</c>.</summary>
-internal sealed class Checkup
+public sealed class Checkup
 {
     private const int SkewMaxSeconds = 5;
     private const int RingPort = 5405;
-    private readonly PcsSession _session;
+    private readonly HostSession _session;
     private readonly CorosyncConf _conf;
 
     /// <summary>Asks hosts about themselves and about the nodes of a configuration.</summary>
-    public Checkup(PcsSession session, CorosyncConf conf, IEnumerable<string> hosts)
+    public Checkup(HostSession session, CorosyncConf conf, IEnumerable<string> hosts)
     {
-        (_session, _conf) = (session, conf);
+        _session = session;
+        _conf = conf;
         foreach (var answer in Peers.Each(hosts, Examine))
         {
             if (answer.Failure is { } failure)
@@ -57,7 +34,7 @@ internal sealed class Checkup
         if (Reports.GroupBy(report => report.Version, report => report.Name, StringComparer.Ordinal).ToList() is { Count: > 1 } versions)
         {
             var isMixed = Reports.DistinctBy(report => report.Facts is null).Count() > 1;
-            var found = string.Join("; ", versions.Select(group => $"{PcsArguments.Quoted(group)}: {group.Key}"));
+            var found = string.Join("; ", versions.Select(group => $"{OptionNames.Quoted(group)}: {group.Key}"));
             Add("all", "version", isMixed
                 ? Message.Of(
                     "checkup-stacks-differ",
@@ -131,12 +108,12 @@ internal sealed class Checkup
         var peers = _session.Peers;
         var check = peers.Ask(name, HostCall.Of("check_host"));
         var names = _conf.Nodes.SelectMany(node => node.Addresses).Select(one => one.Address).ToJson();
-        var before = _session.Context.Now.ToUnixTimeSeconds();
+        var before = _session.Now.ToUnixTimeSeconds();
         var facts = JsonReading.Parse(
             peers.CallIfKnown(name, HostCall.Of("mainstay_get_facts", Json.Object(("names", names)))) ?? "null", "response");
         var skew = facts is null
             ? 0
-            : Math.Max(before - facts.NumberAt("time"), facts.NumberAt("time") - _session.Context.Now.ToUnixTimeSeconds());
+            : Math.Max(before - facts.NumberAt("time"), facts.NumberAt("time") - _session.Now.ToUnixTimeSeconds());
         var conf = check.IsTrueAt("cluster_configuration_exists")
             ? Peers.Try(name, one => CorosyncConf.Parse(peers.Call(one, "get_corosync_conf")).Print())
             : null;
@@ -229,7 +206,7 @@ internal sealed class Checkup
             Add(answer.Name, "firewall",
                 Message.Of(
                     "checkup-firewall",
-                    $"nothing comes from {PcsArguments.Quoted(silent):hosts} to UDP {ends[answer.Name]:endpoint}: "
+                    $"nothing comes from {OptionNames.Quoted(silent):hosts} to UDP {ends[answer.Name]:endpoint}: "
                     + $"open UDP {port:port} on both sides (firewalld: the service high-availability), and check "
                     + $"the route"));
         }

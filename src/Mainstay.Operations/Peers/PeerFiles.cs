@@ -1,15 +1,14 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 
-namespace Mainstay.Cli.Commands.Pcs.Hosts;
+namespace Mainstay.Operations;
 
 /// <summary>Sending of files and tokens (spec/pcsd-protocol.md section 3.1).</summary>
-internal static class PeerFiles
+public static class PeerFiles
 {
-    /// <summary>A key as the reference's tool makes it.</summary>
+    /// <summary>A key of the size that pcs makes.</summary>
     public static byte[] NewKey() => RandomNumberGenerator.GetBytes(256);
 
     /// <summary>Writes a file of a type on a host.</summary>
@@ -46,10 +45,10 @@ internal static class PeerFiles
         }
     }
 
-    /// <summary>Lets hosts reach the named ones. This host, if it is named, opens its door for that.</summary>
+    /// <summary>Lets hosts reach the named ones. This host, if it is named, starts its node agent for that.</summary>
     public static void Introduce(this Peers peers, IEnumerable<string> names, IEnumerable<string> hosts)
     {
-        var entries = names.Select(name => peers.IsLocal(name) ? peers.OpenDoor(name) : peers.Known.Find(name)).OfType<KnownHost>();
+        var entries = names.Select(name => peers.IsLocal(name) ? peers.StartAgent(name) : peers.Known.Find(name)).OfType<KnownHost>();
         peers.Tell(hosts, KnownHostsChange([.. entries], []));
     }
 
@@ -60,7 +59,7 @@ internal static class PeerFiles
             ("known_hosts_remove", removed.ToJson())));
 
     /// <summary>Starts this host's agent, and tells how it is reached.</summary>
-    public static KnownHost OpenDoor(this Peers peers, string name)
+    public static KnownHost StartAgent(this Peers peers, string name)
     {
         if (!peers.Local.Agent.IsRunning && Peers.Try(name, own => peers.CallAgent(own, HostCall.Of("check_auth"))).Failure is not null)
         {

@@ -1,52 +1,46 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using Mainstay.Hosts;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
 
-namespace Mainstay.Cli.Commands.Pcs.Hosts;
-
-/// <summary>What one host has answered, or why it has not.</summary>
-internal sealed record PeerAnswer<T>(string Name, T? Value, HostException? Failure)
-{
-    /// <summary>The failure with the host's name, or null.</summary>
-    public Message? Problem =>
-        Failure is null ? null : Message.Of("host-problem", $"{Name:host}: {Failure.Detail:problem}");
-
-    /// <summary>The same as an error.</summary>
-    public Report? Error => Problem is { } problem ? new Report(ReportSeverity.Error, problem) : null;
-}
+namespace Mainstay.Operations;
 
 /// <summary>The hosts that a command works on. This one is served directly, and needs neither an agent nor a login.</summary>
-internal sealed class Peers : IDisposable
+public sealed class Peers : IDisposable
 {
-    private readonly PcsSession _session;
+    private readonly HostSession _session;
     private readonly CallTable _own;
     private readonly ConcurrentDictionary<KnownHost, AgentClient> _clients = new();
     private readonly ConcurrentDictionary<string, bool> _isLocal = new(StringComparer.Ordinal);
     private readonly List<(string Name, ITimer Renewal)> _claims = [];
     private readonly Lock _output = new();
-    private readonly TimeSpan? _limit;
     private IDisposable? _alone;
 
-    public Peers(PcsSession session)
+    internal Peers(HostSession session)
     {
-        session.RefuseFileOption();
-        (_session, Local, Known) = (session, new LocalHost(session.Paths), new KnownHosts(session.Paths.AgentDir));
-        (Settings, Tokens) =
-            (new AgentSettings(session.Paths, session.Context.Environment), new IssuedTokens(session.Paths, session.Context.Clock));
-        _own = new CallTable(Local, Settings, session.Context.Clock);
-        if (session.Options["request-timeout"] is not { } seconds) return;
-        if (ValueRule.Between(1, 1_000_000).Problem("--request-timeout", seconds) is { } problem) throw new CommandFailure(problem);
-        _limit = TimeSpan.FromSeconds(int.Parse(seconds));
+        if (session.Options.WorksOnCibFile)
+        {
+            throw CommandFailure.Of("cib-file-excludes-hosts", "Specified option '-f' is not supported in this command");
+        }
+
+        _session = session;
+        Local = new LocalHost(session.Paths);
+        Known = new KnownHosts(session.Paths.AgentDir);
+        Settings = new AgentSettings(session.Paths, session.Environment);
+        Tokens = new IssuedTokens(session.Paths, session.Clock);
+        _own = new CallTable(Local, Settings, session.Clock);
     }
 
+    /// <summary>This host.</summary>
     public LocalHost Local { get; }
 
+    /// <summary>The hosts that this one has a token for.</summary>
     public KnownHosts Known { get; }
 
+    /// <summary>The tokens that this host has given out.</summary>
     public IssuedTokens Tokens { get; }
 
+    /// <summary>The settings of this host's node agent.</summary>
     public AgentSettings Settings { get; }
 
     /// <summary>The nodes of this host's cluster.</summary>
@@ -130,7 +124,7 @@ internal sealed class Peers : IDisposable
         var client = _clients.GetOrAdd(host, static (one, paths) => new AgentClient(one, new HostCertificate(paths)), Local.Paths);
 
         // Never the parameters: they hold keys.
-        if (_session.Options.Has("debug"))
+        if (_session.Options.ReportsCalls)
         {
             lock (_output) _session.Emit(Report.Info(
                 "sending-call", $"Sending {call.Name:call} to {host.Address:address} port {host.Port:port}"));
@@ -143,17 +137,17 @@ internal sealed class Peers : IDisposable
 
     /// <summary>How long a call may take: one that stops resources, as long as the manager gives them.</summary>
     public TimeSpan LimitOf(HostCall call) =>
-        _limit ?? TimeSpan.FromMinutes(call.Name is "cluster_stop" or "cluster_destroy" or "mainstay_run" or RelayedCommands.Route
-            ? 31
-            : 1);
+        _session.Options.RequestTimeout ?? TimeSpan.FromMinutes(
+            call.Name is "cluster_stop" or "cluster_destroy" or "mainstay_run" or RelayedCommands.Route ? 31 : 1);
 
     /// <summary>Those that answer. The others end the command, unless <c>--skip-offline</c> leaves them out.</summary>
     public List<string> Reach(IEnumerable<string> names)
     {
-        var (answers, findings) = (Each(names, name => Call(name, "check_auth")), new Findings(_session));
+        var answers = Each(names, name => Call(name, "check_auth"));
+        var findings = new Findings(_session);
         foreach (var answer in answers.Where(answer => answer.Failure is not null))
         {
-            if (_session.Options.Has("skip-offline"))
+            if (_session.Options.SkipOffline)
             {
                 _session.Emit(Report.Warning(
                     "offline-host-left-out",
@@ -177,22 +171,22 @@ internal sealed class Peers : IDisposable
             ?? throw CommandFailure.Of(
                 "host-busy-here",
                 "this host is busy with another command that changes the cluster: try again when that has ended");
-        var call = HostCall.Of("mainstay_claim", ("purpose", string.Join(' ', _session.Options.Words.Take(3))));
+        var call = HostCall.Of("mainstay_claim", ("purpose", _session.Options.Purpose));
         foreach (var name in names.Except(_claims.Select(claim => claim.Name), StringComparer.Ordinal).Order(StringComparer.Ordinal)
             .ToList())
         {
             if (All([name], one => CallIfKnown(one, call))[0] is null) continue;
             var period = HostClaim.Lease / 3;
-            _claims.Add((name, _session.Context.Clock.CreateTimer(_ => Try(name, one => Call(one, call)), null, period, period)));
+            _claims.Add((name, _session.Clock.CreateTimer(_ => Try(name, one => Call(one, call)), null, period, period)));
         }
     }
 
-    /// <summary>Does something on several hosts; if it fails anywhere, it is taken back on all.</summary>
+    /// <summary>Does something on several hosts; if it fails anywhere, it is rolled back on all.</summary>
     /// <param name="names">The hosts.</param>
     /// <param name="change">What is done.</param>
-    /// <param name="takeBack">Puts one host back; it must do no harm where the change has not come.</param>
+    /// <param name="rollBack">Puts one host back; it must do no harm where the change has not come.</param>
     /// <param name="remedy">What to do about a host that cannot be put back.</param>
-    public static void AllOrNothing(IReadOnlyList<string> names, Action change, Func<string, object> takeBack, Message remedy)
+    public static void AllOrNothing(IReadOnlyList<string> names, Action change, Func<string, object> rollBack, Message remedy)
     {
         try
         {
@@ -200,20 +194,21 @@ internal sealed class Peers : IDisposable
         }
         catch (Exception error) when (error is CommandFailure or HostException)
         {
-            var left = Each(names, takeBack).Where(answer => answer.Failure is not null).Select(answer => answer.Name).ToList();
+            var left = Each(names, rollBack).Where(answer => answer.Failure is not null).Select(answer => answer.Name).ToList();
             throw new CommandFailure(
             [
                 .. (error as CommandFailure)?.Reports ?? [new Report(ReportSeverity.Error, ((HostException)error).Detail)],
                 left.Count == 0
                     ? Report.Error(
-                        "change-rolled-back", $"The change was taken back on {PcsArguments.Quoted(names):hosts}")
+                        "change-rolled-back", $"The change was taken back on {OptionNames.Quoted(names):hosts}")
                     : Report.Error(
                         "change-partly-rolled-back",
-                        $"The change was taken back, except on {PcsArguments.Quoted(left):hosts}: {remedy:remedy}"),
+                        $"The change was taken back, except on {OptionNames.Quoted(left):hosts}: {remedy:remedy}"),
             ]);
         }
     }
 
+    /// <summary>Releases the claimed hosts.</summary>
     public void Dispose()
     {
         foreach (var (_, renewal) in _claims) renewal.DisposeAsync().AsTask().Wait();

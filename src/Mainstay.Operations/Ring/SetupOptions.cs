@@ -1,9 +1,7 @@
-using Mainstay.Hosts;
-
-namespace Mainstay.Cli.Commands.Pcs.Cluster;
+namespace Mainstay.Operations;
 
 /// <summary>The option names of <c>cluster setup</c>, by group, with checks of their values (spec/cli-pcs.md section 11).</summary>
-internal static class SetupOptions
+public static class SetupOptions
 {
     private static readonly string[] s_numbers =
     [
@@ -24,7 +22,7 @@ internal static class SetupOptions
         var bad = options.Keys.Where(k => !allowed.Contains(k, StringComparer.Ordinal)).ToList();
         if (bad.Count > 0)
         {
-            problems.Add(PcsArguments.InvalidOptions(bad, allowed, group + " "));
+            problems.Add(OptionNames.Invalid(bad, allowed, group + " "));
         }
 
         foreach (var (name, value) in options.Where(o => allowed.Contains(o.Key, StringComparer.Ordinal)))
@@ -67,16 +65,17 @@ internal static class SetupOptions
     public static IEnumerable<KeyValuePair<string, string>> Of(CorosyncConf section, string group, bool isKnet) => Allowed(group, isKnet)
         .Where(name => section[ConfName(group, name)] is not null)
         .Select(name =>
-            KeyValuePair.Create(name, name == "broadcast" ? section[name] == "yes" ? "1" : "0" : section[ConfName(group, name)]!)).ByName();
+            KeyValuePair.Create(name, name == "broadcast" ? section[name] == "yes" ? "1" : "0" : section[ConfName(group, name)]!))
+        .OrderBy(pair => pair.Key, StringComparer.Ordinal);
 
     /// <summary>Checks a group's options and writes them.</summary>
-    public static void Update(CorosyncConf conf, CorosyncConf section, params (string Group, IEnumerable<string> Words)[] groups)
+    public static void Update(CorosyncConf conf, CorosyncConf section, params (string Group, Dictionary<string, string> Options)[] groups)
     {
         var problems = new List<Report>();
         var isKnet = IsKnet(conf);
-        foreach (var (group, words) in groups)
+        foreach (var (group, given) in groups)
         {
-            var options = PcsArguments.Pairs(words);
+            var options = new Dictionary<string, string>(given, StringComparer.Ordinal);
             if (!isKnet && options.Count > 0 && group is "crypto" or "compression")
             {
                 problems.Add(Report.Error("option-group-needs-knet", $"Only transport knet supports {group:group}"));

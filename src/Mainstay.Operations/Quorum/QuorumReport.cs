@@ -1,13 +1,10 @@
-using Mainstay.Cli.Commands.Pcs.Hosts;
-using Mainstay.Hosts;
-
-namespace Mainstay.Cli.Commands.Pcs.Quorum;
+namespace Mainstay.Operations;
 
 /// <summary>The votes as a host tells them, in the text of the quorum tool (spec/pcsd-protocol.md section 3.3).</summary>
 /// <param name="Spare">By how many votes the quorum is exceeded; negative without quorum.</param>
 /// <param name="Votes">Of the members of its ring, by name.</param>
 /// <param name="DeviceVotes">What a quorum device adds now.</param>
-internal sealed record QuorumReport(int Spare, Dictionary<string, int> Votes, int DeviceVotes)
+public sealed record QuorumReport(int Spare, Dictionary<string, int> Votes, int DeviceVotes)
 {
     /// <summary>Asks a host; null where its ring does not run.</summary>
     public static QuorumReport? Ask(Peers peers, string host)

@@ -1,16 +1,17 @@
-using Mainstay.Hosts;
+namespace Mainstay.Operations;
 
-namespace Mainstay.Cli.Commands.Pcs.Cluster;
-
-/// <summary>What <c>cluster setup</c> was asked for, checked.</summary>
-internal sealed class SetupPlan
+/// <summary>The nodes and options of a new cluster.</summary>
+public sealed class SetupPlan
 {
-    private static readonly string[] s_keywords = ["transport", "link", "compression", "crypto", "totem", "quorum"];
+    /// <summary>The groups of options, in the order in which they are checked.</summary>
+    public static readonly IReadOnlyList<string> GroupNames = ["transport", "compression", "crypto", "totem", "quorum"];
 
-    private SetupPlan(string name, string transport)
+    /// <summary>A plan without nodes and options.</summary>
+    public SetupPlan(string name, string transport)
     {
         ClusterName = name;
         Transport = transport;
+        foreach (var group in GroupNames) Groups[group] = new Dictionary<string, string>(StringComparer.Ordinal);
     }
 
     /// <summary>Name of the cluster.</summary>
@@ -42,45 +43,24 @@ internal sealed class SetupPlan
 
     private bool IsKnet => Transport == "knet";
 
-    /// <summary>Reads the words after <c>cluster setup</c>.</summary>
-    /// <param name="session">The session; <c>--name</c> is the older way to give the name.</param>
-    /// <param name="args">The words.</param>
-    /// <exception cref="CommandFailure">Something is wrong: all problems at once.</exception>
-    public static SetupPlan Parse(PcsSession session, IReadOnlyList<string> args)
+    /// <summary>Gives each node without addresses the one that this host knows it by, else its name.</summary>
+    public void FillAddresses(HostSession session)
     {
-        var groups = PcsArguments.Groups(args, s_keywords);
-        var words = groups[0].Words;
-        var name = session.Options["name"];
-        if (name is null)
-        {
-            if (words.Count == 0)
-            {
-                throw new UsageFailure();
-            }
-
-            name = words[0];
-            words = words[1..];
-        }
-
-        var transportWords = PcsArguments.Single(groups, "transport");
-        var plan = new SetupPlan(name, transportWords is [var transport, ..] && !transport.Contains('=', StringComparison.Ordinal)
-            ? transport : "knet");
-        var problems = new List<Report>();
-        plan.ReadNodes(words, problems);
-        foreach (var (node, addresses) in plan.Nodes.Where(node => node.Addresses.Count == 0))
+        foreach (var (node, addresses) in Nodes.Where(node => node.Addresses.Count == 0))
         {
             // A file must come out the same whatever this host knows by then.
-            addresses.Add((session.Options.Has("corosync_conf") ? null : session.Peers.Known.Find(node)?.Address) ?? node);
+            var known = session.UsesRingFile ? null : session.Peers.Known.Find(node)?.Address;
+            addresses.Add(known ?? node);
         }
+    }
 
-        plan.ReadGroups(groups, transportWords, problems);
-        plan.CheckNodes(problems);
-        if (problems.Count > 0)
-        {
-            throw new CommandFailure(problems);
-        }
-
-        return plan;
+    /// <summary>All that is wrong with the plan.</summary>
+    public List<Report> Check()
+    {
+        var problems = new List<Report>();
+        CheckOptions(problems);
+        CheckNodes(problems);
+        return problems;
     }
 
     /// <summary>The file that the plan amounts to.</summary>
@@ -119,36 +99,7 @@ internal sealed class SetupPlan
         return conf;
     }
 
-    private void ReadNodes(List<string> words, List<Report> problems)
-    {
-        foreach (var word in words)
-        {
-            var equals = word.IndexOf('=', StringComparison.Ordinal);
-            if (equals < 0)
-            {
-                Nodes.Add((word, []));
-            }
-            else if (Nodes.Count == 0)
-            {
-                problems.Add(Report.Error(
-                    "setup-option-before-node", $"'{word:word}' comes before the name of a node"));
-            }
-            else if (word[..equals] == "addr" && equals + 1 < word.Length)
-            {
-                Nodes[^1].Addresses.Add(word[(equals + 1)..]);
-            }
-            else
-            {
-                problems.Add(Report.Error(
-                    "setup-node-option-unknown",
-                    $"invalid node option '{word[..equals]:option}' for node '{Nodes[^1].Name:node}', allowed "
-                    + $"option is: 'addr'",
-                    ReportCategory.OptionUnknown));
-            }
-        }
-    }
-
-    private void ReadGroups(List<(string Keyword, List<string> Words)> groups, List<string>? transportWords, List<Report> problems)
+    private void CheckOptions(List<Report> problems)
     {
         if (Transport is not ("knet" or "udp" or "udpu"))
         {
@@ -158,13 +109,9 @@ internal sealed class SetupPlan
                 ReportCategory.ValueInvalid));
         }
 
-        foreach (var keyword in s_keywords.Where(k => k != "link"))
+        foreach (var keyword in GroupNames)
         {
-            var words = keyword == "transport"
-                ? transportWords?.Where((w, i) => i > 0 || w.Contains('=', StringComparison.Ordinal)) ?? []
-                : PcsArguments.Single(groups, keyword) ?? [];
-            Groups[keyword] = PcsArguments.Pairs(words);
-            if (!IsKnet && keyword is "compression" or "crypto" && Groups[keyword].Count > 0 && Transport != "knet")
+            if (!IsKnet && keyword is "compression" or "crypto" && Groups[keyword].Count > 0)
             {
                 problems.Add(Report.Error(
                     "option-group-not-for-transport",
@@ -176,12 +123,10 @@ internal sealed class SetupPlan
             }
         }
 
-        foreach (var (_, words) in groups.Where(g => g.Keyword == "link"))
+        foreach (var (index, options) in Links.Index())
         {
-            var options = PcsArguments.Pairs(words);
             SetupOptions.Check("link", IsKnet, options, problems);
-            Links.Add(options);
-            if (!IsKnet && Links.Count == 2)
+            if (!IsKnet && index == 1)
             {
                 problems.Add(Report.Error(
                     "transport-has-one-link", "The transports udp and udpu have one link only: use knet for more"));
@@ -212,7 +157,7 @@ internal sealed class SetupPlan
         {
             problems.Add(Report.Error(
                 "node-names-duplicate",
-                $"Node names must be unique, duplicate node names: {PcsArguments.Quoted(names):nodes}"));
+                $"Node names must be unique, duplicate node names: {OptionNames.Quoted(names):nodes}"));
         }
 
         var addresses = Nodes.SelectMany(n => n.Addresses).GroupBy(a => a, StringComparer.Ordinal).Where(g => g.Count() > 1)
@@ -221,7 +166,7 @@ internal sealed class SetupPlan
         {
             problems.Add(Report.Error(
                 "node-addresses-duplicate",
-                $"Node addresses must be unique, duplicate addresses: {PcsArguments.Quoted(addresses):addresses}"));
+                $"Node addresses must be unique, duplicate addresses: {OptionNames.Quoted(addresses):addresses}"));
         }
 
         if (Nodes.Select(n => n.Addresses.Count).Distinct().Count() > 1)

@@ -1,14 +1,12 @@
 using System.Text.Json.Nodes;
-using Mainstay.Cli.Commands.Pcs.Hosts;
-using Mainstay.Hosts;
 
-namespace Mainstay.Cli.Commands.Pcs.Cluster;
+namespace Mainstay.Operations;
 
 /// <summary>
 /// Waits until started nodes have found the rest of their cluster. A node that starts is a cluster of its own for a
 /// moment, and a rolling restart must not go on to the next node then.
 /// </summary>
-internal sealed class ClusterJoin(PcsSession session, CorosyncConf conf, List<string> started)
+public sealed class ClusterJoin(HostSession session, CorosyncConf conf, List<string> started)
 {
     private const int TokenDefaultMs = 3000;
 
@@ -27,14 +25,14 @@ internal sealed class ClusterJoin(PcsSession session, CorosyncConf conf, List<st
     /// <exception cref="CommandFailure">Members run, and the started nodes have not joined them in time.</exception>
     public void Await(TimeSpan limit)
     {
-        var patience = limit < MergeTime(conf) ? limit : MergeTime(conf);
+        var shortWait = limit < MergeTime(conf) ? limit : MergeTime(conf);
         var unseen = Unseen();
 
         // A host that is off would hold the command up for the whole time of a connection attempt.
         var asking = unseen.ConvertAll(AskLater);
-        Waiting.Until(patience, () => asking.TrueForAll(HasAnswered) || (SeesMajority() && HasQuorum()));
+        Waiting.Until(shortWait, () => asking.TrueForAll(HasAnswered) || (SeesMajority() && HasQuorum()));
         AwaitRunning(Online(asking.Where(HasAnswered).Select(task => task.Result)), limit);
-        if (SeesMajority()) Waiting.Until(patience, HasQuorum);
+        if (SeesMajority()) Waiting.Until(shortWait, HasQuorum);
         if (!HasQuorum())
         {
             session.Emit(Report.Warning(
@@ -54,12 +52,12 @@ internal sealed class ClusterJoin(PcsSession session, CorosyncConf conf, List<st
         {
             // A member that stops meanwhile is not waited for.
             running = Online(Peers.Each(running.Intersect(Unseen(), StringComparer.Ordinal), Ask));
-            return running.Count == 0 || session.Context.Cancellation.IsCancellationRequested;
+            return running.Count == 0 || session.Cancellation.IsCancellationRequested;
         });
         if (running.Count == 0) return;
         throw CommandFailure.Of(
             "nodes-did-not-join-others",
-            $"{PcsArguments.Quoted(started):nodes} did not join {PcsArguments.Quoted(running):members} in time: "
+            $"{OptionNames.Quoted(started):nodes} did not join {OptionNames.Quoted(running):members} in time: "
             + $"'mainstay doctor' looks for the reason");
     }
 

@@ -1,19 +1,16 @@
 using System.Text.Json;
-using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Commands.Pcs.Hosts;
-using Mainstay.Hosts;
 using Mainstay.Manager.Watchdog;
 
-namespace Mainstay.Cli.Commands.Pcs.Stonith;
+namespace Mainstay.Operations;
 
 /// <summary>Asks hosts about their watchdogs, and tells the administrator what follows from the answers.</summary>
-internal static class HostWatchdogs
+public static class HostWatchdogs
 {
     private const string SwitchOn = "'mainstay property set stonith-watchdog-timeout=-1'";
 
     /// <summary>Makes one of the watchdog calls.</summary>
     /// <exception cref="HostException">The host does not answer, or refuses.</exception>
-    public static WatchdogReport Ask(PcsSession session, string host, string call = "mainstay_get_watchdog")
+    public static WatchdogReport Ask(HostSession session, string host, string call = "mainstay_get_watchdog")
     {
         var answer = session.Peers.CallIfKnown(host, HostCall.Of(call)) ?? throw new HostException(Message.Of(
             "watchdog-report-unsupported",
@@ -31,27 +28,8 @@ internal static class HostWatchdogs
     }
 
     /// <summary>Asks several hosts at once.</summary>
-    public static List<PeerAnswer<WatchdogReport>> AskEach(PcsSession session, IEnumerable<string> hosts) =>
+    public static List<PeerAnswer<WatchdogReport>> AskEach(HostSession session, IEnumerable<string> hosts) =>
         Peers.Each(hosts, host => Ask(session, host));
-
-    /// <summary>
-    /// What the nodes have promised. The list is empty without self-fencing, or if no manager runs here.
-    /// </summary>
-    public static IReadOnlyList<NodeWatchdog> Promises(PcsSession session)
-    {
-        if (session.Peers.Local.Status() is null) return [];
-        try
-        {
-            var context = session.Context;
-            return SnapshotSource.Read(context, file: null, context.Now, withConstraints: false).Watchdogs;
-        }
-        catch (CommandFailure failure)
-        {
-            session.Emit(Report.Warning(
-                "self-fencing-unknown", $"the state of self-fencing is unknown: {failure.Reason:reason}"));
-            return [];
-        }
-    }
 
     /// <summary>What to type so that a watchdog counts, or null if it counts or no command helps.</summary>
     public static Message? Advice(string host, WatchdogReport report) => report.Standing switch
@@ -66,7 +44,7 @@ internal static class HostWatchdogs
     };
 
     /// <summary>Warns about each host whose watchdog does not count.</summary>
-    public static void WarnUnlessCounting(PcsSession session, IEnumerable<string> hosts)
+    public static void WarnUnlessCounting(HostSession session, IEnumerable<string> hosts)
     {
         foreach (var answer in AskEach(session, hosts).Where(answer => answer.Value?.Counts != true))
         {
@@ -82,9 +60,8 @@ internal static class HostWatchdogs
     /// <param name="reached">Those that the command can ask.</param>
     /// <param name="isTwoNode">Each of two nodes has quorum alone.</param>
     public static WatchdogChoice Choose(
-        PcsSession session, IReadOnlyList<string> nodes, IReadOnlyList<string> reached, bool isTwoNode)
+        HostSession session, IReadOnlyList<string> nodes, IReadOnlyList<string> reached, bool isTwoNode)
     {
-        if (session.Options.Has("without-watchdog")) return new WatchdogChoice(IsOn: false, []);
         if (isTwoNode)
         {
             return new WatchdogChoice(
@@ -136,8 +113,3 @@ internal static class HostWatchdogs
         return Advice(answer.Name, report) is { } advice ? Message.Join(ListStyle.Sentences, [state, advice]) : state;
     }
 }
-
-/// <summary>Whether a new cluster uses its watchdogs.</summary>
-/// <param name="IsOn">It does.</param>
-/// <param name="Explanation">The lines that tell the administrator why.</param>
-internal sealed record WatchdogChoice(bool IsOn, IReadOnlyList<Message> Explanation);

@@ -2,10 +2,10 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace Mainstay.Cli.Tools;
+namespace Mainstay.Operations;
 
 /// <summary>Building and printing of JSON documents, without reflection.</summary>
-internal static class Json
+public static class Json
 {
     private static readonly JsonWriterOptions s_options = new() { Indented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 

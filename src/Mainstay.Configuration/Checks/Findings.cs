@@ -1,14 +1,14 @@
-namespace Mainstay.Cli.Commands.Pcs;
+namespace Mainstay.Configuration.Checks;
 
 /// <summary>What is wrong with a command, collected so that the user learns all of it at once.</summary>
-internal sealed class Findings(PcsSession session)
+public sealed class Findings(IReportReceiver receiver)
 {
     private readonly List<Report> _errors = [];
 
     /// <summary>Notes a problem; <c>--force</c> makes a warning of one that may be overridden.</summary>
     public void Add(Report error, bool isOverridable = false)
     {
-        if (isOverridable && session.Options.Force) session.Emit(error.AsWarning());
+        if (isOverridable && receiver.IsForced) receiver.Emit(error.AsWarning());
         else _errors.Add(isOverridable ? error.AsForceable() : error);
     }
 
@@ -22,7 +22,7 @@ internal sealed class Findings(PcsSession session)
     {
         if (given.Keys.Where(name => !rules.ContainsKey(name)).ToList() is { Count: > 0 } unknown)
         {
-            Add(PcsArguments.InvalidOptions(unknown, [.. rules.Keys], what + " "), isOverridable);
+            Add(OptionNames.Invalid(unknown, [.. rules.Keys], what + " "), isOverridable);
         }
 
         foreach (var (name, value) in given.Where(pair => pair.Value.Length > 0))

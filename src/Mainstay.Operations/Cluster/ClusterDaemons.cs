@@ -1,0 +1,161 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+
+namespace Mainstay.Operations;
+
+/// <summary>Starts, stops and destroys the cluster on hosts.</summary>
+public sealed class ClusterDaemons(HostSession session)
+{
+    private static readonly TimeSpan s_joinLimit = TimeSpan.FromSeconds(5);
+
+    /// <summary>The nodes of this host's cluster, or this host if it has none.</summary>
+    public IReadOnlyList<string> AllNodes =>
+        session.Paths.ReadConf()?.NodeNames is { Count: > 0 } members ? members : [session.Paths.Name];
+
+    /// <summary>Starts the cluster.</summary>
+    /// <param name="nodes">The hosts.</param>
+    /// <param name="wait">How long to wait until they have joined; null for not at all.</param>
+    public void Start(IReadOnlyList<string> nodes, TimeSpan? wait)
+    {
+        var answers = Do(
+            nodes, HostCall.Of("cluster_start"), host => Report.Info("hosts-starting", $"{host:host}: Starting Cluster..."));
+        if (wait is { } limit) AwaitMembership(Succeeded(answers), limit);
+
+        // Those that run already need no start, nor a login for it.
+        Waiting.Until(s_joinLimit, () =>
+        {
+            var status = answers.Exists(answer => answer.Failure?.Layer == HostLayer.Login) ? session.Peers.Local.Status() : null;
+            answers.RemoveAll(answer => status?.Nodes.Any(node => node.Online && node.Name == answer.Name) == true);
+            return status is null;
+        });
+        Peers.Require(answers);
+    }
+
+    /// <summary>Stops the cluster on some nodes, unless the others would lose the quorum.</summary>
+    public void Stop(IReadOnlyList<string> nodes)
+    {
+        if (!session.IsForced && QuorumReport.IsLostWithout(session.Peers, nodes))
+        {
+            // A host's own shutdown scripts must get through.
+            var loss = Report.Error("stop-loses-quorum", "Stopping the node(s) will cause a loss of the quorum");
+            if (nodes.All(session.Peers.IsLocal)) session.Emit(loss.AsWarning());
+            else session.Overridable(loss);
+        }
+
+        StopRegardless(nodes);
+    }
+
+    /// <summary>Stops the cluster on nodes, whatever becomes of the quorum.</summary>
+    public void StopRegardless(IReadOnlyList<string> nodes) => Peers.Require(StopInOrder(nodes));
+
+    /// <summary>Makes the cluster start at boot.</summary>
+    public void Enable(IReadOnlyList<string> nodes)
+    {
+        if (nodes.Any(session.Peers.IsLocal) && !session.Peers.Local.Ring.IsUnit)
+        {
+            session.Emit(Report.Warning(
+                "boot-without-systemd",
+                "no systemd runs the cluster here: it starts with mainstay-node, which the host's own start-up "
+                + "has to run"));
+        }
+
+        Peers.Require(Do(
+            nodes, HostCall.Of("cluster_enable"), host => Report.Info("hosts-enabled", $"{host:host}: Cluster Enabled")));
+    }
+
+    /// <summary>Keeps the cluster from starting at boot.</summary>
+    public void Disable(IReadOnlyList<string> nodes) => Peers.Require(Do(
+        nodes, HostCall.Of("cluster_disable"), host => Report.Info("hosts-disabled", $"{host:host}: Cluster Disabled")));
+
+    /// <summary>Ends the daemons of this host at once.</summary>
+    public void Kill()
+    {
+        var host = session.Peers.Local;
+        foreach (var daemon in new[] { host.Manager, host.Qdevice, host.Ring }) daemon.Kill();
+    }
+
+    /// <summary>Stops the cluster and removes its configuration and state.</summary>
+    public void Destroy(IReadOnlyList<string> nodes)
+    {
+        if (!session.Peers.AreStrangers(nodes))
+        {
+            nodes = session.Peers.Reach(nodes);
+            session.Peers.Claim(nodes);
+        }
+
+        var stopped = StopInOrder(nodes);
+        var destroyed = Do(
+            Succeeded(stopped),
+            HostCall.Of("cluster_destroy"),
+            host => Report.Info("hosts-destroyed", $"{host:host}: Successfully destroyed cluster"));
+        Peers.Require<string>([.. stopped, .. destroyed]);
+    }
+
+    // All managers end before any ring does, so that resources stop under quorum.
+    private List<PeerAnswer<string>> StopInOrder(IReadOnlyList<string> nodes)
+    {
+        var managers = StopPart(nodes, "pacemaker");
+        return [.. managers.Where(answer => answer.Failure is not null), .. StopPart(Succeeded(managers), "corosync")];
+    }
+
+    private List<PeerAnswer<string>> StopPart(IReadOnlyList<string> nodes, string part) => Do(
+        nodes,
+        HostCall.Of("cluster_stop", ("component", part), ("force", "1")),
+        host => Report.Info("hosts-stopping", $"{host:host}: Stopping Cluster ({part:part})..."));
+
+    private List<PeerAnswer<string>> Do(IReadOnlyList<string> nodes, HostCall call, Func<string, Report> done)
+    {
+        // A pcsd reports some failures with the status of success.
+        var answers = Peers.Each(nodes, name => session.Peers.Call(name, call) is not """{"error":"true"}""" and var text
+            ? text
+            : throw new HostException(Message.Of(
+                "pcsd-call-failed", $"'{call.Name:call}' has failed: the log of pcsd there says why")));
+        foreach (var name in Succeeded(answers)) session.Emit(done(name));
+        return answers;
+    }
+
+    private static List<string> Succeeded(List<PeerAnswer<string>> answers) =>
+        [.. answers.Where(answer => answer.Failure is null).Select(answer => answer.Name)];
+
+    // Joined, and with each other: nodes behind a firewall each have a cluster of their own.
+    private void AwaitMembership(List<string> nodes, TimeSpan limit)
+    {
+        if (nodes.Count == 0) return;
+        session.Emit(Report.Info(
+            "waiting-for-nodes", $"Waiting for node(s) to start: {OptionNames.Quoted(nodes):nodes}..."));
+        var clock = Stopwatch.StartNew();
+        var late = nodes;
+        Waiting.Until(limit, () =>
+        {
+            var states = States();
+            var names = states.Select(state => state.Value.TextAt("name")).OfType<string>().Union(Running(), StringComparer.Ordinal)
+                .ToList();
+            late = [.. states.Where(state => !state.Value.IsTrueAt("online") || state.Value.IsTrueAt("pending")
+                || (state.Value.At("sees") is { } seen && !names.TrueForAll(seen.TextsAt().Contains))).Select(state => state.Name)];
+            return late.Count == 0 || session.Cancellation.IsCancellationRequested;
+        });
+        if (late.Count > 0)
+        {
+            throw CommandFailure.Of(
+                "nodes-did-not-join",
+                $"{OptionNames.Quoted(late):nodes} did not join the cluster in time: 'mainstay doctor' looks for "
+                + $"the reason");
+        }
+
+        if (session.Paths.ReadConf() is { } cluster && nodes.TrueForAll(cluster.NodeNames.Contains))
+        {
+            new ClusterJoin(session, cluster, nodes).Await(limit - clock.Elapsed);
+        }
+
+        // The next command may name a new node. Where its entry cannot be written, the node has started all the same.
+        Waiting.Until(s_joinLimit, () => !States().Exists(state => state.Value.IsTrueAt("awaits_entry")));
+        foreach (var name in nodes) session.Emit(Report.Info("node-started", $"{name:node}: Cluster started"));
+
+        List<PeerAnswer<JsonNode?>> States() => Peers.Each(nodes, name => session.Peers.Ask(name, HostCall.Of("pacemaker_node_status")));
+
+        IEnumerable<string> Running() =>
+            session.Peers.Local.Status() is { } own && session.Paths.ReadConf() is { } conf && nodes.TrueForAll(conf.NodeNames.Contains)
+                ? [own.Node]
+                : [];
+    }
+}

@@ -1,0 +1,248 @@
+namespace Mainstay.Operations;
+
+/// <summary>Adds, removes and renames nodes while services run (spec/pcsd-protocol.md section 3.4).</summary>
+public sealed class ClusterMembers(HostSession session)
+{
+    /// <summary>Makes a host a node. It does not start the cluster there.</summary>
+    public void Add(NewNode node)
+    {
+        var change = RingChange.OfCluster(session);
+        Enlist(change, change.Conf, node);
+        change.SetTwoNode();
+
+        // A step towards a larger cluster is never refused.
+        if (change.FencingLoss() is { } loss) session.Emit(loss.AsWarning());
+        if (QuorumReport.IsLostUnder(session.Peers, change.Members, change.Conf))
+        {
+            session.Overridable(Report.Error(
+                "node-addition-loses-quorum",
+                $"Until {node.Name:node} has joined, the nodes that run would be too few for the quorum, and stop "
+                + $"their services: start or remove the nodes that are off first"));
+        }
+
+        Equip([node.Name], () =>
+        {
+            new SbdSetup(session).Extend(node.Name, node.Hardware);
+            session.Peers.Introduce([node.Name], change.Members);
+            change.Members.Add(node.Name);
+            change.Commit();
+        });
+        new SbdSetup(session).CheckNewNode(node.Name);
+    }
+
+    /// <summary>Stops nodes, takes them out of the cluster, and removes the cluster's files from them.</summary>
+    public void Remove(IReadOnlyList<string> names) => Remove(names, isReplaced: false);
+
+    /// <summary>
+    /// Refuses a replacement that would fail after the old node has been removed.
+    /// </summary>
+    public void CheckReplacement(string old, NewNode node)
+    {
+        if (session.Peers.IsLocal(old))
+        {
+            throw CommandFailure.Of("replaced-node-is-local", "run the command on a node that stays");
+        }
+
+        var change = RingChange.OfCluster(session);
+        var trial = session.ReadRing();
+        trial.Require("nodelist").Sections.Remove(RingChange.FindNode(trial, old));
+        change.Members.Remove(old);
+        Enlist(change, trial, node);
+    }
+
+    /// <summary>Puts a new host in the place of a node, after <see cref="CheckReplacement"/>.</summary>
+    /// <param name="old">The node that goes.</param>
+    /// <param name="node">The host that comes.</param>
+    /// <param name="renameInCib">Gives constraints and fence devices the new name.</param>
+    public void Replace(string old, NewNode node, Action renameInCib)
+    {
+        Remove([old], isReplaced: true);
+        session.Emit(Report.Info(
+            "replaced-node-removed",
+            $"{old:node} has been removed. If what follows fails, go on with 'cluster node rename-cib' and "
+            + $"'cluster node add'"));
+        if (old != node.Name) renameInCib();
+        session.Emit(Report.Warning(
+            "replaced-node-fence-devices",
+            $"fence devices keep their addresses and plugs: check that they switch {node.Name:node}"));
+        Add(node);
+    }
+
+    /// <summary>Renames a node in the ring and in the CIB. Its services move away meanwhile.</summary>
+    public void Rename(string old, string name, Action renameInCib, TimeSpan? wait)
+    {
+        if (session.Peers.IsLocal(old))
+        {
+            throw CommandFailure.Of(
+                "renamed-node-is-local", "run the command on another node: this one has to stop for it");
+        }
+
+        var change = Renamed(old, name);
+        var wasRunning = RingChange.Running(session.Peers, change.Members).Contains(old);
+        if (wasRunning) new ClusterDaemons(session).Stop([old]);
+        CommitName(change, old, name);
+        renameInCib();
+        if (wasRunning) new ClusterDaemons(session).Start([name], wait);
+    }
+
+    /// <summary>Renames a stopped node in corosync.conf only.</summary>
+    public void RenameInRing(string old, string name)
+    {
+        var change = Renamed(old, name);
+        if (RingChange.Running(session.Peers, change.Members).Contains(old))
+        {
+            throw CommandFailure.Of(
+                "renamed-node-is-running", $"{old:node} is running: use 'cluster stop {old:_}' first");
+        }
+
+        CommitName(change, old, name);
+    }
+
+    /// <summary>Gives free hosts all that a member has, then makes them members; after a failure they are free again.</summary>
+    public void Equip(List<string> hosts, Action admit)
+    {
+        Peers.AllOrNothing(hosts, Send, name => ClusterCreation.Clear(session, name), Message.Of(
+            "remedy-destroy-cluster", "run 'cluster destroy' there"));
+
+        void Send()
+        {
+            Peers.All(hosts, name => ClusterCreation.Clear(session, name));
+            session.Peers.Introduce([.. session.Peers.Members, .. hosts], hosts);
+            session.Peers.ShareFiles(hosts);
+            new QuorumDeviceSetup(session).ShareCertificate(hosts);
+            BoothInstance.ShareAll(session, hosts);
+            admit();
+        }
+    }
+
+    /// <summary>Makes members drop nodes from the CIB and from their caches.</summary>
+    public void Forget(List<string> members, IReadOnlyList<string> names)
+    {
+        foreach (var member in members)
+        {
+            var answer = session.Peers.Ask(member, HostCall.Of("remove_nodes_from_cib", Json.Object(("node_list", names.ToJson()))));
+            if (answer.TextAt("code") != "success")
+            {
+                throw CommandFailure.Of(
+                    "node-not-cleared",
+                    $"{member:member}: {answer.TextAt("message"):reason}; 'cluster node clear' tries again");
+            }
+        }
+    }
+
+    private void Remove(IReadOnlyList<string> names, bool isReplaced)
+    {
+        var change = RingChange.OfCluster(session);
+        var peers = session.Peers;
+        string[] tieBreakers =
+        [
+            change.Conf.Device?.Find("net")?["tie_breaker"] ?? "",
+            .. change.Conf.Find("quorum")?["auto_tie_breaker_node"]?.Split(' ') ?? [],
+        ];
+        foreach (var node in names.Select(name => RingChange.FindNode(change.Conf, name)).ToList())
+        {
+            if (tieBreakers.Contains(node["nodeid"]))
+            {
+                throw CommandFailure.Of(
+                    "node-is-tie-breaker", $"Node '{node.NodeName:node}' is the tie breaker: choose another one first");
+            }
+
+            change.Conf.Require("nodelist").Sections.Remove(node);
+        }
+
+        if (change.Conf.Nodes.Count == 0)
+        {
+            throw CommandFailure.Of(
+                "node-is-last", "No nodes would be left in the cluster: use 'cluster destroy --all'");
+        }
+
+        change.SetTwoNode();
+        if (!isReplaced) change.GuardFencing();
+        var leaving = change.Members.FindAll(names.Contains);
+        RequireSafelyDown(names.Except(leaving, StringComparer.Ordinal));
+        if (QuorumReport.IsLostWithout(peers, leaving))
+        {
+            session.Overridable(Report.Error(
+                "node-removal-loses-quorum", "Removing the node(s) will cause a loss of the quorum"));
+        }
+
+        // Until the others have the new list, a leaving node is only stopped: the command can be repeated, or the node started again.
+        new ClusterDaemons(session).StopRegardless(leaving);
+        change.Members.RemoveAll(names.Contains);
+        change.Commit();
+        Peers.All(leaving, name => peers.Call(name, "cluster_destroy"));
+        Forget(change.Members, names);
+        peers.Tell(leaving.Where(name => !peers.IsLocal(name)), PeerFiles.KnownHostsChange([], change.Conf.NodeNames));
+        foreach (var name in names.Except(leaving, StringComparer.Ordinal))
+        {
+            session.Emit(Report.Warning(
+                "removed-node-keeps-files", $"{name:node} still has the cluster's files: run 'cluster destroy' there"));
+        }
+    }
+
+    /// <summary>Puts a new node into a configuration, and checks its host.</summary>
+    private void Enlist(RingChange change, CorosyncConf conf, NewNode newNode)
+    {
+        var name = newNode.Name;
+        var links = LinkChanges.Numbers(conf);
+        if (conf.NodeNames.Contains(name, StringComparer.Ordinal))
+        {
+            throw CommandFailure.Of(
+                "node-name-in-ring",
+                $"Node name '{name:node}' is already used; for a host installed anew: 'cluster node replace "
+                + $"{name:_} {name:_}'");
+        }
+
+        var addresses = newNode.Addresses.DefaultIfEmpty(session.Peers.Known.Find(name)?.Address ?? name).ToList();
+        if (addresses.Count != links.Count)
+        {
+            throw CommandFailure.Of(
+                "node-address-count", $"the cluster has {links.Count:links} link(s): give one 'addr=' for each");
+        }
+
+        var id = Enumerable.Range(1, int.MaxValue).First(number => conf.Nodes.All(other => other["nodeid"] != $"{number}"));
+        var node = conf.Require("nodelist").Add("node");
+        foreach (var (link, address) in links.Zip(addresses)) node.Set($"ring{link}_addr", address);
+        node.Keys.AddRange([new("name", name), new("nodeid", $"{id}")]);
+        LinkChanges.CheckUnique(conf);
+        session.Peers.Claim([.. change.Members, name]);
+        var checkup = new Checkup(session, conf, [.. change.Members, name]);
+        checkup.CheckLinks();
+        checkup.Reports.FindAll(host => host.Name == name && !host.IsFree && (host.HasState || host.Conf != conf.Print()))
+            .ForEach(checkup.AddLeftOver);
+        checkup.StopIfAny();
+    }
+
+    // Forgetting a node that may still run services would start them a second time.
+    private void RequireSafelyDown(IEnumerable<string> names)
+    {
+        foreach (var node in session.Peers.Local.Status()?.Nodes
+            .Where(node => node.Unclean && names.Contains(node.Name, StringComparer.Ordinal)) ?? [])
+        {
+            session.Overridable(Report.Error(
+                "lost-node-not-fenced",
+                $"{node.Name:node} was lost and has not been fenced: make sure that it is off, then 'stonith "
+                + $"confirm {node.Name:_}'"));
+        }
+    }
+
+    private RingChange Renamed(string old, string name)
+    {
+        var change = RingChange.OfCluster(session);
+        if (name.Length == 0 || change.Conf.NodeNames.Contains(name, StringComparer.Ordinal))
+        {
+            throw CommandFailure.Of("node-name-unusable", $"Node name '{name:node}' is empty or already used");
+        }
+
+        RingChange.FindNode(change.Conf, old).Set("name", name);
+        change.Conf.Print();
+        return change;
+    }
+
+    private void CommitName(RingChange change, string old, string name)
+    {
+        var entry = session.Peers.Known.Find(old);
+        if (entry is not null) session.Peers.Tell(change.Members, PeerFiles.KnownHostsChange([entry with { Name = name }], []));
+        change.Commit();
+    }
+}

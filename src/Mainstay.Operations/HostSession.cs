@@ -1,0 +1,98 @@
+namespace Mainstay.Operations;
+
+/// <summary>What one operation on hosts works with. Disposing it releases the hosts that the operation has claimed.</summary>
+public sealed class HostSession : IReportReceiver, IDisposable
+{
+    private Peers? _peers;
+
+    /// <summary>Looks up an environment variable.</summary>
+    public required Func<string, string?> Environment { get; init; }
+
+    /// <summary>The clock.</summary>
+    public required TimeProvider Clock { get; init; }
+
+    /// <summary>Gives the token that ends a wait. It is asked only by an operation that waits.</summary>
+    public required Func<CancellationToken> CancellationSource { get; init; }
+
+    /// <summary>Takes warnings and progress.</summary>
+    public required Action<Report> Sink { get; init; }
+
+    /// <summary>The cluster of this host.</summary>
+    public required ILocalCluster Cluster { get; init; }
+
+    /// <summary>The caller's choices.</summary>
+    public required HostOptions Options { get; init; }
+
+    /// <inheritdoc/>
+    public bool IsForced => Options.Force;
+
+    /// <summary>The files of this host.</summary>
+    public HostPaths Paths => field ??= HostPaths.Of(Environment);
+
+    /// <summary>The time in the local zone.</summary>
+    public DateTimeOffset Now => Clock.GetLocalNow();
+
+    /// <summary>Cancelled when the caller gives up.</summary>
+    public CancellationToken Cancellation => CancellationSource();
+
+    /// <summary>This host and the others.</summary>
+    public Peers Peers => LazyInitializer.EnsureInitialized(ref _peers, () => new Peers(this));
+
+    /// <summary>Whether the operation changes a named corosync.conf instead of the cluster's.</summary>
+    public bool UsesRingFile => Options.RingFile is not null;
+
+    /// <summary>The corosync.conf that the operation works on.</summary>
+    public string RingFile => Options.RingFile ?? Paths.CorosyncConf;
+
+    /// <inheritdoc/>
+    public void Emit(Report report) => Sink(report);
+
+    /// <summary>Ends the operation with an error, or only warns of it if the operation is forced.</summary>
+    public void Overridable(Report error)
+    {
+        if (!IsForced) throw new CommandFailure(error.AsForceable());
+        Emit(error.AsWarning());
+    }
+
+    /// <summary>Reads <see cref="RingFile"/>.</summary>
+    /// <exception cref="CommandFailure">It cannot be read.</exception>
+    public CorosyncConf ReadRing()
+    {
+        var content = ReadRingFile();
+        return ParseRing(content, RingFile);
+    }
+
+    /// <summary>Parses a corosync.conf, and warns of what is doubtful in it.</summary>
+    public CorosyncConf ParseRing(byte[] content, string source) => CorosyncConf.Parse(
+        content, source, doubt => Emit(Report.Warning("ring-configuration-doubt", $"{doubt:problem}")));
+
+    /// <inheritdoc/>
+    public void Dispose() => _peers?.Dispose();
+
+    private byte[] ReadRingFile()
+    {
+        const int SizeMax = 16 << 20;
+        try
+        {
+            // A device or a pipe has no length, so the limit is applied while reading.
+            using var file = File.OpenRead(RingFile);
+            using var content = new MemoryStream();
+            var buffer = new byte[64 << 10];
+            while (file.Read(buffer) is > 0 and var count)
+            {
+                content.Write(buffer, 0, count);
+                if (content.Length <= SizeMax) continue;
+                throw CommandFailure.Of(
+                    "ring-configuration-too-large",
+                    $"'{RingFile:file}' is larger than {SizeMax >> 20:limit} MiB: check that it is a corosync.conf");
+            }
+
+            return content.ToArray();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw CommandFailure.Of(
+                "ring-configuration-unreadable", $"Unable to read '{RingFile:file}': {error.Message:reason}");
+        }
+    }
+}

@@ -1,0 +1,12 @@
+namespace Mainstay.Operations;
+
+/// <summary>What one host has answered, or why it has not.</summary>
+public sealed record PeerAnswer<T>(string Name, T? Value, HostException? Failure)
+{
+    /// <summary>The failure with the host's name, or null.</summary>
+    public Message? Problem =>
+        Failure is null ? null : Message.Of("host-problem", $"{Name:host}: {Failure.Detail:problem}");
+
+    /// <summary>The same as an error.</summary>
+    public Report? Error => Problem is { } problem ? new Report(ReportSeverity.Error, problem) : null;
+}

@@ -1,0 +1,255 @@
+using System.Net.Sockets;
+using System.Text;
+
+namespace Mainstay.Operations;
+
+/// <summary>The cluster's side of a quorum device (spec/pcsd-protocol.md section 3.5).</summary>
+public sealed class QuorumDeviceSetup(HostSession session)
+{
+    /// <summary>Options of the quorum that a device takes the place of.</summary>
+    public static readonly string[] Incompatible = ["auto_tie_breaker", "last_man_standing", "last_man_standing_window"];
+
+    /// <summary>Configures a device on all nodes, gets their certificate signed, and starts it.</summary>
+    public void Add(string model, QuorumDeviceSettings settings)
+    {
+        var change = new RingChange(session);
+        if (change.Conf.Device is not null)
+        {
+            throw CommandFailure.Of(
+                "quorum-device-exists",
+                "quorum device is already defined: change it with 'quorum device update', or delete it first");
+        }
+
+        if (model != "net")
+        {
+            session.Overridable(Report.Error(
+                "quorum-device-model-unknown",
+                $"'{model:value}' is not a valid model value, use 'net'",
+                ReportCategory.ValueInvalid));
+        }
+
+        var quorum = change.Conf.Require("quorum");
+        quorum.Add("device");
+        Apply(change.Conf, settings, model, isNew: true);
+        foreach (var option in Incompatible) quorum.Set(option, null);
+        change.SetTwoNode();
+        if (change.IsOneFile || model != "net")
+        {
+            if (!session.UsesRingFile && !new RingQuestions(session).HasLivingDevice())
+            {
+                session.Overridable(Report.Error(
+                    "quorum-device-cannot-start",
+                    "no quorum device answers on this host, and this command cannot start one on the nodes "
+                    + "('cluster auth' introduces them): the cluster would expect votes that never come"));
+            }
+
+            change.Commit();
+            return;
+        }
+
+        var answers = CheckArbiter(change.Conf);
+        Certify(change);
+        change.Commit();
+        CallAll(change, "qdevice_client_enable", "qdevice_client_start");
+        if (!answers) return;
+        var hasVote = Waiting.Until(TimeSpan.FromSeconds(20), () =>
+            !Peers.Each(change.Members, name => QuorumReport.Ask(session.Peers, name)).Exists(seen => seen.Value is { DeviceVotes: 0 }));
+        if (!hasVote)
+        {
+            session.Emit(Report.Warning(
+                "quorum-device-not-voting",
+                "the device is configured, but does not vote on all nodes yet: 'quorum device status' there says "
+                + "why"));
+        }
+    }
+
+    /// <summary>Changes options, and restarts the device on all nodes.</summary>
+    public void Update(QuorumDeviceSettings settings)
+    {
+        var change = new RingChange(session);
+        var device = Device(change);
+        var before = (device.Find("net")?["host"], device.Find("net")?["tls"]);
+        Apply(change.Conf, settings, device["model"] ?? "net", isNew: false);
+        if (!change.IsOneFile && before != (device.Find("net")?["host"], device.Find("net")?["tls"]))
+        {
+            CheckArbiter(change.Conf);
+            Certify(change);
+        }
+
+        CommitAndRestart(change);
+    }
+
+    /// <summary>Stops the device and removes it.</summary>
+    public void Delete()
+    {
+        var change = new RingChange(session);
+        RequireDispensable(change);
+        change.Conf.Require("quorum").Sections.Remove(Device(change));
+        change.SetTwoNode();
+        change.GuardFencing();
+        CallAll(change, "qdevice_client_stop");
+        if (change.IsOneFile)
+        {
+            change.Commit();
+            return;
+        }
+
+        Peers.AllOrNothing(
+            change.Members, change.Commit, name => session.Peers.Call(name, "qdevice_client_start"), Message.Of(
+                "remedy-start-cluster", "run 'cluster start' there"));
+        CallAll(change, "qdevice_client_disable", "qdevice_net_client_destroy");
+    }
+
+    /// <summary>Removes the heuristics, and restarts the device on all nodes.</summary>
+    public void DeleteHeuristics()
+    {
+        var change = new RingChange(session);
+        Device(change).Sections.RemoveAll(section => section.Name == "heuristics");
+        CommitAndRestart(change);
+    }
+
+    /// <summary>Gives new nodes the cluster's certificate, if it has one; the arbiter is not needed for that.</summary>
+    public void ShareCertificate(List<string> hosts)
+    {
+        if (NssDatabase.OfClient(session.Paths) is { Exists: true } own && session.Paths.ReadConf()?.Device is not null)
+        {
+            Share(own, hosts);
+        }
+    }
+
+    private static CorosyncConf Device(RingChange change) =>
+        change.Conf.Device ?? throw CommandFailure.Of(
+            "quorum-device-absent", "no quorum device is defined in this cluster");
+
+    private void CallAll(RingChange change, params string[] calls)
+    {
+        foreach (var call in calls) Peers.All(change.Members, name => session.Peers.Call(name, call));
+    }
+
+    // All at once: the arbiter refuses a client whose algorithm is not that of the others.
+    private void CommitAndRestart(RingChange change)
+    {
+        RequireDispensable(change);
+        change.Commit();
+        CallAll(change, "qdevice_client_stop", "qdevice_client_start");
+    }
+
+    private void RequireDispensable(RingChange change)
+    {
+        Device(change);
+        if (Peers.Each(change.Members, name => QuorumReport.Ask(session.Peers, name))
+            .Exists(answer => answer.Value is { Spare: >= 0 } seen && seen.DeviceVotes > seen.Spare))
+        {
+            session.Overridable(Report.Error(
+                "quorum-rests-on-device",
+                "the quorum rests on the device now, which has to stop for this: start the missing nodes first"));
+        }
+    }
+
+    private bool CheckArbiter(CorosyncConf conf)
+    {
+        var net = conf.Device!.Require("net");
+        var host = net["host"]!;
+        var port = ushort.TryParse(net["port"], out var given) ? given : 5403;
+        try
+        {
+            using var client = new TcpClient();
+            client.ConnectAsync(host, port).WaitAsync(TimeSpan.FromSeconds(5)).GetAwaiter().GetResult();
+            return true;
+        }
+        catch (Exception error) when (error is SocketException or TimeoutException)
+        {
+            session.Emit(Report.Warning(
+                "arbiter-silent",
+                $"no arbiter answers at {host:host} port {port:port} ({error.Message:reason}): until one does, "
+                + $"the device has no vote. Run 'pcs qdevice start net' there, and open the port"));
+            return false;
+        }
+    }
+
+    // In a database of its own: the nodes keep theirs until the arbiter has signed.
+    private void Certify(RingChange change)
+    {
+        var net = change.Conf.Device!.Require("net");
+        var peers = session.Peers;
+        var members = change.Members;
+        if (net["tls"] == "off") return;
+        var arbiter = peers.Known.All().FirstOrDefault(host => host.Address == net["host"])?.Name ?? net["host"]!;
+        var scratch = Directory.CreateTempSubdirectory("mainstay-").FullName;
+        try
+        {
+            var database = NssDatabase.OfClient(session.Paths) with { Folder = Path.Combine(scratch, "nssdb") };
+            database.CreateClient(Fetch(HostCall.Of("qdevice_net_get_ca_certificate")));
+            var request = Convert.ToBase64String(database.Request(change.Conf.ClusterName));
+            database.Accept(
+                Fetch(
+                    HostCall.Of(
+                        "qdevice_net_sign_node_certificate", ("certificate_request", request), ("cluster_name", change.Conf.ClusterName))));
+            Share(database, members);
+            session.Emit(Report.Info(
+                "arbiter-signed", $"{arbiter:host} has signed the certificate of '{change.Conf.ClusterName:cluster}'"));
+        }
+        finally
+        {
+            HostFile.Delete(scratch);
+        }
+
+        byte[] Fetch(HostCall call) => Peers.All([arbiter], name => HostCall.Decode(peers.Call(name, call), "the certificate"))[0];
+    }
+
+    private void Share(NssDatabase source, List<string> hosts)
+    {
+        var authority = Convert.ToBase64String(Encoding.ASCII.GetBytes(source.ReadAuthority()));
+        var identity = Convert.ToBase64String(source.Export());
+        session.Peers.Tell(hosts, HostCall.Of("qdevice_net_client_init_certificate_storage", ("ca_certificate", authority)));
+        session.Peers.Tell(hosts, HostCall.Of("qdevice_net_client_import_certificate", ("certificate", identity)));
+    }
+
+    private void Apply(CorosyncConf conf, QuorumDeviceSettings settings, string model, bool isNew)
+    {
+        var device = conf.Device!;
+        var findings = new Findings(session);
+        var generic = settings.Generic;
+        var options = settings.Model;
+        var heuristics = settings.Heuristics;
+        SetupOptions.Apply(device, "device", generic);
+        device.Set("model", model);
+        if (options.TryGetValue("algorithm", out var algorithm)) device.Set("votes", algorithm == "ffsplit" ? "1" : null);
+        SetupOptions.Apply(device.Require(model), "device", options);
+        SetupOptions.Apply(device.Require("heuristics"), "device", heuristics);
+        device.Sections.RemoveAll(section => section.Keys.Count == 0);
+
+        if (model == "net")
+        {
+            findings.Require(
+                "quorum device model", options, Array.FindAll(["algorithm", "host"], name => isNew || options.ContainsKey(name)));
+            findings.Check("quorum device model", options, NetRules(conf), isOverridable: true);
+        }
+
+        findings.Check("quorum device", generic, ValueRule.Table(("sync_timeout timeout", ValueRule.Positive)), isOverridable: true);
+        var rules = ValueRule.Table(("interval sync_timeout timeout", ValueRule.Positive), ("mode", ValueRule.OneOf("off", "on", "sync")),
+            ("exec_NAME", ValueRule.Any));
+        foreach (var name in heuristics.Keys.Where(IsCommand)) rules[name] = ValueRule.Any;
+        findings.Check("heuristics", heuristics, rules, isOverridable: true);
+        findings.StopIfAny();
+        if (device.Find("heuristics") is { } all && all["mode"] is "on" or "sync" && !all.Keys.Exists(key => IsCommand(key.Key)))
+        {
+            session.Emit(Report.Warning(
+                "heuristics-without-commands",
+                "No exec_NAME options are specified, so heuristics are effectively disabled"));
+        }
+
+        static bool IsCommand(string name) =>
+            name.StartsWith("exec_", StringComparison.Ordinal) && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '-');
+    }
+
+    private static Dictionary<string, ValueRule> NetRules(CorosyncConf conf) => ValueRule.Table(
+        ("algorithm", ValueRule.OneOf("ffsplit", "lms")),
+        ("connect_timeout", ValueRule.Between(1000, 120_000)),
+        ("force_ip_version", ValueRule.OneOf("0", "4", "6")),
+        ("host", ValueRule.Any),
+        ("keep_active_partition_tie_breaker", ValueRule.OneOf("no", "off", "on", "yes")),
+        ("port", ValueRule.Port),
+        ("tie_breaker", ValueRule.OneOf(["lowest", "highest", .. conf.Nodes.Select(node => node["nodeid"]).OfType<string>()])),
+        ("tls", ValueRule.OneOf("off", "on", "required")));
+}
