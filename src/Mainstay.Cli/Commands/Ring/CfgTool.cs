@@ -34,9 +34,9 @@ internal sealed class CfgTool : CorosyncTool
     protected override async Task<int> RunAsync(ToolContext context, IReadOnlyList<string> args)
     {
         var options = GetoptDialect.Read(Name, "i:snbrRLk:a:hH", ["force"], args);
-        if (options.Error is not null)
+        if (options.Mistake is not null)
         {
-            context.Error.WriteLine(options.Error);
+            Emit(context, options.Mistake);
             return ExitFailed;
         }
 
@@ -51,7 +51,7 @@ internal sealed class CfgTool : CorosyncTool
         uint node = 0;
         if (action is "k" or "a" && !TryNodeId(value, out node))
         {
-            context.Error.WriteLine("The nodeid was not valid, try a positive number");
+            Emit(context, Report.Error("ring-node-id-invalid", "The nodeid was not valid, try a positive number"));
             return ExitFailed;
         }
 
@@ -158,7 +158,8 @@ internal sealed class CfgTool : CorosyncTool
     {
         if (ring.Identity.Nodes.FirstOrDefault(n => n.NodeId == nodeId) is not { } node)
         {
-            context.Error.WriteLine($"Could not get node address for nodeid {nodeId}");
+            Emit(context,
+                Report.Error("ring-node-address-unknown", $"Could not get node address for nodeid {nodeId:id}"));
             return ExitFailed;
         }
 
@@ -176,8 +177,9 @@ internal sealed class CfgTool : CorosyncTool
         }
         catch (RingException failure)
         {
-            context.Error.WriteLine($"Could not reload configuration. Error {Text(failure.Error)}");
-            context.Error.WriteLine(failure.Message);
+            Emit(context, Report.Error(
+                "ring-reload-failed", $"Could not reload configuration. Error {Text(failure.Error):reason}"));
+            Emit(context, Report.Error("ring-tool-failed", $"{failure.Message:reason}"));
             return (int)failure.Error;
         }
     }
@@ -193,7 +195,8 @@ internal sealed class CfgTool : CorosyncTool
         catch (RingException failure)
         {
             // A veto is no failure of the tool: the reference's status is 0 too.
-            context.Error.WriteLine($"Could not shutdown (error = {(int)failure.Error})");
+            Emit(context,
+                Report.Warning("ring-shutdown-vetoed", $"Could not shutdown (error = {(int)failure.Error:error})"));
         }
 
         return 0;
@@ -208,7 +211,7 @@ internal sealed class CfgTool : CorosyncTool
         }
         catch (RingException failure)
         {
-            context.Error.WriteLine(refusal(failure.Error));
+            Emit(context, Report.Error("ring-tool-failed", $"{refusal(failure.Error):reason}"));
             return ExitFailed;
         }
     }

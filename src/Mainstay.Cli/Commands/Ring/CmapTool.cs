@@ -36,7 +36,7 @@ internal sealed class CmapTool : CorosyncTool
     {
         if (Request.Read(GetoptDialect.Read(Name, "hgsdDtTbqm:C:p:", [], args), out var problem) is not { } request)
         {
-            context.Error.WriteLine(problem);
+            Emit(context, Report.Error("ring-tool-usage", $"{problem:reason}"));
             return ExitFailed;
         }
 
@@ -90,7 +90,7 @@ internal sealed class CmapTool : CorosyncTool
             't' or 'T' => "Failed to add tracking function.",
             _ => "Failed to initialize iteration.",
         };
-        context.Error.WriteLine($"{what} Error {Text(RingError.BadName)}");
+        Emit(context, Report.Error("ring-key-name-invalid", $"{what:_} Error {Text(RingError.BadName):reason}"));
         return true;
     }
 
@@ -122,7 +122,8 @@ internal sealed class CmapTool : CorosyncTool
             }
             catch (RingException failure)
             {
-                context.Error.WriteLine($"Can't get key {key}. Error {Text(failure.Error)}");
+                Emit(context, Report.Error(
+                    "ring-key-unreadable", $"Can't get key {key:key}. Error {Text(failure.Error):reason}"));
                 return ExitFailed;
             }
         }
@@ -135,7 +136,7 @@ internal sealed class CmapTool : CorosyncTool
         var type = CmapValues.TypeOf(typeName);
         if (type == RingMapType.None)
         {
-            context.Error.WriteLine($"Unknown type {typeName}");
+            Emit(context, Report.Error("ring-key-type-unknown", $"Unknown type {typeName:type}"));
             return false;
         }
 
@@ -147,7 +148,7 @@ internal sealed class CmapTool : CorosyncTool
         else
         {
             value = CmapValues.Parse(type, typeName, text, out var refusal);
-            if (value is null) context.Error.WriteLine(refusal);
+            if (value is null) Emit(context, Report.Error("ring-tool-usage", $"{refusal:reason}"));
         }
 
         if (value is not { } wanted) return false;
@@ -158,7 +159,8 @@ internal sealed class CmapTool : CorosyncTool
         }
         catch (RingException failure)
         {
-            context.Error.WriteLine($"Failed to set key {key}. Error {Text(failure.Error)}");
+            Emit(context, Report.Error(
+                "ring-key-unwritable", $"Failed to set key {key:key}. Error {Text(failure.Error):reason}"));
             return false;
         }
     }
@@ -171,7 +173,7 @@ internal sealed class CmapTool : CorosyncTool
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
-            context.Error.WriteLine($"Can't open input file: {Reason(problem)}");
+            Emit(context, Report.Error("ring-input-unreadable", $"Can't open input file: {Reason(problem):reason}"));
             return null;
         }
     }
@@ -185,7 +187,8 @@ internal sealed class CmapTool : CorosyncTool
         }
         catch (RingException failure)
         {
-            context.Error.WriteLine($"Can't delete key {key}. Error {Text(failure.Error)}");
+            Emit(context, Report.Error(
+                "ring-key-undeletable", $"Can't delete key {key:key}. Error {Text(failure.Error):reason}"));
             return false;
         }
     }
@@ -252,7 +255,7 @@ internal sealed class CmapTool : CorosyncTool
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
-            context.Error.WriteLine($"Couldn't open file.: {Reason(problem)}");
+            Emit(context, Report.Error("ring-input-unreadable", $"Couldn't open file.: {Reason(problem):reason}"));
             return ExitFailed;
         }
 
@@ -270,7 +273,8 @@ internal sealed class CmapTool : CorosyncTool
             }
             else if (words.Length < 3)
             {
-                context.Error.WriteLine($"Both type and value for key {words[0]} are required");
+                Emit(context,
+                    Report.Error("ring-key-incomplete", $"Both type and value for key {words[0]:key} are required"));
                 return ExitFailed;
             }
             else if (!await SetAsync(context, map, words[0], words[1], words[2]))

@@ -23,10 +23,13 @@ internal abstract class CorosyncTool : ITool
         catch (RingException failure)
         {
             // The daemon went in the middle of it, or refuses what no tool of the reference expects to be refused.
-            context.Error.WriteLine($"{Name}: {failure.Message}");
+            Emit(context, Report.Error("ring-tool-failed", $"{Name:tool}: {failure.Message:reason}"));
             return 1;
         }
     }
+
+    /// <summary>Passes a report on. Corosync's tools print no word for its severity.</summary>
+    protected static void Emit(ToolContext context, Report report) => context.Emit(report, report.Text, context.Error);
 
     /// <summary>Does the work.</summary>
     protected abstract Task<int> RunAsync(ToolContext context, IReadOnlyList<string> args);
@@ -43,8 +46,8 @@ internal abstract class CorosyncTool : ITool
         }
         catch (RingException problem)
         {
-            context.Error.WriteLine(refusal(problem.Error));
-            context.Error.WriteLine(problem.Message);
+            Emit(context, Report.Error("ring-tool-failed", $"{refusal(problem.Error):reason}"));
+            Emit(context, Report.Error("ring-tool-failed", $"{problem.Message:reason}"));
             return null;
         }
     }

@@ -40,7 +40,7 @@ internal sealed class QuorumTool : CorosyncTool
         var options = GetoptDialect.Read(Name, "VHapfsmlhie:v:n:o:", [], args);
         if (Request.Read(options, out var problem) is not { } request)
         {
-            context.Error.WriteLine(problem);
+            Emit(context, Report.Error("ring-tool-usage", $"{problem:reason}"));
             if (options.Error is not null) context.Out.WriteLine(Usage);
             return ExitFailed;
         }
@@ -65,7 +65,7 @@ internal sealed class QuorumTool : CorosyncTool
         }
         catch (RingException failure) when (failure.Error == RingError.Unreachable)
         {
-            context.Error.WriteLine(failure.Message);
+            Emit(context, Report.Error("ring-tool-failed", $"{failure.Message:reason}"));
             return ExitFailed;
         }
     }
@@ -112,7 +112,7 @@ internal sealed class QuorumTool : CorosyncTool
             switch (happened)
             {
                 case RingDisconnected end:
-                    context.Error.WriteLine(end.Reason);
+                    Emit(context, Report.Error("ring-tool-failed", $"{end.Reason:reason}"));
                     return ExitFailed;
                 case RingQuorumChange:
                     var facts = await QuorumFacts.ReadAsync(ring, context.Cancellation);
@@ -135,14 +135,15 @@ internal sealed class QuorumTool : CorosyncTool
         }
         catch (RingException failure)
         {
-            context.Error.WriteLine($"Unable to {what}: {Text(failure.Error)}");
+            Emit(context, Report.Error("ring-votes-refused", $"Unable to {what:_}: {Text(failure.Error):reason}"));
             return ExitFailed;
         }
     }
 
     private static int Refuse(ToolContext context, string what)
     {
-        context.Error.WriteLine($"You cannot {what}, corosync is not using votequorum");
+        Emit(
+            context, Report.Error("ring-without-votequorum", $"You cannot {what:_}, corosync is not using votequorum"));
         return ExitFailed;
     }
 
