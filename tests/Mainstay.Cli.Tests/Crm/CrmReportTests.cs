@@ -33,6 +33,20 @@ public sealed class CrmReportTests : IDisposable
         Assert.Equal(("crm-syntax-at-end", "3"), (report.Code, report.Message.ValueOf("line")));
     }
 
+    [Fact]
+    public void A_mistake_in_a_loaded_text_names_only_its_line() =>
+        Assert.StartsWith("line 2: syntax in group", Call("crm configure load update -", "\ngroup\n")[0].Text);
+
+    [Fact]
+    public void A_mistyped_parameter_of_crm_resource_is_named()
+    {
+        _crm.Do("crm configure primitive a Dummy");
+        _crm.Do("crm_resource -r a --set-parameter staet -v /run/a");
+        Assert.Contains("staet", _crm.Error);
+        _crm.Do("crm_resource -r a --set-parameter state -v /run/a");
+        Assert.Equal("", _crm.Error);
+    }
+
     private List<Report> Call(string line, string input = "")
     {
         var words = ScriptText.Words(line);

@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
-using Mainstay.Cli.Cluster.Editing;
+using Mainstay.Cli.Cluster;
 
 namespace Mainstay.Cli.Commands.Native.Resources;
 
@@ -52,6 +52,7 @@ internal static class ParameterCommands
         foreach (var resource in Targets(call, name, "update"))
         {
             settings.Add(Set(call, resource, name, value));
+            WarnOfSlips(call, resource, name, value);
         }
 
         call.Output.Element(settings);
@@ -189,5 +190,14 @@ internal static class ParameterCommands
             $"A value for '{name}' already exists in child '{CibTree.Id(child)}', "
             + $"performing {verb} on that instead of '{CibTree.Id(clone)}'");
         return child;
+    }
+
+    // The check runs the resource's agent for its meta-data. An agent that sets a value must not wait for that.
+    private static void WarnOfSlips(ResourceCall call, XElement resource, string name, string value)
+    {
+        var isParameter = resource.Name == "primitive" && !call.Options.Has("meta") && !call.Options.Has("utilization");
+        if (!isParameter || AgentCaller.IsCalling(call.Context)) return;
+        var host = new HostFacts(InstalledAgents.Open(call.Context));
+        foreach (var warning in ParameterChecks.CheckOne(host, resource, name, value)) call.Output.Warn(warning);
     }
 }
