@@ -74,10 +74,12 @@ public sealed class PastedCharacterTests : IDisposable
         Assert.Equal("–all\n", _console.Do("crm_attribute --name note --query --quiet"));
     }
 
-    [Fact]
-    public void A_script_names_the_line()
+    [Theory]
+    [InlineData("crm configure")]
+    [InlineData("crm configure load update -")]
+    public void A_script_names_the_line(string command)
     {
-        _console.Do("crm configure", "primitive a Dummy\nprimitive b Dummy params state=“/run/b”\n");
+        _console.Do(command, "primitive a Dummy\nprimitive b Dummy params state=“/run/b”\n");
         Assert.Contains("line 2: the value of 'state' has a curly quote", _console.Error);
     }
 

@@ -79,6 +79,8 @@ public sealed class UserInputTests : IDisposable
     [Theory]
     [InlineData("-f - configure")]
     [InlineData("-f FILE configure")]
+    [InlineData("configure load update FILE")]
+    [InlineData("configure load update -")]
     public void A_script_is_read_in_the_encoding_of_the_locale(string line)
     {
         Assert.Equal(0, RunCrm(line, "LANG=zh_CN.GBK", Bytes(Script)));
@@ -108,7 +110,7 @@ public sealed class UserInputTests : IDisposable
 
     [Theory]
     [InlineData("crm -f FILE", "limit of 64 MiB")]
-    [InlineData("crm configure load update FILE", "limit of")]
+    [InlineData("crm configure load update FILE", "limit of 64 MiB")]
     [InlineData("pcs -f FILE status", "limit of 256 MiB")]
     [InlineData("crm_verify -x FILE", "limit of 256 MiB")]
     [InlineData("cibadmin -R -x FILE", "limit of 256 MiB")]

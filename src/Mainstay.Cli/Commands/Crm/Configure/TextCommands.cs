@@ -8,8 +8,6 @@ namespace Mainstay.Cli.Commands.Crm.Configure;
 /// <summary>The configuration as a text: shown, saved, loaded, edited and filtered. A text is taken whole or not at all.</summary>
 internal static class TextCommands
 {
-    private const int DownloadSizeMax = 256 << 20;
-
     /// <summary><c>show [xml] [obscure:PATTERN]... [SELECTION...]</c>.</summary>
     public static void Show(CrmShell shell, string[] args)
     {
@@ -61,7 +59,7 @@ internal static class TextCommands
         // The nodes of a running cluster are the ring's to say.
         var keepsNodes = method == "replace" || shell.Source.IsLive;
         var scope = shell.Draft.Objects.Where(element => method != "update" && !(keepsNodes && element.Name == "node")).ToList();
-        var read = Read(shell, Fetch(shell, file), InputFile.Title(file), isXml, isUsersFile: true);
+        var read = Read(shell, Fetch(shell, file, isXml), InputFile.Title(file), isXml, isUsersFile: true);
         Take(shell, read, isAdding: method == "update", scope);
     }
 
@@ -159,16 +157,18 @@ internal static class TextCommands
     private static string Whole(CrmShell shell, bool isXml, List<XElement> objects, bool isOneLine = false) =>
         isXml ? Selection.Xml(shell.Draft, objects) : Selection.Text(shell, objects, TextStyle.ToSave(shell.Draft.Cib), isOneLine);
 
-    private static byte[] Fetch(CrmShell shell, string file)
+    private static byte[] Fetch(CrmShell shell, string file, bool isXml)
     {
+        var sizeMax = isXml ? InputFile.FileSizeMax : InputFile.TextSizeMax;
         if (!Uri.TryCreate(file, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
         {
-            return shell.ReadFile(file.StartsWith("file://", StringComparison.Ordinal) ? file["file://".Length..] : file);
+            var path = file.StartsWith("file://", StringComparison.Ordinal) ? file["file://".Length..] : file;
+            return shell.ReadFile(path, sizeMax);
         }
 
         try
         {
-            using var client = new HttpClient { MaxResponseContentBufferSize = DownloadSizeMax };
+            using var client = new HttpClient { MaxResponseContentBufferSize = sizeMax };
             return client.GetByteArrayAsync(address, shell.Context.Cancellation).GetAwaiter().GetResult();
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException)
