@@ -28,12 +28,6 @@ internal sealed record CrmCommand(
 /// <summary>The arguments are not the command's: its usage is shown.</summary>
 internal sealed class UsageMistake(Message problem) : Exception(problem.Text)
 {
-    /// <summary>A mistake that has no code yet.</summary>
-    public UsageMistake(string text)
-        : this(Reports.Message.Verbatim(text))
-    {
-    }
-
     /// <summary>What is wrong with the arguments.</summary>
     public Message Problem { get; } = problem;
 }

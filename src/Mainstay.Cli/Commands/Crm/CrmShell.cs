@@ -97,9 +97,6 @@ internal sealed class CrmShell(ToolContext context, Toolbox toolbox, GivenOption
         return IsForced || Ask(question.Text);
     }
 
-    /// <summary>The same for a question that has no code yet.</summary>
-    public bool Confirm(string question) => Confirm(Message.Verbatim(question));
-
     /// <summary>A question to the person at the terminal; where there is none, the answer is no.</summary>
     public bool Ask(string question)
     {

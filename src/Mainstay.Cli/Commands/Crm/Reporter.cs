@@ -62,19 +62,5 @@ internal sealed class Reporter(ToolContext context, Screen screen)
         Error(reports);
     }
 
-    /// <summary>Information that has no code yet.</summary>
-    public void Info(string message) => Info(new Report(ReportSeverity.Info, Message.Verbatim(message)));
-
-    /// <summary>A warning that has no code yet.</summary>
-    public void Warning(string message, string hint = "") =>
-        Warning(new Report(ReportSeverity.Warning, Message.Verbatim(message)), hint is "" ? null : Message.Verbatim(hint));
-
-    /// <summary>A warning of our own that has no code yet.</summary>
-    public void Remark(string message) => Remark(new Report(ReportSeverity.Warning, Message.Verbatim(message)));
-
-    /// <summary>Errors that have no codes yet.</summary>
-    public void Error(IEnumerable<string> messages) =>
-        Error(messages.Select(text => new Report(ReportSeverity.Error, Message.Verbatim(text))));
-
     private string WarningLine(Report report) => $"{screen.Paint("WARNING", Screen.Yellow)}: {report.Message.Text}";
 }

@@ -15,7 +15,7 @@ internal static class ManagerProblemText
 
         foreach (var watchdog in snapshot.Watchdogs.Where(watchdog => !watchdog.CanBeFenced))
         {
-            yield return WatchdogText.Problem(watchdog);
+            yield return WatchdogText.DescribeProblem(watchdog).Text;
         }
     }
 

@@ -49,7 +49,12 @@ internal static class CorosyncLevel
 
     private static byte[] Content(CrmShell shell) => shell.ReadFile(shell.Paths.CorosyncConf);
 
-    private static CorosyncConf Read(CrmShell shell) => CorosyncConf.Parse(Content(shell), shell.Paths.CorosyncConf, shell.Reporter.Remark);
+    private static CorosyncConf Read(CrmShell shell) => Parse(shell, Content(shell));
+
+    private static CorosyncConf Parse(CrmShell shell, byte[] content) => CorosyncConf.Parse(
+        content,
+        shell.Paths.CorosyncConf,
+        warning => shell.Reporter.Remark(Report.Warning("crm-corosync-file-warning", $"{warning:problem}")));
 
     private static List<CorosyncConf> Sections(CorosyncConf conf, string path, bool makes) => path.Split('.')[..^1].Aggregate(
         (List<CorosyncConf>)[conf],
@@ -75,7 +80,7 @@ internal static class CorosyncLevel
     private static void Write(CrmShell shell, byte[] content)
     {
         var file = shell.Paths.CorosyncConf;
-        CorosyncConf.Parse(content, file, shell.Reporter.Remark);
+        Parse(shell, content);
         HostFile.Write(file, content, File.Exists(file) ? new FileInfo(file).UnixFileMode : HostFile.Open);
     }
 

@@ -84,7 +84,12 @@ internal sealed class CrmVerifyTool : NativeTool
             output.Error(report, NativeOutput.PrefixOf(report));
         }
 
-        foreach (var notice in isQuiet ? [] : HostVerification.Check(context, document)) context.Error.WriteLine($"notice: {notice}");
+        foreach (var notice in isQuiet ? [] : HostVerification.Check(context, document))
+        {
+            var report = notice.ToReport() with { Severity = ReportSeverity.Info };
+            context.Emit(report, $"notice: {report.Text}", context.Error);
+        }
+
         if (problems.Count == 0)
         {
             return output.Finish(NativeExit.Ok);
