@@ -52,6 +52,6 @@ internal static class KeptForms
     private static void SwitchFenceDevices(OldLine line)
     {
         string[] onlyForResources = ["safe", "simulate", "no-strict"];
-        if (!onlyForResources.Any(line.Options.Has)) ConfigurationForms.UseStonithGroup(line, line.Arguments);
+        if (!onlyForResources.Any(line.Options.Has)) ConfigurationRewrites.UseStonithGroup(line, line.Arguments);
     }
 }

@@ -24,7 +24,7 @@ internal sealed class OldLine(PcsOptions options, int commandLength, Func<XDocum
         }
     }
 
-    /// <summary>The configuration. Only the forms of <see cref="ConfigurationForms"/> may ask for it.</summary>
+    /// <summary>The configuration. Only the forms of <see cref="ConfigurationRewrites"/> may ask for it.</summary>
     public XDocument Cib => readCib?.Invoke() ?? throw new InvalidOperationException("no configuration at this stage");
 
     /// <summary>Puts another command in front of the same arguments.</summary>

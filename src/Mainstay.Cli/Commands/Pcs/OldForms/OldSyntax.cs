@@ -26,11 +26,11 @@ internal static class OldSyntax
         // Each run of the tool has one line, so only the table of that line's group is built.
         var forms = line.Words.FirstOrDefault() switch
         {
-            "resource" => ResourceForms.All(),
-            "stonith" => StonithForms.All(),
-            "constraint" => ConstraintForms.All(),
-            "cluster" => ClusterForms.All(),
-            _ => SmallGroupForms.All(),
+            "resource" => ResourceRewrites.All(),
+            "stonith" => StonithRewrites.All(),
+            "constraint" => ConstraintRewrites.All(),
+            "cluster" => ClusterRewrites.All(),
+            _ => SmallGroupRewrites.All(),
         };
         line.IsRewritten |= Apply(forms, line, readCib: null);
     }
@@ -39,7 +39,7 @@ internal static class OldSyntax
     /// Rewrites the forms that need a look at the configuration. None of them changes the permission.
     /// </summary>
     public static void Rewrite(PcsOptions line, Func<XDocument> readCib) =>
-        line.IsRewritten |= Apply(ConfigurationForms.All(), line, readCib);
+        line.IsRewritten |= Apply(ConfigurationRewrites.All(), line, readCib);
 
     /// <summary>The warning that shows today's form of a line, or null if the line was typed in that form.</summary>
     /// <param name="line">The line after <see cref="Rewrite(PcsOptions)"/>.</param>

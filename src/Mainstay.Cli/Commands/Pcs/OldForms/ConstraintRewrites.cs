@@ -3,10 +3,10 @@ using Mainstay.Cli.Commands.Pcs.Constraints;
 namespace Mainstay.Cli.Commands.Pcs.OldForms;
 
 /// <summary>The old forms of <c>constraint ...</c>.</summary>
-internal static class ConstraintForms
+internal static class ConstraintRewrites
 {
     /// <summary>
-    /// Marks the id of a constraint in the place of a resource, until <see cref="ConfigurationForms"/> looks it up.
+    /// Marks the id of a constraint in the place of a resource, until <see cref="ConfigurationRewrites"/> looks it up.
     /// </summary>
     public const string ConstraintPrefix = "constraint%";
 

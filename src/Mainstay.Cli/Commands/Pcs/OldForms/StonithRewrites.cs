@@ -1,18 +1,18 @@
 namespace Mainstay.Cli.Commands.Pcs.OldForms;
 
 /// <summary>The old forms of <c>stonith ...</c>.</summary>
-internal static class StonithForms
+internal static class StonithRewrites
 {
     /// <summary>The forms, in the order in which they are applied.</summary>
     public static OldForm[] All() =>
     [
-        new("stonith show", ResourceForms.Show),
+        new("stonith show", ResourceRewrites.Show),
         new("stonith level add", line => SplitDevices(line, start: 2)),
         new("stonith level delete|remove|clear", SplitNamedDevices),
         new("stonith sbd enable", line => line.MoveToArguments("watchdog")),
         new("stonith sbd enable", line => line.MoveToArguments("device")),
         new("stonith sbd device setup", line => line.MoveToArguments("device")),
-        .. ResourceForms.SharedWithStonith("stonith"),
+        .. ResourceRewrites.SharedWithStonith("stonith"),
     ];
 
     /// <summary>The devices in words that may be lists with commas.</summary>

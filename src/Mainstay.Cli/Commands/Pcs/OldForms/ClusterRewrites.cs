@@ -1,7 +1,7 @@
 namespace Mainstay.Cli.Commands.Pcs.OldForms;
 
 /// <summary>The old forms of <c>cluster ...</c>.</summary>
-internal static class ClusterForms
+internal static class ClusterRewrites
 {
     private static readonly string[] s_totemOptions =
         ["token", "token_coefficient", "join", "consensus", "miss_count_const", "fail_recv_const"];

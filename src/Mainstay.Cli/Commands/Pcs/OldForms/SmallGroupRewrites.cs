@@ -1,7 +1,7 @@
 namespace Mainstay.Cli.Commands.Pcs.OldForms;
 
 /// <summary>The old forms of the groups that have only a few.</summary>
-internal static class SmallGroupForms
+internal static class SmallGroupRewrites
 {
     /// <summary>The forms, in the order in which they are applied.</summary>
     public static OldForm[] All() =>

@@ -6,7 +6,7 @@ using Mainstay.Cli.Text.Constraints;
 namespace Mainstay.Cli.Commands.Pcs.OldForms;
 
 /// <summary>The old forms whose meaning depends on what the configuration holds.</summary>
-internal static class ConfigurationForms
+internal static class ConfigurationRewrites
 {
     /// <summary>The forms, in the order in which they are applied.</summary>
     public static OldForm[] All() =>
@@ -59,7 +59,7 @@ internal static class ConfigurationForms
         var bare = line.Arguments.Skip(start).TakeWhile(word => word is not ("target" or "stonith")).ToArray();
         if (bare is not [var first, ..]) return;
         string[] target = IsDeviceList(line.Cib, first) ? [] : ["target", first];
-        var devices = StonithForms.Devices(target is [] ? bare : bare[1..]).ToList();
+        var devices = StonithRewrites.Devices(target is [] ? bare : bare[1..]).ToList();
         if (devices.Count > 0) devices.Insert(0, "stonith");
         line.Arguments =
             [.. line.Arguments[..start], .. target, .. devices, .. line.Arguments[(start + bare.Length)..]];
@@ -84,8 +84,8 @@ internal static class ConfigurationForms
     private static void AddRule(OldLine line)
     {
         if (line.Arguments is not [var word, "rule", .. var rule]) return;
-        if (!word.StartsWith(ConstraintForms.ConstraintPrefix, StringComparison.Ordinal)) return;
-        var id = word[ConstraintForms.ConstraintPrefix.Length..];
+        if (!word.StartsWith(ConstraintRewrites.ConstraintPrefix, StringComparison.Ordinal)) return;
+        var id = word[ConstraintRewrites.ConstraintPrefix.Length..];
         var constraint = ConstraintListing.All(line.Cib).FirstOrDefault(found => found.Id() == id)
             ?? throw new CommandFailure(ConstraintRemoval.NotFound(line.Cib, id));
         var target = constraint.Text("rsc-pattern") is { } pattern ? "regexp%" + pattern : constraint.Text("rsc");

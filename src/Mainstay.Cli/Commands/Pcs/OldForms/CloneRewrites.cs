@@ -1,7 +1,7 @@
 namespace Mainstay.Cli.Commands.Pcs.OldForms;
 
 /// <summary>The ways in which pcs 0.9 made clones and master/slave resources.</summary>
-internal static class CloneForms
+internal static class CloneRewrites
 {
     // The id and the agent of a new resource come before everything else.
     private const int DefinitionStart = 2;

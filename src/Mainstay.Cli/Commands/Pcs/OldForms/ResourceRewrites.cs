@@ -1,7 +1,7 @@
 namespace Mainstay.Cli.Commands.Pcs.OldForms;
 
 /// <summary>The old forms of <c>resource ...</c>.</summary>
-internal static class ResourceForms
+internal static class ResourceRewrites
 {
     /// <summary>The forms, in the order in which they are applied.</summary>
     public static OldForm[] All() =>
@@ -14,10 +14,10 @@ internal static class ResourceForms
         OldForm.Renamed("resource rsc defaults", "resource defaults"),
         OldForm.Renamed("resource add_operation", "resource op add"),
         OldForm.Renamed("resource remove_operation", "resource op delete"),
-        new("resource master", CloneForms.MasterCommand),
-        new("resource create", CloneForms.CloneFlag),
-        new("resource create", CloneForms.MasterFlag),
-        new("resource create", CloneForms.MasterKeyword),
+        new("resource master", CloneRewrites.MasterCommand),
+        new("resource create", CloneRewrites.CloneFlag),
+        new("resource create", CloneRewrites.MasterFlag),
+        new("resource create", CloneRewrites.MasterKeyword),
         new("resource clone|promotable", line => line.ChangeArguments(word => OldRoles.InPair(word, "target-role"))),
         new("resource move", Move),
         new("resource move|move-with-constraint|ban|clear", line => line.RenameFlag("master", "promoted")),
