@@ -121,7 +121,7 @@ internal sealed class PcsOptions
             options.Add(KeyValuePair.Create(name, value));
         }
 
-        if (given.Error is { } mistake) throw new CommandFailure(mistake);
+        if (given.Mistake is { } mistake) throw new CommandFailure(mistake);
         var result = new PcsOptions(given.Rest, options) { WordsBeforeCloneFlag = CountWordsBeforeCloneFlag(args) };
         OldSyntax.Rewrite(result);
         return result;

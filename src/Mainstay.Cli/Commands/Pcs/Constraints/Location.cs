@@ -38,7 +38,7 @@ internal static class Location
         PcsArguments.CheckNames(options.Keys, ["score", "resource-discovery"], "");
         var score = ConstraintParts.Score(options.GetValueOrDefault("score", "INFINITY"));
         var target = Target.Parse(session, args[1]);
-        if (CibTree.IdProblem(args[0], "constraint id") is { } problem)
+        if (CibTree.CheckId(args[0], "constraint id") is { } problem)
         {
             throw new CommandFailure(problem);
         }
