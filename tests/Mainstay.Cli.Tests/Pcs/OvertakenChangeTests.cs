@@ -1,6 +1,8 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.Pcs;
@@ -24,10 +26,30 @@ public sealed class OvertakenChangeTests
         Assert.Equal(exitCode == 0, cluster.Read().Descendants("nvpair").Any());
     }
 
+    [Fact]
+    public void The_constraint_of_a_move_is_removed_although_others_write()
+    {
+        var cluster = new GrowingCluster(joins: 3);
+        cluster.AddConstraint("<rsc_location id='cli-prefer-web' rsc='web' node='n1' score='INFINITY'/>");
+        var context = new ToolContext(
+            "pcs", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.Plain)
+        {
+            StandIns = [cluster],
+        };
+        using var session = new PcsSession(context, PcsOptions.Parse([])) { Toolbox = ToolRegistry.Toolbox };
+
+        ResourceMove.RemoveConstraints(session, ["cli-prefer-web"]);
+
+        Assert.Equal(3, cluster.Read().Descendants("node").Count());
+        Assert.Empty(cluster.Read().Descendants("rsc_location"));
+    }
+
     private sealed class GrowingCluster(int joins) : CibSource
     {
         private XDocument _cib = CibDocument.CreateEmpty().Xml;
         private int _joined;
+
+        public void AddConstraint(string xml) => _cib.Descendants("constraints").Single().Add(XElement.Parse(xml));
 
         public override CibLoad Load() => throw new NotSupportedException("pcs changes the whole");
 
