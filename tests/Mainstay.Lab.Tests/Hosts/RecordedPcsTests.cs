@@ -34,8 +34,9 @@ public sealed class RecordedPcsTests
         var programs = Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS");
         Assert.SkipWhen(programs is null, "MAINSTAY_PROGRAMS does not name the programs as they ship (eng/native.sh builds them)");
         using var lab = LabCluster.Up("pcs", 1);
-        string Check(string names) =>
-            lab.Try("n1", "python3", "-B", Repository.SharedPath("cases", "check_pcs.py"), programs + "/pcs", "--match", names).Output;
+        var checker = Repository.SharedPath("cases", "check_pcs.py");
+        string Check(string names) => lab.Try("n1", "python3", "-B", checker, programs + "/pcs", "--match", names)
+            .Output;
 
         var others = Check($"^(?!{Pattern(s_excuses)})");
         Assert.True(
@@ -46,7 +47,7 @@ public sealed class RecordedPcsTests
             var report = Check(Pattern(excuses));
             Assert.True(
                 Regex.IsMatch(report, Totals(excuses.Key, excuses.Count())),
-                $"Each of the {excuses.Count()} cases excused at '{excuses.Key}' must differ there, and only there:\n{report}");
+                $"Each case that is excused at '{excuses.Key}' must differ there, and only there:\n{report}");
         }
     }
 
