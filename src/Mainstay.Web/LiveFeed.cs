@@ -53,21 +53,34 @@ public sealed class LiveFeed : IDisposable
                 Session = await Api.GetAsync<SessionView>("/session", cancellation);
                 await foreach (var item in Api.EventsAsync(cancellation))
                 {
-                    if (item is EventView happened) (Events, Count) = ([happened, .. Events.Take(EventsMax - 1)], Count + 1);
+                    if (item is EventView happened) Add(happened);
                     if (item is ClusterView state) Publish(state, failure: null);
                 }
             }
             catch (Exception error) when (!cancellation.IsCancellationRequested)
             {
-                Publish(State, ((error as ApiException) ?? new ApiException(ApiCodes.Unreachable, error.Message)).Problem);
+                Publish(State, ProblemOf(error));
                 await Task.Delay(s_retry, clock, cancellation);
             }
         }
     }
 
+    private static ApiProblem ProblemOf(Exception error)
+    {
+        var refusal = error as ApiException ?? new ApiException(ApiCodes.Unreachable, Message.Verbatim(error.Message));
+        return refusal.Problem;
+    }
+
+    private void Add(EventView happened)
+    {
+        Events = [happened, .. Events.Take(EventsMax - 1)];
+        Count++;
+    }
+
     private void Publish(ClusterView state, ApiProblem? failure)
     {
-        (State, Failure) = (state, failure);
+        State = state;
+        Failure = failure;
         _ready.TrySetResult();
         Changed?.Invoke(this, EventArgs.Empty);
     }

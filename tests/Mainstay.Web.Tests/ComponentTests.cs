@@ -41,7 +41,8 @@ public sealed class ComponentTests : BunitContext
         const string Markup = FileCluster.Markup;
         await BeginAsync(state => state with
         {
-            Problems = [ApiReport.Warning("operation-failed", Markup, ("resource", "a"))],
+            Problems = [ApiReport.Of("warning", "operation-failed",
+                Message.Of("no-such-code", $"{"a":resource}: {Markup:reason}"))],
             Fencing = [new FencingView("fencing:1", "n1", "reboot", "failed", Markup, Markup, Markup, Markup, 1, 2)],
         });
         Services.GetRequiredService<NavigationManager>().NavigateTo(address);
@@ -137,9 +138,12 @@ public sealed class ComponentTests : BunitContext
     }
 
     [Fact]
-    public async Task Problems_are_told_in_chinese_by_their_codes()
+    public async Task Problems_are_shown_in_chinese_by_their_codes()
     {
-        await BeginAsync(state => state with { Problems = [ApiReport.Warning("node-offline", "n2 is offline.", ("node", "n2")), ApiReport.Error("not-found", "as it is")] });
+        var offline = ApiReport.Of("warning", "node-offline",
+            Message.Of("problem-node-offline", $"{"n2":node} is offline."));
+        var unknown = ApiReport.Of("error", "not-found", Message.Verbatim("as it is"));
+        await BeginAsync(state => state with { Problems = [offline, unknown] });
         Visitor.Words = new Words("zh");
         Assert.Equal(["n2 离线。", "as it is"], Render<OverviewPage>().FindAll(".report > span:first-child").Select(report => report.TextContent));
     }
