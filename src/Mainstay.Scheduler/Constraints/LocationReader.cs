@@ -46,8 +46,10 @@ internal sealed class LocationReader(ClusterState state, ConfigReader config)
         }
         catch (Exception e) when (e is ArgumentException or NotSupportedException)
         {
-            state.ProblemList.Add(CibProblem.Error(element, $"'{pattern}' is no regular expression; the constraint is ignored",
-                "correct rsc-pattern"));
+            var cause = Message.Of(
+                "planning-pattern", $"'{pattern:value}' is no regular expression; the constraint is ignored");
+            var remedy = Message.Of("planning-pattern-remedy", "correct rsc-pattern");
+            state.ProblemList.Add(CibProblem.Error(element, cause, remedy));
             return;
         }
 

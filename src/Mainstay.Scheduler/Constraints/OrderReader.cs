@@ -49,8 +49,10 @@ internal sealed class OrderReader(ClusterState state, ConfigReader config, Actio
             case "Serialize":
                 return Kind.Serialize;
             default:
-                state.ProblemList.Add(CibProblem.Error(
-                    element, $"'{text}' is no kind of ordering; Mandatory is used", "use Mandatory, Optional or Serialize"));
+                var cause =
+                    Message.Of("planning-order-kind", $"'{text:value}' is no kind of ordering; Mandatory is used");
+                var remedy = Message.Of("planning-order-kind-remedy", "use Mandatory, Optional or Serialize");
+                state.ProblemList.Add(CibProblem.Error(element, cause, remedy));
                 return Kind.Mandatory;
         }
     }

@@ -16,8 +16,11 @@ internal sealed partial class ResourcesPass
         layout.SetReplicas(Bounded(layout.Replicas, "replicas", ReplicasMax, technology));
         if (layout.Primitive is not null && !layout.CanConnect)
         {
-            state.ProblemList.Add(CibProblem.Error(
-                bundle.Config, "a bundle with a primitive needs ip-range-start or control-port; it is ignored", "configure one of them"));
+            var cause = Message.Of(
+                "planning-bundle-network",
+                "a bundle with a primitive needs ip-range-start or control-port; it is ignored");
+            var remedy = Message.Of("planning-bundle-network-remedy", "configure one of them");
+            state.ProblemList.Add(CibProblem.Error(bundle.Config, cause, remedy));
             return false;
         }
 

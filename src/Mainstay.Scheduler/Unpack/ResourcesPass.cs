@@ -136,8 +136,9 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         if (child is null) return false;
         bool isPromotable = CibBoolean.IsTrue(clone.Meta["promotable"]);
         if (!isPromotable || AllPrimitives(child).All(p => ClassOf(p) == "ocf")) return true;
-        state.ProblemList.Add(
-            CibProblem.Error(clone.Config, "only ocf agents can be promotable; the clone is ignored", "use an ocf agent"));
+        var cause = Message.Of("planning-promotable", "only ocf agents can be promotable; the clone is ignored");
+        var remedy = Message.Of("planning-promotable-remedy", "use an ocf agent");
+        state.ProblemList.Add(CibProblem.Error(clone.Config, cause, remedy));
         return false;
     }
 
@@ -203,10 +204,10 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
     {
         int most = Math.Max(limit, state.NodeList.Count);
         if (count <= most) return count;
-        state.ProblemList.Add(CibProblem.Warning(
-            element,
-            string.Create(CultureInfo.InvariantCulture, $"{name} is {count}; only {most} instances are planned for"),
-            string.Create(CultureInfo.InvariantCulture, $"set {name} to at most {most}")));
+        var cause = Message.Of(
+            "planning-instances", $"{name:option} is {count:value}; only {most:limit} instances are planned for");
+        var remedy = Message.Of("planning-instances-remedy", $"set {name:option} to at most {most:limit}");
+        state.ProblemList.Add(CibProblem.Warning(element, cause, remedy));
         return most;
     }
 
@@ -265,9 +266,11 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
             if (!state.ResourcesById.TryGetValue(container, out var launcher)) continue;
             if (launcher.IsLaunchedBy(resource))
             {
-                state.ProblemList.Add(CibProblem.Error(
-                    resource.Config, $"'{resource.Id}' and its container '{container}' are each other's container",
-                        "correct the container"));
+                var cause = Message.Of(
+                    "planning-container-loop",
+                    $"'{resource:id}' and its container '{container:container}' are each other's container");
+                var remedy = Message.Of("planning-container-loop-remedy", "correct the container");
+                state.ProblemList.Add(CibProblem.Error(resource.Config, cause, remedy));
                 continue;
             }
 

@@ -87,7 +87,7 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
 
     private static CibDocument Upgraded(XDocument cib) =>
         PlanningInput.Prepare(CibDocument.FromRoot(new XElement(cib.Root!)), out var problems)
-        ?? throw new CommandFailure([.. problems.Select(CibReports.Error)], NativeExit.Configuration);
+        ?? throw new CommandFailure([.. problems.Select(problem => problem.ToReport())], NativeExit.Configuration);
 
     // The simulator's "down" is a node that has left already: what runs on it would seem to start from nowhere.
     private static void AskToLeave(CibDocument cib, string node, long now)
