@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Cib;
 using Mainstay.Cli.Tools;
 using Mainstay.Testing;
 
@@ -62,6 +63,16 @@ public sealed class MessageTranslatorTests
     {
         var mistake = new Report(ReportSeverity.Error, Message.Of("problem-node-offline", $"{"n2":node} is offline."));
         Assert.Equal("第 3 行：n2 离线。", s_chinese.Of(new TextPlace(Source: null, Line: 3).Locate(mistake).Message));
+    }
+
+    [Fact]
+    public void The_advice_for_a_problem_of_the_configuration_stands_after_its_text()
+    {
+        var problem = CibProblem.Error(
+            new XElement("clone", new XAttribute("id", "c")),
+            Message.Of("planning-promotable", "cause"),
+            Message.Of("planning-promotable-remedy", "remedy"));
+        Assert.EndsWith("：只有 ocf 代理可以提升；该克隆将被忽略（请使用 ocf 代理）", s_chinese.Of(problem.ToReport().Message));
     }
 
     [Fact]

@@ -10,6 +10,7 @@ namespace Mainstay.Web.Language;
 public sealed partial class MessageTranslator
 {
     private const string PlaceCode = "list-place-and-text";
+    private const string AdviceCode = "list-text-and-advice";
 
     private static readonly ListStyle[] s_listStyles =
         [ListStyle.Commas, ListStyle.And, ListStyle.Or, ListStyle.Clauses, ListStyle.Sentences, ListStyle.Lines];
@@ -40,10 +41,16 @@ public sealed partial class MessageTranslator
             values[name] = Translate(argument);
         }
 
-        // A mistake in a file keeps its code and gets its place, such as "line 3", as a further argument.
+        // A mistake in a file keeps its code. Its place, such as "line 3", and the advice are further arguments.
         var text = Fill(template, values);
-        var place = message.Arguments.FirstOrDefault(argument => argument is { Name: "place", Message: not null });
-        return place is null || values.ContainsKey(place.Name) ? text : Pair(PlaceCode, Translate(place), text);
+        var unused = message.Arguments.Where(argument => !values.ContainsKey(argument.Name)).ToList();
+        if (unused.Find(argument => argument is { Name: "place", Message: not null }) is { } place)
+        {
+            text = Pair(PlaceCode, Translate(place), text);
+        }
+
+        var advice = unused.Find(argument => argument.Name == "advice");
+        return advice is null ? text : Pair(AdviceCode, text, Translate(advice));
     }
 
     // The program runs without culture data, so it cannot name a culture or load a satellite assembly. Each file is
