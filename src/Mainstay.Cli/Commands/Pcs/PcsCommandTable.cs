@@ -64,7 +64,7 @@ internal static class PcsCommandTable
         new("resource", "resource-defaults", "Defaults of resources and operations", DefaultsDeclarations.OfResources),
         new("status", "status", "Status", StatusDeclarations.All),
         new("stonith", "stonith", "Fence devices", StonithDeclarations.All),
-        new("stonith", "stonith-fencing", "Fencing nodes, levels and history", FencingDeclarations.All),
+        new("stonith", "stonith-fencing", "Fencing nodes, levels and history", StonithFencingDeclarations.All),
         new("stonith", "stonith-watchdog", "Watchdogs and sbd", SelfFencingDeclarations.All),
         new("stonith", "stonith-defaults", "Defaults, under the name stonith", DefaultsDeclarations.OfFenceDevices),
         new("tag", "tag", "Tags", TagDeclarations.All),

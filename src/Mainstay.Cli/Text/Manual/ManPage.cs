@@ -45,7 +45,9 @@ internal sealed class ManPage
             Prose(entry.Summary + ".");
             Paragraphs(entry.Description);
             Options(entry.Options);
-            if (entry.Examples.Count > 0) Verbatim(entry.Examples);
+            if (entry.Examples.Count == 0) continue;
+            Prose("Examples:");
+            Verbatim(entry.Examples);
         }
     }
 
@@ -87,8 +89,12 @@ internal sealed class ManPage
         return escaped.StartsWith('.') ? "\\&" + escaped : escaped;
     }
 
-    private static string Marked(string text) =>
-        string.Concat(Escaped(text).Split('`').Select((part, index) => index % 2 == 1 ? $"\\fB{part}\\fR" : part));
+    private static string Marked(string text)
+    {
+        // A long list of alternatives may be broken after each of them.
+        var parts = Escaped(text).Replace("|", "|\\:", StringComparison.Ordinal).Split('`');
+        return string.Concat(parts.Select((part, index) => index % 2 == 1 ? $"\\fB{part}\\fR" : part));
+    }
 
     private void Paragraphs(IEnumerable<Paragraph> paragraphs)
     {

@@ -49,7 +49,8 @@ internal static class ReferencePage
     private static string Short(ManualEntry entry)
     {
         var sentences = entry.Description.Select(paragraph => paragraph.Text).Prepend(entry.Summary + ".");
-        var lines = Paragraph.Wrap(string.Join(' ', sentences), Width - 2);
+        var prose = string.Join(' ', sentences).Replace("*", "\\*", StringComparison.Ordinal);
+        var lines = Paragraph.Wrap(prose, Width - 2);
         return $"\n* `{entry.Synopsis}`\\\n{string.Concat(lines.Select(line => $"  {line}\n"))}";
     }
 

@@ -6,7 +6,7 @@ using static Mainstay.Cli.Tools.Declarations.CommandOption;
 namespace Mainstay.Cli.Commands.Pcs.Declarations;
 
 /// <summary>Fencing nodes, levels and history.</summary>
-internal static class FencingDeclarations
+internal static class StonithFencingDeclarations
 {
     private static PcsCommand Level => new("stonith level", "[config]", FencingLevels.Config)
     {
