@@ -48,6 +48,36 @@ public sealed class PrintedCommandsTests
     }
 
     [Fact]
+    public void The_setup_of_a_ring_comes_back()
+    {
+        var random = new Random(1);
+        var accepted = 0;
+        for (var round = 0; round < 100; round++)
+        {
+            using var console = new PcsConsole();
+            var original = Path.Combine(console.Folder, "original.conf");
+            var copy = Path.Combine(console.Folder, "copy.conf");
+            string[] setup =
+            [
+                "cluster", "setup", Name(), Name(), "addr=192.0.2.1",
+                "transport", "knet", "compression", "model=" + Name(),
+            ];
+
+            // Many of these values cannot stand in corosync.conf, so the setup refuses them.
+            if (console.Run(["--corosync_conf", original, "--no-cluster-uuid", "--", .. setup]) != 0) continue;
+            accepted++;
+            var script = Print(console, $"cluster config --corosync_conf {original}");
+            Run(console, ["--corosync_conf", copy, .. Assert.Single(ThroughShell(script))]);
+            Assert.Equal(File.ReadAllText(original), File.ReadAllText(copy));
+        }
+
+        Assert.True(accepted >= 10, $"only {accepted} setups were accepted");
+
+        // corosync.conf drops blanks around a value, and the printed setup has no "--" for a name with a leading dash.
+        string Name() => $"a{Hostile(random)}z";
+    }
+
+    [Fact]
     public void A_rule_keeps_every_name_and_value()
     {
         var random = new Random(1);
