@@ -53,6 +53,9 @@ public sealed class CorosyncConf
     public CorosyncConf? Link(int number) =>
         Find("totem")?.Sections.Find(one => one.Name == "interface" && (one["linknumber"] ?? one["ringnumber"] ?? "0") == $"{number}");
 
+    /// <summary>The first line of the file that is not UTF-8, comments aside; null if there is none.</summary>
+    public int? MisencodedLine { get; private set; }
+
     /// <summary>Reads a text that another host has sent.</summary>
     public static CorosyncConf Parse(string text) => Parse(Encoding.UTF8.GetBytes(text), "corosync.conf", static _ => { });
 
@@ -67,7 +70,8 @@ public sealed class CorosyncConf
                 $"'{source:file}' is empty: copy it from another node, or use 'cluster setup'"));
         }
 
-        var open = new Stack<CorosyncConf>([new CorosyncConf("")]);
+        var root = new CorosyncConf("");
+        var open = new Stack<CorosyncConf>([root]);
         foreach (var line in CorosyncConfSyntax.Read(content, out _))
         {
             var place = $"'{source}', line {line.Number}";
@@ -78,7 +82,10 @@ public sealed class CorosyncConf
                 case ConfLineKind.Close when open.Count > 1: open.Pop(); break;
                 case ConfLineKind.Close: throw new HostException(Message.Of(
                     "ring-section-not-open", $"Unable to parse {place:place}: '}}' closes no section"));
-                case ConfLineKind.Warning: warn($"{place}: {line.Text}"); break;
+                case ConfLineKind.Warning:
+                    if (line.IsMisencoded) root.MisencodedLine ??= line.Number;
+                    warn($"{place}: {line.Text}");
+                    break;
                 default: throw new HostException(Message.Of(
                     "ring-line-malformed", $"Unable to parse {place:place}: {line.Text:line}"));
             }

@@ -13,23 +13,8 @@ public sealed class CommandFailure(IReadOnlyList<Report> reports, int exitCode =
     {
     }
 
-    /// <summary>A failure whose reasons have no codes yet.</summary>
-    public CommandFailure(IReadOnlyList<string> messages, int exitCode = 1)
-        : this([.. messages.Select(text => new Report(ReportSeverity.Error, Mainstay.Reports.Message.Verbatim(text)))], exitCode)
-    {
-    }
-
-    /// <summary>A failure whose reason has no code yet.</summary>
-    public CommandFailure(string message, int exitCode = 1)
-        : this([message], exitCode)
-    {
-    }
-
     /// <summary>The reasons.</summary>
     public IReadOnlyList<Report> Reports { get; } = reports;
-
-    /// <summary>The English texts of the reasons.</summary>
-    public IReadOnlyList<string> Messages => [.. Reports.Select(report => report.Text)];
 
     /// <summary>All reasons as one message, for a report that quotes this failure.</summary>
     public Message Reason => Mainstay.Reports.Message.Join(ListStyle.Clauses, Reports.Select(report => report.Message));

@@ -48,7 +48,7 @@ internal static class ReportText
     {
         var told = reports.LastOrDefault(report => report.Severity == "error")?.Parameters.GetValueOrDefault(ToolReports.ExitCode);
         var code = int.TryParse(told, out var own) && own != 0 ? own : 1;
-        Print(context, reports.Where(report => report.Message != ToolReports.Silent(code)));
+        Print(context, reports.Where(report => report.Message != ToolReports.Silent(code).Text));
         return code;
     }
 }

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Cluster;
 

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Xml.Linq;
 using Mainstay.Cib;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Client;
 
 namespace Mainstay.Cli.Cluster;

@@ -9,7 +9,7 @@ namespace Mainstay.Cli.Cluster;
 internal sealed record CibLoad(CibDocument? Document, int Code, string? Message)
 {
     /// <summary>Reads a file.</summary>
-    public static CibLoad OfFile(string file) => Of(file, () => CibDocument.Parse(File.ReadAllBytes(file), file));
+    public static CibLoad OfFile(string file) => Of(file, () => CibDocument.Parse(InputFile.Read(file), file));
 
     /// <summary>Reads a file that the user has named, or standard input.</summary>
     public static CibLoad OfInput(ToolContext context, string file) =>

@@ -6,8 +6,8 @@ namespace Mainstay.Cli.Cluster;
 internal static class CibReports
 {
     /// <summary>A problem that ends the command.</summary>
-    public static Report Error(CibProblem problem) => Report.Error("cib-problem", $"{problem:problem}");
+    public static Report Error(CibProblem problem) => problem.ToReport() with { Severity = ReportSeverity.Error };
 
     /// <summary>A problem that the command goes on with.</summary>
-    public static Report Warning(CibProblem problem) => Error(problem).AsWarning();
+    public static Report Warning(CibProblem problem) => problem.ToReport().AsWarning();
 }

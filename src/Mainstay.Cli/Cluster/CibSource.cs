@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Cluster;
 
@@ -70,9 +69,10 @@ internal abstract class CibSource
     /// <param name="document">The CIB as read.</param>
     /// <param name="request">The change.</param>
     /// <param name="user">The user to act as; absent = the caller.</param>
-    public CibResult Apply(CibDocument document, CibRequest request, string? user) => CibXml.FindUnprintable(request.Input) is { } problem
-        ? new CibResult(CibCode.BadXml, document) { Message = problem }
-        : Change(document, request, user);
+    public CibResult Apply(CibDocument document, CibRequest request, string? user) =>
+        CibXml.CheckPrintable(request.Input) is { } problem
+            ? new CibResult(CibCode.BadXml, document) { Message = problem.Text }
+            : Change(document, request, user);
 
     /// <inheritdoc cref="Apply"/>
     protected abstract CibResult Change(CibDocument document, CibRequest request, string? user);

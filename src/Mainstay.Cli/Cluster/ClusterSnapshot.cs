@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;
 using CibUpgrade = Mainstay.Cib.CibUpgrade;

@@ -25,5 +25,6 @@ internal sealed class MemoryCib(XDocument cib) : CibSource
     /// <inheritdoc/>
     protected override CibResult Change(CibDocument document, CibRequest request, string? user) => throw ReadOnly();
 
-    private CommandFailure ReadOnly() => new($"{FilePath} can only be read here");
+    private CommandFailure ReadOnly() =>
+        CommandFailure.Of("cib-copy-read-only", $"{FilePath:file} can only be read here");
 }

@@ -85,6 +85,7 @@ internal sealed record PlanningInput(CibDocument Document, PlannerOptions Option
         IsSanitized = isSanitized,
     };
 
-    private static Report NoDate(string date) => Report.Error(
+    /// <summary>The error about a text that is no date.</summary>
+    public static Report NoDate(string date) => Report.Error(
         "planning-date-invalid", $"'{date:value}' is no date: give YYYY-MM-DD hh:mm:ss or another ISO 8601 form");
 }

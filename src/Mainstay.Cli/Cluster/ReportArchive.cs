@@ -62,7 +62,7 @@ internal static class ReportArchive
     /// <summary>Unpacks a file into a folder of its own.</summary>
     public static ScratchFolder Extract(string file)
     {
-        var files = Unpack(File.ReadAllBytes(file), file);
+        var files = Unpack(InputFile.Read(file), file);
         var folder = new ScratchFolder();
         foreach (var (name, content) in files) folder.Write(name, content);
         return folder;

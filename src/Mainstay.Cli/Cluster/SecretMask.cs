@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Mainstay.Cib;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Cluster;
 

@@ -12,10 +12,6 @@ public sealed class Findings(IReportReceiver receiver)
         else _errors.Add(isOverridable ? error.AsForceable() : error);
     }
 
-    /// <summary>Notes a problem that has no code yet.</summary>
-    public void Add(string message, bool isOverridable = false) =>
-        Add(new Report(ReportSeverity.Error, Message.Verbatim(message)), isOverridable);
-
     /// <summary>Checks names and values. An empty value removes its option, so it is never wrong.</summary>
     public void Check(
         string what, IReadOnlyDictionary<string, string> given, IReadOnlyDictionary<string, ValueRule> rules, bool isOverridable = false)

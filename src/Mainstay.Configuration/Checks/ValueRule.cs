@@ -7,12 +7,6 @@ namespace Mainstay.Configuration.Checks;
 /// <param name="Accepts">The test.</param>
 public sealed record ValueRule(Message Expected, Func<string, bool> Accepts)
 {
-    /// <summary>A rule whose words have no code yet.</summary>
-    public ValueRule(string expected, Func<string, bool> accepts)
-        : this(Message.Verbatim(expected), accepts)
-    {
-    }
-
     /// <summary>Any text.</summary>
     public static ValueRule Any { get; } = new(Message.Of("expect-any-text", "any text"), static _ => true);
 

@@ -122,9 +122,6 @@ public static class CibTree
             $"invalid {what:what} '{id:id}', '{bad:character}' is not a valid character for a {what:_}");
     }
 
-    /// <summary>The English text of <see cref="CheckId"/>.</summary>
-    public static string? IdProblem(string id, string what) => CheckId(id, what)?.Text;
-
     /// <summary>The text without characters that an id cannot have.</summary>
     public static string CleanId(string text)
     {

@@ -42,9 +42,6 @@ public static class CibXml
         return null;
     }
 
-    /// <summary>The English text of <see cref="CheckPrintable"/>.</summary>
-    public static string? FindUnprintable(XElement? element) => CheckPrintable(element)?.Text;
-
     /// <summary>Counts <c>epoch</c> up and resets <c>num_updates</c>, where the configuration differs (spec/cib-model.md section
     /// 2).</summary>
     public static void BumpVersion(XDocument original, XDocument changed)

@@ -42,7 +42,8 @@ public sealed class AccessBook(HostPaths paths, TimeProvider clock)
         foreach (var (node, answer, failure) in MemberCalls.Ask(paths, () => HostCall.Of(Call, Offer())))
         {
             if (failure is null) Take(answer);
-            else reports.Add(ApiReport.Warning("node-not-told", $"{node} learns of it when it answers again: {failure}", ("node", node)));
+            else reports.Add(ApiReport.Of("warning", "node-not-told", Message.Of(
+                "node-not-told", $"{node:node} learns of it when it answers again: {failure:reason}")));
         }
 
         return reports;

@@ -17,16 +17,24 @@ public static class AccessDecision
         if (needed.Audience == RouteAudience.Anybody) return null;
         if (caller is null || caller.Kind != needed.Audience)
         {
-            return ApiReport.Error(
+            return ApiReport.Of(
+                "error",
                 ApiCodes.NotSignedIn,
-                "sign in, or send 'Authorization: Bearer TOKEN'; 'mainstay api token create' on a node makes one");
+                Message.Of(
+                    "sign-in-needed",
+                    "sign in, or send 'Authorization: Bearer TOKEN'; 'mainstay api token create' on a node makes "
+                    + "one"));
         }
 
         if (!caller.Rights.HasFlag(needed.Rights))
         {
             var word = needed.Rights.ToString().ToLowerInvariant();
-            return ApiReport.Error(
-                PermissionDenied, $"{action} takes the permission '{word}' in {HostPermissions.FileName}");
+            return ApiReport.Of(
+                "error",
+                PermissionDenied,
+                Message.Of(
+                    "permission-needed",
+                    $"{action:action} takes the permission '{word:permission}' in {HostPermissions.FileName:file}"));
         }
 
         if (needed.Scope is { } scope && !caller.Scopes.Contains(scope, StringComparer.Ordinal))
@@ -37,9 +45,13 @@ public static class AccessDecision
         // These routes act as root past the manager, so nothing could hold them to the lists.
         if (needed.Scope == ApiScopes.Hosts && caller.IsUnderAcls.Value)
         {
-            return ApiReport.Error(
+            return ApiReport.Of(
+                "error",
                 ApiCodes.AclDenied,
-                $"while access control lists are on, {action} is for {HostPermissions.Superuser} only");
+                Message.Of(
+                    "superuser-only-under-acls",
+                    $"while access control lists are on, {action:action} is for {HostPermissions.Superuser:user} "
+                    + $"only"));
         }
 
         return null;

@@ -34,7 +34,9 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
             return;
         }
 
-        throw new ApiException(ApiCodes.InvalidRequest, $"'{name}' is no name: use up to {NameLengthMax} letters, digits and - _ . @");
+        throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+            "access-name-invalid",
+            $"'{name:name}' is no name: use up to {NameLengthMax:limit} letters, digits and - _ . @"));
     }
 
     /// <summary>
@@ -63,18 +65,25 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
         if (scopes.Except(allowed, StringComparer.Ordinal).ToList() is [var other, ..])
         {
             throw new ApiException(
-                ApiCodes.InvalidRequest, $"'{other}' is no scope of the role {request.Role}: it has {string.Join(", ", allowed)}");
+                ApiCodes.InvalidRequest,
+                Message.Of(
+                    "scope-not-of-role",
+                    $"'{other:scope}' is no scope of the role {request.Role:role}: it has "
+                    + $"{string.Join(", ", allowed):scopes}"));
         }
 
-        scopes.ForEach(scope => ApiScopes.Demand(held, scope, "a token with that scope"));
+        scopes.ForEach(scope => ApiScopes.Demand(held, scope, Message.Of(
+            "token-with-scope", "a token with that scope")));
         if (request.LifetimeDays is < 1 or > LifetimeDaysMax)
         {
-            throw new ApiException(ApiCodes.InvalidRequest, $"a token lives for 1 to {LifetimeDaysMax} days, or without a limit");
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "token-lifetime-invalid", $"a token lives for 1 to {LifetimeDaysMax:limit} days, or without a limit"));
         }
 
         if (Tokens.Any(token => token.Name == request.Name))
         {
-            throw new ApiException(ApiCodes.AlreadyExists, $"there is a token '{request.Name}': delete it first", ("id", request.Name));
+            throw new ApiException(ApiCodes.AlreadyExists, Message.Of(
+                "token-exists", $"there is a token '{request.Name:id}': delete it first"));
         }
 
         long? end = request.LifetimeDays is { } days ? clock.GetUtcNow().AddDays(days).ToUnixTimeMilliseconds() : null;
@@ -92,7 +101,12 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
     public void RemoveToken(string name)
     {
         var named = All().Where(one => !one.IsSession && one.Grant.Name == name).ToList();
-        if (named.Count == 0) throw new ApiException(ApiCodes.NotFound, $"there is no token '{name}'", ("id", name));
+        if (named.Count == 0)
+        {
+            throw new ApiException(ApiCodes.NotFound, Message.Of(
+                "token-not-found", $"there is no token '{name:id}'"));
+        }
+
         named.ForEach(Remove);
     }
 
@@ -101,17 +115,24 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
     {
         if (holder.Split(':', 2) is not [("user" or "group") and var kind, not "" and var name] || holder.Any(char.IsControl))
         {
-            throw new ApiException(ApiCodes.InvalidRequest, $"'{holder}' is not user:NAME or group:NAME");
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "role-holder-invalid", $"'{holder:holder}' is not user:NAME or group:NAME"));
         }
 
         if (role is not null || Roles.All(one => one.Holder != holder)) holder = $"{kind}:{Spelling(kind, name)}";
         if (holder == "user:" + HostPermissions.Superuser)
         {
-            throw new ApiException(ApiCodes.InvalidRequest, $"{HostPermissions.Superuser} is always an admin");
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "superuser-is-admin", $"{HostPermissions.Superuser:user} is always an admin"));
         }
 
         if (role is not null) _ = ApiScopes.Of(role);
-        else if (Roles.All(one => one.Holder != holder)) throw new ApiException(ApiCodes.NotFound, $"'{holder}' has no role");
+        else if (Roles.All(one => one.Holder != holder))
+        {
+            throw new ApiException(ApiCodes.NotFound, Message.Of(
+                "holder-has-no-role", $"'{holder:holder}' has no role"));
+        }
+
         Book.Set(Given + holder, role);
     }
 

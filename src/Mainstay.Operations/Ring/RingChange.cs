@@ -11,8 +11,16 @@ public sealed class RingChange
     public RingChange(HostSession session)
     {
         _session = session;
-        _before = HostFile.ReadText(session.RingFile) ?? "";
         Conf = session.ReadRing();
+        _before = HostFile.ReadText(session.RingFile) ?? "";
+        if (Conf.MisencodedLine is { } line)
+        {
+            throw CommandFailure.Of(
+                "ring-configuration-not-utf8",
+                $"'{session.RingFile:file}' is not changed, because line {line:line} is not UTF-8: "
+                + $"convert the file first, for example with 'iconv -f GBK -t UTF-8'");
+        }
+
         if (Conf.IsExample && !session.UsesRingFile)
         {
             throw CommandFailure.Of(

@@ -27,7 +27,11 @@ public enum ConfLineKind
 /// <param name="Kind">What it is.</param>
 /// <param name="Text">Name of the section or key, or the finding.</param>
 /// <param name="Value">The key's value.</param>
-public readonly record struct ConfLine(int Number, ConfLineKind Kind, string Text = "", string Value = "");
+public readonly record struct ConfLine(int Number, ConfLineKind Kind, string Text = "", string Value = "")
+{
+    /// <summary>Whether this is the warning about a line that is not UTF-8.</summary>
+    public bool IsMisencoded { get; init; }
+}
 
 /// <summary>
 /// The one reading of the lines of <c>corosync.conf</c>, for daemon and tools (spec/corosync-conf.md section 1). What editors and web pages
@@ -89,6 +93,13 @@ public static class CorosyncConfSyntax
         {
             var name = odd == '\u00a0' ? "a no-break space" : $"the invisible character U+{(int)odd:X4}";
             Add(ConfLineKind.Warning, $"the line \"{line}\" has {name}: {NotForCorosync}; replace it by a blank");
+        }
+
+        if (!isUtf8 && line.Any(c => !char.IsAscii(c) && !Blanks.Contains(c)))
+        {
+            // Corosync takes any bytes, so a daemon must still start. Tools refuse to write such a file back.
+            const string Advice = "the line is not UTF-8, so its characters may be read wrongly: save the file as UTF-8";
+            lines.Add(new(number, ConfLineKind.Warning, Advice) { IsMisencoded = true });
         }
 
         var seen = $": \"{line}\"{(line.Contains('#', StringComparison.Ordinal) ? "; " + CommentAdvice : "")}";

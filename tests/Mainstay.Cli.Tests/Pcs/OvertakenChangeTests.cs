@@ -60,7 +60,7 @@ public sealed class OvertakenChangeTests
         public override void Write(XDocument original, XDocument changed)
         {
             if (_joined++ < joins) _cib.Descendants("nodes").Single().Add(XElement.Parse($"<node id='{_joined}' uname='n{_joined}'/>"));
-            _cib = XNode.DeepEquals(original, _cib) ? changed : throw new CommandFailure("changed meanwhile", 103);
+            _cib = XNode.DeepEquals(original, _cib) ? changed : throw new CommandFailure(Report.Error("overtaken", "changed meanwhile"), 103);
         }
     }
 }

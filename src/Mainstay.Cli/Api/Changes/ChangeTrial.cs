@@ -3,7 +3,6 @@ using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Cli.Api.Views;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Api.Changes;

@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Api.Views;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 using Mainstay.Cli.Text;
 

@@ -2,7 +2,6 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 using Mainstay.Cli.Commands.Explain;
 using Mainstay.Scheduler;
@@ -201,8 +200,7 @@ internal sealed class PlannedFuture(ApiSession session, List<ApiReport> reports)
     private long TimeOf(CibDocument cib, string? date)
     {
         if (PlanningInput.Time(cib, date, session.Context.Now, out _) is { } time) return time;
-        throw new ApiException("value-invalid", Message.Of(
-            "planning-date-invalid", $"'{date:value}' is no date: give YYYY-MM-DD hh:mm:ss or another ISO 8601 form"));
+        throw new ApiException("value-invalid", PlanningInput.NoDate(date!).Message);
     }
 
     private void Warn(string code, Message message) => reports.Add(ApiReport.Of("warning", code, message));

@@ -3,7 +3,6 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cli.Api.Views;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Api.Changes;
 

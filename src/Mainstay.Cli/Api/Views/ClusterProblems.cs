@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Client;
 using Mainstay.Scheduler;

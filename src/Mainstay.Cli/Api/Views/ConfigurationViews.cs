@@ -2,7 +2,6 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 using Mainstay.Cli.Commands.Pcs.Rules;
 using Mainstay.Cli.Text.Constraints;

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 using Mainstay.Cli.Text;
 

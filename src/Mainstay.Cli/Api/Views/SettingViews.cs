@@ -3,7 +3,6 @@ using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Api.Views;
 

@@ -46,7 +46,7 @@ internal sealed class PrimitiveAnswers(PlannedCluster cluster)
 
     private static Message AsPrimary(ClusterResource resource, ClusterNode node) => resource.ActiveNodes.Contains(node)
         ? Message.Of("why-stays-promoted", $"{resource:resource} runs on {node:node}, promoted, and stays there.")
-        : Message.Of("why-will-run-promoted", $"{resource:resource} will run on {node:node}, promoted,.");
+        : Message.Of("why-will-run-promoted", $"{resource:resource} will run on {node:node}, promoted.");
 
     private static Message? ActiveNodes(ClusterResource resource) => resource.ActiveNodes.Count == 0
         ? null

@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Client;
 
 namespace Mainstay.Cli.Commands.Native;

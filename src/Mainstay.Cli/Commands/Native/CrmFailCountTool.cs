@@ -1,6 +1,5 @@
 using System.Globalization;
 using Mainstay.Cib;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Native.Resources;
 using Mainstay.Client;
 

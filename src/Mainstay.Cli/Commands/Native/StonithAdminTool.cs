@@ -4,7 +4,6 @@ using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Client;
 
 namespace Mainstay.Cli.Commands.Native;

@@ -33,9 +33,6 @@ internal static class Confirmation
         }
     }
 
-    /// <summary>The same for a warning that has no code yet.</summary>
-    public static void Require(PcsSession session, string warning) => Require(session, Message.Verbatim(warning));
-
     /// <summary>A line from the terminal or from a pipe, for an option that was not given.</summary>
     public static string Ask(PcsSession session, string what, string option, bool isSecret)
     {

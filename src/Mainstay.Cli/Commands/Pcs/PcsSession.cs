@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Listings;
@@ -212,32 +211,6 @@ internal sealed class PcsSession : IReportReceiver, IDisposable
         if (!Options.Force) throw new CommandFailure(error.AsForceable());
         Emit(error.AsWarning());
     }
-
-    /// <summary>Warns of a form that pcs 0.12 refuses and Mainstay's first release accepted.</summary>
-    public void RefuseAsPcs(Report error, int exitCode = 1) => Emit(error.AsWarning());
-
-    /// <summary>Progress and other information: standard error, so that output can be piped.</summary>
-    public void Info(string message) => Context.Error.WriteLine(message);
-
-    /// <summary>A warning.</summary>
-    public void Warn(string message) => Context.Error.WriteLine("Warning: " + message);
-
-    /// <summary>A warning about syntax that will go.</summary>
-    public void Deprecated(string message) => Context.Error.WriteLine("Deprecation Warning: " + message);
-
-    /// <summary>A problem that <c>--force</c> turns into a warning.</summary>
-    public void Overridable(string message)
-    {
-        if (!Options.Force)
-        {
-            throw new CommandFailure(message + ", use --force to override");
-        }
-
-        Warn(message);
-    }
-
-    /// <summary>Warns of a form that pcs 0.12 refuses and Mainstay's first release accepted.</summary>
-    public void RefuseAsPcs(string message, int exitCode = 1) => Warn(message);
 
     /// <summary>Prints lines.</summary>
     /// <returns>The exit code.</returns>

@@ -4,12 +4,6 @@ namespace Mainstay.Cli.Commands.Pcs;
 /// <param name="reason">What is wrong, if there is something to say besides the usage.</param>
 internal sealed class UsageFailure(Message? reason = null) : Exception(reason?.Text ?? "")
 {
-    /// <summary>A failure whose reason has no code yet.</summary>
-    public UsageFailure(string? message)
-        : this(message is null ? null : Reports.Message.Verbatim(message))
-    {
-    }
-
     /// <summary>What is wrong, if there is something to say besides the usage.</summary>
     public Message? Reason { get; } = reason;
 }

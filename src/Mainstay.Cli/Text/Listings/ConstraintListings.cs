@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Constraints;
 
 namespace Mainstay.Cli.Text.Listings;

@@ -38,7 +38,7 @@ internal static class LiveView
             }
             catch (CommandFailure failure)
             {
-                text = $"Waiting for the cluster: {failure.Messages[0]}\n";
+                text = $"Waiting for the cluster: {failure.Reports[0]}\n";
             }
 
             if (context.Terminal.IsInteractive)

@@ -1,5 +1,4 @@
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Scheduler;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Status;
 using Score = Mainstay.Cib.Score;
 

@@ -29,9 +29,6 @@ internal static class WatchdogText
     }
 
     /// <summary>Why a node cannot be fenced, and what to do.</summary>
-    public static string Problem(NodeWatchdog watchdog) => DescribeProblem(watchdog).Text;
-
-    /// <summary>The same as a message.</summary>
     public static Message DescribeProblem(NodeWatchdog watchdog)
     {
         var reason = watchdog.Detail is { } detail

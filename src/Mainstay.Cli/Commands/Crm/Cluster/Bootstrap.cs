@@ -158,7 +158,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         shell.DropDraft();
         new Definitions(shell, shell.Draft)
             .Apply(Array.ConvertAll(definitions, words => (new TextPlace(null), shell.Syntax.Read(words))), isAdding: true, []);
-        CrmShell.Require(Commit.Verify(shell, shell.Draft.Changed()) || shell.IsForced);
+        CrmShell.Require(DraftChecks.Verify(shell) || shell.IsForced);
         Commit.Write(shell);
     }
 

@@ -1,4 +1,3 @@
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Crm.Configure;
 
@@ -31,9 +30,6 @@ internal static class Commit
         else if (!DraftChecks.Verify(shell)) Override(shell, isForced);
         Store(shell, isForced, replaces: args.Contains("replace"));
     }
-
-    /// <summary>Checks the changed objects, and returns whether there is no error.</summary>
-    public static bool Verify(CrmShell shell, IReadOnlyList<XElement> changed) => DraftChecks.Verify(shell);
 
     /// <summary>Writes the draft with warnings only, and begins a new one.</summary>
     public static void Write(CrmShell shell)

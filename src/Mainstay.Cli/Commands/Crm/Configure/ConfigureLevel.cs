@@ -1,6 +1,5 @@
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Levels;
 
 namespace Mainstay.Cli.Commands.Crm.Configure;

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 using CibBoolean = Mainstay.Cib.CibBoolean;
 using Interval = Mainstay.Cib.Interval;

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 
 namespace Mainstay.Cli.Commands.Crm.Configure;

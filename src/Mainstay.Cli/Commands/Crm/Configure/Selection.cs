@@ -1,6 +1,5 @@
 using System.IO.Enumeration;
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 
 namespace Mainstay.Cli.Commands.Crm.Configure;

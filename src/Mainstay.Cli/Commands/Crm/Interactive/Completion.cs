@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Crm.Language;
 using Mainstay.Cli.Commands.Crm.Levels;
 using ClusterOption = Mainstay.Cib.ClusterOption;

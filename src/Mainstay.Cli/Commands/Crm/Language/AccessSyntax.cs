@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Crm.Language;
 

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using CibBoolean = Mainstay.Cib.CibBoolean;
 
 namespace Mainstay.Cli.Commands.Crm.Language;

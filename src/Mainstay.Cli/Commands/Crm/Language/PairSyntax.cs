@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Crm.Language;
 
@@ -59,7 +58,7 @@ internal static class PairSyntax
         }
 
         // A name without a value is allowed. Followed by one with a value, it is more likely a keyword that is misspelt.
-        if (words.NextName is null && (CibTree.IdProblem(words.Next!, "name") is not null || IsMisspeltKeyword(words)))
+        if (words.NextName is null && (CibTree.CheckId(words.Next!, "name") is not null || IsMisspeltKeyword(words)))
         {
             var problem = words.Next is ['#', ..]
                 ? Message.Of("crm-comment-inside-line", "A comment needs a line of its own")

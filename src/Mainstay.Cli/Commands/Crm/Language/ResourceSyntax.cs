@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Crm.Language;
 
@@ -190,7 +189,7 @@ internal static class ResourceSyntax
         var element = new XElement(kind);
         while (words.NextName is { } name)
         {
-            if (CibTree.IdProblem(name, "name") is not null)
+            if (CibTree.CheckId(name, "name") is not null)
             {
                 throw words.Failure(Message.Of("crm-expected-option-of", $"Expected an option of {kind:kind}"));
             }

@@ -1,6 +1,5 @@
 using System.IO.Enumeration;
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Crm.Language;
 

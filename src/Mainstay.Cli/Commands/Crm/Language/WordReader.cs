@@ -1,5 +1,3 @@
-using Mainstay.Cli.Cluster.Editing;
-
 namespace Mainstay.Cli.Commands.Crm.Language;
 
 /// <summary>The words of one definition, from left to right. Keywords are read in any case.</summary>
@@ -40,8 +38,8 @@ internal sealed class WordReader(IReadOnlyList<string> words)
 
     /// <summary>An id, if it is a possible one.</summary>
     public static string Checked(string id) =>
-        CibTree.IdProblem(id, "id") is { } problem ? throw CommandFailure.Of(
-            "crm-id-invalid", $"{id:id}: invalid object id: {problem:problem}") : id;
+        CibTree.CheckId(id, "id") is { } problem ? throw CommandFailure.Of(
+            "crm-id-invalid", $"{id:id}: invalid object id: {problem.Message:problem}") : id;
 
     /// <summary>Refuses words that are left.</summary>
     /// <param name="possible">What could have stood here.</param>

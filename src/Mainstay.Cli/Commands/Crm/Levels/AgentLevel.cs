@@ -2,7 +2,6 @@ using System.Text;
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Cib;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Crm.Levels;
 

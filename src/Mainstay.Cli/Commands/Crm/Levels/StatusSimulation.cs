@@ -1,7 +1,6 @@
 using System.Text;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Crm.Levels;

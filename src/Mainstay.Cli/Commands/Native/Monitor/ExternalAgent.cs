@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Client;
 using Mainstay.Scheduler;
 

@@ -3,7 +3,6 @@ using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Cib;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Native.Resources;

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Status;
 
 namespace Mainstay.Cli.Commands.Native.Resources;

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Client;
 using Mainstay.Scheduler;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Properties;
 
 namespace Mainstay.Cli.Commands.Pcs.Acls;

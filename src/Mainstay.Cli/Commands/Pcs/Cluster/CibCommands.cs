@@ -1,4 +1,3 @@
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Resources;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;

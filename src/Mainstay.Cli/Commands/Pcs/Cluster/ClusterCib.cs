@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Client;
 
 using CibDocument = Mainstay.Cib.CibDocument;
@@ -107,11 +106,11 @@ internal static class ClusterCib
             "editor-variable-missing", "$EDITOR environment variable is not set");
         var file = Path.GetTempFileName();
         Get(session, [file, .. args]);
-        var before = File.ReadAllText(file);
+        var before = InputFile.Read(file);
         using (var process = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", editor + " \"$1\"", "sh", file]))!) process.WaitForExit();
         try
         {
-            if (File.ReadAllText(file) == before)
+            if (InputFile.Read(file).AsSpan().SequenceEqual(before))
             {
                 session.Emit(Report.Info("cib-edit-unchanged", "CIB not updated, no changes detected"));
             }

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Constraints;
 using Mainstay.Cli.Text.Listings;
 

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text;
 using Mainstay.Cli.Text.Constraints;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Hosts;

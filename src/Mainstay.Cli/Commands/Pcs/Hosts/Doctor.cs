@@ -32,7 +32,7 @@ internal static class Doctor
             .ToList();
         foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))
         {
-            checkup.Add(watchdog.Node, "fencing", Message.Verbatim(WatchdogText.Problem(watchdog)));
+            checkup.Add(watchdog.Node, "fencing", WatchdogText.DescribeProblem(watchdog));
         }
 
         var problems = checkup.Problems.Distinct().ToList();

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Constraints;
 using Mainstay.Cli.Text.Constraints;
 

@@ -62,6 +62,9 @@ internal static class ArbiterCommands
         return 0;
     }
 
+    private static byte[] ReadData(PcsSession session) =>
+        HostCall.Decode(InputFile.ReadText(session.Context, InputFile.StandardInput), "standard input");
+
     /// <summary>What automation does by itself to give a node its certificate; the data comes in base64 on standard input.</summary>
     public static int Client(PcsSession session, IReadOnlyList<string> args)
     {
@@ -69,8 +72,8 @@ internal static class ArbiterCommands
         switch (session.Options.Words[2])
         {
             case "destroy": HostFile.Delete(database.Folder); break;
-            case "setup": database.CreateClient(HostCall.Decode(session.Context.In.ReadToEnd(), "standard input")); break;
-            default: database.Import(HostCall.Decode(session.Context.In.ReadToEnd(), "standard input")); break;
+            case "setup": database.CreateClient(ReadData(session)); break;
+            default: database.Import(ReadData(session)); break;
         }
 
         return 0;

@@ -58,7 +58,7 @@ internal static class QuorumDevice
 
         foreach (var (keyword, _) in groups.Skip(1).Where(group => group.Words.Count == 0))
         {
-            session.RefuseAsPcs(Report.Error(
+            session.Emit(Report.Warning(
                 "quorum-device-options-missing", $"No {keyword:keyword} options specified"));
         }
 

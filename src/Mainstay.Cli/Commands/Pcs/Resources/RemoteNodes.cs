@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Cli.Cluster.Editing;
 
 using UnsupportedKind = Mainstay.Cib.UnsupportedKind;
 using UnsupportedResource = Mainstay.Cib.UnsupportedResource;

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Constraints;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;

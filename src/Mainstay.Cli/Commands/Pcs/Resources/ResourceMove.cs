@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;

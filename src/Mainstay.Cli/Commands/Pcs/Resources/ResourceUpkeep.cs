@@ -1,6 +1,5 @@
 using System.Text;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Client;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;

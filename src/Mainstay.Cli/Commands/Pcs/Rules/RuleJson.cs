@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Text.Constraints;
 
 using DatePosition = Mainstay.Cib.DatePosition;

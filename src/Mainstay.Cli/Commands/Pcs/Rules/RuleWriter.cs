@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Pcs.Rules;
 

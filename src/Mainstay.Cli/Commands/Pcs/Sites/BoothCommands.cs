@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Commands.Pcs.Status;
 using Mainstay.Hosts;

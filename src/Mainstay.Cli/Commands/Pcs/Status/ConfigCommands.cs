@@ -1,6 +1,5 @@
 using System.Text;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Alerts;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Constraints;

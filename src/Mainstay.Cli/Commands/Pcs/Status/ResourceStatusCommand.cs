@@ -1,5 +1,4 @@
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Status;

@@ -1,6 +1,5 @@
 using System.Text;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Properties;

@@ -1,7 +1,6 @@
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Cluster.Editing;
 
 namespace Mainstay.Cli.Commands.Pcs.Stonith;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster.Editing;
 using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Text;
 using Mainstay.Cli.Text.Listings;
