@@ -55,7 +55,8 @@ public static class ApiScopes
     public static ApiReport Missing(string scope, string what) => Missing(scope, Message.Verbatim(what));
 
     /// <inheritdoc cref="Missing(string, string)"/>
-    public static ApiReport Missing(string scope, Message what) => ApiReport.Of("error", ApiCodes.ScopeMissing, Message.Of(
+    public static ApiReport Missing(string scope, Message what) =>
+        ApiReport.Of("error", ApiCodes.ScopeMissing, Message.Of(
         "api-scope-missing",
         $"{what:what} takes the scope '{scope:scope}': ask an administrator for another role or token"));
 }

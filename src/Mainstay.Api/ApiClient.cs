@@ -138,7 +138,8 @@ public sealed class ApiClient(HttpClient http, string secret)
             {
                 throw answer.Content.Headers.ContentType?.MediaType == "application/json"
                     ? new ApiException(ContractJson.Read<ApiProblem>(await answer.Content.ReadAsStringAsync(cancellation)))
-                    : Unreachable(Message.Of("api-not-served", $"it has no such API (HTTP {(int)answer.StatusCode:status})"));
+                    : Unreachable(Message.Of(
+                        "api-not-served", $"it has no such API (HTTP {(int)answer.StatusCode:status})"));
             }
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)
@@ -149,7 +150,8 @@ public sealed class ApiClient(HttpClient http, string secret)
     }
 
     private ApiException Unreachable(Message cause) => new(
-        ApiCodes.Unreachable, Message.Of("api-unreachable", $"no answer from {http.BaseAddress:address}: {cause:cause}"));
+        ApiCodes.Unreachable, Message.Of(
+            "api-unreachable", $"no answer from {http.BaseAddress:address}: {cause:cause}"));
 
     private sealed class UnknownCertificateException(Message reason) : CryptographicException(reason.Text)
     {

@@ -1,6 +1,8 @@
 namespace Mainstay.Api;
 
-/// <summary>Where an operation is carried out. Each kind of worker has its own slots, so that none blocks another.</summary>
+/// <summary>
+/// Where an operation is carried out. Each kind of worker has its own slots, so that none blocks another.
+/// </summary>
 public enum ApiExecution
 {
     /// <summary>The node agent answers by itself.</summary>

@@ -48,7 +48,8 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         Get<IReadOnlyList<RuleMatch>>("ruleMatches", "/rule-matches", "The nodes for which a location rule holds now", "rule"),
         Get<NetworkView>("network", "/network", "Votes, and latency and loss of each link"),
         Slow<HistoryView>("history", "/history", "What has happened; by default in the last day", "from", "to"),
-        Slow<DifferenceView>("difference", "/history/difference", "What differs between two moments; by default until now", "from", "to"),
+        Slow<DifferenceView>(
+            "difference", "/history/difference", "What differs between two moments; by default until now", "from", "to"),
         Get<IReadOnlyList<CommandView>>("commands", "/commands", "The commands that a step can name"),
         new("preview", "POST", "/previews", Read, typeof(ChangePreview), "What a change would do")
             { IsChange = false, Body = typeof(ChangeRequest), Execution = ApiExecution.Plan },
@@ -85,6 +86,8 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
             { IsChange = true, Body = typeof(ClusterLink) },
         new("removeCluster", "DELETE", "/clusters/{name}", Access, typeof(SharedChange), "Forgets a cluster")
             { IsChange = true },
+        Get<ConfigurationExport>("export", "/configuration/export", "The configuration as a file for 'mainstay apply'"),
+        .. DefinitionOperations.All,
     ];
 
     /// <summary>Whether it changes anything, and so gets an entry in the audit log.</summary>
@@ -93,8 +96,17 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
     /// <summary>Where it is carried out.</summary>
     public ApiExecution Execution { get; init; }
 
+    /// <summary>The kind of the objects that it reads or writes; null for all other operations.</summary>
+    public DefinitionKind? Kind { get; init; }
+
     /// <summary>The type of the request's JSON.</summary>
     public Type? Body { get; init; }
+
+    /// <summary>The most bytes that the body of its request may have.</summary>
+    public int BodyLimit => Scope is null ? AnonymousBodySizeMax : BodySizeMax;
+
+    /// <summary>Whether its answer has the version of one object in the header <c>ETag</c>.</summary>
+    public bool HasETag => Kind is not null && Path.EndsWith('}');
 
     /// <summary>The parameters of the query.</summary>
     public IReadOnlyList<string> Query { get; init; } = [];
@@ -110,7 +122,8 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         select (segment.Item[1..^1], segment.Index);
 
     private static ApiOperation Get<T>(string name, string path, string summary, params string[] query) =>
-        new(name, "GET", path, Read, typeof(T), summary) { IsChange = false, Query = query, Execution = ApiExecution.Read };
+        new(name, "GET", path, Read, typeof(
+            T), summary) { IsChange = false, Query = query, Execution = ApiExecution.Read };
 
     private static ApiOperation Slow<T>(string name, string path, string summary, params string[] query) =>
         Get<T>(name, path, summary, query) with { Execution = ApiExecution.Plan };

@@ -20,8 +20,10 @@ public sealed record ApiReport(string Severity, string Code, string Message, IRe
     }
 
     /// <summary>The same report with a parameter that its message does not name.</summary>
-    public ApiReport WithParameter(string name, string value) =>
-        this with { Parameters = new Dictionary<string, string>(Parameters, StringComparer.Ordinal) { [name] = value } };
+    public ApiReport WithParameter(string name, string value) => this with
+    {
+        Parameters = new Dictionary<string, string>(Parameters, StringComparer.Ordinal) { [name] = value },
+    };
 
     /// <summary>An error.</summary>
     public static ApiReport Error(string code, string message, params (string Name, string Value)[] parameters) =>
@@ -87,6 +89,9 @@ public static class ApiCodes
     /// <summary>The configuration is not the one that the change was made on.</summary>
     public const string VersionConflict = "version-conflict";
 
+    /// <summary>The object is not as <c>If-Match</c> or <c>If-None-Match</c> requires.</summary>
+    public const string PreconditionFailed = "precondition-failed";
+
     /// <summary>The change names no version.</summary>
     public const string VersionMissing = "version-missing";
 
@@ -110,6 +115,7 @@ public static class ApiCodes
         ScopeMissing or AclDenied or CrossSite => 403,
         NotFound => 404,
         AlreadyExists or VersionConflict => 409,
+        PreconditionFailed => 412,
         VersionMissing => 428,
         TooMany => 429,
         Internal => 500,

@@ -33,6 +33,12 @@ public sealed record ChangeRequest
     /// <summary>Definitions as in a file of <c>mainstay apply</c>; they come after the steps.</summary>
     public string? Text { get; init; }
 
+    /// <summary>
+    /// Also removes what <see cref="Text"/> does not name. It is sent only if set, so that older nodes take the rest.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Prune { get; init; }
+
     /// <summary>Goes on in spite of reports that can be overridden.</summary>
     public bool Force { get; init; }
 

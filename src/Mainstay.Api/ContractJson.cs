@@ -18,6 +18,7 @@ namespace Mainstay.Api;
 [JsonSerializable(typeof(ChangePreview))]
 [JsonSerializable(typeof(ClusterLink))]
 [JsonSerializable(typeof(ClusterView))]
+[JsonSerializable(typeof(ConfigurationExport))]
 [JsonSerializable(typeof(ConfigurationView))]
 [JsonSerializable(typeof(DifferenceView))]
 [JsonSerializable(typeof(HistoryView))]
@@ -29,6 +30,7 @@ namespace Mainstay.Api;
 [JsonSerializable(typeof(TokenRequest))]
 [JsonSerializable(typeof(WhyView))]
 [JsonSerializable(typeof(WorkOrder))]
+[JsonSerializable(typeof(WriteResult))]
 [JsonSerializable(typeof(IReadOnlyList<AuditEntry>))]
 [JsonSerializable(typeof(IReadOnlyList<ClusterSummary>))]
 [JsonSerializable(typeof(IReadOnlyList<CommandView>))]
@@ -43,11 +45,22 @@ public sealed partial class ContractJson : JsonSerializerContext
 
     /// <summary>A value from its text.</summary>
     /// <exception cref="ApiException">It is not of that shape.</exception>
-    public static T Read<T>(string text)
+    public static T Read<T>(string text) => Read(text, InfoOf<T>());
+
+    /// <summary>The object in a request. An unknown or repeated member is refused.</summary>
+    /// <exception cref="ApiException">It is not of that shape.</exception>
+    public static T ReadDefinition<T>(string text)
+        where T : ObjectDefinition => Read(text, (JsonTypeInfo<T>)DefinitionJson.Strict.GetTypeInfo(typeof(T))!);
+
+    /// <summary>How a type of the API is written.</summary>
+    internal static JsonTypeInfo InfoOf(Type type) =>
+        Default.GetTypeInfo(type) ?? DefinitionJson.Default.GetTypeInfo(type)!;
+
+    private static T Read<T>(string text, JsonTypeInfo<T> info)
     {
         try
         {
-            return JsonSerializer.Deserialize(text.TrimStart('\uFEFF'), InfoOf<T>()) ?? throw new JsonException("It is null.");
+            return JsonSerializer.Deserialize(text.TrimStart('\uFEFF'), info) ?? throw new JsonException("It is null.");
         }
         catch (JsonException error)
         {
@@ -59,5 +72,5 @@ public sealed partial class ContractJson : JsonSerializerContext
         }
     }
 
-    private static JsonTypeInfo<T> InfoOf<T>() => (JsonTypeInfo<T>)Default.GetTypeInfo(typeof(T))!;
+    private static JsonTypeInfo<T> InfoOf<T>() => (JsonTypeInfo<T>)InfoOf(typeof(T));
 }

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Schema;
 
 namespace Mainstay.Api;
 
@@ -12,13 +11,16 @@ public static class OpenApiText
     /// <summary>The document.</summary>
     public static string Make(string version)
     {
-        var (paths, schemas) = (new JsonObject(), new JsonObject());
+        var paths = new JsonObject();
+        var schemas = new OpenApiSchemas();
         foreach (var operation in ApiOperation.All)
         {
-            (paths[operation.Path] ??= new JsonObject())[operation.Method.ToLowerInvariant()] = Describe(operation, schemas);
+            var methods = paths[operation.Path] ??= new JsonObject();
+            methods[operation.Method.ToLowerInvariant()] = Describe(operation, schemas);
         }
 
-        _ = Schema(typeof(EventView), schemas);
+        _ = schemas.Of(typeof(EventView));
+        var token = new JsonObject { ["type"] = "http", ["scheme"] = "bearer" };
         return new JsonObject
         {
             ["openapi"] = "3.1.0",
@@ -27,83 +29,93 @@ public static class OpenApiText
             ["paths"] = paths,
             ["components"] = new JsonObject
             {
-                ["securitySchemes"] = new JsonObject { ["token"] = new JsonObject { ["type"] = "http", ["scheme"] = "bearer" } },
-                ["schemas"] = schemas,
+                ["securitySchemes"] = new JsonObject { ["token"] = token },
+                ["schemas"] = schemas.Named,
             },
         }.ToJsonString(new JsonSerializerOptions { WriteIndented = true });
     }
 
-    private static JsonObject Describe(ApiOperation operation, JsonObject schemas)
+    private static JsonObject Describe(ApiOperation operation, OpenApiSchemas schemas)
     {
-        string[] inPath = operation.Path.Contains('{', StringComparison.Ordinal) ? ["name"] : [];
-        var answer = operation.Answer is not null ? Content(operation.Answer, schemas)
-            : new JsonObject { [operation.Name == "events" ? "text/event-stream" : "application/json"] = new JsonObject() };
+        string[] headers = operation.Execution == ApiExecution.Write ? ["If-Match", "If-None-Match"] : [];
         var described = new JsonObject
         {
             ["operationId"] = operation.Name,
             ["summary"] = operation.Summary,
             ["security"] = operation.Scope is { } scope ? new JsonArray(new JsonObject { ["token"] = new JsonArray(scope) }) : [],
-            ["parameters"] = new JsonArray([.. inPath.Concat(operation.Query).Select(Parameter)]),
-            ["responses"] = new JsonObject
-            {
-                [operation.Name == "start" ? "202" : "200"] = new JsonObject { ["description"] = "The answer", ["content"] = answer },
-                ["default"] = new JsonObject { ["description"] = "A refusal", ["content"] = Content(typeof(ApiProblem), schemas) },
-            },
+            ["parameters"] = new JsonArray(
+            [
+                .. operation.PathParameters().Select(parameter => Parameter(parameter.Name, "path")),
+                .. operation.Query.Select(name => Parameter(name, "query")),
+                .. headers.Select(name => Parameter(name, "header")),
+            ]),
+            ["responses"] = Responses(operation, schemas),
         };
         if (operation.Body is { } body)
         {
-            described["requestBody"] = new JsonObject { ["required"] = true, ["content"] = Content(body, schemas) };
+            described["requestBody"] = new JsonObject
+            {
+                ["description"] = $"Up to {operation.BodyLimit} bytes",
+                ["required"] = true,
+                ["content"] = Content(body, schemas),
+            };
         }
 
         return described;
     }
 
-    private static JsonNode Parameter(string name) => new JsonObject
+    private static JsonObject Responses(ApiOperation operation, OpenApiSchemas schemas)
+    {
+        var mediaType = operation.Execution == ApiExecution.Events ? "text/event-stream" : "application/json";
+        var answer = new JsonObject
+        {
+            ["description"] = "The answer",
+            ["content"] = operation.Answer is { } type
+                ? Content(type, schemas)
+                : new JsonObject { [mediaType] = new JsonObject() },
+        };
+        if (operation.HasETag)
+        {
+            var tag = new JsonObject { ["description"] = "The version of the object", ["schema"] = Typed("string") };
+            answer["headers"] = new JsonObject { ["ETag"] = tag };
+        }
+
+        var responses = new JsonObject { [operation.Execution == ApiExecution.Task ? "202" : "200"] = answer };
+        if (operation.Method == "PUT")
+        {
+            var created = answer.DeepClone();
+            created["description"] = "The object was created";
+            responses["201"] = created;
+        }
+
+        responses["default"] =
+            new JsonObject { ["description"] = "A refusal", ["content"] = Content(typeof(ApiProblem), schemas) };
+        return responses;
+    }
+
+    private static JsonNode Parameter(string name, string place) => new JsonObject
     {
         ["name"] = name,
-        ["in"] = name == "name" ? "path" : "query",
-        ["required"] = name is "name" or "rule",
+        ["in"] = place,
+        ["required"] = place == "path" || name == "rule",
         ["description"] = name switch
         {
             "at" or "from" or "to" => Moment,
             "wait" => "Seconds to wait for a running task, up to 300",
             "rule" => "An expression in the words of pcs",
+            WriteOptions.DryRun => "Reports the difference and the moves, and changes nothing",
+            WriteOptions.Force => "Goes on in spite of reports with canForce",
+            WriteOptions.KeepMembers => "Keeps the members that leave, as resources of their own",
+            "If-Match" => "The version that the object must have, or * if it only has to exist",
+            "If-None-Match" => "* if the object must not exist yet",
             _ => "The name or id",
         },
-        ["schema"] = new JsonObject { ["type"] = "string" },
+        ["schema"] =
+            Typed(name is WriteOptions.DryRun or WriteOptions.Force or WriteOptions.KeepMembers ? "boolean" : "string"),
     };
 
-    private static JsonObject Content(Type type, JsonObject schemas) =>
-        new() { ["application/json"] = new JsonObject { ["schema"] = Schema(type, schemas) } };
+    private static JsonObject Typed(string type) => new() { ["type"] = type };
 
-    // The exporter writes one tree with references into itself; generators of clients want each type once, by its name.
-    private static JsonNode Schema(Type type, JsonObject schemas)
-    {
-        if (type.GenericTypeArguments is [var item] && Nullable.GetUnderlyingType(type) is null)
-        {
-            return new JsonObject { ["type"] = "array", ["items"] = Schema(item, schemas) };
-        }
-
-        if (type.GenericTypeArguments is [_, var value])
-        {
-            return new JsonObject { ["type"] = "object", ["additionalProperties"] = Schema(value, schemas) };
-        }
-
-        var info = ContractJson.Default.GetTypeInfo(type)!;
-        if (info.Properties.Count == 0) return info.GetJsonSchemaAsNode(new() { TreatNullObliviousAsNonNullable = true });
-        if (!schemas.ContainsKey(type.Name))
-        {
-            var properties = new JsonObject();
-            JsonArray required = [.. info.Properties.Where(one => one.IsRequired).Select(one => (JsonNode)one.Name)];
-            schemas[type.Name] = new JsonObject { ["type"] = "object", ["properties"] = properties, ["required"] = required };
-            foreach (var property in info.Properties)
-            {
-                var schema = Schema(Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType, schemas);
-                properties[property.Name] = !property.IsGetNullable ? schema
-                    : new JsonObject { ["oneOf"] = new JsonArray(schema, new JsonObject { ["type"] = "null" }) };
-            }
-        }
-
-        return new JsonObject { ["$ref"] = "#/components/schemas/" + type.Name };
-    }
+    private static JsonObject Content(Type type, OpenApiSchemas schemas) =>
+        new() { ["application/json"] = new JsonObject { ["schema"] = schemas.Of(type) } };
 }

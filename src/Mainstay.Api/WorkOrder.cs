@@ -16,4 +16,13 @@ public sealed record WorkOrder(
 
     /// <summary>The word in place of <c>task</c> for one that only reads: a script that polls must not fill the audit log.</summary>
     public const string Reading = "reading";
+
+    /// <summary>The JSON of the object in a <c>PUT</c>.</summary>
+    public string? Body { get; init; }
+
+    /// <summary>The header <c>If-Match</c> of a write.</summary>
+    public string? IfMatch { get; init; }
+
+    /// <summary>The header <c>If-None-Match</c> of a write.</summary>
+    public string? IfNoneMatch { get; init; }
 }

@@ -106,7 +106,8 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         var feeds = new EventFeeds(host.Paths, clock);
         _workers = new WorkerPool(PrepareWorker);
         var tasks = new TaskBoard(host.Paths, _workers, auditor, clock);
-        var own = new AgentOperations(host.Paths, callers, tasks, new OtherClusters(host.Paths, _workers, clock), clock);
+        var own =
+            new AgentOperations(host.Paths, callers, tasks, new OtherClusters(host.Paths, _workers, clock), clock);
         var api = new ApiEndpoint(callers, own, _workers, tasks, feeds, gate, auditor, stopping);
         var web = new WebProxyEndpoint(
             _web, callers, gate, feeds, application.Services.GetRequiredService<IHttpForwarder>(), settings);

@@ -18,6 +18,10 @@ public sealed class RouteWalkTests : IAsyncLifetime
     private const string Readers = "viewer narrowed reader operator member limited admin hacluster";
     private const string Everybody = "stranger scraper " + Readers;
 
+    private const string Collections = "resources groups clones constraints/locations constraints/colocations "
+        + "constraints/orders constraints/tickets fence-devices fence-levels properties resource-defaults "
+        + "operation-defaults nodes/{node}/attributes alerts";
+
     // A route that changes something has a '!' before its name.
     private static readonly (string Callers, string Routes)[] s_table =
     [
@@ -32,11 +36,14 @@ public sealed class RouteWalkTests : IAsyncLifetime
             GET /api/v1/session, !DELETE /api/v1/session, GET /api/v1/state, GET /api/v1/events, GET /api/v1/nodes,
             GET /api/v1/nodes/{name}, GET /api/v1/nodes/{name}/why, GET /api/v1/nodes/{name}/what-if,
             GET /api/v1/resources, GET /api/v1/resources/{name}, GET /api/v1/resources/{name}/why,
-            GET /api/v1/configuration, GET /api/v1/options, GET /api/v1/agents, GET /api/v1/agents/{name},
+            GET /api/v1/configuration, GET /api/v1/configuration/export, GET /api/v1/options,
+            GET /api/v1/agents, GET /api/v1/agents/{name},
             GET /api/v1/rule-matches, GET /api/v1/network, GET /api/v1/history, GET /api/v1/history/difference,
             GET /api/v1/commands, GET /api/v1/clusters, POST /api/v1/previews, !POST /api/v1/tasks, GET /api/v1/tasks,
             GET /api/v1/tasks/{name}, !POST /api/v1/tasks/{name}/keep, !POST /api/v1/tasks/{name}/take-back
             """),
+        (Readers, ForEachCollection("GET PATH, GET PATH/{name}")),
+        ("member limited admin hacluster", ForEachCollection("!PUT PATH/{name}, !DELETE PATH/{name}")),
         ("operator member limited admin hacluster", "!cluster_start, !cluster_stop"),
         ("member limited admin hacluster", """
             !remove_nodes_from_cib, !remove_stonith_watchdog_timeout, !set_stonith_watchdog_timeout_to_zero, !put_file
@@ -178,6 +185,9 @@ public sealed class RouteWalkTests : IAsyncLifetime
             ["put_file corosync_authkey running", "put_file corosync_authkey failed"],
             Audit.Own().Select(entry => $"{entry.Action} {entry.Outcome}"));
     }
+
+    private static string ForEachCollection(string routes) =>
+        string.Join(", ", Collections.Split(' ').Select(name => routes.Replace("PATH", "/api/v1/configuration/" + name)));
 
     private (string Name, string Value)[] CredentialsOf(string caller)
     {

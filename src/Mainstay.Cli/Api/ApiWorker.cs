@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Cli.Api.Changes;
+using Mainstay.Cli.Api.Objects;
 using Mainstay.Cli.Api.Views;
 using Mainstay.Hosts;
 
@@ -22,8 +23,10 @@ internal sealed class ApiWorker(ApiSession session, WorkOrder order, ToolContext
         ["resources"] = Answering(worker => worker.State().Resources),
         ["resource"] = Answering(worker => worker.Resource()),
         ["whyNode"] = Answering(worker => WhyViews.OfNode(worker.Session, worker.Name, worker["at"])),
-        ["whyResource"] = Answering(worker => WhyViews.OfResource(worker.Session, worker.Name, worker["node"], worker["at"])),
+        ["whyResource"] =
+            Answering(worker => WhyViews.OfResource(worker.Session, worker.Name, worker["node"], worker["at"])),
         ["configuration"] = Answering(worker => worker.Configuration()),
+        ["export"] = Answering(worker => ExportedConfiguration.Of(worker.Session, masksSecrets: true)),
         ["options"] = Answering(worker => SettingViews.Options(worker.Session)),
         ["agents"] = Answering(worker => SettingViews.Agents(worker.Session)),
         ["agent"] = Answering(worker => SettingViews.Agent(worker.Session, worker.Name)),
@@ -32,12 +35,13 @@ internal sealed class ApiWorker(ApiSession session, WorkOrder order, ToolContext
         ["history"] = Answering(worker => worker.Session.Recording.Events(worker["from"], worker["to"])),
         ["difference"] = Answering(worker => DifferenceViews.Between(worker.Session, worker["from"], worker["to"])),
         ["commands"] = Answering(_ => CommandCatalog.All),
-        ["whatIf"] = Answering(worker => worker.Preview(new ChangeRequest { Assumptions = [new("node-fails", worker.Name)] })),
+        ["whatIf"] =
+            Answering(worker => worker.Preview(new ChangeRequest { Assumptions = [new("node-fails", worker.Name)] })),
         ["preview"] = Answering(worker => worker.Preview(worker.Order.Change!)),
         [WorkOrder.IsUnderAcls] = Answering(worker => worker.Session.IsUnderAcls),
     };
 
-    /// <summary>The operations that have a handler, each with the type of its answer.</summary>
+    /// <summary>The operations outside the collections of objects, each with the type of its answer.</summary>
     public static IEnumerable<(string Name, Type? Answer)> Operations =>
         s_handlers.Select(handler => (handler.Key, handler.Value.Answer));
 
@@ -55,9 +59,7 @@ internal sealed class ApiWorker(ApiSession session, WorkOrder order, ToolContext
         try
         {
             var order = ContractJson.Read<WorkOrder>(context.In.ReadLine() ?? "");
-            var handler = s_handlers.GetValueOrDefault(order.Operation) ?? throw new ApiException(
-                ApiCodes.NotFound, Message.Of("api-worker-operation-unknown", $"there is no operation '{order.Operation:id}'"));
-            handler.Run(new ApiWorker(new ApiSession(context, toolbox, order.User, order.Scopes), order, context));
+            new ApiWorker(new ApiSession(context, toolbox, order.User, order.Scopes), order, context).Serve();
             return 0;
         }
         catch (Exception error) when (error is ApiException or CommandFailure or HostException)
@@ -71,7 +73,26 @@ internal sealed class ApiWorker(ApiSession session, WorkOrder order, ToolContext
     public static void WriteLine<T>(ToolContext context, string word, T value) =>
         context.Out.Write($"{word} {ContractJson.Write(value)}\n");
 
-    private static Handler Answering<T>(Func<ApiWorker, T> read) => new(typeof(T), worker => worker.Answer(read(worker)));
+    private static Handler Answering<T>(Func<ApiWorker, T> read) =>
+        new(typeof(T), worker => worker.Answer(read(worker)));
+
+    private void Serve()
+    {
+        if (s_handlers.TryGetValue(order.Operation, out var handler))
+        {
+            handler.Run(this);
+        }
+        else if (ApiOperation.All.FirstOrDefault(known => known.Name == order.Operation)
+            is { Kind: { } kind } operation)
+        {
+            ObjectRequest.For(kind, this["node"] ?? "").Serve(session, operation, order, process);
+        }
+        else
+        {
+            throw new ApiException(ApiCodes.NotFound, Message.Of(
+                "api-worker-operation-unknown", $"there is no operation '{order.Operation:id}'"));
+        }
+    }
 
     private void Answer<T>(T value) => WriteLine(process, "result", value);
 
@@ -93,7 +114,8 @@ internal sealed class ApiWorker(ApiSession session, WorkOrder order, ToolContext
         ?? throw new ApiException(ApiCodes.NotFound, Message.Of("api-node-not-found", $"there is no node '{Name:id}'"));
 
     private ResourceView Resource() => State().Resources.FirstOrDefault(resource => resource.Id == Name)
-        ?? throw new ApiException(ApiCodes.NotFound, Message.Of("api-resource-not-found", $"there is no resource '{Name:id}'"));
+        ?? throw new ApiException(ApiCodes.NotFound, Message.Of(
+            "api-resource-not-found", $"there is no resource '{Name:id}'"));
 
     private sealed record Handler(Type? Answer, Action<ApiWorker> Run);
 }

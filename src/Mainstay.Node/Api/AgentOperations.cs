@@ -6,7 +6,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace Mainstay.Node.Api;
 
-/// <summary>The operations that the node agent answers without a worker: sessions, tokens, roles and the like.</summary>
+/// <summary>
+/// The operations that the node agent answers without a worker: sessions, tokens, roles and the like.
+/// </summary>
 internal sealed class AgentOperations(
     HostPaths paths, Callers callers, TaskBoard tasks, OtherClusters clusters, TimeProvider clock)
 {

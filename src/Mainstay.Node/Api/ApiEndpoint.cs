@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
@@ -52,7 +53,8 @@ internal sealed class ApiEndpoint(
         BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } => TooLarge(context),
         DecoderFallbackException => new(ApiCodes.InvalidRequest, Message.Of(
             "api-body-not-utf8", $"the body of the request is not UTF-8: {error.Message:cause}")),
-        BadHttpRequestException or InvalidDataException => new(ApiCodes.InvalidRequest, Message.Verbatim(error.Message)),
+        BadHttpRequestException or InvalidDataException =>
+            new(ApiCodes.InvalidRequest, Message.Verbatim(error.Message)),
         HostException => new(ApiCodes.Internal, Message.Verbatim(error.Message)),
         _ => new(ApiCodes.Internal, Message.Of("api-agent-failed", "the node agent has failed: its log says why")),
     };
@@ -67,7 +69,8 @@ internal sealed class ApiEndpoint(
     private static ApiOperation Find(HttpRequest request)
     {
         var segments = ApiRequest.Segments(request.Path.Value!);
-        return ApiOperation.All.FirstOrDefault(operation => operation.Method == request.Method && operation.Matches(segments))
+        return ApiOperation.All.FirstOrDefault(
+            operation => operation.Method == request.Method && operation.Matches(segments))
             ?? throw new ApiException(ApiCodes.NotFound, Message.Of(
                 "api-operation-unknown",
                 $"there is no {request.Method:method} {request.Path:path}: {ApiOperation.Root:root}/openapi.json lists "
@@ -79,8 +82,7 @@ internal sealed class ApiEndpoint(
         var operation = Find(context.Request);
 
         // The server stops reading at this limit if the request does not announce its length.
-        var limit = operation.Scope is null ? ApiOperation.AnonymousBodySizeMax : ApiOperation.BodySizeMax;
-        BodyLimit(context).MaxRequestBodySize = limit;
+        BodyLimit(context).MaxRequestBodySize = operation.BodyLimit;
         if (operation.Method != "GET") Callers.RefuseOtherSites(context);
         var caller = operation.Scope is null ? null : await callers.FindAsync(context);
         var action = $"{operation.Method} {context.Request.Path}";
@@ -109,7 +111,8 @@ internal sealed class ApiEndpoint(
 
             return answer;
         }
-        catch (ApiException refusal) when (isChange || refusal.Problem.Code is ApiCodes.ScopeMissing or ApiCodes.AclDenied)
+        catch (ApiException refusal)
+            when (isChange || refusal.Problem.Code is ApiCodes.ScopeMissing or ApiCodes.AclDenied)
         {
             var commands = refusal.Problem.Reports.Select(report => report.Parameters.GetValueOrDefault("command"));
             var command = commands.OfType<string>().FirstOrDefault();
@@ -125,16 +128,13 @@ internal sealed class ApiEndpoint(
 
     private Task<ApiAnswer> AnswerAsync(ApiRequest request)
     {
-        if (request.Context.Request.ContentLength > BodyLimit(request.Context).MaxRequestBodySize)
-        {
-            throw TooLarge(request.Context);
-        }
-
+        if (request.Context.Request.ContentLength > request.Operation.BodyLimit) throw TooLarge(request.Context);
         return request.Operation.Execution switch
         {
             ApiExecution.Agent => agent.AnswerAsync(request),
             ApiExecution.Events => StreamEventsAsync(request),
             ApiExecution.Task => StartTaskAsync(request),
+            ApiExecution.Write => WriteObjectAsync(request),
             _ => AskWorkerAsync(request),
         };
     }
@@ -169,6 +169,29 @@ internal sealed class ApiEndpoint(
 
         // A read of the past replays the recording, which takes as long as a plan.
         var execution = request.Arguments.ContainsKey("at") ? ApiExecution.Plan : request.Operation.Execution;
-        return new ApiAnswer(await workers.AskAsync(execution, order, request.Aborted));
+        var json = await workers.AskAsync(execution, order, request.Aborted);
+        if (request.Operation.HasETag) request.SetETag((string?)JsonNode.Parse(json)!["version"]);
+        return new ApiAnswer(json);
+    }
+
+    private async Task<ApiAnswer> WriteObjectAsync(ApiRequest request)
+    {
+        var order = request.Order with
+        {
+            Body = request.Operation.Body is null ? null : await request.ReadTextAsync(),
+            IfMatch = request.Context.Request.Headers.IfMatch,
+            IfNoneMatch = request.Context.Request.Headers.IfNoneMatch,
+        };
+        var isDryRun = request.Arguments.GetValueOrDefault(WriteOptions.DryRun) == "true";
+        var json = await workers.AskAsync(isDryRun ? ApiExecution.Plan : ApiExecution.Write, order, request.Aborted);
+        var result = ContractJson.Read<WriteResult>(json);
+        request.SetETag(result.Version);
+        var isCreated = result is { Outcome: WriteOutcome.Created, IsDryRun: false };
+        var removed = result.Removed.Count > 0 ? $", removed {string.Join(", ", result.Removed)}" : "";
+        return new ApiAnswer(json, isCreated ? StatusCodes.Status201Created : StatusCodes.Status200OK)
+        {
+            IsAudited = !result.IsDryRun,
+            AuditDetail = $"({result.Outcome.ToString().ToLowerInvariant()}{removed})",
+        };
     }
 }

@@ -38,13 +38,20 @@ internal sealed class ApiRequest(HttpContext context, ApiOperation operation, Ca
     /// <summary>How long the caller wants to wait for a task.</summary>
     public TimeSpan WaitTime()
     {
-        if (int.TryParse(Arguments.GetValueOrDefault("wait", "0"), out var seconds) && seconds is >= 0 and <= WaitSecondsMax)
+        if (int.TryParse(Arguments.GetValueOrDefault("wait", "0"), out var seconds)
+            && seconds is >= 0 and <= WaitSecondsMax)
         {
             return TimeSpan.FromSeconds(seconds);
         }
 
         throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
             "api-wait-invalid", $"'{"wait":option}' takes 0 to {WaitSecondsMax:limit} seconds"));
+    }
+
+    /// <summary>Gives the response the version of an object, if it has one.</summary>
+    public void SetETag(string? version)
+    {
+        if (version is not null) context.Response.Headers.ETag = $"\"{version}\"";
     }
 
     /// <summary>Reads the body as text.</summary>

@@ -122,7 +122,8 @@ internal sealed class Callers(
         AccountState.PasswordExpired => Refusal(verdict.Reason!, SignInReasons.PasswordExpired),
         AccountState.Refused => Refusal(verdict.Reason!, SignInReasons.AccountRefused),
         _ => new(ApiCodes.NotSignedIn, Message.Of(
-            "sign-in-refused", $"wrong token or password, or the user is not in the group {HostPermissions.Group:group}")),
+            "sign-in-refused",
+            $"wrong token or password, or the user is not in the group {HostPermissions.Group:group}")),
     };
 
     private static ApiException Refusal(Message message, string reason) =>

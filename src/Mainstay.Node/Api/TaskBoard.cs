@@ -70,7 +70,8 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
         {
             return _entries.Find(entry => entry.View.Id == id && entry.IsOf(caller)) ?? throw new ApiException(
                 ApiCodes.NotFound, Message.Of(
-                    "task-not-found", $"{paths.Name:node} knows no task '{id:id}' of yours: ask the node that has begun it"));
+                    "task-not-found",
+                    $"{paths.Name:node} knows no task '{id:id}' of yours: ask the node that has begun it"));
         }
     }
 

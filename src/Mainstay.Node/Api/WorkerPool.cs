@@ -41,7 +41,8 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
         if (!lease.IsAcquired)
         {
             throw new ApiException(ApiCodes.TooMany, Message.Of(
-                "api-overloaded", "too many requests of this kind wait on this node: try again later, or ask another node"));
+                "api-overloaded",
+                "too many requests of this kind wait on this node: try again later, or ask another node"));
         }
 
         // A write that has begun is completed, also when its caller goes away.
@@ -53,7 +54,8 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
     /// <summary>Whether access control lists limit a user now. Where the node cannot tell, they do.</summary>
     public async Task<bool> IsUnderAclsAsync(string user)
     {
-        var order = new WorkOrder(WorkOrder.IsUnderAcls, new Dictionary<string, string>(StringComparer.Ordinal), user, []);
+        var order =
+            new WorkOrder(WorkOrder.IsUnderAcls, new Dictionary<string, string>(StringComparer.Ordinal), user, []);
         try
         {
             using var lease = await _accessChecks.AcquireAsync();
@@ -88,7 +90,8 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
         catch (TimeoutException)
         {
             throw new ApiException(ApiCodes.Unreachable, Message.Of(
-                "api-worker-timeout", $"no answer in {timeout.TotalMinutes:minutes} minutes: 'mainstay doctor' may tell why"));
+                "api-worker-timeout",
+                $"no answer in {timeout.TotalMinutes:minutes} minutes: 'mainstay doctor' may tell why"));
         }
     }
 }

@@ -118,6 +118,11 @@ internal sealed class ApiConsole : IDisposable
     private T Serve<T>(string operation, (string Name, string Value)[] arguments, ChangeRequest? change, Func<string?>? verdict = null, TimeProvider? clock = null)
     {
         var order = new WorkOrder(operation, arguments.ToDictionary(), "hacluster", Scopes, change);
+        return Serve<T>(order, verdict, clock);
+    }
+
+    public T Serve<T>(WorkOrder order, Func<string?>? verdict = null, TimeProvider? clock = null)
+    {
         Run(["api", "serve"], new Orders(ContractJson.Write(order), verdict), clock);
         var last = Output.TrimEnd().Split('\n')[^1].Split(' ', 2);
         return last[0] == "problem" ? throw new ApiException(ContractJson.Read<ApiProblem>(last[1])) : ContractJson.Read<T>(last[1]);

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
+using Mainstay.Cli.Api.Changes;
 using Mainstay.Cli.Cluster;
 
 namespace Mainstay.Cli.Tests.Api;
@@ -8,13 +9,19 @@ namespace Mainstay.Cli.Tests.Api;
 /// The console's file as a cluster on which others work too. Like the manager, it refuses a write that is based on an
 /// older version.
 /// </summary>
-internal sealed class BusyCluster(ApiConsole api) : CibSource
+internal sealed class BusyCluster(ApiConsole api) : CibSource, IRunningCluster
 {
     /// <summary>Commands of others. One of them runs just before each write.</summary>
     public Queue<string> Interruptions { get; } = [];
 
     /// <summary>The configurations that were written.</summary>
     public List<XDocument> Writes { get; } = [];
+
+    /// <summary>A command of somebody else that runs while a change waits for the cluster.</summary>
+    public string? DuringWait { get; init; }
+
+    /// <summary>Whether the cluster fails to carry out its plan.</summary>
+    public bool IsStuck { get; init; }
 
     public override string FilePath => api.CibPath;
 
@@ -38,7 +45,13 @@ internal sealed class BusyCluster(ApiConsole api) : CibSource
         Writes.Add(written);
     }
 
-    public void OnFile(Action action)
+    public void WaitUntilIdle()
+    {
+        if (!IsStuck) OnFile(() => api.Settle());
+        if (DuringWait is not null) OnFile(() => api.Do(DuringWait.Split(' ')));
+    }
+
+    private void OnFile(Action action)
     {
         api.Cluster = null;
         action();

@@ -54,14 +54,15 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
         {
             // Once its definition is gone, nobody would know the parameters to stop a resource with.
             _ = Undone(applied, session.Source.Read());
-            Write(present => Stopped(present, made));
-            applied = Stopped(after, made);
+            Write(present => StopBeforeRemoval.Disabled(present, made));
+            applied = StopBeforeRemoval.Disabled(after, made);
             _ = LocalManager.Ask(session.Context, (client, token) => client.WaitIdleAsync(s_stopLimit, token));
             var active = ClusterViews.At(session, moment: null).Resources.Where(one => one.Nodes.Count > 0);
             if (active.FirstOrDefault(one => made.Contains(one.Id)) is { } left)
             {
                 throw new ApiException("take-back-failed", Message.Of(
-                    "take-back-resource-runs", $"{left.Id:id} did not stop: the change is still there, with it disabled"));
+                    "take-back-resource-runs",
+                    $"{left.Id:id} did not stop: the change is still there, with it disabled"));
             }
         }
 
@@ -71,18 +72,6 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
     private static ApiReport NotKept(Message message) => ApiReport.Of("warning", "not-kept", message);
 
     private static (string, string, int) Key(FailedOperation failure) => (failure.Key, failure.Node.Name, failure.CallId);
-
-    private static XDocument Stopped(XDocument cib, List<string> ids)
-    {
-        var copy = new XDocument(cib);
-        var pool = new IdPool(copy);
-        foreach (var resource in ids.Select(id => CibTree.FindResource(copy, id)).OfType<XElement>())
-        {
-            NvSetEditor.Set(resource, "meta_attributes", [new("target-role", "Stopped")], pool);
-        }
-
-        return copy;
-    }
 
     // A node that is fenced for a failed stop takes the record of that failure with it.
     private ApiReport? Harm(HashSet<(string, string, int)> known, ref string seen)

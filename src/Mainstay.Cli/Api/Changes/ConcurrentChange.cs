@@ -31,7 +31,8 @@ internal static class ConcurrentChange
         }
 
         throw new ApiException(ApiCodes.TooMany, Message.Of(
-            "change-overtaken", $"others have changed the configuration first, {TriesMax:tries} times: try again later"));
+            "change-overtaken",
+            $"others have changed the configuration first, {TriesMax:tries} times: try again later"));
     }
 
     private static bool IsConflict(Exception error) =>

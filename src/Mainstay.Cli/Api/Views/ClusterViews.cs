@@ -22,7 +22,8 @@ internal static class ClusterViews
         {
             // A manager that hangs must not hang the page that is to say so.
             var (status, fencing, text) = LocalManager.Ask(session.Context, static async (client, token) => (
-                await client.GetStatusAsync(token).WaitAsync(s_timeout, token), await client.GetFencingHistoryAsync(token),
+                await client.GetStatusAsync(token).WaitAsync(s_timeout, token),
+                await client.GetFencingHistoryAsync(token),
                 await client.GetBriefCibAsync(token)));
             var cib = CibDocument.ParseForPlanning(Encoding.UTF8.GetBytes(text), "the running cluster").DocumentOrThrow();
             return Of(session, new CibMoment(cib, session.Now, [.. fencing.Select(RecordedPast.Fencing)]), "running", status);

@@ -33,7 +33,8 @@ internal static class NetworkViews
         catch (Exception error) when (error is RingException or OperationCanceledException)
         {
             throw new ApiException(ApiCodes.ClusterDown, Message.Of(
-                "api-ring-unreachable", $"the ring daemon of {session.Paths.Name:node} does not answer: {error.Message:cause}"));
+                "api-ring-unreachable",
+                $"the ring daemon of {session.Paths.Name:node} does not answer: {error.Message:cause}"));
         }
     }
 
