@@ -83,6 +83,7 @@ internal static class ToolRegistry
         ("completion", "Completion for bash: mainstay completion bash", static () => new CompletionTool()),
         ("demo", "A cluster of three nodes on this machine that really fails over", static () => new DemoTool()),
         ("explain", "Why is it there, why not, what would have to change: explain web on node2", static () => new ExplainTool()),
+        ("export", "Print the running configuration as a file for apply", static () => new ExportTool(Toolbox)),
         ("manual", "Write the man pages or the command reference into a folder", static () => new ManualTool()),
         ("simulate", "What the cluster would do with a configuration (crm_simulate)", static () => new SimulateTool()),
         ("replay", "What a manager was told and did, step by step, from its flight recorder", static () => new ReplayTool()),

@@ -9,7 +9,7 @@ namespace Mainstay.Cli.Api;
 internal sealed class ApplyTool(Toolbox toolbox) : ITool
 {
     private const string Usage = """
-        Usage: mainstay apply FILE [--dry-run] [--force] [--take-back-after SECONDS]
+        Usage: mainstay apply FILE [--dry-run] [--prune] [--force] [--take-back-after SECONDS]
 
         Makes the cluster have the definitions of FILE (- is standard input), in the language of 'crm configure' or as a CIB. What it
         names is made or replaced in one change, the rest stays, and a second run changes nothing. It prints the difference, and what
@@ -17,6 +17,7 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         where this host is in none.
 
           --dry-run                  only print
+          --prune                    also remove what FILE does not name; nodes and their attributes stay
           --force                    go on in spite of problems that can be overridden
           --take-back-after SECONDS  undo the change then, or at the first failed operation, unless 'keep' is typed
 
@@ -30,57 +31,91 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
-        var given = OptionReader.Read(
-            [Option.Flag("dry-run"), Option.Flag("force"), Option.Valued("take-back-after"), new('h', "help")], args);
-        int? seconds = int.TryParse(given["take-back-after"], out var number) ? number : null;
-        var problem = given.Error ?? (given.Rest.Count != 1 ? "name one file"
-            : given.Has("take-back-after") && seconds is null ? "--take-back-after takes seconds"
-            : seconds is not null && given.Rest[0] == InputFile.StandardInput ? "'keep' is read from standard input: name a file" : null);
-        if (given.Has("help") || problem is not null)
+        Option[] options =
+        [
+            Option.Flag("dry-run"), Option.Flag("force"), Option.Flag("prune"), Option.Valued("take-back-after"),
+            new('h', "help"),
+        ];
+        var given = OptionReader.Read(options, args);
+        if (given.Has("help"))
         {
-            (given.Has("help") ? context.Out : context.Error).Write((given.Has("help") ? "" : $"Error: {problem}\n") + Usage);
-            return given.Has("help") ? 0 : NativeExit.Usage;
+            context.Out.Write(Usage);
+            return 0;
         }
 
-        return ReportText.Guard(context, () =>
+        if (Mistake(given) is { } mistake)
         {
-            var file = given.Rest[0];
-            var (setup, text) = Split(Read(context, file));
-            if (setup is null && text is null)
-            {
-                throw CommandFailure.Of("apply-file-empty", $"{InputFile.Title(file):file} has no definitions");
-            }
+            context.Emit(mistake);
+            context.Error.Write(Usage);
+            return NativeExit.Usage;
+        }
 
-            using IApplyTarget cluster = RemoteCluster.IsChosen(context) ? new RemoteCluster(context) : new OwnCluster(context, toolbox);
-            if (setup is not null && NeedsSetup(cluster, setup))
-            {
-                context.Out.WriteLine($"setup    cluster {string.Join(' ', setup)}");
-                if (given.Has("dry-run")) return WouldChange;
-                var step = ChangeStep.Of("cluster setup", setup).With("start").With("wait").With("enable");
-                if (Carry(context, cluster, new ChangeRequest { Steps = [step], Force = given.Has("force") }) != 0) return 1;
-                if (text is null) return 0;
-            }
-
-            var change = new ChangeRequest { Text = text, Force = given.Has("force"), TakeBackAfter = seconds };
-            var preview = text is null ? null : cluster.Preview(change);
-            context.Out.Write(preview?.Difference is { Length: > 0 } ? ReportText.Of(preview) : "No change\n");
-            if (preview is not { Difference.Length: > 0 }) return 0;
-            var told = preview.Reports.Where(report => given.Has("dry-run") || report.Code.StartsWith("would-", StringComparison.Ordinal));
-            ReportText.Print(context, told);
-            return given.Has("dry-run") ? WouldChange : Carry(context, cluster, change with { Version = preview.Version });
-        });
+        return ReportText.Guard(context, () => Apply(context, given));
     }
 
-    private static string Read(ToolContext context, string file)
+    private static int? TrialSeconds(GivenOptions given) =>
+        int.TryParse(given["take-back-after"], out var seconds) ? seconds : null;
+
+    private static Report? Mistake(GivenOptions given)
     {
-        try
+        if (given.Mistake is { } mistake) return mistake;
+        if (given.Rest.Count != 1) return Report.Error("apply-needs-one-file", "name one file");
+        if (!given.Has("take-back-after")) return null;
+        if (TrialSeconds(given) is null)
         {
-            return InputFile.Decode(InputFile.Read(context, file), InputFile.Title(file));
+            return Report.Error("apply-trial-not-seconds", "--take-back-after takes seconds");
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+
+        return given.Rest[0] == InputFile.StandardInput
+            ? Report.Error("apply-trial-needs-file", "'keep' is read from standard input: name a file")
+            : null;
+    }
+
+    private int Apply(ToolContext context, GivenOptions given)
+    {
+        var file = given.Rest[0];
+        var (setup, text) = Split(InputFile.ReadText(context, file));
+        if (text is null && (setup is null || given.Has("prune")))
         {
-            throw CommandFailure.Of("apply-file-unreadable", $"cannot read '{file:file}': {error.Message:cause}");
+            throw CommandFailure.Of("apply-file-empty", $"{InputFile.Title(file):file} has no definitions");
         }
+
+        using IApplyTarget cluster = RemoteCluster.IsChosen(context)
+            ? new RemoteCluster(context)
+            : new OwnCluster(context, toolbox);
+        if (setup is not null && NeedsSetup(cluster, setup))
+        {
+            context.Out.WriteLine($"setup    cluster {string.Join(' ', setup)}");
+            if (given.Has("dry-run")) return WouldChange;
+            var step = ChangeStep.Of("cluster setup", setup).With("start").With("wait").With("enable");
+            if (Carry(context, cluster, new ChangeRequest { Steps = [step], Force = given.Has("force") }) != 0)
+            {
+                return 1;
+            }
+
+            if (text is null) return 0;
+        }
+
+        var change = new ChangeRequest
+        {
+            Text = text,
+            Force = given.Has("force"),
+            Prune = given.Has("prune"),
+            TakeBackAfter = TrialSeconds(given),
+        };
+        var preview = text is null ? null : cluster.Preview(change);
+        if (preview is not { Difference.Length: > 0 })
+        {
+            context.Out.Write("No change\n");
+            ReportText.Print(context, preview?.Reports.Where(report => report.Detail?.Code == "prune-keeps") ?? []);
+            return 0;
+        }
+
+        // The task repeats all reports except the predictions.
+        context.Out.Write(ReportText.Of(preview));
+        ReportText.Print(context, preview.Reports.Where(report =>
+            given.Has("dry-run") || report.Code.StartsWith("would-", StringComparison.Ordinal)));
+        return given.Has("dry-run") ? WouldChange : Carry(context, cluster, change with { Version = preview.Version });
     }
 
     // The other lines keep their numbers.
@@ -92,7 +127,8 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         if (setups is not [var setup, ..]) return (null, statements.Count > 0 ? text : null);
         if (setups.Count > 1)
         {
-            throw CommandFailure.Of("apply-second-cluster", $"line {setups[1].Number:line}: a file is about one cluster");
+            throw CommandFailure.Of(
+                "apply-second-cluster", $"line {setups[1].Number:line}: a file is about one cluster");
         }
 
         var (rest, goesOn) = (new StringBuilder(), false);
@@ -114,8 +150,8 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         if (name == setup.FirstOrDefault() && nodes.SetEquals(members)) return false;
         throw CommandFailure.Of(
             "apply-other-cluster",
-            $"this host is in the cluster '{name:cluster}' of {Message.Join(ListStyle.Commas, members):nodes}, not in the "
-            + $"file's: nothing was changed; 'cluster node add' and 'cluster node delete' change members");
+            $"this host is in the cluster '{name:cluster}' of {Message.Join(ListStyle.Commas, members):nodes}, not "
+            + $"in the file's: nothing was changed; 'cluster node add' and 'cluster node delete' change members");
     }
 
     private static int Carry(ToolContext context, IApplyTarget cluster, ChangeRequest change)

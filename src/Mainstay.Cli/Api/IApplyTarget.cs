@@ -8,6 +8,9 @@ internal interface IApplyTarget : IDisposable
     /// <summary>Its name and the nodes of its ring; null where the host is in none.</summary>
     (string? Name, IReadOnlyList<string> Nodes)? Members();
 
+    /// <summary>Its configuration as a file. Another host's API always masks the secrets.</summary>
+    ConfigurationExport Export(bool masksSecrets);
+
     /// <summary>What a change would do.</summary>
     ChangePreview Preview(ChangeRequest change);
 

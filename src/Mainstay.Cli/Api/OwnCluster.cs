@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Cli.Api.Changes;
+using Mainstay.Cli.Api.Views;
 
 namespace Mainstay.Cli.Api;
 
@@ -11,6 +12,9 @@ internal sealed class OwnCluster(ToolContext context, Toolbox toolbox) : IApplyT
     /// <inheritdoc/>
     public (string? Name, IReadOnlyList<string> Nodes)? Members() =>
         _session.Paths.ReadConf() is { } conf ? (conf.ClusterName, [.. conf.NodeNames]) : null;
+
+    /// <inheritdoc/>
+    public ConfigurationExport Export(bool masksSecrets) => ExportedConfiguration.Of(_session, masksSecrets);
 
     /// <inheritdoc/>
     public ChangePreview Preview(ChangeRequest change) => new Prediction(_session, change).Make();

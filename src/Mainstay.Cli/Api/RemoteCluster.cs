@@ -13,7 +13,8 @@ internal sealed class RemoteCluster : IApplyTarget
     public RemoteCluster(ToolContext context)
     {
         string Needed(string name) => context.Environment(name) is { Length: > 0 } value ? value.Trim()
-            : throw CommandFailure.Of("api-variable-missing", $"{name:variable} is not set; 'mainstay api --help' says what it is");
+            : throw CommandFailure.Of(
+                "api-variable-missing", $"{name:variable} is not set; 'mainstay api --help' says what it is");
         var (address, token) = (Needed(ApiClient.AddressVariable), Needed("MAINSTAY_TOKEN"));
         var fingerprints = context.Environment("MAINSTAY_FINGERPRINT")?.Split([',', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
         (_context, _http) = (context, ApiClient.Connect(address, fingerprints ?? []));
@@ -31,6 +32,10 @@ internal sealed class RemoteCluster : IApplyTarget
         Wait(Api.GetAsync<ClusterView>("/state")) is { Condition: not "unconfigured" } state
             ? (state.Name, [.. state.Nodes.Where(node => !node.IsRemote).Select(node => node.Name)])
             : null;
+
+    /// <inheritdoc/>
+    public ConfigurationExport Export(bool masksSecrets) =>
+        Wait(Api.GetAsync<ConfigurationExport>("/configuration/export"));
 
     /// <inheritdoc/>
     public ChangePreview Preview(ChangeRequest change) => Wait(Api.PreviewAsync(change));

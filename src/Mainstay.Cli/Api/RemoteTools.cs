@@ -2,6 +2,7 @@ using Mainstay.Api;
 using Mainstay.Cli.Api.Changes;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Pcs;
+using Mainstay.Cli.Commands.Pcs.OldForms;
 
 namespace Mainstay.Cli.Api;
 
@@ -23,7 +24,7 @@ internal static class RemoteTools
         ReportText.Guard(context, () =>
         {
             string[] words = isNative(context.InvokedName) ? [context.InvokedName, .. args] : [.. args];
-            if (words is ["api" or "apply", ..]) return toolbox.Run(context, args);
+            if (words is ["api" or "apply" or "export", ..]) return toolbox.Run(context, args);
             var isPcs = words is [] or ["pcs", ..] || !(isNative(words[0]) || toolbox.Words.Any(one => one.Word == words[0]));
             if (words is ["pcs", ..]) words = words[1..];
             if (isPcs ? !IsAboutCluster(words)
@@ -40,6 +41,11 @@ internal static class RemoteTools
             }
 
             if (!isPcs && !CommandCatalog.IsPlanner(words[0])) throw NotRemote(words[0]);
+            if (isPcs && OldSyntax.NoticeOf(PcsOptions.Parse(words), context.InvokedName, readCib: null) is { } notice)
+            {
+                context.Emit(notice);
+            }
+
             using var remote = new RemoteCluster(context);
             return ReportText.Print(context, remote.Api.RunAsync(Change(words)).GetAwaiter().GetResult());
         });
@@ -49,7 +55,11 @@ internal static class RemoteTools
     {
         if (CommandCatalog.IsNative(words[0])) return new() { Version = "*", Steps = [ChangeStep.Of(words[0], words[1..])] };
         var options = PcsOptions.Parse(words);
-        if (options.Words is not [var group, .. var rest]) throw CommandFailure.Of("api-command-missing", "name a command");
+        if (options.Words is not [var group, .. var rest])
+        {
+            throw CommandFailure.Of("api-command-missing", "name a command");
+        }
+
         var given = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var pair in options.Typed.Select(option => option.TrimStart('-').Split('=', 2)))
         {
@@ -63,7 +73,8 @@ internal static class RemoteTools
     public static CommandFailure NotRemote(string command)
     {
         var alternative = CommandCatalog.All.Any(offered => offered.Command == command)
-            ? Message.Of("api-run-advice", $", or say 'mainstay api run {command:name} ...', whose files are that node's")
+            ? Message.Of(
+                "api-run-advice", $", or say 'mainstay api run {command:name} ...', whose files are that node's")
             : null;
         return CommandFailure.Of(
             "api-command-not-sent",

@@ -5,13 +5,16 @@ using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Api.Changes;
 
-/// <summary>A task. Until its state is published for the first time, a failure is a refusal and nothing has changed.</summary>
+/// <summary>
+/// A task. Until its state is published for the first time, a failure is a refusal and nothing has changed.
+/// </summary>
 internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
 {
     private const int TrialSecondsMax = 3600;
     private const string AnyVersion = "*";
     private readonly ChangeScript _script = new(session, request);
     private readonly TaskView _task = new();
+    private readonly StopBeforeRemoval _stop = new(session, request.Force);
     private Action<TaskView> _publish = null!;
     private bool _hasBegun;
 
@@ -47,7 +50,11 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
     private static string VersionAfter(XDocument before, XDocument after)
     {
         var next = new XElement("cib", before.Root!.Attributes());
-        if (!IsSameConfiguration(before, after)) next.SetAttributeValue("epoch", ((long?)next.Attribute("epoch") ?? 0) + 1);
+        if (!IsSameConfiguration(before, after))
+        {
+            next.SetAttributeValue("epoch", ((long?)next.Attribute("epoch") ?? 0) + 1);
+        }
+
         return ApiSession.VersionOf(next);
     }
 
@@ -75,14 +82,16 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
 
         if (request.TakeBackAfter is < 1 or > TrialSecondsMax)
         {
-            throw Invalid(Message.Of("trial-time-invalid", $"a change is taken back after 1 to {TrialSecondsMax:limit} seconds"));
+            throw Invalid(Message.Of(
+                "trial-time-invalid", $"a change is taken back after 1 to {TrialSecondsMax:limit} seconds"));
         }
 
         if (request.TakeBackAfter is not null && !_script.IsOneEdit) throw CannotTakeBack();
         if (request.Version is null && _script.NeedsVersion)
         {
             throw new ApiException(ApiCodes.VersionMissing, Message.Of(
-                "change-version-missing", "name the version that the change was made on, as /state tells it, or '*' for any"));
+                "change-version-missing",
+                "name the version that the change was made on, as /state tells it, or '*' for any"));
         }
     }
 
@@ -143,8 +152,7 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
     {
         // From the write on, a signal must not end the process before the change is taken back.
         var signal = request.TakeBackAfter is null ? CancellationToken.None : process.Cancellation;
-        var isBoundToVersion = !_hasBegun && request.Version != AnyVersion;
-        var edit = isBoundToVersion ? Write(steps, isLast) : _script.Retry(() => Write(steps, isLast));
+        var edit = WriteAfterStops(steps, isLast);
         _task.Version = VersionAfter(edit.Before, edit.After);
         if (edit.Defined is { } names)
         {
@@ -157,7 +165,27 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
         else WaitIfAsked(steps);
     }
 
-    private WrittenEdit Write(IReadOnlyList<CheckedStep> steps, bool isLast)
+    private WrittenEdit WriteAfterStops(IReadOnlyList<CheckedStep> steps, bool isLast)
+    {
+        var isBoundToVersion = !_hasBegun && request.Version != AnyVersion;
+        var edit = isBoundToVersion ? Write(steps, isLast) : _script.Retry(() => Write(steps, isLast));
+        while (edit.IsOnlyStop)
+        {
+            Publish();
+            _stop.Wait();
+            var agreed = request.Version == AnyVersion ? null : edit;
+            edit = _script.Retry(() => Write(steps, isLast, agreed));
+
+            // The second edit repeats most reports of the first.
+            var reports = _script.Reports.DistinctBy(report => report.Message, StringComparer.Ordinal).ToList();
+            _script.Reports.Clear();
+            _script.Reports.AddRange(reports);
+        }
+
+        return edit;
+    }
+
+    private WrittenEdit Write(IReadOnlyList<CheckedStep> steps, bool isLast, WrittenEdit? agreed = null)
     {
         var before = session.Source.Read();
         if (!_hasBegun) _script.CheckVersion(before);
@@ -171,8 +199,40 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
             defined = [.. new ObjectChanges(edited, draft.Cib).Names];
         }
 
+        var edit = new WrittenEdit(before, draft.Cib, defined);
+        if (agreed is not null) RefuseMoreThan(agreed, edit);
+        if (request.Prune && WriteStop(edit)) return edit with { IsOnlyStop = true };
         session.Source.Write(before, draft.Cib);
-        return new WrittenEdit(before, draft.Cib, defined);
+        return edit;
+    }
+
+    // The caller has seen a preview of the named version. What others have made during the stop was not in it.
+    private static void RefuseMoreThan(WrittenEdit agreed, WrittenEdit edit)
+    {
+        var surplus = edit.Defined!.Except(agreed.Defined!, StringComparer.Ordinal).ToList();
+        if (surplus.Count == 0) return;
+        throw CommandFailure.Of(
+            "prune-overtaken",
+            $"somebody changed {Message.Join(ListStyle.Commas, surplus):names} while the resources stopped: they stay "
+            + $"disabled, and nothing was removed; apply the file again");
+    }
+
+    /// <summary>
+    /// Disables the resources that an edit removes, unless that is done. Says whether it has written.
+    /// </summary>
+    private bool WriteStop(WrittenEdit edit)
+    {
+        if (request.TakeBackAfter is not null && StopBeforeRemoval.Removed(edit.Before, edit.After).Count > 0)
+        {
+            throw CannotTakeBack();
+        }
+
+        _script.Reports.AddRange(_stop.Check(edit.Before, edit.After));
+        if (_stop.StoppingDraft(edit.Before, edit.After) is not { } stopping) return false;
+        if (session.Source is CibLiveSource live) live.Try(edit.Before, edit.After);
+        _stop.Write(edit.Before, stopping);
+        _task.Summary = $"stop before pruning {string.Join(", ", StopBeforeRemoval.Removed(edit.Before, edit.After))}";
+        return true;
     }
 
     private void WaitIfAsked(IReadOnlyList<CheckedStep> steps)
@@ -188,7 +248,11 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
         _task.State = TaskStates.OnTrial;
         _task.Deadline = deadline;
         Publish();
-        if (new ChangeTrial(session, edit.Before, edit.After).AwaitVerdict(input, deadline, signal) is not { } cause) return;
+        if (new ChangeTrial(session, edit.Before, edit.After).AwaitVerdict(input, deadline, signal) is not { } cause)
+        {
+            return;
+        }
+
         _script.Reports.Add(cause);
         _task.State = TaskStates.Running;
         Publish();
@@ -208,7 +272,10 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
         // A step that cannot be repeated was overtaken. The caller has named no version that could be out of date.
         foreach (var (index, report) in _script.Reports.Index().ToList())
         {
-            if (report.Code == ApiCodes.VersionConflict) _script.Reports[index] = report with { Code = ApiCodes.TooMany };
+            if (report.Code == ApiCodes.VersionConflict)
+            {
+                _script.Reports[index] = report with { Code = ApiCodes.TooMany };
+            }
         }
     }
 
@@ -229,5 +296,9 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
     }
 
     /// <summary>One write of the configuration, with the names of the objects that its text has changed.</summary>
-    private sealed record WrittenEdit(XDocument Before, XDocument After, IReadOnlyList<string>? Defined);
+    private sealed record WrittenEdit(XDocument Before, XDocument After, IReadOnlyList<string>? Defined)
+    {
+        /// <summary>Whether only the stop of the resources that it removes was written.</summary>
+        public bool IsOnlyStop { get; init; }
+    }
 }

@@ -20,12 +20,18 @@ internal sealed class ChangeScript
         if (request.Steps?.Count > StepsMax || request.Steps?.Any(step => step is null) == true)
         {
             throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                "change-too-many-steps", $"a change has up to {StepsMax:limit} steps, each an object; more go into its text"));
+                "change-too-many-steps",
+                $"a change has up to {StepsMax:limit} steps, each an object; more go into its text"));
         }
 
         Steps = [.. (request.Steps ?? []).Select(CommandCatalog.Resolve)
             .Select(step => request.Force ? step.With("force", isGiven: true) : step)];
         Text = string.IsNullOrWhiteSpace(request.Text) ? null : request.Text.TrimStart('\uFEFF');
+        if (request.Prune && (Text is null || Steps.Count > 0))
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "prune-needs-text", "a change that prunes has a text with all definitions, and no steps"));
+        }
     }
 
     /// <summary>The steps.</summary>
@@ -74,7 +80,9 @@ internal sealed class ChangeScript
             + $"{present:present} now: look at it again"));
     }
 
-    /// <summary>Repeats an attempt that another change has overtaken, and forgets what the lost attempts reported.</summary>
+    /// <summary>
+    /// Repeats an attempt that another change has overtaken, and forgets what the lost attempts reported.
+    /// </summary>
     public T Retry<T>(Func<T> attempt)
     {
         var reportCount = Reports.Count;
@@ -98,7 +106,10 @@ internal sealed class ChangeScript
         var result = _session.Call((draft is null ? run : run.With("wait", isGiven: false)).Line, draft);
         var code = result.ExitCode;
         _output.Append(result.Output);
-        Take(ToolReports.Read(result), code, ("step", $"{Steps.Index().First(one => ReferenceEquals(one.Item, step)).Index}"),
+        List<Report> hints = [.. PastedCharacters.Find(run.Arguments)];
+        if (run.Notice is { } notice) hints.Insert(0, notice);
+        Take(ToolReports.Read(result with { Reports = [.. hints, .. result.Reports] }), code,
+            ("step", $"{Steps.Index().First(one => ReferenceEquals(one.Item, step)).Index}"),
             ("command", step.Name), (ToolReports.ExitCode, $"{code}"));
         if (before is not null && run.Arguments.Any(word => word.Contains(SecretMask.Mask, StringComparison.Ordinal)))
         {
@@ -116,18 +127,51 @@ internal sealed class ChangeScript
         Rewind(reportCount, outputLength);
     }
 
-    /// <summary>Puts the definitions into a draft: what they name is made or replaced, the rest stays.</summary>
+    /// <summary>
+    /// Puts the definitions into a draft: what they name is made or replaced, and the rest stays or is pruned.
+    /// </summary>
     public void Load(DraftCib draft)
     {
         if (Text is null) return;
         AuthorizeText();
         var before = draft.Cib;
-        string[] force = _request.Force ? ["--force"] : [], format = Text.TrimStart().StartsWith('<') ? ["xml"] : [];
-        var result = _session.Call(["crm", .. force, "configure", "load", .. format, "update", "-"], draft, Text);
-        var told = (result.Output + result.Error).Replace("standard input, ", "", StringComparison.Ordinal)
-            .Replace("standard input:", "line ", StringComparison.Ordinal);
-        Take(ToolReports.Read(result with { Error = told }), result.ExitCode);
+        if (_request.Prune) Prune(draft);
+        LoadText(draft);
         MaskedValues.Restore(before, draft.Cib);
+        if (!_request.Prune) return;
+
+        // The load has only seen what was left, so it cannot judge what the removal takes away.
+        Pruning.CheckReferences(before, draft.Cib);
+        StrictChecks.CheckSchema(before, draft.Cib);
+        Reports.AddRange(StrictChecks.CheckFencing(_session, before, draft.Cib, _request.Force));
+    }
+
+    // The removal comes first, so that a new object cannot collide with one that goes.
+    private void Prune(DraftCib draft)
+    {
+        List<XElement> named;
+        try
+        {
+            named = NamedObjects.Of(_session, Text!, draft.Cib);
+        }
+        catch (CommandFailure)
+        {
+            // The load reports all mistakes of syntax, with their lines.
+            LoadText(new DraftCib(draft.Cib));
+            throw;
+        }
+
+        var pruned = draft.Read();
+        Reports.AddRange(StrictChecks.Accept(new Pruning(named, _request.Force).Apply(pruned)));
+        draft.Write(draft.Cib, pruned);
+    }
+
+    private void LoadText(DraftCib draft)
+    {
+        string[] force = _request.Force ? ["--force"] : [];
+        string[] format = Text!.TrimStart().StartsWith('<') ? ["xml"] : [];
+        var result = _session.Call(["crm", .. force, "configure", "load", .. format, "update", "-"], draft, Text);
+        Take(ToolReports.Read(result), result.ExitCode);
     }
 
     private void Rewind(int reportCount, int outputLength)

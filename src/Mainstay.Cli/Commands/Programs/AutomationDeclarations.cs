@@ -25,6 +25,7 @@ internal static class AutomationDeclarations
         Options =
         [
             Flag("dry-run", "Print what would change, and change nothing."),
+            Flag("prune", "Also remove what the file does not name. Nodes and their attributes stay."),
             Flag("force", "Go on in spite of problems that can be overridden."),
             Valued(
                 "take-back-after",
@@ -32,6 +33,19 @@ internal static class AutomationDeclarations
                 "Roll the change back after this time, or at the first failed operation, unless you type `keep`."),
         ],
         Examples = [new("apply shop.crm --dry-run")],
+    };
+
+    private static OwnCommand Export => new("export", "")
+    {
+        Summary = "Print the running configuration as a file for apply",
+        Permission = CommandPermission.LocalOnly,
+        Effect = CommandEffect.Reads,
+        Description = """
+            Applying the output with `mainstay apply --prune` changes nothing. The output contains passwords, unless
+            you mask them or MAINSTAY_API is set.
+            """,
+        Options = [Flag("mask-secrets", "Print `******` for passwords. `apply` then keeps those of the cluster.")],
+        Examples = [new("export --mask-secrets")],
     };
 
     private static OwnCommand ApiTokenCreate => new(
@@ -161,7 +175,7 @@ internal static class AutomationDeclarations
     /// <summary>The commands, in the order of the manual.</summary>
     public static OwnCommand[] All() =>
     [
-        Apply, ApiTokenCreate, ApiTokenList, ApiTokenDelete, ApiRoleSet, ApiRoleList, ApiRoleDelete, ApiRun, ApiPreview,
+        Apply, Export, ApiTokenCreate, ApiTokenList, ApiTokenDelete, ApiRoleSet, ApiRoleList, ApiRoleDelete, ApiRun, ApiPreview,
         ApiGet, ApiOpenapi,
     ];
 }
