@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -201,7 +202,10 @@ public sealed class CibDocument
 
         if (!root.Is("cib"))
         {
-            var problem = CibProblem.Error(root, $"the root element is '{root.Name.LocalName}', not 'cib'", "give a complete CIB document");
+            var problem = CibProblem.Error(
+                root,
+                Message.Of("xml-root-not-cib", $"the root element is '{root.Name.LocalName:element}', not 'cib'"),
+                Message.Of("advice-give-whole-cib", "give a complete CIB document"));
             return new CibParseResult(null, [.. read.Problems, problem]);
         }
 

@@ -42,6 +42,10 @@ public sealed record CibProblem(
     public static CibProblem Error(XElement element, Message cause, Message? remedy = null)
         => At(CibSeverity.Error, element, cause, remedy);
 
+    /// <summary>An error of a document as a whole, with a code.</summary>
+    public static CibProblem Error(Message cause, Message? remedy = null)
+        => new(CibSeverity.Error, cause.Text, Advice: remedy?.Text) { Cause = cause, Remedy = remedy };
+
     /// <summary>A warning about an element, with a code.</summary>
     public static CibProblem Warning(XElement element, Message cause, Message? remedy = null)
         => At(CibSeverity.Warning, element, cause, remedy);

@@ -1,5 +1,6 @@
 using System.Xml;
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -37,7 +38,11 @@ public static class CibReader
         {
             if (bytes.Length / sizeof(char) > limits.CharactersMax)
             {
-                return Failed(source, 0, $"more than {limits.CharactersMax} characters", "give a smaller document");
+                return Failed(
+                    source,
+                    0,
+                    Message.Of("xml-too-long", $"more than {limits.CharactersMax:limit} characters"),
+                    Message.Of("advice-smaller-document", "give a smaller document"));
             }
 
             return XmlEncoding.Decode(bytes.Span, out var unreadable) is { } text
@@ -75,16 +80,32 @@ public static class CibReader
             // What the framework says of these is meant for programmers.
             if (error.Message.StartsWith("Root element is missing", StringComparison.Ordinal))
             {
-                return Failed(source, 0, "it is empty, or has no element", "see whether the command that was to write it has failed");
+                return Failed(
+                    source,
+                    0,
+                    Message.Of("xml-empty", "it is empty, or has no element"),
+                    Message.Of("advice-check-writer", "see whether the command that was to write it has failed"));
             }
 
             return error.Message.Contains("DTD", StringComparison.Ordinal)
-                ? Failed(source, error.LineNumber, "a document type definition is not allowed", "remove it: a CIB has none")
-                : Failed(source, error.LineNumber, error.Message, "correct the XML at this place");
+                ? Failed(
+                    source,
+                    error.LineNumber,
+                    Message.Of("xml-has-dtd", "a document type definition is not allowed"),
+                    Message.Of("advice-remove-dtd", "remove it: a CIB has none"))
+                : Failed(
+                    source,
+                    error.LineNumber,
+                    Message.Of("xml-malformed", $"{error.Message:reason}"),
+                    Message.Of("advice-correct-xml", "correct the XML at this place"));
         }
         catch (Exception error) when (error is ArgumentException or System.Text.DecoderFallbackException or NotSupportedException)
         {
-            return Failed(source, 0, error.Message, "use UTF-8");
+            return Failed(
+                source,
+                0,
+                Message.Of("xml-malformed", $"{error.Message:reason}"),
+                Message.Of("advice-use-utf8", "use UTF-8"));
         }
     }
 
@@ -92,7 +113,11 @@ public static class CibReader
     {
         var document = new XDocument();
         if (ReadNodes(reader, document, source, limits) is { } failed) return failed;
-        return document.Root is null ? Failed(source, 0, "the document is empty", "give an XML document") : new XmlReadResult(document, []);
+        return document.Root is null ? Failed(
+            source,
+            0,
+            Message.Of("xml-empty", "the document is empty"),
+            Message.Of("advice-give-xml", "give an XML document")) : new XmlReadResult(document, []);
     }
 
     private static XmlReadResult? ReadNodes(XmlReader reader, XContainer root, string? source, CibLimits limits)
@@ -105,7 +130,11 @@ public static class CibReader
                 case XmlNodeType.Element:
                     if (reader.Depth >= limits.DepthMax)
                     {
-                        return Failed(source, Line(reader), $"elements are nested deeper than {limits.DepthMax}", "flatten the document");
+                        return Failed(
+                            source,
+                            Line(reader),
+                            Message.Of("xml-too-deep", $"elements are nested deeper than {limits.DepthMax:limit}"),
+                            Message.Of("advice-flatten", "flatten the document"));
                     }
 
                     if (reader.AttributeCount > limits.AttributeCountMax)
@@ -158,6 +187,6 @@ public static class CibReader
 
     private static int Line(XmlReader reader) => reader is IXmlLineInfo info && info.HasLineInfo() ? info.LineNumber : 0;
 
-    private static XmlReadResult Failed(string? source, int line, string message, string advice)
-        => new(null, [new CibProblem(CibSeverity.Error, message, Line: line, Advice: advice, Source: source)]);
+    private static XmlReadResult Failed(string? source, int line, Message cause, Message remedy)
+        => new(null, [CibProblem.Error(cause, remedy) with { Line = line, Source = source }]);
 }

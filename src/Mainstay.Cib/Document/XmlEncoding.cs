@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Unicode;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -34,15 +35,20 @@ internal static class XmlEncoding
         }
         catch (DecoderFallbackException error)
         {
-            problem = new CibProblem(
-                CibSeverity.Error,
-                $"0x{Convert.ToHexString(error.BytesUnknown ?? [])} is no character in the encoding {name}",
-                Line: 1 + bytes[..Math.Clamp(error.Index, 0, bytes.Length)].Count((byte)'\n'),
-                Advice: "save the file as UTF-8, or name its encoding in the first line: <?xml version=\"1.0\" encoding=\"NAME\"?>");
+            var unknown = Convert.ToHexString(error.BytesUnknown ?? []);
+            var line = 1 + bytes[..Math.Clamp(error.Index, 0, bytes.Length)].Count((byte)'\n');
+            problem = CibProblem.Error(
+                Message.Of("xml-bytes-invalid", $"0x{unknown:bytes} is no character in the encoding {name:encoding}"),
+                Message.Of(
+                    "advice-declare-encoding",
+                    "save the file as UTF-8, or name its encoding in the first line: <?xml version=\"1.0\" "
+                    + "encoding=\"NAME\"?>")) with { Line = line };
         }
         catch (Exception error) when (error is ArgumentException or NotSupportedException)
         {
-            problem = new CibProblem(CibSeverity.Error, $"the encoding '{name}' is not known", Line: 1, Advice: "save the file as UTF-8");
+            problem = CibProblem.Error(
+                Message.Of("xml-encoding-unknown", $"the encoding '{name:encoding}' is not known"),
+                Message.Of("advice-save-as-utf8", "save the file as UTF-8")) with { Line = 1 };
         }
 
         return null;

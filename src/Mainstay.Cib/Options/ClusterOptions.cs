@@ -63,7 +63,8 @@ public static class ClusterOptions
     private static readonly Dictionary<string, ClusterOption> ByName = Index();
 
     /// <summary>The names and legacy names of all options.</summary>
-    public static IEnumerable<string> Names => All.SelectMany(option => new[] { option.Name, option.LegacyName }).OfType<string>();
+    public static IEnumerable<string> Names =>
+        All.SelectMany(option => new[] { option.Name, option.LegacyName }).OfType<string>();
 
     /// <summary>Finds an option by its name or its legacy name.</summary>
     /// <param name="name">The name, compared exactly.</param>

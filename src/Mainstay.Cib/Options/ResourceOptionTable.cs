@@ -11,7 +11,8 @@ public static class ResourceOptionTable
         "remote-connect-timeout", "remote-allow-migrate", "notify",
     ];
 
-    private static readonly string[] s_otherCollectiveMeta = ["master-max", "master-node-max", "collocated", "container"];
+    private static readonly string[] s_otherCollectiveMeta =
+        ["master-max", "master-node-max", "collocated", "container"];
 
     /// <summary>Meta-attributes of primitives.</summary>
     public static IEnumerable<ClusterOption> Meta { get; } =
@@ -68,12 +69,16 @@ public static class ResourceOptionTable
         "start-delay", "timeout",
     ];
 
-    /// <summary>All meta-attributes that mean something to the cluster, also those without a rule for their values.</summary>
+    /// <summary>
+    /// All meta-attributes that mean something to the cluster, also those without a rule for their values.
+    /// </summary>
     /// <param name="isCollective">Those of clones and groups too.</param>
     public static IEnumerable<string> MetaNames(bool isCollective)
     {
         var names = Meta.Select(option => option.Name).Concat(s_otherMeta);
-        return isCollective ? names.Concat(Collective.Select(option => option.Name)).Concat(s_otherCollectiveMeta) : names;
+        return isCollective
+            ? names.Concat(Collective.Select(option => option.Name)).Concat(s_otherCollectiveMeta)
+            : names;
     }
 
     /// <summary>Parameters that the cluster itself reads of a fence device.</summary>

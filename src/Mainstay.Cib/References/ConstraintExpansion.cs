@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -178,7 +179,10 @@ public sealed class ConstraintExpansion
         if (firstIsGroup && secondIsGroup && constraint.Is("rsc_colocation"))
         {
             problem = CibProblem.Error(
-                constraint, $"both '{first}' and '{second}' are templates or tags", "use resource sets to say which goes with which");
+                constraint,
+                Message.Of(
+                    "constraint-between-tags", $"both '{first:first}' and '{second:second}' are templates or tags"),
+                Message.Of("advice-use-sets", "use resource sets to say which goes with which"));
             return ConstraintExpansionResult.Ignored;
         }
 
@@ -209,6 +213,9 @@ public sealed class ConstraintExpansion
     private static XElement Reference(string id) => new("resource_ref", new XAttribute("id", id));
 
     private static CibProblem Unknown(XElement constraint, string id) => CibProblem.Error(
-        constraint, $"there is no resource, template or tag '{id}'; the constraint is ignored",
-        "correct the name or delete the constraint");
+        constraint,
+        Message.Of(
+            "constraint-subject-missing",
+            $"there is no resource, template or tag '{id:id}'; the constraint is ignored"),
+        Message.Of("advice-correct-or-delete", "correct the name or delete the constraint"));
 }

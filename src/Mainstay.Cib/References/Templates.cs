@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -28,13 +29,19 @@ public static class Templates
 
         if (name == resource.Id())
         {
-            problem = CibProblem.Error(resource, "the resource names itself as its template", "name a template element");
+            problem = CibProblem.Error(
+                resource,
+                Message.Of("template-is-self", "the resource names itself as its template"),
+                Message.Of("advice-name-template", "name a template element"));
             return null;
         }
 
         if (ids.Find("template", name) is not { } template)
         {
-            problem = CibProblem.Error(resource, $"there is no template '{name}'", "define the template or correct the name");
+            problem = CibProblem.Error(
+                resource,
+                Message.Of("resource-template-missing", $"there is no template '{name:id}'"),
+                Message.Of("advice-define-template", "define the template or correct the name"));
             return null;
         }
 

@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Cib;
 
 /// <summary>The result of an upgrade.</summary>
@@ -49,17 +51,17 @@ public static class CibUpgrade
         if (string.Equals(name, CibSchema.NoneName, StringComparison.OrdinalIgnoreCase))
         {
             var warning = CibProblem.Warning(
-                document.Root, "validation is disabled (validate-with is 'none'), so the document is not upgraded",
-                "name a schema in validate-with");
+                document.Root,
+                Message.Of(
+                    "upgrade-without-schema",
+                    "validation is disabled (validate-with is 'none'), so the document is not upgraded"),
+                Message.Of("advice-name-schema", "name a schema in validate-with"));
             return new CibUpgradeResult(document, false, [warning]);
         }
 
         if (CibSchema.Find(name) is not { } current)
         {
-            var message = name is null ? "validate-with is missing" : $"there is no schema '{name}'";
-            return new CibUpgradeResult(
-                document, false, [CibProblem.Error(
-                    document.Root, message, $"name a schema up to {CibSchema.Newest.Name} in validate-with")]);
+            return new CibUpgradeResult(document, false, [CibValidator.UnknownSchema(document.Root, name)]);
         }
 
         return current.CompareTo(target) >= 0

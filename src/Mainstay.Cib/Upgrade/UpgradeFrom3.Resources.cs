@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -68,7 +69,11 @@ internal static partial class UpgradeFrom3
         foreach (var element in doomed)
         {
             problems.Add(CibProblem.Warning(
-                element, "the resource is of a kind that is no longer supported and was dropped", "replace it"));
+                element,
+                Message.Of(
+                    "upgrade-dropped-resource",
+                    "the resource is of a kind that is no longer supported and was dropped"),
+                Message.Of("advice-replace-it", "replace it")));
             dropped.UnionWith(element.DescendantsAndSelf().Select(inner => inner.Id()).OfType<string>());
         }
 

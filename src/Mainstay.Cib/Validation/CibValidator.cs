@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -28,17 +29,27 @@ public static class CibValidator
             schema = CibSchema.Find(name);
             if (schema is null)
             {
-                var message = name is null ? "validate-with is missing" : $"there is no schema '{name}'";
-                return [CibProblem.Error(document.Root, message, $"name a schema up to {CibSchema.Newest.Name} in validate-with")];
+                return [UnknownSchema(document.Root, name)];
             }
         }
 
         var run = new ValidationRun(schema.Number);
         run.Walk(document.PackedRoot);
         run.CheckReferences();
-        return run.Problems.Count <= ProblemCountMax
-            ? run.Problems
-            : [.. run.Problems.Take(ProblemCountMax), new CibProblem(CibSeverity.Error, "there are more problems than are shown")];
+        if (run.Problems.Count <= ProblemCountMax) return run.Problems;
+        var more = Message.Of("schema-more-problems", "there are more problems than are shown");
+        return [.. run.Problems.Take(ProblemCountMax), CibProblem.Error(more)];
+    }
+
+    /// <summary>The error about a document that names no schema, or one that does not exist.</summary>
+    internal static CibProblem UnknownSchema(XElement root, string? name)
+    {
+        var cause = name is null
+            ? Message.Of("schema-not-named", "validate-with is missing")
+            : Message.Of("schema-name-unknown", $"there is no schema '{name:schema}'");
+        var remedy = Message.Of(
+            "advice-name-schema-up-to", $"name a schema up to {CibSchema.Newest.Name:schema} in validate-with");
+        return CibProblem.Error(root, cause, remedy);
     }
 
     /// <summary>Whether a document has no error under a schema.</summary>
@@ -96,14 +107,21 @@ internal sealed class ValidationRun(int schema)
             if (!_ids.TryGetValue(target, out var found))
             {
                 Problems.Add(CibProblem.Error(
-                    element, $"{attribute.Name}=\"{target}\" refers to nothing: there is no element with this id",
-                    "correct the reference or add the element"));
+                    element,
+                    Message.Of(
+                        "schema-reference-dangling",
+                        $"{attribute.Name:attribute}=\"{target:id}\" refers to nothing: there is no element with "
+                        + $"this id"),
+                    Message.Of("advice-correct-reference", "correct the reference or add the element")));
             }
             else if (attribute.Name == "id-ref" && found.Name != element.Name)
             {
                 Problems.Add(CibProblem.Warning(
-                    element, $"id-ref=\"{target}\" refers to a {found.Name.LocalName}, so it has no effect",
-                    $"refer to a {element.Name.LocalName}"));
+                    element,
+                    Message.Of(
+                        "schema-reference-of-other-kind",
+                        $"id-ref=\"{target:id}\" refers to a {found.Name.LocalName:element}, so it has no effect"),
+                    Message.Of("advice-refer-to", $"refer to a {element.Name.LocalName:element}")));
             }
         }
     }
@@ -119,7 +137,11 @@ internal sealed class ValidationRun(int schema)
             else
             {
                 Problems.Add(CibProblem.Error(
-                    element, $"attribute '{attribute.Name.LocalName}' is not allowed here", "remove it or correct its name"));
+                    element,
+                    Message.Of(
+                        "schema-attribute-unknown",
+                        $"attribute '{attribute.Name.LocalName:attribute}' is not allowed here"),
+                    Message.Of("advice-remove-or-rename", "remove it or correct its name")));
             }
         }
 
@@ -127,7 +149,10 @@ internal sealed class ValidationRun(int schema)
         {
             if (required.IsRequired && required.AppliesTo(schema) && element.Attribute(required.Name) is null)
             {
-                Problems.Add(CibProblem.Error(element, $"attribute '{required.Name}' is missing", "add it"));
+                Problems.Add(CibProblem.Error(
+                    element,
+                    Message.Of("schema-attribute-missing", $"attribute '{required.Name:attribute}' is missing"),
+                    Message.Of("advice-add-it", "add it")));
             }
         }
     }
@@ -156,7 +181,10 @@ internal sealed class ValidationRun(int schema)
             default:
                 if (SchemaValues.Expected(rule, value, schema) is { } expected)
                 {
-                    Problems.Add(CibProblem.Error(element, $"{rule.Name}=\"{value}\" is not allowed", $"give {expected}"));
+                    Problems.Add(CibProblem.Error(
+                        element,
+                        Message.Of("schema-value-invalid", $"{rule.Name:option}=\"{value:value}\" is not allowed"),
+                        Message.Of("advice-give-expected", $"give {expected:expected}")));
                 }
 
                 break;
@@ -169,14 +197,22 @@ internal sealed class ValidationRun(int schema)
         if (!SchemaValues.IsName(value))
         {
             Problems.Add(CibProblem.Error(
-                element, $"id=\"{value}\" is no XML name", "begin with a letter or '_' and use letters, digits, '.', '-' and '_' only"));
+                element,
+                Message.Of("schema-id-invalid", $"id=\"{value:id}\" is no XML name"),
+                Message.Of(
+                    "advice-id-characters",
+                    "begin with a letter or '_' and use letters, digits, '.', '-' and '_' only")));
         }
         else if (!_ids.TryAdd(value, element))
         {
             var first = _ids[value];
             var place = first.Line() > 0 ? $" in line {first.Line()}" : string.Empty;
             Problems.Add(CibProblem.Error(
-                element, $"id=\"{value}\" is used already by a {first.Name.LocalName}{place}", "give each element an id of its own"));
+                element,
+                Message.Of(
+                    "schema-id-repeated",
+                    $"id=\"{value:id}\" is used already by a {first.Name.LocalName:element}{place:_}"),
+                Message.Of("advice-own-id", "give each element an id of its own")));
         }
     }
 
@@ -189,7 +225,10 @@ internal sealed class ValidationRun(int schema)
         {
             if (node is XText text && !string.IsNullOrWhiteSpace(text.Value))
             {
-                Problems.Add(CibProblem.Error(element, "text is not allowed here", "remove it"));
+                Problems.Add(CibProblem.Error(
+                    element,
+                    Message.Of("schema-text-unexpected", "text is not allowed here"),
+                    Message.Of("advice-remove-it", "remove it")));
             }
 
             if (node is not XElement child)
@@ -201,8 +240,12 @@ internal sealed class ValidationRun(int schema)
             if (place < 0)
             {
                 Problems.Add(CibProblem.Error(
-                    child, $"element '{child.Name.LocalName}' is not allowed in '{element.Name.LocalName}'",
-                    "remove it or correct its name"));
+                    child,
+                    Message.Of(
+                        "schema-element-unknown",
+                        $"element '{child.Name.LocalName:element}' is not allowed in "
+                        + $"'{element.Name.LocalName:parent}'"),
+                    Message.Of("advice-remove-or-rename", "remove it or correct its name")));
                 continue;
             }
 
@@ -211,7 +254,11 @@ internal sealed class ValidationRun(int schema)
             if (++counts[place] == known.Maximum + 1L)
             {
                 Problems.Add(CibProblem.Error(
-                    child, $"there may be at most {known.Maximum} '{child.Name.LocalName}' here", "remove or merge it"));
+                    child,
+                    Message.Of(
+                        "schema-element-repeated",
+                        $"there may be at most {known.Maximum:maximum} '{child.Name.LocalName:element}' here"),
+                    Message.Of("advice-remove-or-merge", "remove or merge it")));
             }
 
             _pending.Add(new Pending(child, known.Element));
@@ -222,7 +269,10 @@ internal sealed class ValidationRun(int schema)
             var required = rule.Children[place];
             if (required.Minimum > counts[place] && required.AppliesTo(schema))
             {
-                Problems.Add(CibProblem.Error(element, $"element '{required.Element.Name}' is missing", "add it"));
+                Problems.Add(CibProblem.Error(
+                    element,
+                    Message.Of("schema-element-missing", $"element '{required.Element.Name:element}' is missing"),
+                    Message.Of("advice-add-it", "add it")));
             }
         }
     }
@@ -251,8 +301,10 @@ internal sealed class ValidationRun(int schema)
         if (index < position)
         {
             Problems.Add(CibProblem.Error(
-                child, $"element '{child.Name.LocalName}' comes too late",
-                $"write them in this order: {string.Join(", ", rule.ChildOrder)}"));
+                child,
+                Message.Of("schema-element-out-of-order", $"element '{child.Name.LocalName:element}' comes too late"),
+                Message.Of(
+                    "advice-element-order", $"write them in this order: {string.Join(", ", rule.ChildOrder):order}")));
         }
 
         position = Math.Max(position, index);

@@ -26,7 +26,9 @@ public static class IneffectiveSettings
     /// <param name="cib">The root of a CIB.</param>
     public static IReadOnlyList<CibProblem> FindWithSlips(XElement? cib) => [.. Elements(cib).SelectMany(Of)];
 
-    /// <summary>Those of one element, without those of its children, and with the <see cref="MistypedSettings"/>.</summary>
+    /// <summary>
+    /// Those of one element, without those of its children, and with the <see cref="MistypedSettings"/>.
+    /// </summary>
     /// <param name="element">An element of a configuration.</param>
     public static IEnumerable<CibProblem> Of(XElement element) => Of(element, withSlips: true);
 
@@ -109,7 +111,11 @@ public static class IneffectiveSettings
 
     private static CibProblem? OfOperationValue(XElement place, string name, string value)
     {
-        if (name != "interval-origin" || ImpossibleDates.TryRead(value, out _)) return OfValue(place, Operation, name, value);
+        if (name != "interval-origin" || ImpossibleDates.TryRead(value, out _))
+        {
+            return OfValue(place, Operation, name, value);
+        }
+
         return CibProblem.Error(
             place,
             Message.Of("interval-origin-invalid", $"interval-origin '{value:value}' is no date and is ignored"),

@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Cib;
 
 internal static partial class SchemaGrammar
@@ -32,12 +34,16 @@ internal static partial class SchemaGrammar
                 check.None("with 'id-ref'", "sequential", "require-all", "ordering", "action", "role", "score", "kind");
                 if (references > 0)
                 {
-                    check.Fail("a reference has no content of its own", "remove the children or the 'id-ref'");
+                    check.Fail(
+                        Message.Of("schema-reference-with-content", "a reference has no content of its own"),
+                        Message.Of("advice-remove-children", "remove the children or the 'id-ref'"));
                 }
             }
             else if (references == 0)
             {
-                check.Fail("the set is empty", "add a resource_ref");
+                check.Fail(
+                    Message.Of("schema-set-empty", "the set is empty"),
+                    Message.Of("advice-add-resource-ref", "add a resource_ref"));
             }
         },
     }.With(new ChildRule(new ElementRule("resource_ref", new AttributeRule("id", SchemaType.IdReference, IsRequired: true))));

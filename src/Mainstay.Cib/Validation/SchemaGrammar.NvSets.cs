@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Cib;
 
 internal static partial class SchemaGrammar
@@ -27,7 +29,9 @@ internal static partial class SchemaGrammar
                     check.None("with 'id-ref'", "score");
                     if (check.Element.HasElements)
                     {
-                        check.Fail("a reference has no content of its own", "remove the children or the 'id-ref'");
+                        check.Fail(
+                            Message.Of("schema-reference-with-content", "a reference has no content of its own"),
+                            Message.Of("advice-remove-children", "remove the children or the 'id-ref'"));
                     }
                 }
             },
@@ -58,7 +62,9 @@ internal static partial class SchemaGrammar
         var value = check.Element.Value("value");
         if (forbidden.FirstOrDefault(rule => rule.Forbids(check.Schema, name, value)) is { } match)
         {
-            check.Fail($"'{name}' is no longer supported here", match.Advice);
+            check.Fail(
+                Message.Of("schema-name-obsolete", $"'{name:option}' is no longer supported here"),
+                Message.Of("advice-for-obsolete-name", $"{match.Advice:advice}"));
         }
     }
 
@@ -106,7 +112,9 @@ internal static partial class SchemaGrammar
             check.None("with 'id-ref'", "score", "score-attribute", "boolean-op", "role");
             if (check.Element.HasElements)
             {
-                check.Fail("a reference has no content of its own", "remove the children or the 'id-ref'");
+                check.Fail(
+                    Message.Of("schema-reference-with-content", "a reference has no content of its own"),
+                    Message.Of("advice-remove-children", "remove the children or the 'id-ref'"));
             }
 
             return;
@@ -115,12 +123,16 @@ internal static partial class SchemaGrammar
         check.AtMostOne("score", "score-attribute");
         if (check.Schema < 309 && check.Count("score", "score-attribute") == 0)
         {
-            check.Fail("the rule has no score", "add score or score-attribute");
+            check.Fail(
+                Message.Of("schema-rule-without-score", "the rule has no score"),
+                Message.Of("advice-add-score", "add score or score-attribute"));
         }
 
         if (!check.Element.HasElements)
         {
-            check.Fail("the rule has no condition", "add an expression");
+            check.Fail(
+                Message.Of("schema-rule-empty", "the rule has no condition"),
+                Message.Of("advice-add-expression", "add an expression"));
         }
     }
 
@@ -154,7 +166,9 @@ internal static partial class SchemaGrammar
         switch (operation)
         {
             case "in_range" when check.Count("start", "end") == 0:
-                check.Fail("operation 'in_range' needs 'start' or 'end'", "add one of them");
+                check.Fail(
+                    Message.Of("schema-range-open", "operation 'in_range' needs 'start' or 'end'"),
+                    Message.Of("advice-add-one", "add one of them"));
                 break;
             case "gt":
                 check.All("with operation 'gt'", "start");
@@ -173,12 +187,16 @@ internal static partial class SchemaGrammar
 
         if ((operation == "date_spec") != (check.CountChildren("date_spec") > 0))
         {
-            check.Fail("a date_spec element belongs to operation 'date_spec'", "add or remove it");
+            check.Fail(
+                Message.Of("schema-date-spec-misplaced", "a date_spec element belongs to operation 'date_spec'"),
+                Message.Of("advice-add-or-remove", "add or remove it"));
         }
 
         if (operation != "in_range" && check.CountChildren("duration") > 0)
         {
-            check.Fail("a duration belongs to operation 'in_range'", "remove it");
+            check.Fail(
+                Message.Of("schema-duration-misplaced", "a duration belongs to operation 'in_range'"),
+                Message.Of("advice-remove-it", "remove it"));
         }
     }
 }

@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Cib;
 
 internal static partial class SchemaGrammar
@@ -121,7 +123,9 @@ internal static partial class SchemaGrammar
         {
             if (check.CountChildren("primitive", "group") != 1)
             {
-                check.Fail("there must be exactly one primitive or group", "keep one");
+                check.Fail(
+                    Message.Of("schema-clone-members", "there must be exactly one primitive or group"),
+                    Message.Of("advice-keep-one", "keep one"));
             }
         },
     }.With(CollectionExtra()).With(new ChildRule(primitive), new ChildRule(group));
@@ -167,7 +171,9 @@ internal static partial class SchemaGrammar
             {
                 if (check.CountChildren("docker", "podman", "rkt") != 1)
                 {
-                    check.Fail("there must be exactly one container technology", "keep one of docker and podman");
+                    check.Fail(
+                        Message.Of("schema-bundle-runtimes", "there must be exactly one container technology"),
+                        Message.Of("advice-keep-one-runtime", "keep one of docker and podman"));
                 }
             },
         }.With(CollectionExtra()).With(

@@ -1,3 +1,5 @@
+using Mainstay.Reports;
+
 namespace Mainstay.Cib;
 
 /// <summary>
@@ -103,7 +105,10 @@ internal static partial class SchemaGrammar
             check.ExactlyOne("target", "target-pattern", "target-attribute");
             if (check.Has("target-attribute") != check.Has("target-value"))
             {
-                check.Fail("'target-attribute' and 'target-value' belong together", "give both");
+                check.Fail(
+                    Message.Of(
+                        "schema-level-target-incomplete", "'target-attribute' and 'target-value' belong together"),
+                    Message.Of("advice-give-both", "give both"));
             }
         },
     }));
@@ -122,7 +127,9 @@ internal static partial class SchemaGrammar
                 }
                 else if (check.Count("tag", "ref") == 0)
                 {
-                    check.Fail("one of 'tag', 'ref', 'xpath' is missing", "add one of them");
+                    check.Fail(
+                        Message.Of("schema-permission-subject-missing", "one of 'tag', 'ref', 'xpath' is missing"),
+                        Message.Of("advice-add-one", "add one of them"));
                 }
             },
         })).ToArray();
@@ -132,7 +139,10 @@ internal static partial class SchemaGrammar
             {
                 if (check.CountChildren("role_ref") > 0 && check.CountChildren("read", "write", "deny") > 0)
                 {
-                    check.Fail("a user has either roles or permissions of its own", "move the permissions into a role");
+                    check.Fail(
+                        Message.Of(
+                            "schema-user-roles-and-permissions", "a user has either roles or permissions of its own"),
+                        Message.Of("advice-move-permissions", "move the permissions into a role"));
                 }
             },
         }.With(permissions).With(

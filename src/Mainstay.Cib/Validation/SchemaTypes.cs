@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Reports;
 
 namespace Mainstay.Cib;
 
@@ -92,14 +93,16 @@ internal sealed record ElementCheck(XElement Element, int Schema, List<CibProble
     public int CountChildren(params string[] names)
         => Element.Elements().Count(child => names.Contains(child.Name.LocalName, StringComparer.Ordinal));
 
-    public void Fail(string message, string advice) => Problems.Add(CibProblem.Error(Element, message, advice));
+    public void Fail(Message message, Message advice) => Problems.Add(CibProblem.Error(Element, message, advice));
 
     /// <summary>At most one of the attributes may be there.</summary>
     public void AtMostOne(params string[] attributes)
     {
         if (Count(attributes) > 1)
         {
-            Fail($"only one of {Quote(attributes)} may be given", "keep one of them");
+            Fail(
+                Message.Of("schema-attributes-exclusive", $"only one of {Quote(attributes):attributes} may be given"),
+                Message.Of("advice-keep-one", "keep one of them"));
         }
     }
 
@@ -108,7 +111,9 @@ internal sealed record ElementCheck(XElement Element, int Schema, List<CibProble
     {
         if (Count(attributes) == 0)
         {
-            Fail($"one of {Quote(attributes)} is missing", "add one of them");
+            Fail(
+                Message.Of("schema-attribute-choice-missing", $"one of {Quote(attributes):attributes} is missing"),
+                Message.Of("advice-add-one", "add one of them"));
         }
 
         AtMostOne(attributes);
@@ -119,7 +124,9 @@ internal sealed record ElementCheck(XElement Element, int Schema, List<CibProble
     {
         foreach (var attribute in attributes.Where(Has))
         {
-            Fail($"attribute '{attribute}' is not allowed {reason}", "remove it");
+            Fail(
+                Message.Of("schema-attribute-unknown", $"attribute '{attribute:attribute}' is not allowed {reason:_}"),
+                Message.Of("advice-remove-it", "remove it"));
         }
     }
 
@@ -128,7 +135,9 @@ internal sealed record ElementCheck(XElement Element, int Schema, List<CibProble
     {
         foreach (var attribute in attributes.Where(attribute => !Has(attribute)))
         {
-            Fail($"attribute '{attribute}' is missing {reason}", "add it");
+            Fail(
+                Message.Of("schema-attribute-missing", $"attribute '{attribute:attribute}' is missing {reason:_}"),
+                Message.Of("advice-add-it", "add it"));
         }
     }
 
