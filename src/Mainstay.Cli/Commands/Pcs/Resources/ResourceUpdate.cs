@@ -120,19 +120,21 @@ internal static class ResourceUpdate
         Dictionary<string, string> attributes,
         List<GivenOperation> operations)
     {
-        if (attributes.Count > 0 && ConfiguredAgent.AgentOf(primitive) is { } agent && session.Host.Describe(agent) is null)
+        if (attributes.Count > 0 && ConfiguredAgent.AgentOf(primitive) is { } agent
+            && session.Host.Describe(agent) is null)
         {
             // The checks report only what is new, but the user should know that these parameters were not checked.
             session.Emit(AgentChecks.Missing(session.Host, agent).AsWarning());
         }
 
+        var original = new XElement(primitive);
         NvSetEditor.Set(primitive, "instance_attributes", attributes, session.Ids);
         foreach (var operation in operations)
         {
             ReplaceOperation(session, primitive, operation.Check(session));
         }
 
-        ValidationByAgent.Check(session, primitive);
+        ValidationByAgent.Check(session, primitive, original);
     }
 
     private static void ReplaceOperation(PcsSession session, XElement primitive, GivenOperation operation)

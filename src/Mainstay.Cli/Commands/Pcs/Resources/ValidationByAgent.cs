@@ -12,7 +12,10 @@ internal static class ValidationByAgent
     private const int TimeoutMs = 20_000;
 
     /// <summary>Refuses the parameters of a primitive in the draft if its agent does.</summary>
-    public static void Check(PcsSession session, XElement primitive)
+    /// <param name="session">The command.</param>
+    /// <param name="primitive">The primitive.</param>
+    /// <param name="original">The primitive before an update.</param>
+    public static void Check(PcsSession session, XElement primitive, XElement? original = null)
     {
         if (!session.Options.Has("agent-validation") || ConfiguredAgent.AgentOf(primitive) is not { } agent) return;
 
@@ -27,6 +30,17 @@ internal static class ValidationByAgent
         }
 
         if (Ask(session.Context, agent, primitive) is not var (exitCode, reason)) return;
+
+        // As with pcs, an old fault does not stop an update, which may be a first step to repair it.
+        if (original is not null && Ask(session.Context, agent, original) is not null)
+        {
+            session.Emit(Report.Warning(
+                "agent-still-refuses",
+                $"The resource was misconfigured before the update, and its agent still refuses it (exit code "
+                + $"{exitCode:code}): {reason:reason}"));
+            return;
+        }
+
         session.Overridable(Report.Error(
             "agent-refuses-parameters", $"Validation result from agent (exit code {exitCode:code}): {reason:reason}"));
     }
@@ -53,7 +67,9 @@ internal static class ValidationByAgent
             Parameters = parameters,
         });
         if (result.ExitCode == OcfExitCode.Success) return null;
-        var reason = result.ExitReason.Length > 0 ? result.ExitReason : (result.StandardError + result.StandardOutput).Trim();
+        var reason = result.ExitReason.Length > 0
+            ? result.ExitReason
+            : (result.StandardError + result.StandardOutput).Trim();
         return ($"{result.ExitCode}", reason);
     }
 }
