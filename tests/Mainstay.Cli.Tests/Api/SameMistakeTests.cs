@@ -42,6 +42,7 @@ public sealed class SameMistakeTests : IDisposable
         { "setting-misspelt", Create + "Dummy meta is-manged=false", "primitive x Dummy meta is-manged=false", "" },
         { "setting-misspelt", "resource defaults update|stickiness=100", "rsc_defaults stickiness=100", "" },
         { "setting-misspelt", "resource op defaults update|timout=60", "op_defaults timout=60", "" },
+        { "meta-unknown", Create + "Dummy meta colour=red", "primitive x Dummy meta colour=red", "" },
         { "setting-value-invalid", Create + "Dummy meta target-role=Off", "primitive x Dummy meta target-role=Off", "crm apply" },
         { "role-needs-promotable", Create + "Dummy meta target-role=Promoted", "primitive x Dummy meta target-role=Promoted", "crm apply" },
         { "utilization-not-integer", "resource utilization|server cpu=two", "primitive x Dummy utilization cpu=two", "pcs apply" },
@@ -52,6 +53,8 @@ public sealed class SameMistakeTests : IDisposable
         { "cluster-name-read-only", "property set|cluster-name=other", "property cluster-name=other", "pcs apply" },
         { "node-attribute-value-invalid", "node attribute|n1 standby=of", "node n1 attributes standby=of", "" },
         { "resource-not-found", "constraint order|g then nosuch", "order o Mandatory: g nosuch", "pcs crm apply" },
+        { "constraint-node-unknown", "constraint location|g prefers n9", "location l g inf: n9", "" },
+        { "constraint-inside-clone", "constraint location|copy prefers n1", "location l copy inf: n1", "pcs apply" },
         { "rule-node-unknown", "constraint location|g rule #uname eq n9", "location l g rule inf: #uname eq n9", "" },
         { "score-misspelt", "constraint location|g rule score-attribute=infinty defined a", "location l g rule infinty: defined a", "" },
         { "date-invalid", "constraint location|g rule date gt 2026-02-30", "location l g rule inf: date gt 2026-02-30", "pcs apply" },
@@ -124,6 +127,7 @@ public sealed class SameMistakeTests : IDisposable
     }
 
     [Theory]
+    [InlineData("crm resource param server set port eighty", "'eighty' is not a valid port value")]
     [InlineData("crm resource meta server set is-manged false", "write 'is-managed'")]
     [InlineData("crm_attribute --name maintenance-mode --update ture", "'ture' is not a valid maintenance-mode value")]
     [InlineData("crm_resource --resource server --meta --set-parameter is-manged --parameter-value false", "write 'is-managed'")]
@@ -147,6 +151,7 @@ public sealed class SameMistakeTests : IDisposable
     {
         File.WriteAllText(_api.CibPath, _start);
         _api.Do("pcs", "resource", "create", "server", "ocf:heartbeat:Server", "root=/srv");
+        _api.Do("pcs", "resource", "create", "copy", "ocf:heartbeat:Dummy", "clone");
     }
 
     private (bool IsRefused, List<string> Codes) Tool(string[] words)
