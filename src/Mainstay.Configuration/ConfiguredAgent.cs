@@ -7,12 +7,14 @@ namespace Mainstay.Configuration;
 /// <summary>Which agent a primitive has, and which parameters it may be given.</summary>
 public static class ConfiguredAgent
 {
-    private static readonly string[] s_fenceActions = ["list", "metadata", "monitor", "off", "on", "reboot", "status", "validate"];
+    private static readonly string[] s_fenceActions =
+        ["list", "metadata", "monitor", "off", "on", "reboot", "status", "validate"];
 
     // Understood by the fencer itself, whatever the agent (spec/fencing.md).
     private static readonly string[] s_fencer =
     [
-        "pcmk_action_limit", "pcmk_delay_base", "pcmk_delay_max", "pcmk_host_argument", "pcmk_host_check", "pcmk_host_list",
+        "pcmk_action_limit", "pcmk_delay_base", "pcmk_delay_max", "pcmk_host_argument", "pcmk_host_check",
+        "pcmk_host_list",
         "pcmk_host_map", "priority", "provides", "stonith-timeout",
     ];
 
@@ -21,8 +23,10 @@ public static class ConfiguredAgent
         s_fenceActions.SelectMany(a => new[] { $"pcmk_{a}_action", $"pcmk_{a}_timeout", $"pcmk_{a}_retries" }));
 
     /// <summary>The parameters that mean something to an agent, or to the cluster for it.</summary>
-    public static HashSet<string> KnownNames(AgentId agent, AgentMetadata metadata) => metadata.Parameters.Select(p => p.Name)
-        .Concat(agent.Standard == AgentStandard.Stonith ? FencerOptions : ["trace_ra", "trace_file"]).ToHashSet(StringComparer.Ordinal);
+    public static HashSet<string> KnownNames(AgentId agent, AgentMetadata metadata) =>
+        metadata.Parameters.Select(p => p.Name)
+        .Concat(agent.Standard == AgentStandard.Stonith ? FencerOptions : ["trace_ra", "trace_file"])
+        .ToHashSet(StringComparer.Ordinal);
 
     /// <summary>
     /// Whether the name could lead to any program. The slash of <c>stonith:external/ipmi</c> cannot: such a fence

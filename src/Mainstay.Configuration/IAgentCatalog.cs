@@ -14,7 +14,9 @@ public interface IAgentCatalog
     /// <summary>Types of a class (and provider, for OCF), sorted.</summary>
     IReadOnlyList<string> Types(AgentStandard standard, string provider);
 
-    /// <summary>What the agent says of itself; <see langword="null"/> where it is not installed or says nothing readable.</summary>
+    /// <summary>
+    /// What the agent says of itself; <see langword="null"/> where it is not installed or says nothing readable.
+    /// </summary>
     AgentMetadata? Describe(AgentId agent);
 
     /// <summary>

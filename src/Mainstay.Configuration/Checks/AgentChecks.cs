@@ -36,7 +36,9 @@ public static class AgentChecks
 
     /// <summary>The options of a clone that are on and that its agents have to support.</summary>
     internal static IEnumerable<string> CloneOptions(XElement clone) => s_cloneOptions.Where(option =>
-        option == "promotable" ? CibTree.IsPromotable(clone) : CibBoolean.IsTrue(NvSetEditor.Value(clone, "meta_attributes", option)));
+        option == "promotable"
+            ? CibTree.IsPromotable(clone)
+            : CibBoolean.IsTrue(NvSetEditor.Value(clone, "meta_attributes", option)));
 
     private static List<Report> CheckPrimitive(CheckedCib cib, XElement primitive)
     {
@@ -83,5 +85,6 @@ public static class AgentChecks
         }
     }
 
-    private static bool CanPromote(AgentMetadata metadata) => metadata.Supports("promote") && metadata.Supports("demote");
+    private static bool CanPromote(AgentMetadata metadata) =>
+        metadata.Supports("promote") && metadata.Supports("demote");
 }

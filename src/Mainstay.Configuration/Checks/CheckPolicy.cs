@@ -88,5 +88,6 @@ public sealed record CheckPolicy
     private static IEnumerable<KeyValuePair<string, Treatment>> Rows(Treatment treatment, string[] codes) =>
         codes.Select(code => KeyValuePair.Create(code, treatment));
 
-    private string[] CodesOf(Treatment treatment) => [.. Table.Where(row => row.Value == treatment).Select(row => row.Key)];
+    private string[] CodesOf(Treatment treatment) =>
+        [.. Table.Where(row => row.Value == treatment).Select(row => row.Key)];
 }

@@ -15,22 +15,29 @@ internal sealed class CheckedCib(XDocument cib, HostFacts host)
     /// <summary>The host.</summary>
     public HostFacts Host => host;
 
-    /// <summary>The objects in the order of the document. A container comes before its members, and the fencing levels count as one.</summary>
+    /// <summary>
+    /// The objects in the order of the document. A container comes before its members, and the fencing levels count as
+    /// one.
+    /// </summary>
     public IReadOnlyList<XElement> Objects => field ??=
     [
         .. CibTree.Configuration(cib).Elements()
-            .SelectMany(section => section.Name == "fencing-topology" ? [section] : section.Elements().SelectMany(WithMembers)),
+            .SelectMany(section => section.Name == "fencing-topology"
+                ? [section]
+                : section.Elements().SelectMany(WithMembers)),
     ];
 
     /// <summary>The names of the cluster's nodes.</summary>
-    public IReadOnlyList<string> NodeNames => field ??= [.. CibTree.Nodes(cib).Attributes("uname").Select(name => name.Value)];
+    public IReadOnlyList<string> NodeNames =>
+        field ??= [.. CibTree.Nodes(cib).Attributes("uname").Select(name => name.Value)];
 
     /// <summary>The timeout that operations without their own have on every node, or null.</summary>
     public string? DefaultTimeout => CibTree.FindSection(cib, "op_defaults")?.Elements()
         .Where(set => set.Element("rule") is null).Elements("nvpair")
         .FirstOrDefault(pair => pair.Text("name") == "timeout")?.Text("value");
 
-    private ILookup<string, XElement> ById => field ??= Objects.ToLookup(element => element.Id(), StringComparer.Ordinal);
+    private ILookup<string, XElement> ById =>
+        field ??= Objects.ToLookup(element => element.Id(), StringComparer.Ordinal);
 
     private IdIndex Parts => field ??= new IdIndex(cib.Root!);
 
@@ -39,21 +46,25 @@ internal sealed class CheckedCib(XDocument cib, HostFacts host)
         .ToHashSet(StringComparer.Ordinal);
 
     /// <summary>An object's children without the resources in it.</summary>
-    public static IEnumerable<XElement> OwnChildren(XElement element) => element.Elements().Where(child => !CibTree.IsResource(child));
+    public static IEnumerable<XElement> OwnChildren(XElement element) =>
+        element.Elements().Where(child => !CibTree.IsResource(child));
 
     /// <summary>The object of an id, unless it is a node.</summary>
     public XElement? Find(string id) => ById[id].FirstOrDefault(CibTree.OwnsId);
 
     /// <summary>This configuration's version of an object of another one.</summary>
-    public XElement? Counterpart(XElement other) => ById[other.Id()].FirstOrDefault(element => element.Name == other.Name);
+    public XElement? Counterpart(XElement other) =>
+        ById[other.Id()].FirstOrDefault(element => element.Name == other.Name);
 
     /// <summary>The nearest id of an object, in brackets.</summary>
     public Message? Hint(string id) =>
-        Suggestion.For(id, Objects.Select(element => element.Text("uname") ?? element.Id()).Where(name => name.Length > 0));
+        Suggestion.For(
+            id, Objects.Select(element => element.Text("uname") ?? element.Id()).Where(name => name.Length > 0));
 
     /// <summary>Whether a name means a node. A remote node has the name of its resource.</summary>
     public bool IsNode(string name) =>
-        NodeNames.Contains(name, StringComparer.OrdinalIgnoreCase) || Find(name) is not null || GuestNames.Contains(name);
+        NodeNames.Contains(name, StringComparer.OrdinalIgnoreCase) || Find(name) is not null
+            || GuestNames.Contains(name);
 
     /// <summary>The element that a part refers to by <c>id-ref</c>, or else the part.</summary>
     public XElement Resolve(XElement part) => part.Text("id-ref") is { } id ? Parts.Find(id) ?? part : part;

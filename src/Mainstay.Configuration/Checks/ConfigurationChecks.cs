@@ -49,9 +49,13 @@ public static class ConfigurationChecks
         }
     }
 
-    /// <summary>The errors about the nodes and devices that the fencing levels name and the configuration lacks.</summary>
+    /// <summary>
+    /// The errors about the nodes and devices that the fencing levels name and the configuration lacks.
+    /// </summary>
     public static IEnumerable<Report> CheckLevels(XDocument cib, HostFacts host) =>
-        CibTree.FindSection(cib, "fencing-topology") is { } levels ? ReferenceChecks.Check(new CheckedCib(cib, host), levels) : [];
+        CibTree.FindSection(cib, "fencing-topology") is { } levels
+            ? ReferenceChecks.Check(new CheckedCib(cib, host), levels)
+            : [];
 
     private static List<ObjectChange> Changes(CheckedCib? previous, CheckedCib next, CheckPolicy policy)
     {
@@ -70,11 +74,13 @@ public static class ConfigurationChecks
     }
 
     private static bool IsSame(XElement old, XElement element) =>
-        XNode.DeepEquals(old, element) || XNode.DeepEquals(Outline(old, withMeta: true), Outline(element, withMeta: true));
+        XNode.DeepEquals(old, element)
+            || XNode.DeepEquals(Outline(old, withMeta: true), Outline(element, withMeta: true));
 
     private static bool ConcernsAgent(ObjectChange change) => change.Old is null || change.HasNewTemplate
         || !XNode.DeepEquals(Outline(change.Old, withMeta: false), Outline(change.Element, withMeta: false))
-        || !AgentChecks.CloneOptions(change.Old).SequenceEqual(AgentChecks.CloneOptions(change.Element), StringComparer.Ordinal);
+        || !AgentChecks.CloneOptions(change.Old)
+        .SequenceEqual(AgentChecks.CloneOptions(change.Element), StringComparer.Ordinal);
 
     /// <summary>A copy of an object in which only the ids stand for its members.</summary>
     private static XElement Outline(XElement element, bool withMeta) => new(

@@ -6,7 +6,8 @@ namespace Mainstay.Configuration.Checks;
 /// <param name="catalog">The agents of the host.</param>
 public sealed class HostFacts(IAgentCatalog catalog)
 {
-    private const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
+    private const UnixFileMode Executable =
+        UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     private readonly Dictionary<AgentId, AgentMetadata?> _described = [];
 

@@ -13,8 +13,11 @@ public static class OperationChecks
     private static readonly string[] s_usualActions = ["start", "stop", "monitor"];
     private static readonly string[] s_usualParameters = ["OCF_CHECK_LEVEL", "depth", "trace_ra", "trace_file"];
 
-    /// <summary>The names that a user may give to an operation. The last one becomes a parameter of the agent.</summary>
-    public static IReadOnlyList<string> OptionNames { get; } = [.. ResourceOptionTable.OperationNames, "OCF_CHECK_LEVEL"];
+    /// <summary>
+    /// The names that a user may give to an operation. The last one becomes a parameter of the agent.
+    /// </summary>
+    public static IReadOnlyList<string> OptionNames { get; } =
+        [.. ResourceOptionTable.OperationNames, "OCF_CHECK_LEVEL"];
 
     /// <summary>The finding about a name that is no option of an operation.</summary>
     public static Report UnknownOption(string operation, string name)
@@ -36,7 +39,8 @@ public static class OperationChecks
         return finding.With("allowed", FindingArguments.Quoted(OptionNames));
     }
 
-    internal static IEnumerable<Report> Check(CheckedCib cib, XElement primitive, AgentId agent, AgentMetadata? metadata)
+    internal static IEnumerable<Report> Check(
+        CheckedCib cib, XElement primitive, AgentId agent, AgentMetadata? metadata)
     {
         var operations = primitive.Elements("operations").Elements("op").ToList();
         var twins = primitive.Elements("operations").SelectMany(IneffectiveSettings.Of).ToList();
@@ -44,7 +48,8 @@ public static class OperationChecks
         foreach (var operation in operations)
         {
             var name = operation.Text("name") ?? "";
-            var first = operations.First(other => other.Text("name") == name && IntervalOf(other) == IntervalOf(operation));
+            var first = operations.First(
+                other => other.Text("name") == name && IntervalOf(other) == IntervalOf(operation));
             var problems = IneffectiveSettings.Of(operation).Concat(twins.Where(twin => twin.Id == operation.Id()));
             var found = problems.Select(SettingChecks.ToFinding).ToList();
             if (first != operation && IntervalOf(operation) == 0)
@@ -56,9 +61,14 @@ public static class OperationChecks
             }
 
             found.AddRange(CheckOptions(operation, agent, metadata));
-            if (metadata is not null && CheckName(primitive, operation, agent, metadata) is { } finding) found.Add(finding);
+            if (metadata is not null && CheckName(primitive, operation, agent, metadata) is { } finding)
+            {
+                found.Add(finding);
+            }
 
-            var advised = metadata is null ? null : AgentAdvice.For(metadata, name, operation.Text("role"))?.Interval ?? "";
+            var advised = metadata is null
+                ? null
+                : AgentAdvice.For(metadata, name, operation.Text("role"))?.Interval ?? "";
             findings.AddRange(found.Select(report => report
                 .With("operation", name)
                 .With("interval", operation.Text("interval"))
@@ -74,13 +84,15 @@ public static class OperationChecks
         return findings;
     }
 
-    private static long IntervalOf(XElement operation) => Interval.Parse(operation.Text("interval") ?? "0", fallbackMs: -1);
+    private static long IntervalOf(XElement operation) =>
+        Interval.Parse(operation.Text("interval") ?? "0", fallbackMs: -1);
 
     // The crm language turns every name that it does not know into a parameter of the operation.
     private static IEnumerable<Report> CheckOptions(XElement operation, AgentId agent, AgentMetadata? metadata)
     {
         var known = metadata is null ? [] : ConfiguredAgent.KnownNames(agent, metadata);
-        return operation.Elements("instance_attributes").Elements("nvpair").Attributes("name").Select(name => name.Value)
+        return operation.Elements("instance_attributes").Elements("nvpair").Attributes("name")
+            .Select(name => name.Value)
             .Except([.. known, .. s_usualParameters, .. OptionNames], StringComparer.Ordinal)
             .Select(name => UnknownOption(operation.Text("name") ?? "", name));
     }
@@ -113,12 +125,14 @@ public static class OperationChecks
             $"{primitive.Id():id}: the cluster never runs '{name:value}' as an operation of a fence device");
     }
 
-    private static IEnumerable<Report> CheckTimeouts(CheckedCib cib, XElement primitive, List<XElement> operations, AgentMetadata metadata)
+    private static IEnumerable<Report> CheckTimeouts(
+        CheckedCib cib, XElement primitive, List<XElement> operations, AgentMetadata metadata)
     {
         var implied = primitive.Attribute("template") is null ? AgentAdvice.ImpliedOperations(primitive) : [];
         var unconfigured = implied.Where(name => operations.TrueForAll(operation => operation.Text("name") != name))
             .Select(name => new XElement("op", new XAttribute("name", name)));
-        foreach (var operation in operations.Concat(unconfigured).OrderBy(operation => operation.Text("name"), StringComparer.Ordinal))
+        foreach (var operation in operations.Concat(unconfigured)
+            .OrderBy(operation => operation.Text("name"), StringComparer.Ordinal))
         {
             var name = operation.Text("name");
             var own = operation.Text("timeout");

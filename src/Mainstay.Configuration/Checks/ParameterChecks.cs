@@ -7,7 +7,9 @@ namespace Mainstay.Configuration.Checks;
 /// <summary>Checks the parameters of a resource against its agent's description.</summary>
 public static class ParameterChecks
 {
-    /// <summary>The finding about a parameter with an empty value, which is usually a variable that a script did not set.</summary>
+    /// <summary>
+    /// The finding about a parameter with an empty value, which is usually a variable that a script did not set.
+    /// </summary>
     public static Report Empty(string id, string name) =>
         Report.Error("parameter-empty", $"{id:id}: {name:option} cannot be empty: give it a value or leave it out");
 
@@ -20,7 +22,8 @@ public static class ParameterChecks
             .Select(finding => finding.AsWarning());
     }
 
-    internal static IEnumerable<Report> Check(CheckedCib cib, XElement primitive, AgentId agent, AgentMetadata? metadata)
+    internal static IEnumerable<Report> Check(
+        CheckedCib cib, XElement primitive, AgentId agent, AgentMetadata? metadata)
     {
         var given = Parameters(cib, primitive);
         var isFence = agent.Standard == AgentStandard.Stonith;
@@ -41,22 +44,27 @@ public static class ParameterChecks
             findings.AddRange(CheckValues(primitive, metadata, given));
         }
 
-        return findings.Select(finding => finding.With("agent", agent.ToString()).With("kind", isFence ? "stonith" : "resource"));
+        return findings.Select(
+            finding => finding.With("agent", agent.ToString()).With("kind", isFence ? "stonith" : "resource"));
     }
 
-    /// <summary>Finds the other resources of the agent that have the same values of parameters that must be unique.</summary>
+    /// <summary>
+    /// Finds the other resources of the agent that have the same values of parameters that must be unique.
+    /// </summary>
     internal static IEnumerable<Report> CheckUniqueness(CheckedCib cib, XElement primitive)
     {
         if (primitive.Name != "primitive" || ConfiguredAgent.AgentOf(primitive) is not { } agent) yield break;
         var groups = (cib.Host.Describe(agent)?.Parameters ?? [])
             .Where(parameter => parameter.UniqueGroup.Length > 0 || parameter.IsUnique)
-            .GroupBy(parameter => parameter.UniqueGroup.Length > 0 ? parameter.UniqueGroup : " " + parameter.Name, StringComparer.Ordinal);
+            .GroupBy(parameter => parameter.UniqueGroup.Length > 0 ? parameter.UniqueGroup : " " + parameter.Name,
+            StringComparer.Ordinal);
         foreach (var group in groups)
         {
             var names = group.Select(parameter => parameter.Name).ToList();
             var set = names.FindAll(name => !string.IsNullOrEmpty(Value(primitive, name)));
             if (set.Count == 0) continue;
-            var users = cib.Primitives($"{agent} {group.Key}", other => Key(other, names))[Key(primitive, names)].ToList();
+            var users = cib.Primitives(
+                $"{agent} {group.Key}", other => Key(other, names))[Key(primitive, names)].ToList();
             if (users.Count < 2) continue;
 
             var values = string.Join("', '", set.Select(name => Value(primitive, name)));
@@ -74,10 +82,12 @@ public static class ParameterChecks
             yield return finding.With("option", set[0]).With("value", values).With("resources", string.Join(',', ids));
         }
 
-        static string? Value(XElement resource, string name) => NvSetEditor.Value(resource, "instance_attributes", name);
+        static string? Value(XElement resource, string name) =>
+            NvSetEditor.Value(resource, "instance_attributes", name);
 
         static string Key(XElement resource, List<string> names) =>
-            string.Join('\0', names.Select(name => Value(resource, name)).Prepend(ConfiguredAgent.AgentOf(resource)?.ToString()));
+            string.Join('\0',
+                names.Select(name => Value(resource, name)).Prepend(ConfiguredAgent.AgentOf(resource)?.ToString()));
     }
 
     /// <summary>The parameters of a primitive, with those that it refers to and those of its template.</summary>
@@ -94,7 +104,8 @@ public static class ParameterChecks
         ];
     }
 
-    private static IEnumerable<Report> CheckNames(XElement primitive, AgentId agent, AgentMetadata metadata, List<GivenParameter> given)
+    private static IEnumerable<Report> CheckNames(
+        XElement primitive, AgentId agent, AgentMetadata metadata, List<GivenParameter> given)
     {
         var known = ConfiguredAgent.KnownNames(agent, metadata);
         foreach (var name in given.Select(pair => pair.Name).Except(known, StringComparer.Ordinal))
@@ -108,12 +119,14 @@ public static class ParameterChecks
         }
     }
 
-    private static IEnumerable<Report> CheckRequired(XElement primitive, AgentId agent, AgentMetadata metadata, List<GivenParameter> given)
+    private static IEnumerable<Report> CheckRequired(
+        XElement primitive, AgentId agent, AgentMetadata metadata, List<GivenParameter> given)
     {
         // The users of a template supply what it lacks.
         if (primitive.Name == "template") yield break;
         var names = given.Select(pair => pair.Name).ToHashSet(StringComparer.Ordinal);
-        foreach (var parameter in metadata.Parameters.Where(parameter => parameter.IsRequired && !parameter.IsDeprecated))
+        foreach (var parameter in metadata.Parameters.Where(parameter => parameter.IsRequired
+            && !parameter.IsDeprecated))
         {
             var name = parameter.Name;
             var hasNewerName = metadata.Parameters.Any(other => other.Obsoletes == name && names.Contains(other.Name));
@@ -138,12 +151,17 @@ public static class ParameterChecks
 
     private static bool IsSetByFencer(string name) => name is "action" or "plug" or "port" or "nodename";
 
-    private static IEnumerable<Report> CheckValues(XElement primitive, AgentMetadata metadata, List<GivenParameter> given)
+    private static IEnumerable<Report> CheckValues(
+        XElement primitive, AgentMetadata metadata, List<GivenParameter> given)
     {
         foreach (var (name, value) in given)
         {
             var parameter = metadata.Parameters.FirstOrDefault(candidate => candidate.Name == name);
-            if (parameter is null || value is null || ParameterTypes.Expected(parameter, value) is not { } expected) continue;
+            if (parameter is null || value is null || ParameterTypes.Expected(parameter, value) is not { } expected)
+            {
+                continue;
+            }
+
             yield return Report.Error(
                 "parameter-value-invalid",
                 $"{primitive.Id():id}: '{value:value}' is not a valid {name:option} value, the agent expects "

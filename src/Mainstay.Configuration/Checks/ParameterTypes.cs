@@ -4,7 +4,9 @@ using Mainstay.Cib;
 
 namespace Mainstay.Configuration.Checks;
 
-/// <summary>Compares a value with the type that an agent declares. Agents declare loosely, so doubtful values pass.</summary>
+/// <summary>
+/// Compares a value with the type that an agent declares. Agents declare loosely, so doubtful values pass.
+/// </summary>
 internal static class ParameterTypes
 {
     private static readonly string[] s_timeWords = ["time", "delay", "interval", "wait", "sleep", "period"];
@@ -46,7 +48,8 @@ internal static class ParameterTypes
     // Filesystem declares force_unmount as a boolean, and its description names the third value "safe".
     private static bool IsDescribed(AgentParameter parameter, string value)
     {
-        var words = parameter.LongDescription.Split([' ', '\t', '\n', '"', '\'', '(', ')', ',', '.', ':', ';', '/', '|']);
+        var words = parameter.LongDescription.Split(
+            [' ', '\t', '\n', '"', '\'', '(', ')', ',', '.', ':', ';', '/', '|']);
         return value != parameter.Name && words.Contains(value, StringComparer.Ordinal);
     }
 }

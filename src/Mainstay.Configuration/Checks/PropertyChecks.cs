@@ -13,7 +13,9 @@ public static class PropertyChecks
     public static IReadOnlyList<string> ReadOnlyNames { get; } =
         ["cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog", "last-lrm-refresh"];
 
-    /// <summary>The finding about changing a property that the cluster sets itself, or null for other properties.</summary>
+    /// <summary>
+    /// The finding about changing a property that the cluster sets itself, or null for other properties.
+    /// </summary>
     public static Report? CheckWritable(string name)
     {
         if (!ReadOnlyNames.Contains(name, StringComparer.Ordinal)) return null;
@@ -27,7 +29,9 @@ public static class PropertyChecks
             "property-read-only", $"Cannot change property '{name:option}': the cluster sets it itself");
     }
 
-    /// <summary>A file may bring these properties to an empty configuration, so only another value is a finding.</summary>
+    /// <summary>
+    /// A file may bring these properties to an empty configuration, so only another value is a finding.
+    /// </summary>
     internal static IEnumerable<Report> CheckReadOnly(XElement? old, XElement element)
     {
         if (old is null || element.Name != "cluster_property_set") yield break;
@@ -38,12 +42,18 @@ public static class PropertyChecks
         }
     }
 
-    /// <summary>Agents keep their own values in further sets, so only the main set has a closed list of names.</summary>
+    /// <summary>
+    /// Agents keep their own values in further sets, so only the main set has a closed list of names.
+    /// </summary>
     internal static Report? CheckName(XElement pair, string name)
     {
         var set = pair.Parent!;
         var isMain = set.Id() == NvSets.BootstrapOptionsId || set == set.Parent!.Element(set.Name);
-        if (!isMain || ClusterOptions.Find(name) is not null || ReadOnlyNames.Contains(name, StringComparer.Ordinal)) return null;
+        if (!isMain || ClusterOptions.Find(name) is not null || ReadOnlyNames.Contains(name, StringComparer.Ordinal))
+        {
+            return null;
+        }
+
         return SettingChecks.ToFinding(MistypedSettings.UnknownOption(pair, name));
     }
 }

@@ -10,7 +10,11 @@ internal static class ReferenceChecks
 
     public static IEnumerable<Report> Check(CheckedCib cib, XElement element)
     {
-        if (element.Parent!.Name == "constraints") return [.. CheckResources(cib, element), .. CheckNodes(cib, element), .. CheckScores(element)];
+        if (element.Parent!.Name == "constraints")
+        {
+            return [.. CheckResources(cib, element), .. CheckNodes(cib, element), .. CheckScores(element)];
+        }
+
         if (element.Name == "fencing-topology") return CheckLevels(cib, element);
         return element.Name == "alert" ? CheckAlert(element) : [];
     }
@@ -69,7 +73,8 @@ internal static class ReferenceChecks
     // A word in the place of a score is taken as the name of a node attribute.
     private static IEnumerable<Report> CheckScores(XElement constraint)
     {
-        foreach (var word in constraint.Descendants("rule").Attributes("score-attribute").Select(attribute => attribute.Value))
+        foreach (var word in constraint.Descendants("rule").Attributes("score-attribute")
+            .Select(attribute => attribute.Value))
         {
             var unsigned = word.TrimStart('+', '-');
             if (unsigned == word && Suggestion.Nearest(word, s_scoreWords) is null) continue;

@@ -6,7 +6,9 @@ using ResourceOptionTable = Mainstay.Cib.ResourceOptionTable;
 
 namespace Mainstay.Configuration.Checks;
 
-/// <summary>Checks the names and values that the cluster itself reads: meta attributes, properties, capacities and dates.</summary>
+/// <summary>
+/// Checks the names and values that the cluster itself reads: meta attributes, properties, capacities and dates.
+/// </summary>
 public static class SettingChecks
 {
     /// <summary>The finding about a capacity that is no integer, or null.</summary>
@@ -26,9 +28,13 @@ public static class SettingChecks
         foreach (var part in parts)
         {
             var findings = IneffectiveSettings.Of(part).Select(ToFinding).ToList();
-            if (findings.Count == 0 && part.Name == "nvpair" && CheckPair(element, part) is { } finding) findings.Add(finding);
+            if (findings.Count == 0 && part.Name == "nvpair" && CheckPair(element, part) is { } finding)
+            {
+                findings.Add(finding);
+            }
 
-            var isOwnMeta = CibTree.IsResource(element) && part.Parent!.Name == "meta_attributes" && part.Parent.Parent == element;
+            var isOwnMeta = CibTree.IsResource(element) && part.Parent!.Name == "meta_attributes"
+                && part.Parent.Parent == element;
             foreach (var found in findings)
             {
                 yield return isOwnMeta ? found.With("metaOf", element.Name.LocalName) : found;
@@ -42,7 +48,8 @@ public static class SettingChecks
         var report = (problem with { Line = 0 }).ToReport();
         var category = report.Code switch
         {
-            "setting-value-invalid" or "operation-value-invalid" or "property-value-invalid" => ReportCategory.ValueInvalid,
+            "setting-value-invalid" or "operation-value-invalid" or "property-value-invalid" =>
+                ReportCategory.ValueInvalid,
             "property-unknown" => ReportCategory.OptionUnknown,
             _ => ReportCategory.General,
         };

@@ -6,7 +6,9 @@ namespace Mainstay.Configuration.Edits;
 /// <summary>The difference of two CIBs in lines, for <c>--dry-run</c>.</summary>
 public static class CibDifference
 {
-    /// <summary>Lines with <c>-</c> and <c>+</c>, each with the elements that hold it; a sentence where nothing differs.</summary>
+    /// <summary>
+    /// Lines with <c>-</c> and <c>+</c>, each with the elements that hold it; a sentence where nothing differs.
+    /// </summary>
     public static string Describe(XDocument before, XDocument after)
     {
         var text = new StringBuilder();

@@ -2,13 +2,17 @@ using System.Xml.Linq;
 
 namespace Mainstay.Configuration.Edits;
 
-/// <summary>Joins two changes of one configuration: a long session's, and what the cluster and others have written meanwhile.</summary>
+/// <summary>
+/// Joins two changes of one configuration: a long session's, and what the cluster and others have written meanwhile.
+/// </summary>
 public sealed class CibMerge
 {
     /// <summary>The elements that both have changed in different ways. The result has ours.</summary>
     public List<string> Conflicts { get; } = [];
 
-    /// <summary>An element with both changes; null where it is gone. Each of the three is null where it has no such element.</summary>
+    /// <summary>
+    /// An element with both changes; null where it is gone. Each of the three is null where it has no such element.
+    /// </summary>
     public XElement? Join(XElement? original, XElement? ours, XElement? theirs)
     {
         if (XNode.DeepEquals(original, ours)) return theirs;
@@ -22,14 +26,19 @@ public sealed class CibMerge
         }
 
         var joined = new XElement(ours.Name, ours.Nodes().OfType<XComment>());
-        foreach (var name in ours.Attributes().Concat(theirs.Attributes()).Select(attribute => attribute.Name).Distinct())
+        foreach (var name in ours.Attributes().Concat(theirs.Attributes()).Select(attribute => attribute.Name)
+            .Distinct())
         {
-            var (was, mine, other) = (original?.Attribute(name)?.Value, ours.Attribute(name)?.Value, theirs.Attribute(name)?.Value);
+            var was = original?.Attribute(name)?.Value;
+            var mine = ours.Attribute(name)?.Value;
+            var other = theirs.Attribute(name)?.Value;
             if (mine != was && other != was && mine != other) Conflicts.Add(Title(ours));
             joined.SetAttributeValue(name, mine == was ? other : mine);
         }
 
-        var (before, here, there) = (Children(original), Children(ours), Children(theirs));
+        var before = Children(original);
+        var here = Children(ours);
+        var there = Children(theirs);
         var keys = here.Keys.SequenceEqual(before.Keys) ? there.Keys.Union(here.Keys) : here.Keys.Union(there.Keys);
 
         // The order of a group's members is a setting.
@@ -38,7 +47,8 @@ public sealed class CibMerge
             Conflicts.Add(Title(ours));
         }
 
-        joined.Add(keys.Select(key => Join(before.GetValueOrDefault(key), here.GetValueOrDefault(key), there.GetValueOrDefault(key))));
+        joined.Add(keys.Select(key =>
+            Join(before.GetValueOrDefault(key), here.GetValueOrDefault(key), there.GetValueOrDefault(key))));
         return joined;
     }
 

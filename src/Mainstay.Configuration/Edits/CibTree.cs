@@ -36,7 +36,8 @@ public static class CibTree
     }
 
     /// <summary>A section of the configuration, or <see langword="null"/>.</summary>
-    public static XElement? FindSection(XDocument cib, string name) => cib.Root?.Element("configuration")?.Element(name);
+    public static XElement? FindSection(XDocument cib, string name) =>
+        cib.Root?.Element("configuration")?.Element(name);
 
     /// <summary>The id of an element; empty where it has none.</summary>
     /// <remarks>It is generic so that a file that imports <c>Mainstay.Cib</c> gets that namespace's <c>Id</c>.</remarks>
@@ -56,7 +57,8 @@ public static class CibTree
     public static bool IsPromotable(XElement resource)
     {
         if (resource.Name == "master") return true;
-        return resource.Name == "clone" && Cib.CibBoolean.IsTrue(NvSetEditor.Value(resource, "meta_attributes", "promotable"));
+        return resource.Name == "clone"
+            && Cib.CibBoolean.IsTrue(NvSetEditor.Value(resource, "meta_attributes", "promotable"));
     }
 
     /// <summary>The attributes of a constraint and of its sets that name a resource, a template or a tag.</summary>
@@ -66,10 +68,12 @@ public static class CibTree
 
     /// <summary>The devices of a fencing level.</summary>
     public static List<string> LevelDevices(XElement level) =>
-        [.. (level.Text("devices") ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
+        [.. (level.Text("devices") ?? "")
+            .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
 
     /// <summary>Whether the element is a primitive of class stonith.</summary>
-    public static bool IsFenceDevice(XElement element) => element.Name == "primitive" && element.Text("class") == "stonith";
+    public static bool IsFenceDevice(XElement element) =>
+        element.Name == "primitive" && element.Text("class") == "stonith";
 
     /// <summary>All resources, in document order, outer ones before inner ones.</summary>
     public static IEnumerable<XElement> Resources(XDocument cib) =>
@@ -86,7 +90,8 @@ public static class CibTree
     public static XElement Outermost(XElement resource) => resource.AncestorsAndSelf().Last(IsResource);
 
     /// <summary>The resource that holds this one directly.</summary>
-    public static XElement? Parent(XElement resource) => resource.Parent is { } parent && IsResource(parent) ? parent : null;
+    public static XElement? Parent(XElement resource) =>
+        resource.Parent is { } parent && IsResource(parent) ? parent : null;
 
     /// <summary>The primitives of a resource: itself, or those inside.</summary>
     public static IEnumerable<XElement> Primitives(XElement resource) => resource.DescendantsAndSelf("primitive");
@@ -99,7 +104,8 @@ public static class CibTree
         Configuration(cib).Descendants().FirstOrDefault(e => e.Id() == id && OwnsId(e));
 
     /// <summary>Whether the element's <c>id</c> is its own and must be unique in the document.</summary>
-    public static bool OwnsId(XElement element) => element.Name != "node" && !s_references.Contains(element.Name.LocalName);
+    public static bool OwnsId(XElement element) =>
+        element.Name != "node" && !s_references.Contains(element.Name.LocalName);
 
     /// <summary>
     /// What an id may begin with and consist of (spec/cli-pcs.md section 2); <see langword="null"/> where the id is good, else the reason.

@@ -19,7 +19,9 @@ public static class CibXml
 
     /// <summary>The document or element as indented text, ending in a line feed.</summary>
     public static string Print(XNode node) =>
-        node is XDocument document ? CibWriter.Print(document, Mainstay.Cib.CibPrintStyle.Pretty) : CibWriter.Print((XElement)node);
+        node is XDocument document
+            ? CibWriter.Print(document, Mainstay.Cib.CibPrintStyle.Pretty)
+            : CibWriter.Print((XElement)node);
 
     /// <summary>Says which value has a character that XML cannot hold: printed, it would be another value.</summary>
     /// <param name="element">An element with what is in it.</param>

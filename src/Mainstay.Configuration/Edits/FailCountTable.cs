@@ -20,20 +20,22 @@ public static class FailCountTable
     {
         foreach (var state in cib.Root?.Element("status")?.Elements("node_state") ?? [])
         {
-            foreach (var pair in state.Elements("transient_attributes").Elements("instance_attributes").Elements("nvpair"))
+            var pairs = state.Elements("transient_attributes").Elements("instance_attributes").Elements("nvpair");
+            foreach (var pair in pairs)
             {
-                if (pair.Text("name") is { } name && name.StartsWith(Prefix, StringComparison.Ordinal) && pair.Text("value") is { } value)
-                {
-                    var rest = name[Prefix.Length..];
-                    var hash = rest.LastIndexOf('#');
-                    var underscore = rest.LastIndexOf('_');
-                    yield return hash > 0 && underscore > hash
-                        ? new FailCount(state.Text("uname")
-                            ?? "", rest[..hash], rest[(hash + 1)..underscore], long.TryParse(rest[(underscore + 1)..], out var ms) ? ms
-                            : 0, value)
-                        : new FailCount(state.Text("uname") ?? "", rest, "", 0, value);
-                }
+                if (pair.Text("name") is not { } name || !name.StartsWith(Prefix, StringComparison.Ordinal)) continue;
+                if (pair.Text("value") is not { } value) continue;
+                yield return Parse(state.Text("uname") ?? "", name[Prefix.Length..], value);
             }
         }
+    }
+
+    private static FailCount Parse(string node, string key, string value)
+    {
+        var hash = key.LastIndexOf('#');
+        var underscore = key.LastIndexOf('_');
+        if (hash <= 0 || underscore < hash) return new FailCount(node, key, "", 0, value);
+        var interval = long.TryParse(key[(underscore + 1)..], out var milliseconds) ? milliseconds : 0;
+        return new FailCount(node, key[..hash], key[(hash + 1)..underscore], interval, value);
     }
 }

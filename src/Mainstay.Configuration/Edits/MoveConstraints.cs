@@ -11,9 +11,12 @@ namespace Mainstay.Configuration.Edits;
 /// <param name="IsPromoted">Concerns the promoted role only.</param>
 /// <param name="Lifetime">How long it holds, as an ISO 8601 duration; <see langword="null"/>: until it is cleared.</param>
 /// <param name="CurrentNode">Where the resource is active; needed without a node.</param>
-public sealed record MoveRequest(XElement Resource, string? Node, bool IsBan, bool IsPromoted, string? Lifetime, string? CurrentNode);
+public sealed record MoveRequest(
+    XElement Resource, string? Node, bool IsBan, bool IsPromoted, string? Lifetime, string? CurrentNode);
 
-/// <summary>The constraints <c>cli-prefer-...</c> and <c>cli-ban-...</c> of move and ban (spec/cli-crm.md section 5).</summary>
+/// <summary>
+/// The constraints <c>cli-prefer-...</c> and <c>cli-ban-...</c> of move and ban (spec/cli-crm.md section 5).
+/// </summary>
 public static class MoveConstraints
 {
     /// <summary>Makes the constraint of a move or ban; older ones of the same resource that contradict it go.</summary>
@@ -48,7 +51,8 @@ public static class MoveConstraints
 
     /// <summary>Removes what move and ban made for a resource (all resources where none is named).</summary>
     /// <returns>The ids of what went.</returns>
-    public static IReadOnlyList<string> Clear(XDocument cib, string? resource, string? node, bool expiredOnly, DateTimeOffset now)
+    public static IReadOnlyList<string> Clear(
+        XDocument cib, string? resource, string? node, bool expiredOnly, DateTimeOffset now)
     {
         var found = (CibTree.FindSection(cib, "constraints")?.Elements("rsc_location") ?? [])
             .Where(e => e.Id().StartsWith("cli-ban-", StringComparison.Ordinal)
@@ -63,7 +67,8 @@ public static class MoveConstraints
 
     /// <summary>The node that a move constraint names, in its attribute or its rule.</summary>
     public static string? NodeOf(XElement constraint) => constraint.Text("node")
-        ?? constraint.Elements("rule").Elements("expression").FirstOrDefault(e => e.Text("attribute") == "#uname")?.Text("value");
+        ?? constraint.Elements("rule").Elements("expression")
+            .FirstOrDefault(e => e.Text("attribute") == "#uname")?.Text("value");
 
     private static XElement Element(MoveRequest request, string id, string node, bool isBan, DateTimeOffset now)
     {
@@ -112,7 +117,8 @@ public static class MoveConstraints
         return element;
     }
 
-    private static bool IsExpired(XElement constraint, long now) => constraint.Elements("rule").Elements("date_expression").Any(d =>
+    private static bool IsExpired(XElement constraint, long now) =>
+        constraint.Elements("rule").Elements("date_expression").Any(d =>
         d.Text("operation") is "lt" or "in_range" or null
         && CibDateTime.TryParse(d.Text("end"), new CibDateTime(now), out var end)
         && end.EpochSeconds < now);

@@ -58,7 +58,8 @@ public static class NvSetEditor
     }
 
     /// <summary>As <see cref="Set"/>, but a new block comes before all else in its owner.</summary>
-    public static void SetInFront(XElement owner, string kind, IEnumerable<KeyValuePair<string, string>> pairs, IdPool ids)
+    public static void SetInFront(
+        XElement owner, string kind, IEnumerable<KeyValuePair<string, string>> pairs, IdPool ids)
     {
         var wasThere = Find(owner, kind) is not null;
         Set(owner, kind, pairs, ids);
@@ -71,7 +72,8 @@ public static class NvSetEditor
     public static XElement Pair(string blockId, string name, string value, IdPool ids) =>
         new(
             "nvpair",
-            new XAttribute("id", ids.Take($"{blockId}-{CibTree.CleanId(name) switch { "" => "attribute", var clean => clean }}")),
+            new XAttribute(
+                "id", ids.Take($"{blockId}-{CibTree.CleanId(name) switch { "" => "attribute", var clean => clean }}")),
             new XAttribute("name", name),
             new XAttribute("value", value));
 

@@ -9,7 +9,9 @@ namespace Mainstay.Configuration.Edits;
 /// <param name="cib">The CIB that is changed.</param>
 public sealed class ReferenceRemoval(XDocument cib)
 {
-    /// <summary>Whether an order or a colocation goes when its sets have one resource left. Otherwise it goes with the last.</summary>
+    /// <summary>
+    /// Whether an order or a colocation goes when its sets have one resource left. Otherwise it goes with the last.
+    /// </summary>
     public bool NeedsTwoResources { get; init; }
 
     /// <summary>The holders that are left as they are.</summary>
@@ -68,7 +70,8 @@ public sealed class ReferenceRemoval(XDocument cib)
     private void FromConstraint(XElement constraint, string id, List<RemovedReference> removed)
     {
         var references = CibTree.ResourceReferences(constraint).ToList();
-        var mentions = references.Where(reference => reference.Value == id).Select(reference => reference.Parent!).ToList();
+        var mentions = references.Where(reference => reference.Value == id).Select(reference => reference.Parent!)
+            .ToList();
         if (mentions.Count == 0) return;
         var needed = NeedsTwoResources && constraint.Name.LocalName is "rsc_order" or "rsc_colocation" ? 2 : 1;
         if (mentions[0] == constraint || references.Count - mentions.Count < needed)

@@ -2,7 +2,9 @@ using System.Xml.Linq;
 
 namespace Mainstay.Configuration.Edits;
 
-/// <summary>Removes resources with their contents, the groups and clones that would be empty, and all mentions of them.</summary>
+/// <summary>
+/// Removes resources with their contents, the groups and clones that would be empty, and all mentions of them.
+/// </summary>
 /// <param name="cib">The CIB that is changed.</param>
 public sealed class ResourceRemoval(XDocument cib)
 {
@@ -15,7 +17,9 @@ public sealed class ResourceRemoval(XDocument cib)
     /// <summary>The mentions that were removed.</summary>
     public IReadOnlyList<RemovedReference> References => _references;
 
-    /// <summary>Removes a resource and the groups and clones that are empty without it, but no mentions of them.</summary>
+    /// <summary>
+    /// Removes a resource and the groups and clones that are empty without it, but no mentions of them.
+    /// </summary>
     public static void RemoveElement(XElement resource) => WithEmptiedParents([resource])
         .LastOrDefault(gone => resource.AncestorsAndSelf().Contains(gone))?.Remove();
 
@@ -43,7 +47,11 @@ public sealed class ResourceRemoval(XDocument cib)
         var gone = named.DescendantsAndSelf().Where(CibTree.IsResource).Distinct().ToList();
         for (var index = 0; index < gone.Count; index++)
         {
-            if (CibTree.Parent(gone[index]) is not { } parent || parent.Name == "bundle" || gone.Contains(parent)) continue;
+            if (CibTree.Parent(gone[index]) is not { } parent || parent.Name == "bundle" || gone.Contains(parent))
+            {
+                continue;
+            }
+
             if (parent.Elements().Where(CibTree.IsResource).All(gone.Contains)) gone.Add(parent);
         }
 

@@ -15,9 +15,15 @@ public static class SchemaFit
     /// <returns>Whether the schema was changed.</returns>
     public static bool Apply(XDocument original, XDocument changed)
     {
-        if (CibSchema.Find(changed.Root!.Text("validate-with")) is not { } schema || schema.CompareTo(s_sufficient) >= 0) return false;
+        if (CibSchema.Find(changed.Root!.Text("validate-with")) is not { } schema
+            || schema.CompareTo(s_sufficient) >= 0)
+        {
+            return false;
+        }
+
         var roles = CibTree.Configuration(changed).Descendants().Attributes()
-            .Where(role => schema.CompareTo(s_promotedRoles) < 0 && role.Name.LocalName is "role" or "rsc-role" or "with-rsc-role")
+            .Where(role => schema.CompareTo(s_promotedRoles) < 0
+            && role.Name.LocalName is "role" or "rsc-role" or "with-rsc-role")
             .Where(role => role.Value is "Promoted" or "Unpromoted").ToList();
         var asWritten = Copy(changed);
         foreach (var role in roles) role.Value = role.Value == "Promoted" ? "Master" : "Slave";
@@ -42,5 +48,6 @@ public static class SchemaFit
     private static CibDocument Copy(XDocument cib) => CibDocument.FromRoot(new XElement(cib.Root!));
 
     private static List<Report> Errors(CibDocument document) =>
-        [.. CibValidator.Validate(document).Where(problem => problem.Severity == CibSeverity.Error).Select(problem => problem.ToReport())];
+        [.. CibValidator.Validate(document).Where(problem => problem.Severity == CibSeverity.Error)
+            .Select(problem => problem.ToReport())];
 }

@@ -1,6 +1,8 @@
 namespace Mainstay.Cli.Commands.Pcs;
 
-/// <summary>What pcs does about the findings of the checks. Where pcs 0.12 accepts a mistake, it is a warning at most.</summary>
+/// <summary>
+/// What pcs does about the findings of the checks. Where pcs 0.12 accepts a mistake, it is a warning at most.
+/// </summary>
 internal static class PcsPolicy
 {
     /// <summary>For commands that change single objects.</summary>
@@ -13,7 +15,9 @@ internal static class PcsPolicy
         // The constraint commands report these while they read their words.
         .With(Treatment.Silent, "constraint-node-unknown", "constraint-inside-clone");
 
-    /// <summary>For commands that take over or rewrite a whole configuration, which may be older than its agents.</summary>
+    /// <summary>
+    /// For commands that take over or rewrite a whole configuration, which may be older than its agents.
+    /// </summary>
     public static CheckPolicy WholeConfiguration { get; } = Commands.WarningsOnly()
         .With(Treatment.Silent, "cluster-name-read-only", "property-read-only", "agent-not-promotable");
 }

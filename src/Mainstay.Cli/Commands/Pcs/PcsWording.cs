@@ -2,7 +2,9 @@ using ClusterOptions = Mainstay.Cib.ClusterOptions;
 
 namespace Mainstay.Cli.Commands.Pcs;
 
-/// <summary>The sentences of pcs for the findings of the checks. Scripts know them. Codes and arguments stay as they are.</summary>
+/// <summary>
+/// The sentences of pcs for the findings of the checks. Scripts know them. Codes and arguments stay as they are.
+/// </summary>
 internal static class PcsWording
 {
     /// <summary>Rewords findings. Several unknown or missing names of one object become one report.</summary>
@@ -12,7 +14,9 @@ internal static class PcsWording
         {
             var first = group.First();
             List<string> names = [.. group.Select(finding => finding.Message.ValueOf("option") ?? "")];
-            yield return Sentence(first.Message, names) is { } text ? first with { Message = first.Message with { Text = text } } : first;
+            yield return Sentence(first.Message, names) is { } text
+                ? first with { Message = first.Message with { Text = text } }
+                : first;
         }
     }
 
@@ -31,8 +35,10 @@ internal static class PcsWording
         {
             "parameter-unknown" => Invalid(Value("kind"), Value("allowed")),
             "property-unknown" => Invalid(
-                "cluster property", PcsArguments.Quoted(ClusterOptions.Names.Except(PropertyChecks.ReadOnlyNames, StringComparer.Ordinal))),
-            "operation-option-unknown" or "operation-option-misspelt" => Invalid("resource operation", Value("allowed")),
+                "cluster property",
+                PcsArguments.Quoted(ClusterOptions.Names.Except(PropertyChecks.ReadOnlyNames, StringComparer.Ordinal))),
+            "operation-option-unknown" or "operation-option-misspelt" =>
+                Invalid("resource operation", Value("allowed")),
             "parameter-missing" or "fence-parameter-missing" =>
                 $"required {Value("kind")} option{plural} {PcsArguments.Quoted(names)} {verb} missing",
             "parameter-empty" => $"{Value("option")} cannot be empty: give it a value or leave it out",

@@ -47,7 +47,8 @@ internal static class Commit
         else if (shell.Settings["check_mode"] != "relaxed" && !shell.Ask("Do you still want to commit"))
         {
             var error = Report.Error("commit-refused", "nothing was committed: correct the errors");
-            throw new CommandFailure(error with { CanForce = true, OverrideHint = ", or use 'commit force' or --force" });
+            throw new CommandFailure(
+                error with { CanForce = true, OverrideHint = ", or use 'commit force' or --force" });
         }
     }
 

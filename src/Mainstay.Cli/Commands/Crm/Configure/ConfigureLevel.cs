@@ -106,14 +106,15 @@ internal static class ConfigureLevel
         {
             var option = ClusterOptions.Find(name);
             var value = new[] { name, option?.Name, option?.LegacyName }.OfType<string>()
-                .Select(one => NvSetEditor.Value(CibTree.Section(shell.Draft.Cib, "crm_config"), "cluster_property_set", one))
+                .Select(candidate =>
+                NvSetEditor.Value(CibTree.Section(shell.Draft.Cib, "crm_config"), "cluster_property_set", candidate))
                 .FirstOrDefault(found => found is not null) ?? option?.Default;
             if (value is null or "")
             {
                 throw CommandFailure.Of(
                     "property-without-value",
                     $"{name:option}: Property not "
-                    + $"set{Suggestion.For(name, ClusterOptions.All.Select(one => one.Name)):hint}");
+                    + $"set{Suggestion.For(name, ClusterOptions.All.Select(known => known.Name)):hint}");
             }
 
             shell.Context.Out.WriteLine(names.Count == args.Length ? value : CibBoolean.IsTrue(value) ? "true" : "false");

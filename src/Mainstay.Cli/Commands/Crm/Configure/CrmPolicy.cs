@@ -18,11 +18,13 @@ internal static class CrmPolicy
     private static readonly string[] s_withoutEffect =
     [
         "operation-duplicate", "operation-value-invalid", "operation-cannot-recur", "interval-origin-invalid",
-        "on-fail-ignored-for-stop", "on-fail-demote-ignored", "date-invalid", "date-range-reversed", "date-spec-invalid",
+        "on-fail-ignored-for-stop", "on-fail-demote-ignored", "date-invalid", "date-range-reversed",
+        "date-spec-invalid",
     ];
 
     /// <summary>For the commands that crmsh does not check, such as <c>resource param</c>.</summary>
-    public static CheckPolicy Unchecked { get; } = CheckPolicy.Strict.WarningsOnly().With(Treatment.Silent, "timeout-below-advice");
+    public static CheckPolicy Unchecked { get; } = CheckPolicy.Strict.WarningsOnly().With(
+        Treatment.Silent, "timeout-below-advice");
 
     /// <summary>
     /// Whether <see cref="CheckPolicy.Strict"/> applies. <c>mainstay apply</c> and the API borrow the language of crm and

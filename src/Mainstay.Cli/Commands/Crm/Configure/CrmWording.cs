@@ -17,7 +17,10 @@ internal static class CrmWording
         {
             var message = finding.Message;
             var warning = Warning(message);
-            if (warning is not null && printed.Add(warning)) reporter.Warning(Reworded(finding, warning), Hint(message));
+            if (warning is not null && printed.Add(warning))
+            {
+                reporter.Warning(Reworded(finding, warning), Hint(message));
+            }
 
             // crmsh prints a conflict of unique values as a warning, and fails.
             if (finding.Code == "parameter-not-unique") continue;
@@ -33,7 +36,8 @@ internal static class CrmWording
         }
     }
 
-    private static Report Reworded(Report finding, string text) => finding with { Message = finding.Message with { Text = text } };
+    private static Report Reworded(Report finding, string text) =>
+        finding with { Message = finding.Message with { Text = text } };
 
     private static string? Error(Message finding)
     {
@@ -62,7 +66,8 @@ internal static class CrmWording
                 $"Resources {Value("resources")} violate uniqueness for parameter \"{Value("option")}\": \"{Value("value")}\"",
             "timeout-below-advice" or "constraint-inside-group" => finding.Text,
             "resource-not-found" => $"{Value("constraint")}: resource {id} does not exist",
-            "constraint-inside-clone" => $"{id}: resource {Value("resource")} ambiguous, apply constraints to container",
+            "constraint-inside-clone" =>
+                $"{id}: resource {Value("resource")} ambiguous, apply constraints to container",
             "constraint-node-unknown" or "rule-node-unknown" => $"{id}: referenced node {Value("node")} does not exist",
             "level-node-unknown" => $"{CrmObject.Topology}: target {id} not a node",
             "level-device-not-found" => $"{CrmObject.Topology}: resource {id} does not exist",
@@ -85,7 +90,8 @@ internal static class CrmWording
                 $"{id}: Specified interval for {name} is {finding.ValueOf("interval")}, it must be 0",
             "monitor-not-recurring" => $"{id}: interval in monitor should be larger than 0{advised}",
             "operation-duplicate" when name == "monitor" => $"{id}: interval in monitor must be unique{advised}",
-            "operation-unknown" or "fence-operation-unused" => $"{id}: action '{name}' not found in Resource Agent meta-data",
+            "operation-unknown" or "fence-operation-unused" =>
+                $"{id}: action '{name}' not found in Resource Agent meta-data",
             _ => null,
         };
     }

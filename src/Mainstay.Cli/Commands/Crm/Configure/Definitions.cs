@@ -38,15 +38,16 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
     /// <param name="all">The definitions, each with the place for messages.</param>
     /// <param name="isAdding">Whether nodes, properties and defaults keep the values that are not named.</param>
     /// <param name="scope">The objects that go unless they are defined again.</param>
-    public void Apply(IReadOnlyList<(TextPlace Place, XElement Element)> all, bool isAdding, IReadOnlyList<XElement> scope)
+    public void Apply(
+        IReadOnlyList<(TextPlace Place, XElement Element)> all, bool isAdding, IReadOnlyList<XElement> scope)
     {
         // A container in XML has its members inside it, and a text has them once more by themselves.
-        var own = all.Select(one => CrmObject.Key(one.Element)).ToHashSet(StringComparer.Ordinal);
+        var own = all.Select(given => CrmObject.Key(given.Element)).ToHashSet(StringComparer.Ordinal);
         var fitted = (
-            from one in all
-            from element in SchemaForms.Fit(draft, one.Element)
-            where !CibTree.IsResource(element) || element.Id() == one.Element.Id() || !own.Contains(element.Id())
-            select (one.Place, Element: element)).ToList();
+            from given in all
+            from element in SchemaForms.Fit(draft, given.Element)
+            where !CibTree.IsResource(element) || element.Id() == given.Element.Id() || !own.Contains(element.Id())
+            select (given.Place, Element: element)).ToList();
         var keys = new HashSet<string>(StringComparer.Ordinal);
         foreach (var (place, element) in fitted)
         {
@@ -57,9 +58,9 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         }
 
         var gone = scope.Where(old => !keys.Contains(CrmObject.Key(old))).ToList();
-        Release(fitted.ConvertAll(one => one.Element), gone);
+        Release(fitted.ConvertAll(given => given.Element), gone);
         var seen = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var (place, element) in fitted.OrderBy(one => CrmObject.Rank(one.Element)))
+        foreach (var (place, element) in fitted.OrderBy(given => CrmObject.Rank(given.Element)))
         {
             try
             {
@@ -119,7 +120,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
 
         foreach (var pair in more.Elements("nvpair"))
         {
-            var old = set.Elements("nvpair").FirstOrDefault(one => one.Text("name") == pair.Text("name"));
+            var old = set.Elements("nvpair").FirstOrDefault(present => present.Text("name") == pair.Text("name"));
             if (old is null) set.Add(pair);
             else old.SetAttributeValue("value", pair.Text("value"));
         }
@@ -131,7 +132,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
     private void Release(List<XElement> elements, List<XElement> gone)
     {
         var wanted = elements.SelectMany(element => element.Elements(ResourceSyntax.Member), (element, member) => (member, element))
-            .ToLookup(one => one.member.Id(), one => one.element.Id(), StringComparer.Ordinal);
+            .ToLookup(place => place.member.Id(), place => place.element.Id(), StringComparer.Ordinal);
         foreach (var old in elements.Select(draft.Counterpart).OfType<XElement>().Concat(gone).Where(CibTree.IsResource))
         {
             var isGone = gone.Contains(old);
@@ -173,7 +174,8 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         }
 
         if (!CibTree.IsResource(element)
-            || ResourceSyntax.Members(old ?? element).Select(one => one.Id()).SequenceEqual(members, StringComparer.Ordinal))
+            || ResourceSyntax.Members(old ?? element).Select(member => member.Id())
+            .SequenceEqual(members, StringComparer.Ordinal))
         {
             return;
         }
@@ -204,7 +206,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
             foreach (var attribute in element.Attributes()) old.SetAttributeValue(attribute.Name, attribute.Value);
             foreach (var set in element.Elements().Where(_ => old.Name == "node"))
             {
-                var same = old.Elements(set.Name).FirstOrDefault(one => RuleOf(one) == RuleOf(set));
+                var same = old.Elements(set.Name).FirstOrDefault(present => RuleOf(present) == RuleOf(set));
                 if (same is null) old.Add(set);
                 else AddPairs(same, set);
             }

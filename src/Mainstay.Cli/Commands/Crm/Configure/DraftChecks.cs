@@ -25,7 +25,9 @@ internal static class DraftChecks
         foreach (var finding in Check(shell, shell.Draft.Original, CrmPolicy.Unchecked)) shell.Reporter.Remark(finding);
     }
 
-    /// <summary>Refuses the draft by <see cref="CheckPolicy.Strict"/>, whatever the user's preferences for crm are.</summary>
+    /// <summary>
+    /// Refuses the draft by <see cref="CheckPolicy.Strict"/>, whatever the user's preferences for crm are.
+    /// </summary>
     /// <exception cref="CommandFailure">There are errors.</exception>
     public static void RequireStrictly(CrmShell shell, bool isForced)
     {

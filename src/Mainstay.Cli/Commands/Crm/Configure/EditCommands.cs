@@ -44,7 +44,7 @@ internal static class EditCommands
         var names = args[0].Split(':', 2);
         var times = args[1].Split(':', 2);
         var primitive = Primitive(shell, names[0]);
-        if (Operations(primitive, "monitor").Any(one => one.Text("interval") == times[0]))
+        if (Operations(primitive, "monitor").Any(op => op.Text("interval") == times[0]))
         {
             throw CommandFailure.Of(
                 "operation-duplicate",
@@ -71,13 +71,15 @@ internal static class EditCommands
                     ReportCategory.AgentMissing);
             shell.Draft.Change(primitive, () =>
             {
-                foreach (var name in AgentAdvice.ImpliedOperations(primitive).Where(name => !Operations(primitive, name).Any()))
+                foreach (var name in AgentAdvice.ImpliedOperations(primitive)
+                    .Where(name => !Operations(primitive, name).Any()))
                 {
                     var timeout = Advised(metadata, name, null) ?? (agent!.Standard == AgentStandard.Stonith ? "20s" : null);
                     if (timeout is not null) AddOperation(primitive, name, ("timeout", timeout), ("interval", "0"));
                 }
 
-                foreach (var operation in primitive.Elements("operations").Elements().Where(one => one.Attribute("timeout") is null))
+                foreach (var operation in primitive.Elements("operations").Elements()
+                    .Where(op => op.Attribute("timeout") is null))
                 {
                     operation.SetAttributeValue("timeout", Advised(metadata, operation.Text("name"), operation.Text("role")));
                 }
@@ -137,7 +139,8 @@ internal static class EditCommands
         }
 
         var operations = Operations(element, rest[0])
-            .Where(one => rest.Length == 2 || (rest.Length == 3 && Interval.Parse(one.Text("interval"), -1) == Interval.Parse(rest[1], -2)))
+            .Where(op => rest.Length == 2
+            || (rest.Length == 3 && Interval.Parse(op.Text("interval"), -1) == Interval.Parse(rest[1], -2)))
             .ToList();
         if (operations.Count > 1)
         {
@@ -177,10 +180,11 @@ internal static class EditCommands
         }
 
         var removal = new Removal(shell, shell.Draft);
-        var users = CibTree.Resources(shell.Draft.Cib).Where(one => objects.Exists(other => other.Id() == one.Text("template")));
+        var users = CibTree.Resources(shell.Draft.Cib)
+            .Where(user => objects.Exists(other => other.Id() == user.Text("template")));
         if (!args.Any(word => word is "--force" or "-f"))
         {
-            removal.RequireStopped(objects.Where(one => one.Name != "group").Concat(users), "delete");
+            removal.RequireStopped(objects.Where(element => element.Name != "group").Concat(users), "delete");
         }
 
         removal.Delete(objects);
@@ -193,7 +197,7 @@ internal static class EditCommands
         if (args is not ([] or ["nodes"])) throw new UsageMistake(Message.Of(
             "configure-argument-unknown", $"Unknown argument {args[0]:word}"));
         var objects = shell.Draft.Objects.Where(element => element.Name == "node" == args.Length > 0).ToList();
-        new Removal(shell, shell.Draft).RequireStopped(objects.Where(one => one.Name == "primitive"), "erase");
+        new Removal(shell, shell.Draft).RequireStopped(objects.Where(element => element.Name == "primitive"), "erase");
         objects.Reverse();
         objects.ForEach(shell.Draft.Remove);
     }
@@ -217,7 +221,8 @@ internal static class EditCommands
         }
 
         var stem = CibTree.CleanId("template-" + users[0].Text("type")!.ToLowerInvariant());
-        var id = Enumerable.Range(1, int.MaxValue - 1).Select(number => $"{stem}-{number}").First(one => !shell.Draft.HasId(one));
+        var id = Enumerable.Range(1, int.MaxValue - 1).Select(number => $"{stem}-{number}")
+            .First(name => !shell.Draft.HasId(name));
         shell.Draft.Add(new XElement("template", new XAttribute("id", id), users[0].Attributes().Where(IsOfAgent)));
         users.Attributes().Where(IsOfAgent).Remove();
         users.ForEach(user => user.SetAttributeValue("template", id));

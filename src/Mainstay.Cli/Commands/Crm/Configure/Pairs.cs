@@ -24,7 +24,8 @@ internal static class Pairs
         var present = Named(owner, kind, name).ToList();
         present.ForEach(pair => pair.SetAttributeValue("value", value));
         if (present.Exists(pair => pair.Parent!.Element("rule") is null)) return;
-        var set = owner.Elements(kind).FirstOrDefault(one => one.Attribute("id-ref") is null && one.Element("rule") is null);
+        var set = owner.Elements(kind)
+            .FirstOrDefault(candidate => candidate.Attribute("id-ref") is null && candidate.Element("rule") is null);
         if (set is null)
         {
             set = new XElement(kind, setId is null ? null : new XAttribute("id", setId()));

@@ -29,7 +29,7 @@ internal static class PcsText
         var cib = new XDocument(configuration);
         var referenced = TextStyle.ToSave(cib).Referenced;
         var plain = CrmObject.All(CibTree.Configuration(cib))
-            .Where(element => CibTree.Parent(element) is null && !IsSayable(element, referenced))
+            .Where(element => CibTree.Parent(element) is null && !HasPcsForm(element, referenced))
             .ToLookup(CrmObject.Section, StringComparer.Ordinal);
         plain.SelectMany(section => section).Remove();
         var (text, context) = (new StringBuilder(), MemoryCib.In(shell.Context, cib));
@@ -72,13 +72,14 @@ internal static class PcsText
             ? [element.Name == "acl_group" ? "group" : "user", "create", element.Id(), .. element.Elements().Select(role => role.Id())]
             : [
                 "role", "create", element.Id(), element.Text("description") is { } text ? "description=" + text : null,
-                .. element.Elements().SelectMany(one =>
-                    new[] { one.Text("kind"), one.Text("xpath") is null ? "id" : "xpath", one.Text("xpath") ?? one.Text("reference") }),
+                .. element.Elements().SelectMany(permission =>
+                    new[] { permission.Text("kind"), permission.Text("xpath") is null ? "id" : "xpath",
+                        permission.Text("xpath") ?? permission.Text("reference") }),
             ];
         return $"pcs -- acl {string.Join(' ', words.OfType<string>().Select(ShellScript.Quote))};\n";
     }
 
-    private static bool IsSayable(XElement element, IReadOnlySet<string> referenced) => element.DescendantsAndSelf().All(part =>
+    private static bool HasPcsForm(XElement element, IReadOnlySet<string> referenced) => element.DescendantsAndSelf().All(part =>
         part.Attribute("id-ref") is null && (CrmObject.IsObject(part) || !CibTree.OwnsId(part) || !referenced.Contains(part.Id()))
             && part.Name.LocalName switch
             {

@@ -20,7 +20,8 @@ internal sealed class References(CrmShell shell, Draft draft)
         {
             draft.Change(constraint, () =>
             {
-                var twice = constraint.Elements("resource_set").Elements().Where(one => one.Id() == container).Skip(1).ToList();
+                var twice = constraint.Elements("resource_set").Elements()
+                    .Where(reference => reference.Id() == container).Skip(1).ToList();
                 twice.Remove();
                 if (twice.Count > 0) Simplify(constraint);
             });

@@ -14,7 +14,7 @@ internal sealed class Removal(CrmShell shell, Draft draft)
     {
         var resources = objects.Where(CibTree.IsResource).ToList();
         if (resources.Count == 0 || shell.IsForced) return;
-        var problems = shell.Active(resources.Select(one => one.Id()))
+        var problems = shell.Active(resources.Select(resource => resource.Id()))
             .Select(id => Report.Error(
                 "resource-still-running", $"resource {id:id} is running, can't {what:_} it: stop it first"))
             .Select(error => error with { CanForce = true, OverrideHint = ", or use --force" }).ToList();

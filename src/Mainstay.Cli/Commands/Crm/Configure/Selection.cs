@@ -56,7 +56,8 @@ internal static class Selection
     {
         ["changed"] => draft.Changed(),
         ["type", var kind] => draft.Objects.Where(element => CrmObject.Word(element) == kind),
-        ["tag", var tag] => draft.Find(tag)?.Elements("obj_ref").Select(one => draft.Find(one.Id())).OfType<XElement>() ?? [],
+        ["tag", var tag] =>
+            draft.Find(tag)?.Elements("obj_ref").Select(member => draft.Find(member.Id())).OfType<XElement>() ?? [],
         ["related", var id] => draft.Find(id) is { } found ? draft.Objects.Where(element => element == found || Names(element, id)) : [],
         _ => Named(draft, word),
     };

@@ -140,13 +140,15 @@ internal static class TextCommands
     }
 
     /// <summary>Puts definitions into the draft, or after a mistake none.</summary>
-    public static void Take(CrmShell shell, List<(TextPlace Place, XElement Element)> read, bool isAdding, List<XElement> scope)
+    public static void Take(
+        CrmShell shell, List<(TextPlace Place, XElement Element)> read, bool isAdding, List<XElement> scope)
     {
         var before = shell.Draft;
         var trial = before.Copy();
         new Definitions(shell, trial).Apply(read, isAdding, [.. scope.Select(trial.Counterpart).OfType<XElement>()]);
-        new Removal(shell, before).RequireStopped(
-            CibTree.Resources(before.Cib).Where(one => one.Name == "primitive" && trial.Counterpart(one) is null), "delete");
+        var deleted = CibTree.Resources(before.Cib)
+            .Where(resource => resource.Name == "primitive" && trial.Counterpart(resource) is null);
+        new Removal(shell, before).RequireStopped(deleted, "delete");
         shell.Draft = trial;
     }
 

@@ -35,10 +35,6 @@ internal static class ConstraintParts
     public static string RequireRole(string word, string option = "role") =>
         Role(word) ?? throw NotAllowed(option, word, Message.Verbatim(PcsArguments.Quoted(s_roles)));
 
-    /// <summary>The role of an operation. The meta-data of many agents still names the old roles.</summary>
-    public static string RequireRole(PcsSession session, string word, bool takesOldNames) =>
-        RequireRole(takesOldNames ? OldForms.OldRoles.Role(word) : word);
-
     /// <summary>Whether a word is a score.</summary>
     public static bool IsScore(string text)
     {

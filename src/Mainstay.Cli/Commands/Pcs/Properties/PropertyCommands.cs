@@ -41,7 +41,8 @@ internal static class PropertyCommands
                 break;
             case "cmd":
                 session.Out.Write(ShellScript.Join(
-                    sets.Select(set => NvSetEditor.Pairs(set).Where(pair => !PropertyChecks.ReadOnlyNames.Contains(pair.Key)).ToList())
+                    sets.Select(set =>
+                        NvSetEditor.Pairs(set).Where(pair => !PropertyChecks.ReadOnlyNames.Contains(pair.Key)).ToList())
                         .Where(pairs => pairs.Count > 0)
                     .Select(pairs =>
                         "pcs property set --force --" + string.Concat(pairs.Select(pair => " \\\n  " + ShellScript.Pairs([pair]))))));
@@ -204,7 +205,8 @@ internal static class PropertyCommands
         }
     }
 
-    private static IEnumerable<string> Known() => ClusterOptions.Names.Except(PropertyChecks.ReadOnlyNames, StringComparer.Ordinal);
+    private static IEnumerable<string> Known() =>
+        ClusterOptions.Names.Except(PropertyChecks.ReadOnlyNames, StringComparer.Ordinal);
 
     private static ClusterOption Find(string name) => ClusterOptions.Find(name)
         ?? throw CommandFailure.Of(

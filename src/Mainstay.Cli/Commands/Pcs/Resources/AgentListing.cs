@@ -68,7 +68,8 @@ internal static class AgentListing
         var agent = AgentResolver.ResolveResource(session.Agents, name, out var assumed);
         if (assumed is not null)
         {
-            session.Emit(Report.Info("agent-name-assumed", $"Assumed agent name '{agent:agent}' (deduced from '{name:typed}')"));
+            session.Emit(
+                Report.Info("agent-name-assumed", $"Assumed agent name '{agent:agent}' (deduced from '{name:typed}')"));
         }
 
         return Describe(session, agent, agent.ToString(), "Resource");

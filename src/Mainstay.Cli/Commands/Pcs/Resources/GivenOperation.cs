@@ -59,7 +59,7 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
     }
 
     /// <summary>Checks names and values, and brings roles into their present spelling.</summary>
-    public GivenOperation Check(PcsSession session, bool isOfNewResource = false)
+    public GivenOperation Check(PcsSession session)
     {
         var unknown = Options.Keys.Except(OperationChecks.OptionNames, StringComparer.Ordinal);
         session.Judge(unknown.Select(name => OperationChecks.UnknownOption(Name, name)));
@@ -71,7 +71,7 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
                 case "interval" or "timeout" or "start-delay" when DurationText.Milliseconds(value) is null:
                     throw InvalidValue(name, value, ValueRule.Time.Expected);
                 case "role":
-                    options[name] = ConstraintParts.RequireRole(session, value, takesOldNames: isOfNewResource);
+                    options[name] = ConstraintParts.RequireRole(value);
                     break;
                 case "on-fail":
                     if (!s_onFail.Contains(value, StringComparer.OrdinalIgnoreCase))

@@ -19,7 +19,7 @@ internal static class OperationPlan
         AgentMetadata? metadata,
         bool isFenceDevice)
     {
-        var operations = given.Select(o => o.Check(session, isOfNewResource: true)).ToList();
+        var operations = given.Select(o => o.Check(session)).ToList();
 
         var advised = Advised(metadata, isFenceDevice, session.Options.Has("no-default-ops"))
             .Where(a => operations.All(o => o.Name != a.Name))

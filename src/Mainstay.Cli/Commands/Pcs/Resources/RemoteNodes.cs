@@ -118,7 +118,8 @@ internal static class RemoteNodes
     private static void RefuseLive(PcsSession session, string resource, UnsupportedKind kind, string node)
     {
         if (!session.IsLive) return;
-        var unsupported = new UnsupportedResource(resource, kind, new XElement("nvpair", new XAttribute("value", node)));
+        var unsupported = new UnsupportedResource(
+            resource, kind, new XElement("nvpair", new XAttribute("value", node)));
         throw new CommandFailure(new Report(ReportSeverity.Error, unsupported.Detail));
     }
 
@@ -126,15 +127,16 @@ internal static class RemoteNodes
     {
         var word = args is [var only] ? only : throw new UsageFailure();
         var found = CibTree.Resources(session.Cib)
-            .Where(one =>
-                NodeOf(one) is { } node && node.IsGuest == isGuest && (node.Name == word || node.Address == word || one.Id() == word))
+            .Where(resource =>
+                NodeOf(resource) is { } node && node.IsGuest == isGuest
+                    && (node.Name == word || node.Address == word || resource.Id() == word))
             .ToList();
         if (found.Count > 1)
         {
             session.Overridable(Report.Error(
                 "remote-node-ambiguous",
                 $"more than one resource for '{word:word}' found: "
-                + $"{PcsArguments.Quoted(found.Select(one => one.Id())):resources}"));
+                + $"{PcsArguments.Quoted(found.Select(resource => resource.Id())):resources}"));
         }
 
         return found.Count > 0

@@ -26,7 +26,8 @@ internal static class ResourceCreate
 
         if (assumed is not null)
         {
-            session.Emit(Report.Info("agent-name-assumed", $"Assumed agent name '{agent:agent}' (deduced from '{args[1]:typed}')"));
+            session.Emit(Report.Info("agent-name-assumed",
+                $"Assumed agent name '{agent:agent}' (deduced from '{args[1]:typed}')"));
         }
 
         var words = new CreateWords(session, args.Skip(2), isFenceDevice: false);
@@ -107,7 +108,8 @@ internal static class ResourceCreate
         session.Ids.TakeNamed(id, agent.Standard == AgentStandard.Stonith ? "stonith name" : "resource name");
 
         // An empty value removes a parameter, so it never reaches the draft.
-        session.Judge(words.Attributes.Where(pair => pair.Value.Length == 0).Select(pair => ParameterChecks.Empty(id, pair.Key)));
+        session.Judge(
+            words.Attributes.Where(pair => pair.Value.Length == 0).Select(pair => ParameterChecks.Empty(id, pair.Key)));
         var metadata = Metadata(session, agent);
         var operations = OperationPlan.Make(session, words.Operations, metadata, agent.Standard == AgentStandard.Stonith);
         var primitive = new XElement(

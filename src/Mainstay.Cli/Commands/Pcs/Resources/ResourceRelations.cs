@@ -59,8 +59,8 @@ internal sealed class ResourceRelations(PcsSession session)
 
     private void Grow(Branch root)
     {
-        var resources = CibTree.Resources(session.Cib).DistinctBy(one => one.Id(), StringComparer.Ordinal)
-            .ToDictionary(one => one.Id(), StringComparer.Ordinal);
+        var resources = CibTree.Resources(session.Cib).DistinctBy(resource => resource.Id(), StringComparer.Ordinal)
+            .ToDictionary(resource => resource.Id(), StringComparer.Ordinal);
         HashSet<(Kind, XElement)> drawn = [];
         var waiting = new Queue<Branch>([root]);
         while (waiting.TryDequeue(out var branch))
@@ -82,16 +82,18 @@ internal sealed class ResourceRelations(PcsSession session)
             Kind.Inner => source.Elements().Where(CibTree.IsResource),
             Kind.Outer => [source],
             _ => source.Descendants("resource_ref").Select(member => member.Id()).Append(source.Text("first")).Append(source.Text("then"))
-                .Select(id => resources.GetValueOrDefault(id ?? "")).OfType<XElement>().OrderBy(one => one.Id(), StringComparer.Ordinal),
+                .Select(id => resources.GetValueOrDefault(id ?? "")).OfType<XElement>()
+                .OrderBy(resource => resource.Id(), StringComparer.Ordinal),
         };
         return members.Select(member => (Kind.Resource, member));
     }
 
     private IEnumerable<(Kind, XElement)> Relations(XElement resource)
     {
-        var orders = ConstraintRemoval.Mentioning(session, resource.Id()).Where(one => one.Name == "rsc_order").ToList();
-        foreach (var order in orders.Where(one => !one.HasElements)) yield return (Kind.Order, order);
-        foreach (var order in orders.Where(one => one.HasElements)) yield return (Kind.OrderSet, order);
+        var orders = ConstraintRemoval.Mentioning(session, resource.Id()).Where(found => found.Name == "rsc_order")
+            .ToList();
+        foreach (var order in orders.Where(found => !found.HasElements)) yield return (Kind.Order, order);
+        foreach (var order in orders.Where(found => found.HasElements)) yield return (Kind.OrderSet, order);
         if (resource.Elements().Any(CibTree.IsResource)) yield return (Kind.Inner, resource);
         if (CibTree.Parent(resource) is { } outer) yield return (Kind.Outer, outer);
     }
@@ -102,7 +104,8 @@ internal sealed class ResourceRelations(PcsSession session)
         if (branch.IsElsewhere) return;
         var bar = branch.Children.Count > 0 ? "|  " : "   ";
         _lines.AddRange(Details(branch).Where(line => line.Length > 0).Select(line => indent + bar + line));
-        var children = branch.Children.OrderBy(one => one.Kind).ThenBy(one => one.Source.Id(), StringComparer.Ordinal);
+        var children = branch.Children.OrderBy(next => next.Kind)
+            .ThenBy(next => next.Source.Id(), StringComparer.Ordinal);
         foreach (var (index, child) in children.Index())
         {
             var isLast = index == branch.Children.Count - 1;

@@ -44,7 +44,8 @@ internal static class ResourceRelocation
     /// <summary><c>resource relocate clear</c>: what an interrupted run has left.</summary>
     public static int Clear(PcsSession session, IReadOnlyList<string> args)
     {
-        foreach (var left in ConstraintListing.All(session.Cib).Where(one => one.Id().StartsWith(Prefix, StringComparison.Ordinal))
+        foreach (var left in ConstraintListing.All(session.Cib)
+            .Where(found => found.Id().StartsWith(Prefix, StringComparison.Ordinal))
             .ToList())
         {
             ReportRemoval(session, left.Id());
@@ -78,11 +79,13 @@ internal static class ResourceRelocation
     {
         var named = Named(session, ids);
         var moves = SideEffects.Planned(session, WithoutStickiness(session, named)).Resources
-            .SelectMany(top => ResourceStatus.Primitives(top), (top, one) => (Top: top, One: one))
-            .Where(pair => named.Contains(ResourceStatus.BaseId(pair.One.Id)) && pair.One.AssignedNode is { } node
-                && (node != ResourceStatus.Location(pair.One)
-                    || (pair.One.NextRole == Role.Promoted && pair.One.CurrentRole != Role.Promoted)))
-            .Select(pair => (pair.Top.Id, Node: pair.One.AssignedNode!.Name, IsPromoted: pair.One.NextRole == Role.Promoted)).Distinct();
+            .SelectMany(top => ResourceStatus.Primitives(top), (top, primitive) => (Top: top, Primitive: primitive))
+            .Where(pair => named.Contains(ResourceStatus.BaseId(pair.Primitive.Id))
+            && pair.Primitive.AssignedNode is { } node
+                && (node != ResourceStatus.Location(pair.Primitive)
+                    || (pair.Primitive.NextRole == Role.Promoted && pair.Primitive.CurrentRole != Role.Promoted)))
+            .Select(pair => (pair.Top.Id, Node: pair.Primitive.AssignedNode!.Name,
+            IsPromoted: pair.Primitive.NextRole == Role.Promoted)).Distinct();
         var constraints = new List<XElement>();
         foreach (var (id, node, isPromoted) in moves)
         {

@@ -51,7 +51,7 @@ internal static class SideEffects
             .. plan.Graph.Synapses.SelectMany(synapse => synapse.Actions)
                 .Where(action => action.Task is "start" or "stop" or "promote" or "demote" or "migrate_to")
                 .Select(action => action.Resource).OfType<GraphResource>()
-                .SelectMany(one => ResourceStatus.Find(plan.State, one.LongId ?? one.Id))
+                .SelectMany(acted => ResourceStatus.Find(plan.State, acted.LongId ?? acted.Id))
                 .Where(resource => resource.Variant == ResourceVariant.Primitive && (isStrict || Plan.WillRunOn(resource) is null
                     || resource.NextRole < resource.CurrentRole))
                 .Select(resource => ResourceStatus.BaseId(resource.Id)).Except(own, StringComparer.Ordinal).Order(StringComparer.Ordinal),

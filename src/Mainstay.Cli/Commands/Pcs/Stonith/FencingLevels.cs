@@ -70,7 +70,8 @@ internal static class FencingLevels
         foreach (var level in All(cib).OrderBy(TargetWord, StringComparer.Ordinal)
             .ThenBy(l => int.TryParse(l.Text("index"), out var index) ? index : 0))
         {
-            listing.Add(TargetWord(level), level.Text("index"), string.Join(' ', CibTree.LevelDevices(level)), level.Id());
+            listing.Add(TargetWord(level), level.Text("index"), string.Join(' ', CibTree.LevelDevices(level)),
+                level.Id());
         }
 
         return listing;
@@ -97,7 +98,8 @@ internal static class FencingLevels
 
         CheckDeviceIds(devices);
         if (All(session.Cib).Any(l =>
-            Matches(l, target) && l.Text("index") == index && CibTree.LevelDevices(l).SequenceEqual(devices, StringComparer.Ordinal)))
+            Matches(l, target) && l.Text("index") == index
+                && CibTree.LevelDevices(l).SequenceEqual(devices, StringComparer.Ordinal)))
         {
             throw CommandFailure.Of(
                 "level-duplicate",
@@ -192,7 +194,8 @@ internal static class FencingLevels
     }
 
     /// <summary>The errors about nodes and devices that the levels name and the configuration lacks.</summary>
-    public static List<Report> Check(PcsSession session) => [.. ConfigurationChecks.CheckLevels(session.Cib, session.Host)];
+    public static List<Report> Check(PcsSession session) =>
+        [.. ConfigurationChecks.CheckLevels(session.Cib, session.Host)];
 
     private static IEnumerable<XElement> All(XDocument cib) =>
         CibTree.FindSection(cib, "fencing-topology")?.Elements("fencing-level") ?? [];
