@@ -19,7 +19,7 @@ public sealed record CheckPolicy
         "parameter-group-not-unique", "fence-parameter-missing", "fence-action-set",
         "operation-unknown", "operation-option-unknown", "operation-option-misspelt",
         "property-unknown", "property-value-invalid", "cluster-name-read-only",
-        "setting-value-invalid", "role-needs-promotable", "constraint-inside-clone",
+        "setting-value-invalid", "role-needs-promotable", "constraint-inside-clone", "constraint-node-unknown",
         "level-node-unknown", "level-device-not-found", "level-device-not-fencing",
     ];
 
@@ -29,7 +29,7 @@ public sealed record CheckPolicy
         "operation-cannot-recur", "monitor-not-recurring", "timeout-below-advice", "interval-origin-invalid",
         "on-fail-ignored-for-stop", "on-fail-demote-ignored",
         "meta-unknown", "setting-misspelt", "node-attribute-value-invalid", "property-read-only",
-        "constraint-node-unknown", "rule-node-unknown", "constraint-inside-group", "score-misspelt",
+        "rule-node-unknown", "constraint-inside-group", "score-misspelt",
     ];
 
     private static readonly string[] s_silent = ["fence-operation-unused"];

@@ -51,10 +51,12 @@ internal static class ReferenceChecks
     {
         if (constraint.Text("node") is { } node && !cib.IsNode(node))
         {
-            yield return Report.Error(
+            var hint = Suggestion.ForNode(node, cib.NodeNames);
+            var finding = Report.Error(
                 "constraint-node-unknown",
-                $"{constraint.Id():id}: the cluster has no node "
-                + $"'{node:node}'{Suggestion.ForNode(node, cib.NodeNames):hint}");
+                $"{constraint.Id():constraint}: the cluster has no node '{node:node}'{hint:hint}",
+                ReportCategory.NotFound);
+            yield return finding.With("id", node);
         }
 
         // A file without nodes cannot tell which names are wrong.

@@ -16,7 +16,7 @@ public sealed class SameMistakeTests : IDisposable
 
     public SameMistakeTests() => _start = File.ReadAllText(_api.CibPath);
 
-    /// <summary>The code, the pcs command with its arguments, the definitions, and which of pcs, crm and apply refuse.</summary>
+    /// <summary>The code, the pcs command with its arguments, the definitions, and who refuses. API steps refuse what pcs does.</summary>
     public static TheoryData<string, string, string, string> Mistakes => new()
     {
         { "agent-not-installed", Create + "Dumy", "primitive x Dumy", "pcs crm apply" },
@@ -53,8 +53,8 @@ public sealed class SameMistakeTests : IDisposable
         { "cluster-name-read-only", "property set|cluster-name=other", "property cluster-name=other", "pcs apply" },
         { "node-attribute-value-invalid", "node attribute|n1 standby=of", "node n1 attributes standby=of", "" },
         { "resource-not-found", "constraint order|g then nosuch", "order o Mandatory: g nosuch", "pcs crm apply" },
-        { "constraint-node-unknown", "constraint location|g prefers n9", "location l g inf: n9", "" },
-        { "constraint-inside-clone", "constraint location|copy prefers n1", "location l copy inf: n1", "pcs apply" },
+        { "constraint-node-unknown", "constraint location|g prefers n9", "location l g inf: n9", "steps apply" },
+        { "constraint-inside-clone", "constraint location|copy prefers n1", "location l copy inf: n1", "pcs crm apply" },
         { "rule-node-unknown", "constraint location|g rule #uname eq n9", "location l g rule inf: #uname eq n9", "" },
         { "score-misspelt", "constraint location|g rule score-attribute=infinty defined a", "location l g rule infinty: defined a", "" },
         { "date-invalid", "constraint location|g rule date gt 2026-02-30", "location l g rule inf: date gt 2026-02-30", "pcs apply" },
@@ -76,8 +76,12 @@ public sealed class SameMistakeTests : IDisposable
 
         Expect("pcs", "pcs", () => Tool(["pcs", .. command.Split(' '), .. arguments]));
         Expect("crm", "crm", () => Tool(["crm", "configure", "load", "update", file]));
-        Expect("API steps", "pcs", () => Request(new ChangeRequest { Steps = [ChangeStep.Of(command, arguments)], Version = "*" }));
+        var steps = new ChangeRequest { Steps = [ChangeStep.Of(command, arguments)], Version = "*" };
+        Expect("API steps", refusing.Contains("pcs") ? "pcs" : "steps", () => Request(steps));
+        var ofSteps = _lastReports.First(report => CodeOf(report) == code);
         Expect("API text", "apply", () => Request(new ChangeRequest { Text = text, Version = "*" }));
+        var ofText = _lastReports.First(report => CodeOf(report) == code);
+        if (ofSteps.Severity == ofText.Severity) Assert.Equal(ofSteps.Code, ofText.Code);
         Expect("apply", "apply", () => Apply(file));
 
         void Expect(string tool, string policy, Func<(bool IsRefused, List<string> Codes)> run)

@@ -167,6 +167,13 @@ internal sealed class PcsSession : IReportReceiver, IDisposable
     public void CheckDraft(CheckPolicy policy)
     {
         var draft = Cib;
+
+        // The constraint commands refuse an unknown node only on a running cluster. A file may just be incomplete.
+        if (!Store.KnowsNodes && CibTree.Nodes(draft).Any())
+        {
+            policy = policy.With(Treatment.Warning, "constraint-node-unknown");
+        }
+
         Conclude(ConfigurationChecks.Check(_original, draft, Host, Options.Force ? policy.Forced() : policy));
     }
 

@@ -68,7 +68,8 @@ internal static class CrmWording
             "resource-not-found" => $"{Value("constraint")}: resource {id} does not exist",
             "constraint-inside-clone" =>
                 $"{id}: resource {Value("resource")} ambiguous, apply constraints to container",
-            "constraint-node-unknown" or "rule-node-unknown" => $"{id}: referenced node {Value("node")} does not exist",
+            "constraint-node-unknown" => $"{Value("constraint")}: referenced node {id} does not exist",
+            "rule-node-unknown" => $"{id}: referenced node {Value("node")} does not exist",
             "level-node-unknown" => $"{CrmObject.Topology}: target {id} not a node",
             "level-device-not-found" => $"{CrmObject.Topology}: resource {id} does not exist",
             _ => OperationWarning(finding),
