@@ -16,6 +16,9 @@ internal static class AutomationDeclarations
             prints the difference and what will start, stop or move. It then creates or replaces all that the file names
             in one change. A second run changes nothing.
 
+            With `--prune`, the command first stops every resource that the file does not name, and then deletes it. An
+            incomplete file therefore takes services down, so try it with `--dry-run` first.
+
             A line `cluster NAME NODE...`, with the arguments of `cluster setup`, sets up and starts a cluster if this
             host is in none.
 
@@ -32,7 +35,11 @@ internal static class AutomationDeclarations
                 "SECONDS",
                 "Roll the change back after this time, or at the first failed operation, unless you type `keep`."),
         ],
-        Examples = [new("apply shop.crm --dry-run")],
+        Examples =
+        [
+            new("apply shop.crm"),
+            new("apply shop.crm --prune --dry-run", "See what the cluster has beyond the file"),
+        ],
     };
 
     private static OwnCommand Export => new("export", "")
@@ -42,7 +49,7 @@ internal static class AutomationDeclarations
         Effect = CommandEffect.Reads,
         Description = """
             Applying the output with `mainstay apply --prune` changes nothing. The output contains passwords, unless
-            you mask them or MAINSTAY_API is set.
+            you mask them or `MAINSTAY_API` is set.
             """,
         Options = [Flag("mask-secrets", "Print `******` for passwords. `apply` then keeps those of the cluster.")],
         Examples = [new("export --mask-secrets")],
