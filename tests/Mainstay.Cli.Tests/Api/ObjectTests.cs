@@ -83,6 +83,7 @@ public sealed class ObjectTests : IDisposable
     [InlineData("fence-devices/f", "{'agent':'fence_test'}", "option-missing")]
     [InlineData("fence-levels/l", "{'index':1,'devices':['nope'],'node':'n1'}", "not-found")]
     [InlineData("fence-levels/l", "{'index':10,'devices':['power'],'node':'n1'}", "configuration-invalid")]
+    [InlineData("constraints/locations/l", "{'resource':'g','node':'n9','score':'1'}", "not-found")]
     [InlineData("constraints/locations/l", "{'resource':'nope','node':'n1','score':'1'}", "not-found")]
     [InlineData("constraints/locations/l", "{'resource':'g','node':'n1','score':'much'}", "configuration-invalid")]
     [InlineData("constraints/colocations/l", "{'resource':'g','withResource':'power'}", "invalid-request")]
@@ -100,7 +101,6 @@ public sealed class ObjectTests : IDisposable
     }
 
     [Theory]
-    [InlineData("constraints/locations/l", "{'resource':'g','node':'n9','score':'1'}", "n9")]
     [InlineData("resources/c", "{" + Dummy + ",'parameters':{'state':'“/run/c”'}}", "U+201C")]
     [InlineData("alerts/mail", "{'path':'/no/such/program'}", "/no/such/program")]
     public void A_slip_gets_a_warning(string path, string json, string text) =>
