@@ -163,5 +163,6 @@ public sealed class PruneTests : IDisposable
             "acl role create reader read xpath /cib", "acl user create ann reader", "resource ban g n3",
         ];
         foreach (var line in lines) _api.Do(line.Split(' '));
+        _api.Do("crm_attribute", "--node", "n1", "--set-name", "second", "--name", "rack", "--update", "4");
     }
 }

@@ -135,10 +135,11 @@ internal sealed class ChangeScript
         if (Text is null) return;
         AuthorizeText();
         var before = draft.Cib;
-        if (_request.Prune) Prune(draft);
+        var pruning = _request.Prune ? Prune(draft) : null;
         LoadText(draft);
         MaskedValues.Restore(before, draft.Cib);
-        if (!_request.Prune) return;
+        if (pruning is null) return;
+        pruning.RestoreUnchanged(before, draft.Cib);
 
         // The load has only seen what was left, so it cannot judge what the removal takes away.
         Pruning.CheckReferences(before, draft.Cib);
@@ -147,7 +148,7 @@ internal sealed class ChangeScript
     }
 
     // The removal comes first, so that a new object cannot collide with one that goes.
-    private void Prune(DraftCib draft)
+    private Pruning Prune(DraftCib draft)
     {
         List<XElement> named;
         try
@@ -162,8 +163,10 @@ internal sealed class ChangeScript
         }
 
         var pruned = draft.Read();
-        Reports.AddRange(StrictChecks.Accept(new Pruning(named, _request.Force).Apply(pruned)));
+        var pruning = new Pruning(named, _request.Force);
+        Reports.AddRange(StrictChecks.Accept(pruning.Apply(pruned)));
         draft.Write(draft.Cib, pruned);
+        return pruning;
     }
 
     private void LoadText(DraftCib draft)

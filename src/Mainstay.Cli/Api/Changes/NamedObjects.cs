@@ -13,7 +13,13 @@ internal static class NamedObjects
     {
         var draft = new Draft(cib);
         var definitions = text.TrimStart().StartsWith('<') ? OfXml(text) : OfStatements(session, text, draft.NodeNames);
-        return [.. definitions.SelectMany(definition => SchemaForms.Fit(draft, definition))];
+        List<XElement> fitted = [.. definitions.SelectMany(definition => SchemaForms.Fit(draft, definition))];
+        foreach (var node in fitted.Where(element => element.Name == "node" && element.Attribute("id") is null))
+        {
+            node.SetAttributeValue("id", draft.FindNode(node.Text("uname"))?.Id() ?? node.Text("uname"));
+        }
+
+        return fitted;
     }
 
     private static IEnumerable<XElement> OfStatements(ApiSession session, string text, IReadOnlyList<string> nodes)

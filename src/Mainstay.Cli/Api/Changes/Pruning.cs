@@ -77,6 +77,22 @@ internal sealed class Pruning(IEnumerable<XElement> named, bool isForced)
         return reports;
     }
 
+    /// <summary>
+    /// Puts back the nodes and sets that the file defines exactly as they were. The load merges their values into the
+    /// first set that fits, which would change a node that has several sets.
+    /// </summary>
+    public void RestoreUnchanged(XDocument before, XDocument after)
+    {
+        var loaded = CrmObject.All(CibTree.Configuration(after)).ToLookup(CrmObject.Key, StringComparer.Ordinal);
+        foreach (var old in CrmObject.All(CibTree.Configuration(before)))
+        {
+            if (old.Name.LocalName is not ("node" or "cluster_property_set" or PairSyntax.Meta)) continue;
+            var key = CrmObject.Key(old);
+            if (_named[key].ToList() is not [var definition]) continue;
+            if (ObjectSyntax.Meaning(definition) == ObjectSyntax.Meaning(old)) loaded[key].First().ReplaceWith(old);
+        }
+    }
+
     private static bool IsClusterOption(string name) =>
         ClusterOptions.All.Any(option => option.Name == name || option.LegacyName == name);
 
