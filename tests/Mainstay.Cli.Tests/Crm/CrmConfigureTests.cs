@@ -45,6 +45,24 @@ public sealed class CrmConfigureTests : IDisposable
     public void Dispose() => _crm.Dispose();
 
     [Fact]
+    public void Loading_a_node_with_two_sets_again_changes_nothing()
+    {
+        using var crm = new CrmConsole();
+        const string Node = """
+            <node id="1" uname="n1">
+              <instance_attributes id="first"><nvpair id="a" name="a" value="1"/></instance_attributes>
+              <instance_attributes id="second"><nvpair id="b" name="b" value="2"/></instance_attributes>
+            </node>
+            """;
+        crm.Do("cibadmin --replace --scope nodes --xml-pipe", $"<nodes>{Node}</nodes>");
+        var before = crm.Configuration.ToString();
+
+        crm.Do("crm configure load update -", crm.Do("crm configure save -"));
+
+        Assert.Equal(before, crm.Configuration.ToString());
+    }
+
+    [Fact]
     public void Old_forms_are_written_as_the_new_schema_has_them_and_a_second_load_changes_nothing()
     {
         using var crm = new CrmConsole("pacemaker-4.0");

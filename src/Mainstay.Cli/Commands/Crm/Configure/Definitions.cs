@@ -165,7 +165,8 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         }
         else if (isAdding && IsAdditive(old))
         {
-            AddTo(old, element);
+            // Merging would rearrange the sets of a definition that says nothing new.
+            if (!IsSame(old, element)) AddTo(old, element);
         }
         else if (!IsSame(old, element))
         {
