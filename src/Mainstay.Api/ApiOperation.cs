@@ -122,8 +122,12 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         select (segment.Item[1..^1], segment.Index);
 
     private static ApiOperation Get<T>(string name, string path, string summary, params string[] query) =>
-        new(name, "GET", path, Read, typeof(
-            T), summary) { IsChange = false, Query = query, Execution = ApiExecution.Read };
+        new(name, "GET", path, Read, typeof(T), summary)
+        {
+            IsChange = false,
+            Query = query,
+            Execution = ApiExecution.Read,
+        };
 
     private static ApiOperation Slow<T>(string name, string path, string summary, params string[] query) =>
         Get<T>(name, path, summary, query) with { Execution = ApiExecution.Plan };

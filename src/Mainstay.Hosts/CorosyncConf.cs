@@ -80,14 +80,16 @@ public sealed class CorosyncConf
                 case ConfLineKind.Open: open.Push(open.Peek().Add(line.Text)); break;
                 case ConfLineKind.Key: open.Peek().Keys.Add(new(line.Text, line.Value)); break;
                 case ConfLineKind.Close when open.Count > 1: open.Pop(); break;
-                case ConfLineKind.Close: throw new HostException(Message.Of(
-                    "ring-section-not-open", $"Unable to parse {place:place}: '}}' closes no section"));
+                case ConfLineKind.Close:
+                    throw new HostException(Message.Of(
+                        "ring-section-not-open", $"Unable to parse {place:place}: '}}' closes no section"));
                 case ConfLineKind.Warning:
                     if (line.IsMisencoded) root.MisencodedLine ??= line.Number;
                     warn($"{place}: {line.Text}");
                     break;
-                default: throw new HostException(Message.Of(
-                    "ring-line-malformed", $"Unable to parse {place:place}: {line.Text:line}"));
+                default:
+                    throw new HostException(Message.Of(
+                        "ring-line-malformed", $"Unable to parse {place:place}: {line.Text:line}"));
             }
         }
 

@@ -62,11 +62,11 @@ public sealed partial class HostService(HostPaths paths, string name)
         else Detach();
         if (!IsOwn || (Waiting.Until(s_startLimit, () => Listener() is not null || !IsRunning) && IsRunning)) return;
         var state = IsRunning
-                ? Message.Of("service-state-silent", "does not answer")
-                : Message.Of("service-state-ended", "has ended");
-            var place = IsUnit ? "journalctl -u " + name : LogFile;
-            throw new HostException(Message.Of(
-                "service-start-failed", $"{name:service} {state:state}: {Log(2).Trim():log} (whole log: {place:place})"));
+            ? Message.Of("service-state-silent", "does not answer")
+            : Message.Of("service-state-ended", "has ended");
+        var place = IsUnit ? "journalctl -u " + name : LogFile;
+        throw new HostException(Message.Of(
+            "service-start-failed", $"{name:service} {state:state}: {Log(2).Trim():log} (whole log: {place:place})"));
     }
 
     /// <summary>Waits a while for a daemon that systemd is starting again after a crash.</summary>

@@ -5,6 +5,7 @@ namespace Mainstay.Reports;
 /// <summary>A command cannot be carried out, for reasons that its caller can act on.</summary>
 /// <param name="reports">The reasons in the order they were found. Each says what is wrong, where, and what to do.</param>
 /// <param name="exitCode">The exit code of the process.</param>
+[SuppressMessage("Naming", "CA1710", Justification = "It is an expected outcome of a command, not a fault of the program.")]
 public sealed class CommandFailure(IReadOnlyList<Report> reports, int exitCode = 1) : Exception(string.Join("; ", reports))
 {
     /// <summary>A failure with one reason.</summary>

@@ -44,6 +44,9 @@ public sealed record Report(ReportSeverity Severity, Message Message, ReportCate
     /// <summary>The same error, which <c>--force</c> overrides.</summary>
     public Report AsForceable() => this with { CanForce = true, OverrideHint = ", use --force to override" };
 
+    /// <summary>The same error, which can be forced and says so in its own text.</summary>
+    public Report WithForceNamed() => this with { CanForce = true };
+
     /// <summary>The same report as a warning, for a command that goes on.</summary>
     public Report AsWarning() => this with { Severity = ReportSeverity.Warning, CanForce = false, OverrideHint = "" };
 

@@ -135,6 +135,7 @@ public sealed class FenceDeviceTests
     [InlineData(1, "one\nlast words\n", ExecutionStatus.Error, "last words")]
     [InlineData(5, "Connection timed out", ExecutionStatus.Timeout, "Connection timed out")]
     [InlineData(1, "Unrecognised action 'on'", ExecutionStatus.NotSupported, "Unrecognised action 'on'")]
+    [InlineData(1, "ERROR: Failed: no login\n\nERROR: Please use '-h' for usage\n", ExecutionStatus.Error, "ERROR: Failed: no login")]
     public void The_end_of_an_agent_is_judged_by_status_and_words(int exitStatus, string error, ExecutionStatus status, string reason) =>
         Assert.Equal((status, reason), FenceOutcome.Judge(exitStatus, error));
 

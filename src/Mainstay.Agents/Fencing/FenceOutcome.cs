@@ -7,8 +7,11 @@ internal static class FenceOutcome
     public static (ExecutionStatus Status, string Reason) Judge(int exitStatus, string standardError)
     {
         if (exitStatus == 0) return (ExecutionStatus.Done, string.Empty);
-        var reason = standardError.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).LastOrDefault()
-                     ?? "No data available";
+
+        // After a wrong parameter, the agents of fence-agents end with a hint that does not say what is wrong.
+        var lines = standardError.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        var reason = lines.LastOrDefault(line => !line.EndsWith("Please use '-h' for usage", StringComparison.Ordinal))
+            ?? "No data available";
         if (Contains(standardError, "timed out") || Contains(standardError, "timeout")) return (ExecutionStatus.Timeout, reason);
         if (Contains(standardError, "unrecognised action") || Contains(standardError, "unrecognized action")
             || Contains(standardError, "unsupported action"))

@@ -42,13 +42,19 @@ internal static class XmlEncoding
                 Message.Of(
                     "advice-declare-encoding",
                     "save the file as UTF-8, or name its encoding in the first line: <?xml version=\"1.0\" "
-                    + "encoding=\"NAME\"?>")) with { Line = line };
+                    + "encoding=\"NAME\"?>")) with
+            {
+                Line = line,
+            };
         }
         catch (Exception error) when (error is ArgumentException or NotSupportedException)
         {
             problem = CibProblem.Error(
                 Message.Of("xml-encoding-unknown", $"the encoding '{name:encoding}' is not known"),
-                Message.Of("advice-save-as-utf8", "save the file as UTF-8")) with { Line = 1 };
+                Message.Of("advice-save-as-utf8", "save the file as UTF-8")) with
+            {
+                Line = 1,
+            };
         }
 
         return null;

@@ -76,9 +76,6 @@ internal sealed class ApiSession
         $"{root.Attribute("admin_epoch")?.Value ?? "0"}.{root.Attribute("epoch")?.Value ?? "0"}";
 
     /// <summary>Refuses what the manager cannot check against the lists.</summary>
-    public void DemandNoAcls(string what) => DemandNoAcls(Message.Verbatim(what));
-
-    /// <inheritdoc cref="DemandNoAcls(string)"/>
     public void DemandNoAcls(Message what)
     {
         if (!IsUnderAcls) return;

@@ -79,8 +79,8 @@ internal static class PastedCharacters
     }
 
     private static IEnumerable<Report> Warnings(Message subject, IEnumerable<char> suspects) =>
-        from found in suspects.Select(LookalikeCharacter.Of).OfType<LookalikeCharacter>().DistinctBy(
-            found => found.Plain)
+        from found in suspects.Select(LookalikeCharacter.Of).OfType<LookalikeCharacter>()
+            .DistinctBy(found => found.Plain, StringComparer.Ordinal)
         select Report.Warning(
             "pasted-character",
             $"{subject:subject} has {found.Name:character} ({found.CodePoint:codePoint}): {found.Remedy:remedy}");

@@ -9,8 +9,10 @@ internal static class FindingArguments
     public static Report With(this Report finding, string name, string? value)
     {
         if (value is null || finding.Message.ValueOf(name) is not null) return finding;
-        return finding
-            with { Message = finding.Message with { Arguments = [.. finding.Message.Arguments, new(name, value)] } };
+        return finding with
+        {
+            Message = finding.Message with { Arguments = [.. finding.Message.Arguments, new(name, value)] },
+        };
     }
 
     /// <summary>Words in quotes, sorted, and separated by commas.</summary>

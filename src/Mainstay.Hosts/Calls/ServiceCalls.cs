@@ -94,8 +94,9 @@ internal sealed class ServiceCalls(LocalHost host)
             case "start": service.Start(); break;
             case "stop": service.Stop(); break;
             case ("enable" or "disable") and var verb: service.SetEnabled(verb == "enable"); break;
-            default: throw new HostException(Message.Of(
-                "service-command-unknown", "the command is none of start, stop, enable, disable"));
+            default:
+                throw new HostException(Message.Of(
+                    "service-command-unknown", "the command is none of start, stop, enable, disable"));
         }
 
         return "success";

@@ -147,6 +147,14 @@ public sealed class SetupPlan
             problems.Add(Report.Error("cluster-name-length", "The name of the cluster must have 1 to 256 characters"));
         }
 
+        // corosync.conf drops blanks around a value, and a name with a leading dash could not be typed again.
+        foreach (var name in Nodes.Select(node => node.Name).Prepend(ClusterName))
+        {
+            if (name == name.Trim() && !name.StartsWith('-')) continue;
+            problems.Add(Report.Error(
+                "setup-name-unusable", $"The name '{name:name}' must not begin with a dash, nor begin or end with a blank"));
+        }
+
         if (Nodes.Count == 0)
         {
             problems.Add(Report.Error("setup-without-nodes", "At least one node must be specified"));

@@ -35,6 +35,16 @@ public sealed class PreviewTests : IDisposable
         Assert.Equal(before, File.ReadAllText(_api.CibPath));
     }
 
+    [Fact]
+    public void The_preview_of_a_deletion_shows_what_stops_with_the_resource()
+    {
+        _api.Cluster = new BusyCluster(_api);
+
+        var preview = _api.Preview(Change("resource delete a"));
+
+        Assert.Contains(preview.Moves, move => move is { Action: "stop", Subject: "b" });
+    }
+
     [Theory]
     [InlineData("resource create c IPaddr2 ip=192.0.2.7 nic=it's_$(a)_`b`; resource group add g c")]
     [InlineData("resource create c Dummy; resource clone c; constraint order start c-clone then g")]

@@ -1,6 +1,5 @@
 using Mainstay.Cli.Commands.Crm.Language;
 using Mainstay.Cli.Tools;
-using Mainstay.Reports;
 
 namespace Mainstay.Cli.Tests.Crm;
 

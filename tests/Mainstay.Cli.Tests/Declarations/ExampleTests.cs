@@ -1,5 +1,4 @@
 using Mainstay.Agents;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Tools;
 using Mainstay.Cli.Tools.Declarations;

@@ -1,7 +1,6 @@
 using System.Text;
 using Mainstay.Cli.Tests.Crm;
 using Mainstay.Cli.Tools;
-using Mainstay.Reports;
 
 namespace Mainstay.Cli.Tests.Input;
 

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Tools;
 

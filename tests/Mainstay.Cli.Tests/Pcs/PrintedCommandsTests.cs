@@ -168,7 +168,7 @@ public sealed class PrintedCommandsTests
     {
         const string Recorder = "pcs() { printf '%s\\000' \"$@\"; printf '\\001'; }\n";
         using var shell = Process.Start(
-            new ProcessStartInfo("/bin/sh", ["-ec", Recorder + script]) { RedirectStandardOutput = true })!;
+            new ProcessStartInfo("/bin/sh", ["-ec", Recorder + script]) { RedirectStandardOutput = true, UseShellExecute = false })!;
         var output = shell.StandardOutput.ReadToEnd();
         shell.WaitForExit();
         Assert.Equal(0, shell.ExitCode);

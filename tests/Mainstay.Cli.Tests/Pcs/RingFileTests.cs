@@ -39,6 +39,18 @@ public sealed class RingFileTests : IDisposable
         Assert.Contains("token: 5000", File.ReadAllText(file), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("' a' n1")]
+    [InlineData("c -n1")]
+    public void A_name_that_could_not_be_read_back_is_refused(string names)
+    {
+        var file = Path.Combine(_folder.Path, "corosync.conf");
+
+        Assert.Equal(1, _pcs.RunWithoutCib($"--corosync_conf {file} -- cluster setup {names} addr=192.0.2.1"));
+
+        Assert.Contains("must not begin with a dash", _pcs.Error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void An_endless_file_is_refused()
     {

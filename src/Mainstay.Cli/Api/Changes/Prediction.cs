@@ -50,6 +50,7 @@ internal sealed class Prediction(ApiSession session, ChangeRequest request)
         _crm.Append(ChangeWords.Crm(session, worded, after));
         if (session.Source is CibLiveSource live) live.Try(before, draft.Cib);
         var moves = future.Plan(draft.Cib, request.Assumptions ?? [], _passing);
+        moves = new StopBeforeRemoval(session, isForced: false).WithStops(before, draft.Cib, moves);
         return new ChangePreview(
             ApiSession.VersionOf(before.Root!), _isPredicted, _script.IsOneEdit, moves, _script.Reports, _script.Output,
             _passing.Count > 0 ? "" : DifferenceViews.Lines(session, start, after), pcs, _crm.ToString(),

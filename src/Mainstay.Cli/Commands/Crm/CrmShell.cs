@@ -121,7 +121,7 @@ internal sealed class CrmShell(ToolContext context, Toolbox toolbox, GivenOption
             throw new CommandFailure(
                 Report.Error(
                     "crm-not-confirmed",
-                    $"not confirmed: {question:question} 'crm --force ...' answers yes") with { CanForce = true });
+                    $"not confirmed: {question:question} 'crm --force ...' answers yes").WithForceNamed());
         }
     }
 

@@ -123,7 +123,7 @@ internal sealed class CrmNodeTool : ClusterTool
                     "native-needs-force",
                     "The supplied command is considered dangerous. To prevent accidental "
                     + "destruction of the cluster, the --force flag is required in order "
-                    + "to proceed.") with { CanForce = true });
+                    + "to proceed.").WithForceNamed());
         }
 
         if (status.Nodes.FirstOrDefault(node => node.Name == name || Number(node.Id) == name) is { } known && IsMember(known))

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Hosts;

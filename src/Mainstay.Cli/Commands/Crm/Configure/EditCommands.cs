@@ -98,15 +98,17 @@ internal static class EditCommands
         var members = ResourceSyntax.Members(group).Select(member => member.Id()).ToList();
         switch (args[1..])
         {
-            case ["add", var id, ..] when members.Contains(id): throw CommandFailure.Of(
-                "group-has-member", $"{id:id} is a member of {args[0]:group} already", ReportCategory.AlreadyExists);
+            case ["add", var id, ..] when members.Contains(id):
+                throw CommandFailure.Of(
+                    "group-has-member", $"{id:id} is a member of {args[0]:group} already", ReportCategory.AlreadyExists);
             case ["add", var id]: members.Add(id); break;
             case ["add", var id, ("before" or "after") and var side, var other]:
                 members.Insert(Place(other) + (side == "after" ? 1 : 0), id);
                 break;
             case ["remove", var id]: members.RemoveAt(Place(id)); break;
-            default: throw new UsageMistake(Message.Of(
-                "modgroup-verb-expected", $"Expected add or remove{Suggestion.For(args[1], ["add", "remove"]):hint}"));
+            default:
+                throw new UsageMistake(Message.Of(
+                    "modgroup-verb-expected", $"Expected add or remove{Suggestion.For(args[1], ["add", "remove"]):hint}"));
         }
 
         if (members.Count == 0) throw CommandFailure.Of(

@@ -20,8 +20,9 @@ internal static class TextCommands
             case "crm":
                 shell.Screen.Page(Whole(shell, isXml: false, Selection.Of(shell, given.Rest)));
                 return;
-            case not null: throw new UsageMistake(Message.Of(
-                "show-as-with-selection", "--show-as takes crm, or pcs without a selection"));
+            case not null:
+                throw new UsageMistake(Message.Of(
+                    "show-as-with-selection", "--show-as takes crm, or pcs without a selection"));
         }
 
         var words = given.Rest.ToLookup(word => word.StartsWith("obscure:", StringComparison.Ordinal));

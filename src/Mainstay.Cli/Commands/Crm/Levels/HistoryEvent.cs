@@ -63,8 +63,7 @@ internal sealed partial record HistoryEvent(DateTimeOffset Time, string Text, So
         {
             var text = output.GetString()!;
             var nodes = new SortedSet<string>(StringComparer.Ordinal) { step.GetProperty("node").GetString()! };
-            yield return new HistoryEvent(
-                time.GetDateTimeOffset(), text, nodes) { Transition = TransitionOf(step, text) };
+            yield return new HistoryEvent(time.GetDateTimeOffset(), text, nodes) { Transition = TransitionOf(step, text) };
         }
     }
 

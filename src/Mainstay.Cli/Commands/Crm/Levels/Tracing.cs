@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Crm.Configure;
 using Mainstay.Cli.Commands.Crm.Language;
 

@@ -107,7 +107,7 @@ internal sealed class CrmShadowTool : NativeTool
                         "native-needs-force",
                         "The supplied command is considered dangerous.  To prevent "
                         + "accidental destruction of the cluster, the --force flag is "
-                        + "required in order to proceed.") with { CanForce = true });
+                        + "required in order to proceed.").WithForceNamed());
             }
 
             if (command != "switch" && Active is { } active && active != name && !IsForced)
@@ -119,7 +119,7 @@ internal sealed class CrmShadowTool : NativeTool
                         $"The supplied shadow instance ({name:name}) is not the same as "
                         + $"the active one ({active:active}).\n  To prevent accidental "
                         + $"destruction of the cluster, the --force flag is required in "
-                        + $"order to proceed.") with { CanForce = true });
+                        + $"order to proceed.").WithForceNamed());
             }
 
             return command switch
@@ -142,7 +142,7 @@ internal sealed class CrmShadowTool : NativeTool
                         "native-shadow-exists",
                         $"A shadow instance '{name:id}' already exists.\n  To prevent accidental destruction of the "
                         + $"cluster, the --force flag is required in order to proceed.",
-                        ReportCategory.AlreadyExists) with { CanForce = true });
+                        ReportCategory.AlreadyExists).WithForceNamed());
             }
 
             CibDocument document;

@@ -94,7 +94,7 @@ internal static class AgentActionCommand
                     "native-resource-active",
                     $"It is not safe to {task:task} {call.Id:resource} here: the cluster "
                     + $"says that it is active on {node:node} already. Stop it first "
-                    + $"(target-role=Stopped), or give --force") with { CanForce = true },
+                    + $"(target-role=Stopped), or give --force").WithForceNamed(),
                 NativeExit.Unsafe);
         }
 

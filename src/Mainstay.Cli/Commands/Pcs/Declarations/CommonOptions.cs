@@ -90,8 +90,10 @@ internal static class CommonOptions
 
     /// <summary><c>--show-secrets</c>.</summary>
     public static CommandOption ShowSecrets =>
-        Flag("show-secrets", "Also show the values that `cibsecret` keeps outside the configuration.")
-            with { Access = OptionAccess.HostsPermission };
+        Flag("show-secrets", "Also show the values that `cibsecret` keeps outside the configuration.") with
+        {
+            Access = OptionAccess.HostsPermission,
+        };
 
     /// <summary><c>--show-as</c>.</summary>
     public static CommandOption ShowAs =>

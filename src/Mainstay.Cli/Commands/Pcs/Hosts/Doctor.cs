@@ -1,9 +1,7 @@
 using System.Security.Cryptography;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Pcs.Cluster;
-using Mainstay.Cli.Commands.Pcs.Quorum;
 using Mainstay.Cli.Commands.Pcs.Status;
-using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Hosts;
 

@@ -22,10 +22,7 @@ internal static class RemoteCommands
             session.Context.Error.Write(answer.Value.Error);
         }
 
-        Peers.Require(answers.ConvertAll(answer =>
-            answer.Value is { Code: not 0 and var code } ? answer with { Failure = new HostException(Message.Of(
-                "remote-command-failed", $"Exited with error code {code:status}")) }
-                : answer));
+        Peers.Require(answers.ConvertAll(FailedByExitCode));
         return 0;
     }
 
@@ -69,6 +66,13 @@ internal static class RemoteCommands
         }
 
         return 0;
+    }
+
+    private static PeerAnswer<HostProgram> FailedByExitCode(PeerAnswer<HostProgram> answer)
+    {
+        if (answer.Value is not { Code: not 0 and var code }) return answer;
+        var reason = Message.Of("remote-command-failed", $"Exited with error code {code:status}");
+        return answer with { Failure = new HostException(reason) };
     }
 
     private static IEnumerable<string> Hosts(PcsSession session, IReadOnlyList<string> args) => args.Count > 1

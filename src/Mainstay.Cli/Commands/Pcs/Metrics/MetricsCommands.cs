@@ -1,6 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
-using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 

@@ -42,7 +42,8 @@ internal static class PropertyCommands
             case "cmd":
                 session.Out.Write(ShellScript.Join(
                     sets.Select(set =>
-                        NvSetEditor.Pairs(set).Where(pair => !PropertyChecks.ReadOnlyNames.Contains(pair.Key)).ToList())
+                        NvSetEditor.Pairs(set).Where(pair => !PropertyChecks.ReadOnlyNames.Contains(pair.Key, StringComparer.Ordinal))
+                            .ToList())
                         .Where(pairs => pairs.Count > 0)
                     .Select(pairs =>
                         "pcs property set --force --" + string.Concat(pairs.Select(pair => " \\\n  " + ShellScript.Pairs([pair]))))));

@@ -1,6 +1,5 @@
 using System.Text;
 using Mainstay.Cli.Commands.Pcs.Cluster;
-using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Quorum;

@@ -2,7 +2,6 @@ using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Ring;
 using Mainstay.Client;
-using Mainstay.Hosts;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Cli.Commands.Pcs.Quorum;

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Pcs.Constraints;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;

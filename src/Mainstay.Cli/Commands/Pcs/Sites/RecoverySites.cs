@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Sites;

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Cluster;
-using Mainstay.Cli.Commands.Pcs.Cluster;
 
 namespace Mainstay.Cli.Commands.Pcs.Stonith;
 

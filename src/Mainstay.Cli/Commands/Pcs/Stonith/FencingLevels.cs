@@ -148,11 +148,11 @@ internal static class FencingLevels
             throw target is null
                 ? CommandFailure.Of(
                     "level-not-found",
-                    $"Fencing level at level '{index:level}' does not exist",
+                    $"Fencing level at level '{index:id}' does not exist",
                     ReportCategory.NotFound)
                 : CommandFailure.Of(
                     "level-of-target-not-found",
-                    $"Fencing level for '{target.Value:target}' at level '{index:level}' does not exist",
+                    $"Fencing level for '{target.Value:target}' at level '{index:id}' does not exist",
                     ReportCategory.NotFound);
         }
 

@@ -1,5 +1,4 @@
 using Mainstay.Cli.Commands.Pcs.Cluster;
-using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Text;
 using Mainstay.Hosts;
 
