@@ -23,7 +23,7 @@ public sealed record LocationDefinition(
     [property: Description("The role that the constraint is limited to.")]
     DefinedRole? Role = null,
     [property: Description("Whether the cluster probes the resource on these nodes.")]
-    DiscoveryMode? ResourceDiscovery = null) : ObjectDefinition;
+    ProbePolicy? ResourceDiscovery = null) : ObjectDefinition;
 
 /// <summary>Keeps a resource with another one, or away from it.</summary>
 [Description("Keeps a resource with another one, or away from it.")]
@@ -93,8 +93,8 @@ public sealed record ResourceSetDefinition(
 
 /// <summary>Where the cluster probes a resource.</summary>
 [Description("Where the cluster probes a resource.")]
-[JsonConverter(typeof(KebabCaseEnumConverter<DiscoveryMode>))]
-public enum DiscoveryMode
+[JsonConverter(typeof(KebabCaseEnumConverter<ProbePolicy>))]
+public enum ProbePolicy
 {
     /// <summary>It probes on these nodes.</summary>
     Always,

@@ -23,7 +23,7 @@ internal sealed class LocationMapping : ObjectMapping<LocationDefinition>
             (rule ?? element).Text("score"),
             rule?.Text("score-attribute"),
             RoleHolder(element, rule).Choice<DefinedRole>("role"),
-            element.Choice<DiscoveryMode>("resource-discovery"));
+            element.Choice<ProbePolicy>("resource-discovery"));
     }
 
     /// <inheritdoc/>

@@ -15,7 +15,9 @@ internal static class Doctor
     {
         var own = session.Paths.ReadConf();
         var hosts = args.Count > 0 ? args : session.Peers.Known.All().Select(host => host.Name).DefaultIfEmpty(session.Paths.Name);
-        var conf = own is not null && args.All(own.NodeNames.Contains) ? own : SetupSyntax.Parse(session, ["doctor", .. hosts]).ToConf(null);
+        var conf = own is not null && args.All(own.NodeNames.Contains)
+            ? own
+            : SetupSyntax.Parse(session, ["doctor", .. hosts]).ToConf(null);
         var checkup = new Checkup(session.Hosts, conf, conf == own && args.Count > 0 ? args : conf.NodeNames);
         checkup.CheckLinks();
         foreach (var host in checkup.Reports)

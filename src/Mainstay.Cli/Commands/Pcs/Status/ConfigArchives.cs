@@ -1,5 +1,4 @@
 using Mainstay.Agents;
-using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Status;

@@ -1,5 +1,4 @@
 using Mainstay.Cli.Commands.Pcs.Cluster;
-using Mainstay.Cli.Text;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Stonith;

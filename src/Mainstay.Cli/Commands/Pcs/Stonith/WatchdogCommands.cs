@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Mainstay.Cli.Commands.Pcs.Hosts;
-using Mainstay.Cli.Commands.Pcs.Quorum;
 using Mainstay.Hosts;
 using Mainstay.Manager.Watchdog;
 
