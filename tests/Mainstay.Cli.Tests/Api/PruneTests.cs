@@ -33,7 +33,9 @@ public sealed class PruneTests : IDisposable
         var text = _api.Do("export");
         Assert.Equal(0, Prune("primitive power stonith:fence_test params ip=192.0.2.9\nprimitive other Dummy\n", "--force"));
         Assert.Equal(0, Prune(text, "--force"));
-        Assert.Equal(text.Split('\n').Order(), _api.Do("export").Split('\n').Order());
+        Assert.Equal(Definitions(text), Definitions(_api.Do("export")));
+
+        static IEnumerable<string> Definitions(string file) => file.Split('\n').Where(line => !line.StartsWith('#')).Order();
     }
 
     [Fact]

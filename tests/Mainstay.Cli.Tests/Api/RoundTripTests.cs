@@ -27,7 +27,7 @@ public sealed class RoundTripTests : IDisposable
             File.WriteAllBytes(_api.CibPath, File.ReadAllBytes(file));
             differences.AddRange(ChangedObjects().Select(change => $"{Path.GetFileName(file)}: {change}"));
             var export = _api.Do("export");
-            if (export.Length == 0) continue;
+            if (export is "" or ['#', ..]) continue;
             if (_api.Run(["apply", "--prune", "--dry-run", _api.Write(Encoding.UTF8.GetBytes(export))]) == 0) continue;
             differences.Add($"{Path.GetFileName(file)}: export: {_api.Error}{_api.Output}");
         }

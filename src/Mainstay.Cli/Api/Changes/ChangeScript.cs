@@ -138,6 +138,7 @@ internal sealed class ChangeScript
         var pruning = _request.Prune ? Prune(draft) : null;
         LoadText(draft);
         MaskedValues.Restore(before, draft.Cib);
+        Reports.AddRange(StrictChecks.Accept(PresentSituation.CheckDrbdFences(before, draft.Cib, _request.Force)));
         if (pruning is null) return;
         pruning.RestoreUnchanged(before, draft.Cib);
 

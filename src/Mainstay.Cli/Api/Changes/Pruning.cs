@@ -13,13 +13,6 @@ namespace Mainstay.Cli.Api.Changes;
 /// <param name="isForced">Whether access control may go too.</param>
 internal sealed class Pruning(IEnumerable<XElement> named, bool isForced)
 {
-    // Without these the cluster would resume work that somebody has halted, or stop fencing by watchdog.
-    private static readonly string[] s_keptProperties =
-        ["maintenance-mode", "stop-all-resources", "stonith-watchdog-timeout", "fencing-watchdog-timeout"];
-
-    // A move or a ban makes the first two. DRBD makes the third, to keep outdated data from being promoted.
-    private static readonly string[] s_keptConstraints = ["cli-ban-", "cli-prefer-", "drbd-fence-by-handler"];
-
     private readonly ILookup<string, XElement> _named = named.ToLookup(CrmObject.Key, StringComparer.Ordinal);
     private readonly List<string> _kept = [];
     private readonly List<string> _accessControl = [];
@@ -78,23 +71,27 @@ internal sealed class Pruning(IEnumerable<XElement> named, bool isForced)
     }
 
     /// <summary>
-    /// Puts back the nodes and sets that the file defines exactly as they were. The load merges their values into the
-    /// first set that fits, which would change a node that has several sets.
+    /// Puts back the nodes and sets that the file defines as they were, or as an export has them. The load merges their
+    /// values into the first set that fits, which would change a node that has several sets.
     /// </summary>
     public void RestoreUnchanged(XDocument before, XDocument after)
     {
         var loaded = CrmObject.All(CibTree.Configuration(after)).ToLookup(CrmObject.Key, StringComparer.Ordinal);
+        var lasting = new XDocument(new XElement("cib", CibTree.Configuration(before)));
+        PresentSituation.RemoveFrom(lasting);
+        var exported = CrmObject.All(CibTree.Configuration(lasting)).ToLookup(CrmObject.Key, StringComparer.Ordinal);
         foreach (var old in CrmObject.All(CibTree.Configuration(before)))
         {
             if (old.Name.LocalName is not ("node" or "cluster_property_set" or PairSyntax.Meta)) continue;
             var key = CrmObject.Key(old);
             if (_named[key].ToList() is not [var definition]) continue;
-            if (ObjectSyntax.Meaning(definition) == ObjectSyntax.Meaning(old)) loaded[key].First().ReplaceWith(old);
+            var meanings = exported[key].Prepend(old).Select(ObjectSyntax.Meaning);
+            if (meanings.Contains(ObjectSyntax.Meaning(definition), StringComparer.Ordinal))
+            {
+                loaded[key].First().ReplaceWith(old);
+            }
         }
     }
-
-    private static bool IsClusterOption(string name) =>
-        ClusterOptions.All.Any(option => option.Name == name || option.LegacyName == name);
 
     private static void Remove(XElement element)
     {
@@ -107,9 +104,7 @@ internal sealed class Pruning(IEnumerable<XElement> named, bool isForced)
 
     private void PruneObject(XElement element)
     {
-        var isSituational =
-            Array.Exists(s_keptConstraints, prefix => CibTree.Id(element).StartsWith(prefix, StringComparison.Ordinal));
-        if (isSituational && element.Text("rsc") is { } resource && _named.Contains(resource))
+        if (PresentSituation.IsConstraint(element) && _named.Contains(element.Text("rsc")!))
         {
             _kept.Add(CibTree.Id(element));
             return;
@@ -137,10 +132,11 @@ internal sealed class Pruning(IEnumerable<XElement> named, bool isForced)
         var name = PairSets.NameOf(pair);
         if (PropertyChecks.ReadOnlyNames.Contains(name, StringComparer.Ordinal)) return false;
 
-        // Agents such as mysql and redis keep the state of their replication in property sets of their own.
-        var isOfAgent = pair.Parent!.Id() != PairSets.FirstProperties && !IsClusterOption(name);
         var isOff = CibBoolean.Parse(PairSets.ValueOf(pair)) == false;
-        if (isOfAgent || (s_keptProperties.Contains(name, StringComparer.Ordinal) && !isOff))
+
+        // An export leaves out a switch that is off too, because it would end a later maintenance.
+        if (PresentSituation.IsSwitch(pair) && isOff) return false;
+        if (PresentSituation.IsSwitch(pair) || PresentSituation.IsOfAgent(pair))
         {
             _kept.Add(name);
             return false;

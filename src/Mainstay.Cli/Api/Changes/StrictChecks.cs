@@ -24,7 +24,11 @@ internal static class StrictChecks
         var policy = isForced ? CheckPolicy.Strict.Forced() : CheckPolicy.Strict;
         var host = new HostFacts(InstalledAgents.Open(session.Context));
         List<Report> reports =
-            [.. ConfigurationChecks.Check(before, draft, host, policy), .. PastedValues(before, draft)];
+        [
+            .. ConfigurationChecks.Check(before, draft, host, policy),
+            .. PastedValues(before, draft),
+            .. PresentSituation.CheckDrbdFences(before, draft, isForced),
+        ];
 
         // The checks above explain most mistakes better than the schema does.
         var warnings = Accept(reports);

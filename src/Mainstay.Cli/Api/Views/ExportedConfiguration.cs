@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Cli.Api.Objects;
+using Mainstay.Cli.Api.Changes;
 using Mainstay.Cli.Commands.Crm.Language;
 
 namespace Mainstay.Cli.Api.Views;
@@ -9,19 +9,26 @@ namespace Mainstay.Cli.Api.Views;
 internal static class ExportedConfiguration
 {
     /// <summary>
-    /// All objects, without what the cluster writes about itself, so that the file also fits a new cluster.
+    /// All objects, without the present situation, so that the file also fits a later day or a new cluster.
     /// </summary>
     public static ConfigurationExport Of(ApiSession session, bool masksSecrets)
     {
         var root = session.Source.ReadForPlanning().PackedRoot;
         var cib = masksSecrets ? ConfigurationViews.Masked(root) : ConfigurationViews.WithoutStatus(root);
-        var configuration = CibTree.Configuration(cib);
-        configuration.Elements("crm_config").Descendants("nvpair")
-            .Where(pair => PropertyChecks.ReadOnlyNames.Contains(PairSets.NameOf(pair), StringComparer.Ordinal))
-            .Remove();
-        var objects = CrmObject.All(configuration).Where(HasSettings).OrderBy(CrmObject.Rank);
-        var text = string.Concat(objects.Select(ConfigurationViews.Printer(session, cib)));
+        var leftOut = PresentSituation.RemoveFrom(cib);
+        var objects = CrmObject.All(CibTree.Configuration(cib)).Where(HasSettings).OrderBy(CrmObject.Rank);
+
+        // The comments come last, because a comment before a definition becomes a part of it.
+        var text = string.Concat(objects.Select(ConfigurationViews.Printer(session, cib))) + Comments(leftOut);
         return new ConfigurationExport(ApiSession.VersionOf(root), text);
+    }
+
+    private static string Comments(List<string> leftOut)
+    {
+        if (leftOut.Count == 0) return "";
+        var lines = leftOut.Select(name => $"#   {name.ReplaceLineEndings(" ")}\n");
+        return "# The export leaves out these settings, which may describe only the present situation:\n"
+            + string.Concat(lines);
     }
 
     private static bool HasSettings(XElement element) =>
