@@ -18,7 +18,7 @@ public sealed record CheckPolicy
         "parameter-missing", "parameter-unknown", "parameter-empty", "parameter-too-long", "parameter-not-unique",
         "parameter-group-not-unique", "fence-parameter-missing", "fence-action-set",
         "operation-unknown", "operation-option-unknown", "operation-option-misspelt",
-        "property-unknown", "property-value-invalid", "cluster-name-read-only",
+        "property-unknown", "property-value-invalid", "property-overridden", "cluster-name-read-only",
         "setting-value-invalid", "role-needs-promotable", "constraint-inside-clone", "constraint-node-unknown",
         "level-node-unknown", "level-device-not-found", "level-device-not-fencing",
     ];

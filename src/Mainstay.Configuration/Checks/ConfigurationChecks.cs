@@ -26,7 +26,9 @@ public static class ConfigurationChecks
             findings.AddRange(NewFindings(change, SettingChecks.Check));
             findings.AddRange(NewFindings(change, ReferenceChecks.Check));
             if (agentChanges.Contains(change)) findings.AddRange(NewFindings(change, AgentChecks.Check));
-            findings.AddRange(PropertyChecks.CheckReadOnly(previous?.Counterpart(change.Element), change.Element));
+            var counterpart = previous?.Counterpart(change.Element);
+            findings.AddRange(PropertyChecks.CheckReadOnly(counterpart, change.Element));
+            findings.AddRange(PropertyChecks.CheckOverridden(counterpart, change.Element));
         }
 
         foreach (var change in changes.Where(agentChanges.Contains))

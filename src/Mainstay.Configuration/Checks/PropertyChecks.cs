@@ -43,6 +43,28 @@ public static class PropertyChecks
     }
 
     /// <summary>
+    /// The cluster ignores the old name of a property once the new name is set. Only a new value under the old name is
+    /// a finding, so that the new name can always be changed.
+    /// </summary>
+    internal static IEnumerable<Report> CheckOverridden(XElement? old, XElement element)
+    {
+        if (element.Name != "cluster_property_set") yield break;
+        var pairsInForce = element.Parent!.Elements(element.Name)
+            .Where(set => set == element || set.Element("rule") is null)
+            .OrderByDescending(set => set.Id() == NvSets.BootstrapOptionsId).Elements("nvpair").ToList();
+        foreach (var (name, value) in NvSetEditor.Pairs(element).Except(old is null ? [] : NvSetEditor.Pairs(old)))
+        {
+            if (ClusterOptions.Find(name) is not { } option || option.Name == name) continue;
+            var effective = pairsInForce.Find(pair => pair.Text("name") == option.Name)?.Text("value");
+            if (effective is null || effective == value) continue;
+            yield return Report.Error(
+                "property-overridden",
+                $"'{name:option}={value:value}' has no effect, because '{option.Name:name}={effective:effective}' "
+                + $"overrides it: set '{option.Name:_}' instead");
+        }
+    }
+
+    /// <summary>
     /// Agents keep their own values in further sets, so only the main set has a closed list of names.
     /// </summary>
     internal static Report? CheckName(XElement pair, string name)

@@ -10,6 +10,7 @@ internal static class PcsPolicy
         .With(Treatment.Error, "cluster-name-read-only", "property-read-only")
         .With(Treatment.Error, "operation-option-unknown", "operation-option-misspelt")
         .With(Treatment.Warning, "setting-value-invalid", "role-needs-promotable", "parameter-too-long")
+        .With(Treatment.Warning, "property-overridden")
         .With(Treatment.Silent, "monitor-not-recurring", "timeout-below-advice", "constraint-inside-group")
 
         // The constraint commands report these while they read their words.
