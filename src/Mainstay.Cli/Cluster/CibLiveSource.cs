@@ -10,6 +10,29 @@ internal sealed class CibLiveSource(ToolContext context, string? user) : CibSour
 {
     private readonly ManagerClient _client = new(LocalManager.SocketPath(context), user ?? context.Environment("CIB_user"));
 
+    /// <summary>The operation that writes a configuration, with a newer schema if it names one; null for no change.</summary>
+    public static CibOperationRequest? RequestFor(XDocument original, XDocument changed)
+    {
+        var after = CibTree.Configuration(changed);
+        var isSame = XNode.DeepEquals(CibTree.Configuration(original), after);
+        if (RaisesSchema(original, changed))
+        {
+            return new CibOperationRequest
+            {
+                Operation = CibOperation.Patch,
+                Xml = PatchWithSchema(original, changed, isSame).ToString(SaveOptions.DisableFormatting),
+            };
+        }
+
+        if (isSame) return null;
+        return new CibOperationRequest
+        {
+            Operation = CibOperation.Replace,
+            Scope = "configuration",
+            Xml = after.ToString(SaveOptions.DisableFormatting),
+        };
+    }
+
     /// <inheritdoc/>
     public override XDocument Read() =>
         CibXml.Parse(LocalManager.Ask(context, static (client, token) => client.GetCibAsync(null, token)), "the running cluster");
@@ -76,19 +99,26 @@ internal sealed class CibLiveSource(ToolContext context, string? user) : CibSour
 
     private void Replace(XDocument original, XDocument changed, bool isDryRun)
     {
-        var after = CibTree.Configuration(changed);
-        if (XNode.DeepEquals(CibTree.Configuration(original), after)) return;
+        if (RequestFor(original, changed) is not { } request) return;
 
         // The manager refuses where another change came in between: nobody's work is overwritten.
-        Send(new CibOperationRequest
-        {
-            Operation = CibOperation.Replace,
-            Scope = "configuration",
-            Xml = after.ToString(SaveOptions.DisableFormatting),
-            IfVersion = Version(original),
-            DryRun = isDryRun,
-            Client = context.InvokedName,
-        });
+        Send(request with { IfVersion = Version(original), DryRun = isDryRun, Client = context.InvokedName });
+    }
+
+    private static bool RaisesSchema(XDocument original, XDocument changed) =>
+        CibSchema.Find(original.Root!.Text("validate-with")) is { } old
+        && CibSchema.Find(changed.Root!.Text("validate-with")) is { } next && next.CompareTo(old) > 0;
+
+    // A patch changes the schema and the configuration at once. Unlike a whole CIB, it leaves the status alone.
+    private static XElement PatchWithSchema(XDocument original, XDocument changed, bool isSameConfiguration)
+    {
+        var source = new XElement("cib", original.Root!.Attributes(), CibTree.Configuration(original));
+        var target = new XElement("cib", original.Root.Attributes(), CibTree.Configuration(changed));
+        target.SetAttributeValue("validate-with", changed.Root!.Text("validate-with"));
+
+        // The manager counts the epoch up by itself only for a change of the configuration.
+        if (isSameConfiguration) target.SetAttributeValue("epoch", ((long?)source.Attribute("epoch") ?? 0) + 1);
+        return CibPatchset.Create(CibDocument.FromRoot(source), CibDocument.FromRoot(target), withVersion: false)!;
     }
 
     private static int ExitCode(ManagerException error) => error.Error.Code;
