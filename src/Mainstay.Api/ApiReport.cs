@@ -107,6 +107,9 @@ public static class ApiCodes
     /// <summary>A fault of the node; its log says more.</summary>
     public const string Internal = "internal";
 
+    /// <summary>Follows the cause of a failure: the change had already disabled the resources that it removes.</summary>
+    public const string LeftDisabled = "left-disabled";
+
     /// <summary>The HTTP status of a refusal.</summary>
     public static int StatusOf(string code) => code switch
     {

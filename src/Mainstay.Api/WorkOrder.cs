@@ -17,6 +17,9 @@ public sealed record WorkOrder(
     /// <summary>The word in place of <c>task</c> for one that only reads: a script that polls must not fill the audit log.</summary>
     public const string Reading = "reading";
 
+    /// <summary>The word before a report that the agent adds to a later failure, also if the worker dies.</summary>
+    public const string Aftermath = "aftermath";
+
     /// <summary>The JSON of the object in a <c>PUT</c>.</summary>
     public string? Body { get; init; }
 

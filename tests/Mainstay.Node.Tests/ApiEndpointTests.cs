@@ -11,7 +11,7 @@ namespace Mainstay.Node.Tests;
 /// <summary>Statuses and limits of the API. A shell script stands in for the worker.</summary>
 public sealed class ApiEndpointTests : IAsyncLifetime
 {
-    // A preview never ends, and a task fails after it has begun.
+    // A preview never ends, a task fails after it has begun, and the deletion of 'stuck' dies after its stop.
     private const string WorkerScript = """
         read -r order
         case $order in
@@ -19,6 +19,8 @@ public sealed class ApiEndpointTests : IAsyncLifetime
           *'"operation":"start"'*)
             echo 'task {"state":"running"}'
             echo 'task {"state":"failed","reports":[{"severity":"error","code":"not-found","message":"gone","parameters":{}}]}' ;;
+          *'"name":"stuck"'*)
+            echo 'aftermath {"severity":"error","code":"left-disabled","message":"disabled stuck","parameters":{}}' ;;
           *) echo 'result []' ;;
         esac
         """;
@@ -45,6 +47,16 @@ public sealed class ApiEndpointTests : IAsyncLifetime
     {
         await _node.DisposeAsync();
         _folder.Delete(recursive: true);
+    }
+
+    [Fact]
+    public async Task A_write_that_dies_after_its_stop_says_so_in_the_answer_and_the_audit_log()
+    {
+        var (status, body, _) = await _node.SendAsync("DELETE", "/api/v1/configuration/resources/stuck", null, Bearer);
+        Assert.Equal(HttpStatusCode.InternalServerError, status);
+        Assert.Equal(ApiCodes.LeftDisabled, ContractJson.Read<ApiProblem>(body).Reports[^1].Code);
+        var entry = new AuditLog(_node.Paths, TimeProvider.System).Own()[^1];
+        Assert.EndsWith("/resources/stuck (disabled stuck)", entry.Action);
     }
 
     [Fact]

@@ -116,7 +116,9 @@ internal sealed class ApiEndpoint(
         {
             var commands = refusal.Problem.Reports.Select(report => report.Parameters.GetValueOrDefault("command"));
             var command = commands.OfType<string>().FirstOrDefault();
-            auditor.Add(request.Caller, $"{action} {command}".TrimEnd(), refusal.Problem.Code);
+            var disabled = refusal.Problem.Reports.FirstOrDefault(report => report.Code == ApiCodes.LeftDisabled);
+            var detail = disabled is null ? command : $"({disabled.Message})";
+            auditor.Add(request.Caller, $"{action} {detail}".TrimEnd(), refusal.Problem.Code);
             throw;
         }
         catch (HostException) when (isChange)

@@ -79,19 +79,38 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
     private static ConcurrencyLimiter Slots(int running, int waiting) =>
         new(new ConcurrencyLimiterOptions { PermitLimit = running, QueueLimit = waiting });
 
-    private async Task<string> RunAsync(WorkOrder order, TimeSpan timeout, CancellationToken cancellation)
+    private static async Task<(string Word, string Json)> ReadAsync(
+        Worker worker, TimeSpan timeout, CancellationToken cancellation)
     {
         try
         {
-            using var worker = Start(order);
-            var line = await worker.ReadAsync(cancellation).WaitAsync(timeout, cancellation) ?? throw Worker.Ended();
-            return line.Json;
+            return await worker.ReadAsync(cancellation).WaitAsync(timeout, cancellation) ?? throw Worker.Ended();
         }
         catch (TimeoutException)
         {
             throw new ApiException(ApiCodes.Unreachable, Message.Of(
                 "api-worker-timeout",
                 $"no answer in {timeout.TotalMinutes:minutes} minutes: 'mainstay doctor' may tell why"));
+        }
+    }
+
+    private async Task<string> RunAsync(WorkOrder order, TimeSpan timeout, CancellationToken cancellation)
+    {
+        using var worker = Start(order);
+        ApiReport? aftermath = null;
+        try
+        {
+            while (true)
+            {
+                var (word, json) = await ReadAsync(worker, timeout, cancellation);
+                if (word != WorkOrder.Aftermath) return json;
+                aftermath = ContractJson.Read<ApiReport>(json);
+            }
+        }
+        catch (ApiException failure)
+            when (aftermath is not null && failure.Problem.Reports.All(report => report.Code != aftermath.Code))
+        {
+            throw new ApiException([.. failure.Problem.Reports, aftermath]);
         }
     }
 }

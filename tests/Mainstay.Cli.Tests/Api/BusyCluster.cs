@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Cli.Api.Changes;
 using Mainstay.Cli.Cluster;
+using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.Api;
 
@@ -23,6 +24,9 @@ internal sealed class BusyCluster(ApiConsole api) : CibSource, IRunningCluster
     /// <summary>Whether the cluster fails to carry out its plan.</summary>
     public bool IsStuck { get; init; }
 
+    /// <summary>Whether the connection ends after a write is stored.</summary>
+    public bool LosesAnswers { get; init; }
+
     public override string FilePath => api.CibPath;
 
     public override XDocument Read() => XDocument.Load(api.CibPath);
@@ -43,6 +47,7 @@ internal sealed class BusyCluster(ApiConsole api) : CibSource, IRunningCluster
         written.Root.SetAttributeValue("epoch", epoch + 1);
         written.Save(api.CibPath);
         Writes.Add(written);
+        if (LosesAnswers) throw new CommandFailure(Report.Error("gone", "The manager has ended"), NativeExit.Disconnected);
     }
 
     public void WaitUntilIdle()

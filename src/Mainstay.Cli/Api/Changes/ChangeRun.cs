@@ -21,6 +21,8 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
     /// <summary>Whether all that it does is what anybody may.</summary>
     public bool OnlyReads => _script.Text is null && _script.Steps.All(step => step.Command.Scope == ApiScopes.Read);
 
+    private bool HasEffects => _hasBegun || _stop.LeftDisabled is not null;
+
     /// <summary>Carries the change out.</summary>
     /// <param name="process">Whose input and signals end a trial.</param>
     /// <param name="publish">Is given each new state.</param>
@@ -38,7 +40,7 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
             else RunInTurn(process);
             if (_task.State != TaskStates.TakenBack) _task.State = TaskStates.Succeeded;
         }
-        catch (Exception error) when (_hasBegun && error is ApiException or CommandFailure or HostException)
+        catch (Exception error) when (HasEffects && error is ApiException or CommandFailure or HostException)
         {
             Fail(ToolReports.Of(error));
         }
@@ -230,8 +232,8 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
         _script.Reports.AddRange(_stop.Check(edit.Before, edit.After));
         if (_stop.StoppingDraft(edit.Before, edit.After) is not { } stopping) return false;
         if (session.Source is CibLiveSource live) live.Try(edit.Before, edit.After);
+        _task.Summary = $"stop before pruning {string.Join(", ", StopBeforeRemoval.ToStop(edit.Before, edit.After))}";
         _stop.Write(edit.Before, stopping);
-        _task.Summary = $"stop before pruning {string.Join(", ", StopBeforeRemoval.Removed(edit.Before, edit.After))}";
         return true;
     }
 
@@ -266,6 +268,7 @@ internal sealed class ChangeRun(ApiSession session, ChangeRequest request)
     private void Fail(ApiException failure)
     {
         _script.Reports.AddRange(failure.Problem.Reports.Except(_script.Reports).ToList());
+        if (_stop.LeftDisabled is { } disabled) _script.Reports.Add(disabled);
         _task.State = TaskStates.Failed;
         if (request.Version != AnyVersion) return;
 

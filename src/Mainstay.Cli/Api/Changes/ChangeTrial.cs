@@ -48,7 +48,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
     /// <exception cref="ApiException">Somebody has changed the same objects.</exception>
     public void TakeBack()
     {
-        var made = new ObjectChanges(before, after).Added.Where(one => one.Name == "primitive").Select(CibTree.Id).ToList();
+        var made = StopBeforeRemoval.ToStop(after, before);
         var applied = after;
         if (made.Count > 0 && session.Source.IsLive)
         {

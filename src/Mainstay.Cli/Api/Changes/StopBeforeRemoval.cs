@@ -19,9 +19,21 @@ internal sealed class StopBeforeRemoval(ApiSession session, bool isForced)
 
     private bool IsRunning => _standIn is not null || session.Source.IsLive;
 
-    /// <summary>The primitives that a change removes.</summary>
+    /// <summary>What a failure of the change has to add; null while nothing is disabled.</summary>
+    public ApiReport? LeftDisabled { get; private set; }
+
+    /// <summary>The primitives and bundles that a change removes.</summary>
     public static List<string> Removed(XDocument before, XDocument after) =>
-        [.. Primitives(before).Except(Primitives(after), StringComparer.Ordinal)];
+        [.. Runnable(before).Select(CibTree.Id).Except(Runnable(after).Select(CibTree.Id), StringComparer.Ordinal)];
+
+    /// <summary>
+    /// Those of them that are stopped first. A disabled fence device cannot fence, and a failed stop needs fencing.
+    /// </summary>
+    public static List<string> ToStop(XDocument before, XDocument after)
+    {
+        var devices = Runnable(before).Where(IsFenceDevice).Select(CibTree.Id);
+        return [.. Removed(before, after).Except(devices, StringComparer.Ordinal)];
+    }
 
     /// <summary>Refuses the removal of a resource that cannot be stopped, or did not stop.</summary>
     /// <returns>The warnings.</returns>
@@ -29,8 +41,7 @@ internal sealed class StopBeforeRemoval(ApiSession session, bool isForced)
     public List<ApiReport> Check(XDocument before, XDocument after)
     {
         if (!IsRunning || Removed(before, after) is not { Count: > 0 } removed) return [];
-        var moment = new CibMoment(CibDocument.FromRoot(new XElement(before.Root!)), session.Now, []);
-        var active = ClusterViews.Of(session, moment, "running", status: null).Resources
+        var active = Resources(before)
             .Where(resource => resource.Nodes.Count > 0 && removed.Contains(resource.Id, StringComparer.Ordinal));
         return StrictChecks.Accept(
             [.. active.Select(Obstacle).OfType<Message>().Select(text => StrictChecks.Overridable(text, isForced))]);
@@ -41,7 +52,7 @@ internal sealed class StopBeforeRemoval(ApiSession session, bool isForced)
     /// </summary>
     public XDocument? StoppingDraft(XDocument before, XDocument after)
     {
-        _pending = IsRunning ? Removed(before, after).FindAll(id => !_disabled.Contains(id)) : [];
+        _pending = IsRunning ? ToStop(before, after).FindAll(id => !_disabled.Contains(id)) : [];
         return _pending.Count == 0 ? null : Disabled(before, _pending);
     }
 
@@ -51,7 +62,7 @@ internal sealed class StopBeforeRemoval(ApiSession session, bool isForced)
     /// </summary>
     public List<PlannedMove> WithStops(XDocument before, XDocument after, List<PlannedMove> moves)
     {
-        if (!IsRunning || Removed(before, after) is not { Count: > 0 } removed) return moves;
+        if (!IsRunning || ToStop(before, after) is not { Count: > 0 } removed) return moves;
         var plan = new PlannedFuture(session, []).Plan(Disabled(before, removed), [], []);
         var stops = plan.Where(move => move.Action is "stop" or "demote");
         return [.. stops.Concat(moves).DistinctBy(move => (move.Action, move.Subject, move.From, move.To))];
@@ -74,23 +85,58 @@ internal sealed class StopBeforeRemoval(ApiSession session, bool isForced)
     /// <summary>Writes the last <see cref="StoppingDraft"/>.</summary>
     public void Write(XDocument before, XDocument stopping)
     {
-        session.Source.Write(before, stopping);
+        try
+        {
+            session.Source.Write(before, stopping);
+        }
+        catch (CommandFailure failure) when (failure.ExitCode != ConcurrentChange.ExitCode)
+        {
+            // A manager that ends or loses quorum during a write may have stored it.
+            LeftDisabled = ApiReport.Of("error", ApiCodes.LeftDisabled, Message.Of(
+                "removal-may-have-disabled",
+                $"this change may have disabled {Names(_disabled.Concat(_pending)):resources}: 'status' shows whether "
+                + $"it has, and 'resource enable' undoes it"));
+            throw;
+        }
+
         _disabled.UnionWith(_pending);
+        LeftDisabled = ApiReport.Of("error", ApiCodes.LeftDisabled, Message.Of(
+            "removal-left-disabled",
+            $"this change has disabled {Names(_disabled):resources}: repeat it, or undo that with 'resource enable'"));
     }
 
     /// <summary>Waits until the cluster has done what it can.</summary>
     public void Wait()
     {
         if (_standIn is not null) _standIn.WaitUntilIdle();
-        else _ = LocalManager.Ask(session.Context, (client, token) => client.WaitIdleAsync(s_timeout, token));
+        else _ = LocalManager.Ask(session.Unlimited.Context, (client, token) => client.WaitIdleAsync(s_timeout, token));
     }
 
-    private static IEnumerable<string> Primitives(XDocument cib) =>
-        CibTree.Resources(cib).Where(element => element.Name == "primitive").Select(CibTree.Id);
+    private static IEnumerable<XElement> Runnable(XDocument cib) =>
+        CibTree.Resources(cib).Where(element => element.Name.LocalName is "primitive" or "bundle");
+
+    private static bool IsFenceDevice(XElement resource)
+    {
+        if (resource.Text("template") is not { } id) return CibTree.IsFenceDevice(resource);
+        return resource.Ancestors("resources").Elements("template")
+            .Any(template => CibTree.Id(template) == id && template.Text("class") == "stonith");
+    }
+
+    private static Message Names(IEnumerable<string> ids) =>
+        Message.Join(ListStyle.Commas, ids.Order(StringComparer.Ordinal));
+
+    // Access control lists may hide the status from the caller, and then nothing would seem to run.
+    private IReadOnlyList<ResourceView> Resources(XDocument before)
+    {
+        var unlimited = session.Unlimited;
+        var cib = unlimited == session ? before : unlimited.Source.Read();
+        var moment = new CibMoment(CibDocument.FromRoot(new XElement(cib.Root!)), session.Now, []);
+        return ClusterViews.Of(unlimited, moment, "running", status: null).Resources;
+    }
 
     private Message? Obstacle(ResourceView resource)
     {
-        var nodes = Message.Join(ListStyle.Commas, resource.Nodes);
+        var nodes = session.IsUnderAcls ? Message.Of("removal-hidden-node", "a node") : Names(resource.Nodes);
         if (!resource.IsManaged)
         {
             return Message.Of(

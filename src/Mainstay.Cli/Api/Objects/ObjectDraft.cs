@@ -13,6 +13,12 @@ internal sealed class ObjectDraft(XDocument before)
     /// <summary>Whether members that leave a container stay as resources of their own.</summary>
     public bool KeepsMembers { get; init; }
 
+    /// <summary>The CIB as it was.</summary>
+    public XDocument Before => before;
+
+    /// <summary>What the caller has to know about the edit.</summary>
+    public List<Report> Warnings { get; } = [];
+
     /// <summary>The ids in use.</summary>
     public IdPool Ids => _ids ??= new IdPool(Cib);
 

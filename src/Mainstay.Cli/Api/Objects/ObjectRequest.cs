@@ -50,7 +50,7 @@ internal abstract class ObjectRequest
         {
             if (operation.IsChange)
             {
-                var write = new ObjectWrite<T>(session, mapping, order);
+                var write = new ObjectWrite<T>(session, mapping, order, process);
                 var result = operation.Body is null
                     ? write.Delete()
                     : write.Put(ContractJson.ReadDefinition<T>(order.Body ?? ""));

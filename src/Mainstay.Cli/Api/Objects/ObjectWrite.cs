@@ -4,11 +4,13 @@ using Mainstay.Cli.Api.Changes;
 using Mainstay.Cli.Api.Views;
 using Mainstay.Cli.Cluster;
 using Mainstay.Cli.Commands.Crm.Language;
+using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Api.Objects;
 
 /// <summary>One <c>PUT</c> or <c>DELETE</c>.</summary>
-internal sealed class ObjectWrite<T>(ApiSession session, ObjectMapping<T> mapping, WorkOrder order)
+internal sealed class ObjectWrite<T>(
+    ApiSession session, ObjectMapping<T> mapping, WorkOrder order, ToolContext process)
     where T : ObjectDefinition
 {
     private readonly string _name = order.Arguments["name"];
@@ -46,6 +48,19 @@ internal sealed class ObjectWrite<T>(ApiSession session, ObjectMapping<T> mappin
     {
         ApiScopes.Demand(session.Scopes, ApiScopes.Configure, Message.Of("object-writing", "writing an object"));
         var stop = new StopBeforeRemoval(session, _isForced);
+        try
+        {
+            return WriteAfterStops(edit, stop);
+        }
+        catch (Exception error)
+            when (stop.LeftDisabled is { } disabled && error is ApiException or CommandFailure or HostException)
+        {
+            throw new ApiException([.. ToolReports.Of(error).Problem.Reports, disabled]);
+        }
+    }
+
+    private WriteResult WriteAfterStops(Action<ObjectDraft, XElement?> edit, StopBeforeRemoval stop)
+    {
         WriteResult? result = null;
         while (true)
         {
@@ -55,6 +70,7 @@ internal sealed class ObjectWrite<T>(ApiSession session, ObjectMapping<T> mappin
             result ??= attempt;
             var reports = result.Reports.UnionBy(attempt.Reports, report => report.Message, StringComparer.Ordinal);
             if (!isStopping) return result with { Version = attempt.Version, Reports = [.. reports] };
+            ApiWorker.WriteLine(process, WorkOrder.Aftermath, stop.LeftDisabled!);
             stop.Wait();
         }
     }
@@ -74,6 +90,7 @@ internal sealed class ObjectWrite<T>(ApiSession session, ObjectMapping<T> mappin
         }
 
         var reports = StrictChecks.Check(session, before, after, _isForced);
+        reports.AddRange(StrictChecks.Accept(draft.Warnings));
         reports.AddRange(stop.Check(before, after));
 
         // The manager also checks the access control lists. Nothing is stopped for a change that it would refuse.
