@@ -40,6 +40,9 @@ public sealed class HostException(Message detail, HostLayer layer = HostLayer.Re
     /// <summary>The reason with its code and arguments.</summary>
     public Message Detail { get; } = detail;
 
+    /// <summary>The broad class of the reason.</summary>
+    public ReportCategory Category { get; init; }
+
     /// <summary>Where.</summary>
     public HostLayer Layer { get; } = layer;
 
@@ -48,4 +51,7 @@ public sealed class HostException(Message detail, HostLayer layer = HostLayer.Re
 
     /// <summary>Whether the host gave no answer at all.</summary>
     public bool IsOffline => Layer is HostLayer.Name or HostLayer.Route or HostLayer.Port;
+
+    /// <summary>The failure as an error.</summary>
+    public Report ToReport() => new(ReportSeverity.Error, Detail, Category);
 }

@@ -36,10 +36,11 @@ public sealed class LocalHost(HostPaths paths)
     {
         if (!File.Exists(paths.CorosyncConf))
         {
-            throw new HostException(Message.Of(
+            var missing = Message.Of(
                 "ring-configuration-not-found",
                 $"cluster is not currently configured on this node: '{paths.CorosyncConf:id}' does not exist; use "
-                + $"'cluster setup' first"));
+                + $"'cluster setup' first");
+            throw new HostException(missing) { Category = ReportCategory.NotFound };
         }
 
         Ring.Start();

@@ -62,14 +62,9 @@ public sealed class HostSession : IReportReceiver, IDisposable
         return ParseRing(content, RingFile);
     }
 
-    /// <summary>Parses a corosync.conf, and warns of what is doubtful in it.</summary>
-    public CorosyncConf ParseRing(byte[] content, string source) => CorosyncConf.Parse(
-        content, source, doubt => Emit(Report.Warning("ring-configuration-doubt", $"{doubt:problem}")));
-
-    /// <inheritdoc/>
-    public void Dispose() => _peers?.Dispose();
-
-    private byte[] ReadRingFile()
+    /// <summary>The bytes of <see cref="RingFile"/>.</summary>
+    /// <exception cref="CommandFailure">It cannot be read.</exception>
+    public byte[] ReadRingFile()
     {
         const int SizeMax = 16 << 20;
         try
@@ -95,4 +90,11 @@ public sealed class HostSession : IReportReceiver, IDisposable
                 "ring-configuration-unreadable", $"Unable to read '{RingFile:file}': {error.Message:reason}");
         }
     }
+
+    /// <summary>Parses a corosync.conf, and warns of what is doubtful in it.</summary>
+    public CorosyncConf ParseRing(byte[] content, string source) => CorosyncConf.Parse(
+        content, source, doubt => Emit(Report.Warning("ring-configuration-doubt", $"{doubt:problem}")));
+
+    /// <inheritdoc/>
+    public void Dispose() => _peers?.Dispose();
 }

@@ -138,6 +138,7 @@ internal sealed class ToolContext
             StandIns = [.. standIns, .. StandIns],
             Clock = Clock,
             ReportSink = ReportSink,
+            HidesSecrets = HidesSecrets,
             DeferCollections = DeferCollections,
         };
 
@@ -148,6 +149,7 @@ internal sealed class ToolContext
             StandIns = StandIns,
             Clock = Clock,
             ReportSink = ReportSink,
+            HidesSecrets = HidesSecrets,
         };
 
     /// <summary>The context of this process.</summary>

@@ -1,7 +1,7 @@
 namespace Mainstay.Configuration.Checks;
 
 /// <summary>Helps to build findings.</summary>
-internal static class FindingArguments
+public static class FindingArguments
 {
     /// <summary>
     /// Adds an argument that the English text does not name, for programs and for the wording of a tool.

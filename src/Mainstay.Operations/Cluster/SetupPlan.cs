@@ -105,7 +105,7 @@ public sealed class SetupPlan
         {
             problems.Add(Report.Error(
                 "transport-unknown",
-                $"'{Transport:value}' is not a valid transport value, use 'knet', 'udp', 'udpu'",
+                $"'{Transport:value}' is not a valid {"transport":option} value, use 'knet', 'udp', 'udpu'",
                 ReportCategory.ValueInvalid));
         }
 

@@ -149,8 +149,9 @@ public sealed class SbdSetup(HostSession session)
 
         if (asked.Length > 0 && !told.IsTrueAt("watchdog", "exist"))
         {
-            problems.Add(Message.Of(
-                "sbd-watchdog-missing", $"there is no watchdog '{asked:id}': load its module, or softdog"));
+            var missing = Message.Of("sbd-watchdog-missing", $"there is no watchdog '{asked:id}': load its module, or softdog");
+            var reason = problems.Count == 0 ? missing : Message.Join(ListStyle.Clauses, [.. problems, missing]);
+            throw new HostException(reason) { Category = ReportCategory.NotFound };
         }
 
         if (problems.Count > 0) throw new HostException(Message.Join(ListStyle.Clauses, problems));

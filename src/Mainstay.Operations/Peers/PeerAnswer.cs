@@ -8,5 +8,7 @@ public sealed record PeerAnswer<T>(string Name, T? Value, HostException? Failure
         Failure is null ? null : Message.Of("host-problem", $"{Name:host}: {Failure.Detail:problem}");
 
     /// <summary>The same as an error.</summary>
-    public Report? Error => Problem is { } problem ? new Report(ReportSeverity.Error, problem) : null;
+    public Report? Error => Failure is null
+        ? null
+        : new Report(ReportSeverity.Error, Problem!, Failure.Category).With("id", Failure.Detail.ValueOf("id"));
 }

@@ -20,7 +20,7 @@ public sealed class Peers : IDisposable
     {
         if (session.Options.WorksOnCibFile)
         {
-            throw CommandFailure.Of("cib-file-excludes-hosts", "Specified option '-f' is not supported in this command");
+            throw CommandFailure.Of("file-option-unsupported", "Specified option '-f' is not supported in this command");
         }
 
         _session = session;
@@ -197,7 +197,7 @@ public sealed class Peers : IDisposable
             var left = Each(names, rollBack).Where(answer => answer.Failure is not null).Select(answer => answer.Name).ToList();
             throw new CommandFailure(
             [
-                .. (error as CommandFailure)?.Reports ?? [new Report(ReportSeverity.Error, ((HostException)error).Detail)],
+                .. (error as CommandFailure)?.Reports ?? [((HostException)error).ToReport()],
                 left.Count == 0
                     ? Report.Error(
                         "change-rolled-back", $"The change was taken back on {OptionNames.Quoted(names):hosts}")

@@ -24,7 +24,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
         {
             session.Overridable(Report.Error(
                 "quorum-device-model-unknown",
-                $"'{model:value}' is not a valid model value, use 'net'",
+                $"'{model:value}' is not a valid {"model":option} value, use 'net'",
                 ReportCategory.ValueInvalid));
         }
 

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Mainstay.Operations;
 
 /// <summary>A change of corosync.conf: in the file of <c>--corosync_conf</c>, or on all members or none, with a reload.</summary>
@@ -11,16 +13,12 @@ public sealed class RingChange
     public RingChange(HostSession session)
     {
         _session = session;
-        Conf = session.ReadRing();
-        _before = HostFile.ReadText(session.RingFile) ?? "";
-        if (Conf.MisencodedLine is { } line)
-        {
-            throw CommandFailure.Of(
-                "ring-configuration-not-utf8",
-                $"'{session.RingFile:file}' is not changed, because line {line:line} is not UTF-8: "
-                + $"convert the file first, for example with 'iconv -f GBK -t UTF-8'");
-        }
 
+        // Both come from one reading. Otherwise a change by another administrator in between would be undone unnoticed.
+        var content = session.ReadRingFile();
+        Conf = session.ParseRing(content, session.RingFile);
+        _before = Decode(content);
+        RequireUtf8(Conf, session.RingFile);
         if (Conf.IsExample && !session.UsesRingFile)
         {
             throw CommandFailure.Of(
@@ -51,8 +49,21 @@ public sealed class RingChange
         HostFile.Write(path, conf.Print(), File.Exists(path) ? new FileInfo(path).UnixFileMode : HostFile.Open);
 
     /// <summary>Gives hosts this one's file.</summary>
-    public static void SendOwn(HostSession session, IEnumerable<string> hosts) =>
-        Peers.All(hosts, name => session.Peers.PutConf(name, HostFile.ReadText(session.Paths.CorosyncConf) ?? ""));
+    public static void SendOwn(HostSession session, IEnumerable<string> hosts)
+    {
+        var text = OwnText(session);
+        Peers.All(hosts, name => session.Peers.PutConf(name, text));
+    }
+
+    /// <summary>The text of this host's file.</summary>
+    /// <exception cref="CommandFailure">The file is not UTF-8, so its text would be a guess.</exception>
+    public static string OwnText(HostSession session)
+    {
+        var file = session.Paths.CorosyncConf;
+        var content = HostFile.Read(file) ?? [];
+        RequireUtf8(CorosyncConf.Parse(content, file, static _ => { }), file);
+        return Decode(content);
+    }
 
     /// <summary>One running node makes all read their files again.</summary>
     /// <returns>Whether any runs.</returns>
@@ -162,6 +173,21 @@ public sealed class RingChange
                 ? Report.Info("ring-file-reloaded", $"{file:file} has been changed and reloaded on {nodes:nodes}")
                 : Report.Info("ring-file-changed", $"{file:file} has been changed on {nodes:nodes}"));
         }
+    }
+
+    private static void RequireUtf8(CorosyncConf conf, string file)
+    {
+        if (conf.MisencodedLine is not { } line) return;
+        throw CommandFailure.Of(
+            "ring-configuration-not-utf8",
+            $"'{file:file}' is not changed, because line {line:line} is not UTF-8: "
+            + $"convert the file first, for example with 'iconv -f GBK -t UTF-8'");
+    }
+
+    private static string Decode(byte[] content)
+    {
+        using var reader = new StreamReader(new MemoryStream(content), Encoding.UTF8, detectEncodingFromByteOrderMarks: true);
+        return reader.ReadToEnd();
     }
 
     private List<string> Gather()

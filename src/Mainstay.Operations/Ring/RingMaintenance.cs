@@ -98,6 +98,9 @@ public sealed class RingMaintenance(HostSession session)
     {
         var members = session.Peers.Reach(session.Peers.Members);
         session.Peers.Claim(members);
+
+        // A file that cannot be sent is refused before any key is.
+        RingChange.OwnText(session);
         if (members.Count > 1) session.Peers.Introduce(session.Peers.Members, members);
         session.Peers.ShareFiles(members);
         RingChange.SendOwn(session, members);

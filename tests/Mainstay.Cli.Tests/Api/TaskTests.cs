@@ -15,6 +15,7 @@ public sealed class TaskTests : IDisposable
     [InlineData("node standby n9", "not-found", "id", "n9")]
     [InlineData("constraint location g prefers n9", "not-found", "id", "n9")]
     [InlineData("resource create a Dummy", "already-exists", "id", "a")]
+    [InlineData("stonith level add 1 n1 power; stonith level add 1 n1 power", "already-exists", "id", "power")]
     [InlineData("resource create c IPaddr2", "option-missing", "option", "ip")]
     [InlineData("resource create c Dummy stat=1", "option-unknown", "option", "stat")]
     [InlineData("resource create c ocf:heartbeat:Nope", "agent-missing", "agent", "ocf:heartbeat:Nope")]

@@ -109,7 +109,7 @@ internal sealed class Interpreter(CrmShell shell)
         }
         catch (HostException failure)
         {
-            shell.Reporter.Fail(new Report(ReportSeverity.Error, failure.Detail));
+            shell.Reporter.Fail(failure.ToReport());
         }
         catch (Exception error) when (error is UnauthorizedAccessException or FileNotFoundException
             or DirectoryNotFoundException or InputRefusedException)

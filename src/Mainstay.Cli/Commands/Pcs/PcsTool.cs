@@ -28,7 +28,7 @@ internal sealed class PcsTool(Toolbox toolbox) : ITool
         }
         catch (HostException failure)
         {
-            context.Emit(new Report(ReportSeverity.Error, failure.Detail));
+            context.Emit(failure.ToReport());
             return 1;
         }
     }

@@ -146,8 +146,19 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         }
 
         if (!isForced) _questions.Insist($"Removing node \"{string.Join(' ', names)}\" from the cluster: Are you sure?");
-        if (conf.NodeNames.All(names.Contains)) new ClusterDaemons(hosts).Destroy(conf.NodeNames);
+        var isWholeCluster = conf.NodeNames.All(names.Contains);
+        if (!Environment.IsPrivilegedProcess && shell.Paths.AreUsual) RemoveThroughAgent(names, isWholeCluster, isForced);
+        else if (isWholeCluster) new ClusterDaemons(hosts).Destroy(conf.NodeNames);
         else new ClusterMembers(hosts).Remove(names);
+    }
+
+    // For a user other than root, the node agent does the work. Its protocol takes pcs command lines.
+    private void RemoveThroughAgent(List<string> names, bool isWholeCluster, bool isForced)
+    {
+        string[] force = isForced ? ["--force"] : [];
+        shell.Call(isWholeCluster
+            ? ["mainstay", "cluster", "destroy", "--all", "--yes"]
+            : ["mainstay", .. force, "--", "cluster", "node", "remove", .. names]);
     }
 
     // Guides name the user of ssh too.

@@ -82,8 +82,7 @@ internal static class Location
             ReportCategory.NotFound);
 
         // The API names what was not found "id".
-        var arguments = error.Message.Arguments.Append(new MessageArgument("id", node));
-        session.Overridable(error with { Message = error.Message with { Arguments = [.. arguments] } });
+        session.Overridable(error.With("id", node));
     }
 
     // One preference per resource and node: a new one takes the place of an older one.

@@ -1,3 +1,5 @@
+using Mainstay.Hosts;
+
 namespace Mainstay.Cli.Commands.Pcs.Quorum;
 
 /// <summary><c>quorum device ...</c>.</summary>
@@ -20,7 +22,10 @@ internal static class QuorumDevice
     public static int Update(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0) throw new UsageFailure();
-        var model = session.Hosts.ReadRing().Device?["model"] ?? "net";
+
+        // The update reads the file again, and warns of what is doubtful in it.
+        var conf = CorosyncConf.Parse(session.Hosts.ReadRingFile(), session.Hosts.RingFile, static _ => { });
+        var model = conf.Device?["model"] ?? "net";
         new QuorumDeviceSetup(session.Hosts).Update(Read(session, PcsArguments.Groups(args, "model", "heuristics"), model));
         return 0;
     }

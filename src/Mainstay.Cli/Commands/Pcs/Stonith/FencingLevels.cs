@@ -101,10 +101,12 @@ internal static class FencingLevels
             Matches(l, target) && l.Text("index") == index
                 && CibTree.LevelDevices(l).SequenceEqual(devices, StringComparer.Ordinal)))
         {
-            throw CommandFailure.Of(
+            var duplicate = Report.Error(
                 "level-duplicate",
                 $"Fencing level for '{target.Value:target}' at level '{index:level}' with device(s) "
-                + $"{PcsArguments.Quoted(devices):devices} already exists");
+                + $"{PcsArguments.Quoted(devices):devices} already exists",
+                ReportCategory.AlreadyExists);
+            throw new CommandFailure(duplicate.With("id", devices.Order(StringComparer.Ordinal).Last()));
         }
 
         var id = named is null
