@@ -107,7 +107,7 @@ public static class ApiCodes
     /// <summary>A fault of the node; its log says more.</summary>
     public const string Internal = "internal";
 
-    /// <summary>Follows the cause of a failure: the change had already disabled the resources that it removes.</summary>
+    /// <summary>Follows the cause of a failure: the change has disabled the resources that it removes.</summary>
     public const string LeftDisabled = "left-disabled";
 
     /// <summary>The HTTP status of a refusal.</summary>

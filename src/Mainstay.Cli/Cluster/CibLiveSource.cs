@@ -10,7 +10,7 @@ internal sealed class CibLiveSource(ToolContext context, string? user) : CibSour
 {
     private readonly ManagerClient _client = new(LocalManager.SocketPath(context), user ?? context.Environment("CIB_user"));
 
-    /// <summary>The operation that writes a configuration, with a newer schema if it names one; null for no change.</summary>
+    /// <summary>The operation that writes a configuration, and a newer schema with it; null for no change.</summary>
     public static CibOperationRequest? RequestFor(XDocument original, XDocument changed)
     {
         var after = CibTree.Configuration(changed);

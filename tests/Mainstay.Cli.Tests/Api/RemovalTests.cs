@@ -104,8 +104,10 @@ public sealed class RemovalTests : IDisposable
     public void A_released_member_keeps_what_held_it_back(string name, string value)
     {
         _api.Do("resource", "meta", "g", $"{name}={value}");
-        _api.Delete("groups/g?keepMembers");
+        var result = _api.Delete("groups/g?keepMembers");
         Assert.All(["a", "b"], id => Assert.Equal(value, (string?)_api.Read($"resources/{id}")["meta"]![name]));
+        var warnings = result.Reports.Where(report => report.Detail?.Code == "member-loses-constraints");
+        Assert.Equal(["home", "home"], warnings.Select(report => report.Parameters["constraints"]));
     }
 
     [Fact]

@@ -22,7 +22,8 @@ internal static class PresentSituation
 
     /// <summary>Whether an object is the constraint of a move, a ban or DRBD's fence handler.</summary>
     public static bool IsConstraint(XElement element) => element.Attribute("rsc") is not null
-        && Array.Exists(s_constraintPrefixes, prefix => CibTree.Id(element).StartsWith(prefix, StringComparison.Ordinal));
+        && Array.Exists(
+            s_constraintPrefixes, prefix => CibTree.Id(element).StartsWith(prefix, StringComparison.Ordinal));
 
     /// <summary>Whether a property is one that an operator switches on for the moment.</summary>
     public static bool IsSwitch(XElement pair) => s_switches.Contains(PairSets.NameOf(pair), StringComparer.Ordinal);
