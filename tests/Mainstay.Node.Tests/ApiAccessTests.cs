@@ -55,7 +55,12 @@ public sealed class ApiAccessTests : IAsyncLifetime, IAccounts
 
         var named = Regex.Matches(document.ToJsonString(), "#/components/schemas/(\\w+)").Select(match => match.Groups[1].Value).ToHashSet();
         Assert.Superset(new HashSet<string> { "ClusterView", "ChangeStep", "ApiReport" }, named);
-        Assert.All(named, name => Assert.NotEmpty(document["components"]!["schemas"]![name]!["properties"]!.AsObject()));
+        foreach (var schema in named.Select(name => document["components"]!["schemas"]![name]!))
+        {
+            if (schema["enum"] is { } choices) Assert.NotEmpty(choices.AsArray());
+            else Assert.NotEmpty(schema["properties"]!.AsObject());
+        }
+
         Assert.Equal("""{"notauthorized":"true"}""", (await _a.SendAsync("POST", "/api/v1/resource-create/v1", "{}")).Body);
     }
 

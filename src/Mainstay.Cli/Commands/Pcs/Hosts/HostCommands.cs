@@ -129,9 +129,10 @@ internal static class HostCommands
         var where = own.Address == own.Name && own.Port == KnownHost.UsualPort
             ? ""
             : " " + ShellScript.Quote($"addr={place.Host}:{place.Port}");
+        var end = (session.Context.Now + lifetime).ToString("HH:mm");
         session.Emit(Report.Info(
             "invitation-made",
-            $"Type this line on one other host before {session.Context.Now + lifetime.ToString("HH:mm"):time}. It "
+            $"Type this line on one other host before {end:time}. It "
             + $"works once, and lets each of the two administer the other:"));
         return session.Print(
             [$"mainstay host join {ShellScript.Quote(own.Name)}{where} invitation={session.Peers.Tokens.Invite(lifetime)} "
