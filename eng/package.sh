@@ -59,6 +59,6 @@ sed "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@LIBC@/${libc#GLIBC_}/; s/@SIZE@/
     packaging/debian/control >"$root/DEBIAN/control"
 dpkg-deb --root-owner-group -Zgzip -z4 --build "$root" "artifacts/package/mainstay_${version}_$arch.deb"
 
-for library in Mainstay.Client Mainstay.Ring.Client; do
+for library in Mainstay.Reports Mainstay.Client Mainstay.Ring.Client; do
     dotnet pack "src/$library" -o artifacts/package -v quiet -nologo -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
 done

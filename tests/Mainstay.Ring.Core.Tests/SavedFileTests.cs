@@ -16,15 +16,15 @@ public sealed class SavedFileTests
     [InlineData("utf-16BE", "", " ", "\n", "UTF-16")]
     [InlineData("utf-8", "", "\u00a0", "\n", "no-break space")]
     [InlineData("utf-8", "", " ", "\r", "carriage return")]
-    [InlineData("latin1", "", "\u00a0", "\r\n", null)]
-    public void A_file_means_the_same_however_it_was_saved(string encoding, string mark, string blank, string end, string? warning)
+    [InlineData("latin1", "", "\u00a0", "\r\n", "not UTF-8")]
+    public void A_file_means_the_same_however_it_was_saved(string encoding, string mark, string blank, string end, string warning)
     {
         var saved = Encoding.GetEncoding(encoding).GetBytes(mark + Clean.Replace(" ", blank).Replace("\n", end));
         var read = CorosyncConfParser.Parse("f", saved);
 
         Assert.Equal(CorosyncConfParser.Parse("f", Encoding.UTF8.GetBytes(Clean)).Keys, read.Keys);
         Assert.Equal("voilà", read.Keys["totem.cluster_name"].Text);
-        Assert.Equal(warning is null, read.Problems.Count == 0);
+        Assert.NotEmpty(read.Problems);
         Assert.All(read.Problems, problem => Assert.Matches($"warning: .*{warning}", problem.ToString()));
     }
 
