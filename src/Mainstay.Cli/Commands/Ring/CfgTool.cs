@@ -19,7 +19,7 @@ internal sealed class CfgTool : CorosyncTool
           -n          nodes within reach and their links
           -a NODE     addresses of a node
           -R          all nodes read corosync.conf again
-          -L          open the log files of this node anew
+          -L          reopen the log files of this node
           -k NODE     end the ring daemon of a node
           -H          shut this node's ring daemon down; a process that watches for it may refuse
           --force     with -H: whatever they answer
