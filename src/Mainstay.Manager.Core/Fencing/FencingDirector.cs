@@ -30,7 +30,9 @@ internal static class FencingDirector
     /// <param name="state">The state.</param>
     /// <param name="operation">The operation.</param>
     /// <param name="resetWaitMs">How long the target needs to be down by itself; null where it has not promised that.</param>
-    public static FencingStep Next(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
+    /// <param name="retriesLevels">False only in the replay of a release that gave each level to one node.</param>
+    public static FencingStep Next(
+        ReplicatedState state, FencingOperation operation, long? resetWaitMs, bool retriesLevels)
     {
         if (operation.Running is not null) return FencingWait.Instance;
 
@@ -40,6 +42,11 @@ internal static class FencingDirector
         var step = levels.Count == 0
             ? NextFreely(state, operation, resetWaitMs)
             : NextInTopology(state, operation, levels, resetWaitMs);
+        if (retriesLevels && levels.Count > 0 && step is FencingFinish { IsSuccess: false })
+        {
+            step = RetryLevels(state, operation, levels) ?? step;
+        }
+
         if (step is FencingRun && IsOvertaken(state, operation))
         {
             var failed = operation.Attempts[^1];
@@ -150,7 +157,7 @@ internal static class FencingDirector
     private static FencingStep? NextInLevel(ReplicatedState state, FencingOperation operation, TopologyLevel level, long? resetWaitMs)
     {
         // Redundant power supplies: a reboot is off everywhere, then on everywhere; the second half cannot spoil the result.
-        var isSplit = operation.Action == "reboot" && level.Devices.Count > 1;
+        var isSplit = IsSplit(operation, level);
         FenceAttempt? last = null;
         foreach (var action in (ReadOnlySpan<string>)(isSplit ? ["off", "on"] : [operation.Action]))
         {
@@ -180,7 +187,8 @@ internal static class FencingDirector
                 var peer = InPreference(state, operation, action)
                     .FirstOrDefault(candidate => candidate.Offer.Device == device
                         && !(isOptional && candidate.Offer.IsRequiredForOn)
-                        && !attempts.Exists(attempt => attempt.NodeId == candidate.Node));
+                        && !attempts.Exists(attempt => attempt.NodeId == candidate.Node)
+                        && Failures(operation, level, device, candidate.Node).All(failure => failure.IsUnanswered));
                 if (peer.Offer is not null) return Run(operation, level.Index, peer.Node, peer.Offer, action);
                 if (!IsQueryComplete(operation)) return FencingWait.Instance;
                 if (!isOptional) return null;
@@ -188,6 +196,45 @@ internal static class FencingDirector
         }
 
         return last is null ? null : Success(state, operation, last);
+    }
+
+    private static bool IsSplit(FencingOperation operation, TopologyLevel level) =>
+        operation.Action == "reboot" && level.Devices.Count > 1;
+
+    private static IEnumerable<FenceAttempt> Failures(
+        FencingOperation operation, TopologyLevel level, string device, uint node) =>
+        operation.Attempts.Where(attempt =>
+            !attempt.IsSuccess && attempt.Level == level.Index && attempt.Device == device && attempt.NodeId == node);
+
+    /// <summary>
+    /// Gives the failed levels to the other nodes, because the fault may lie with the node that ran the device. This
+    /// happens only after all levels have failed, so that a dead device does not hold up the next level.
+    /// </summary>
+    /// <returns>Null if each level has a device that no other node could try.</returns>
+    private static FencingStep? RetryLevels(
+        ReplicatedState state, FencingOperation operation, IReadOnlyList<TopologyLevel> levels)
+    {
+        if (!IsQueryComplete(operation)) return FencingWait.Instance;
+        return levels.Select(level => RetryLevel(state, operation, level)).FirstOrDefault(run => run is not null);
+    }
+
+    private static FencingRun? RetryLevel(ReplicatedState state, FencingOperation operation, TopologyLevel level)
+    {
+        var action = IsSplit(operation, level) ? "off" : operation.Action;
+        var target = TargetId(state, operation);
+        var users = InPreference(state, operation, action)
+            .Where(user => user.Node != target && !Failures(operation, level, user.Offer.Device, user.Node).Any())
+            .ToLookup(user => user.Offer.Device, StringComparer.Ordinal);
+        if (!level.Devices.All(users.Contains)) return null;
+
+        // Another level may have switched a supply on again, so a success counts only if it came after that level.
+        var lastOfOtherLevels = operation.Attempts.FindLastIndex(attempt => attempt.Level != level.Index);
+        var done = operation.Attempts.Skip(lastOfOtherLevels + 1)
+            .Where(attempt => attempt.IsSuccess)
+            .Select(attempt => attempt.Device);
+        if (level.Devices.Except(done, StringComparer.Ordinal).FirstOrDefault() is not { } device) return null;
+        var (node, offer) = users[device].First();
+        return Run(operation, level.Index, node, offer, action);
     }
 
     /// <summary>The last resort: the target resets itself, and the coordinator waits until it must have. Null where it does not.</summary>

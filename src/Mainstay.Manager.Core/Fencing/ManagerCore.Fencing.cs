@@ -126,7 +126,7 @@ public sealed partial class ManagerCore
     private FencingStep NextFencingStep(ReplicatedState state, FencingOperation operation)
     {
         var resetWaitMs = SelfFencing.WaitFor(state, _selfFencer.Promises, operation.Target);
-        var step = FencingDirector.Next(state, operation, resetWaitMs);
+        var step = FencingDirector.Next(state, operation, resetWaitMs, retriesLevels: !ReplaysOldRelease);
         if (step is not FencingRun run || ReplaysOldRelease) return step;
         if (FencingDirector.WouldUndoFencing(state, operation))
         {

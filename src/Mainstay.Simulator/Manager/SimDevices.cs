@@ -33,6 +33,9 @@ internal sealed class SimDevices(SimCluster cluster)
     /// <summary>How all devices behave now.</summary>
     public DeviceMood Mood { get; set; }
 
+    /// <summary>The devices that fail only when a certain node uses them.</summary>
+    public HashSet<(string Node, string Device)> Unreachable { get; } = [];
+
     /// <summary>Time from power to a manager, least and most.</summary>
     public (int Least, int Most) BootMs { get; set; } = (200, 599);
 
@@ -67,7 +70,8 @@ internal sealed class SimDevices(SimCluster cluster)
 
     public void Fence(SimNode node, RunFence fence)
     {
-        var mood = node.IsFencingBroken ? DeviceMood.Fails : Mood;
+        var isUnreachable = node.IsFencingBroken || Unreachable.Contains((node.Name, fence.Device));
+        var mood = isUnreachable ? DeviceMood.Fails : Mood;
         if (mood == DeviceMood.Slow && cluster.Random.Below(2) == 0) mood = DeviceMood.AnswersLate;
         var isFabric = node.Devices.Any(device => device.Id == fence.Device && IsFabric(device));
         var timeout = Math.Max(100, fence.TimeoutMs);
