@@ -134,6 +134,30 @@ public sealed class UndoTests : IDisposable
         Assert.NotEqual(revision, _api.Version);
     }
 
+    [Fact]
+    public void A_withdrawn_proof_of_fencing_comes_back_only_by_force()
+    {
+        Change("node attribute n1 mainstay-fence-proven=1000");
+        var revision = Change("node attribute n1 mainstay-fence-proven=");
+        Assert.Equal(1, _api.Run(["undo", revision, "--yes"]));
+        Assert.Contains("proof of fencing", _api.Error);
+        _api.Do("undo", revision, "--yes", "--force");
+        Assert.Contains("mainstay-fence-proven", _api.Text);
+    }
+
+    [Fact]
+    public void The_list_leaves_out_earlier_revisions_that_only_note_the_progress_of_rolling_work()
+    {
+        var first = Change("property set mainstay-routine=a --force");
+        Change("property set mainstay-routine=b --force");
+        var mixed = Change("property set mainstay-routine=c batch-limit=3 --force");
+        Change("property set mainstay-routine=d --force");
+        var newest = Change("property set mainstay-routine=e --force");
+
+        var listed = _api.Do("history", "--limit", "3").Split('\n').Select(line => line.Split(' ')[0]);
+        Assert.Equal([newest, mixed, first], listed.Where(name => name.Length > 0));
+    }
+
     private string Change(string command)
     {
         _api.Do(command.Split(' '));

@@ -3,6 +3,7 @@ using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Routines;
 
@@ -36,7 +37,7 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
 
         CheckReferences(present, reversal.Cib);
         var warnings = StrictChecks.Accept([.. CheckSecrets(present, reversal.Cib), .. CheckDrbd(before, after)]);
-        warnings.AddRange(StrictChecks.Accept([.. CheckRoutines(before, after)]));
+        warnings.AddRange(StrictChecks.Accept([.. CheckRoutines(before, after), .. CheckProofs(before, after)]));
         warnings.AddRange(StrictChecks.Check(session, present, reversal.Cib, isForced));
         draft.Write(present, reversal.Cib);
         return warnings;
@@ -55,6 +56,11 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
     private static IEnumerable<string> SecretPairs(XDocument cib) => CibTree.Configuration(cib).Descendants("nvpair")
         .Where(pair => pair.Text("value") == SecretFiles.Marker)
         .Select(CibTree.Id);
+
+    private static IEnumerable<(string Id, string? Time)> Proofs(XDocument cib) => CibTree.Nodes(cib)
+        .Descendants("nvpair")
+        .Where(pair => pair.Text("name") == FencingRules.ProofAttribute)
+        .Select(pair => (CibTree.Id(pair), pair.Text("value")));
 
     private void CheckWhollyKnown(StoredRevision revision)
     {
@@ -90,6 +96,15 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
             + $"'mainstay drill schedule' for that, or name another revision from 'mainstay history'");
 
         // A replacement of the whole configuration touches them too, and there has to be a way back from it.
+        yield return StrictChecks.Overridable(problem, isForced);
+    }
+
+    private IEnumerable<Report> CheckProofs(XDocument before, XDocument after)
+    {
+        if (!Proofs(before).Except(Proofs(after)).Any()) yield break;
+        var problem = Message.Of(
+            "undo-restores-proof",
+            $"revision {name:revision} withdrew or replaced a proof of fencing: run 'mainstay drill' for a new proof");
         yield return StrictChecks.Overridable(problem, isForced);
     }
 

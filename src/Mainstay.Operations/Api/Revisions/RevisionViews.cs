@@ -5,6 +5,7 @@ using Mainstay.Cib;
 using Mainstay.Operations.Api.Changes;
 using Mainstay.Operations.Api.Views;
 using Mainstay.Operations.Definitions;
+using Mainstay.Operations.Routines;
 
 namespace Mainstay.Operations.Api.Revisions;
 
@@ -20,11 +21,15 @@ public static class RevisionViews
         var log = new RevisionLog(session);
         var views = new List<RevisionView>();
         XDocument? before = null;
-        foreach (var revision in log.NewestFirst.Take(count))
+        foreach (var revision in log.NewestFirst)
         {
             var after = before ?? log.Read(revision);
             before = revision.Previous is { } previous ? log.Read(previous) : null;
+
+            // Rolling work writes its progress at every step, which would push all other changes out of the list.
+            if (views.Count > 0 && before is not null && IsOnlyProgress(before, after)) continue;
             views.Add(Describe(revision, before, after));
+            if (views.Count == count) break;
         }
 
         return views;
@@ -42,6 +47,22 @@ public static class RevisionViews
             session, ConfigurationViews.Masked(before.Root!), ConfigurationViews.Masked(after.Root!));
         return Describe(revision, before, after) with { Difference = difference };
     }
+
+    private static bool IsOnlyProgress(XDocument before, XDocument after)
+    {
+        var earlier = CibTree.Configuration(before);
+        var later = CibTree.Configuration(after);
+        if (Progress(earlier)?.Value is not { } oldValue || Progress(later)?.Value is not { } newValue) return false;
+        if (oldValue == newValue) return false;
+        var advanced = new XElement(earlier);
+        Progress(advanced)!.Value = newValue;
+        return XNode.DeepEquals(advanced, later);
+    }
+
+    private static XAttribute? Progress(XElement configuration) => configuration.Elements("crm_config")
+        .Descendants("nvpair")
+        .FirstOrDefault(pair => pair.Text("name") == RoutineStore.Property)
+        ?.Attribute("value");
 
     private static int ParseLimit(string? limit)
     {
