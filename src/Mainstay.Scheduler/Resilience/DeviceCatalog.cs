@@ -44,6 +44,40 @@ public static class DeviceCatalog
         return devices;
     }
 
+    /// <summary>The nodes that may not use a device, for those devices that have a location rule.</summary>
+    internal static HashSet<(string Device, string Node)> BansByRules(
+        CibDocument configuration, IReadOnlyList<EnabledFenceDevice> devices, long epochSeconds)
+    {
+        var ruled = (configuration.Section("constraints")?.Elements("rsc_location") ?? [])
+            .Where(constraint => constraint.Element("rule") is not null)
+            .Select(constraint => constraint.Value("rsc"))
+            .ToHashSet(StringComparer.Ordinal);
+        if (ruled.Count == 0) return [];
+        var primitives = (configuration.Section("resources")?.Descendants("primitive") ?? [])
+            .Where(primitive => devices.Any(device => device.Id == primitive.Id()))
+            .Where(primitive => ruled.Overlaps(NamesOf(primitive)))
+            .ToList();
+        if (primitives.Count == 0) return [];
+
+        var rules = new RuleEvaluator(new IdIndex(configuration.Configuration!));
+        var now = new CibDateTime(epochSeconds);
+        var nodes = configuration.Section("nodes")?.Elements("node").Attributes("uname") ?? [];
+        var bans = new HashSet<(string, string)>();
+        foreach (var node in nodes.Select(name => name.Value))
+        {
+            var banned = primitives.Where(primitive => !IsAllowed(configuration, primitive, node, rules, now));
+            bans.UnionWith(banned.Select(primitive => (primitive.Id()!, node)));
+        }
+
+        return bans;
+    }
+
+    /// <summary>The ids by which a constraint can name a device.</summary>
+    private static IEnumerable<string?> NamesOf(XElement primitive) => primitive.AncestorsAndSelf()
+        .TakeWhile(element => element.Name.LocalName != "resources")
+        .Select(element => element.Id())
+        .Concat(primitive.Attributes("template").Select(template => template.Value));
+
     private static SortedDictionary<string, string> Values(
         NvSets sets, IEnumerable<XElement> owners, string setName, RuleInput input)
     {
@@ -59,11 +93,7 @@ public static class DeviceCatalog
     /// <summary>No location constraint on the device (or what it is in) has a negative score for the node.</summary>
     private static bool IsAllowed(CibDocument configuration, XElement primitive, string node, RuleEvaluator rules, CibDateTime now)
     {
-        var names = primitive.AncestorsAndSelf()
-            .TakeWhile(element => element.Name.LocalName != "resources")
-            .Select(element => element.Id())
-            .Concat(primitive.Attributes("template").Select(template => template.Value))
-            .ToHashSet(StringComparer.Ordinal);
+        var names = NamesOf(primitive).ToHashSet(StringComparer.Ordinal);
         var attributes = NodeAttributes(configuration, node);
         var input = new RuleInput { Now = now, NodeAttribute = name => attributes.GetValueOrDefault(name) };
         var total = Score.Zero;

@@ -5,8 +5,11 @@ namespace Mainstay.Scheduler;
 /// <summary>
 /// Whether the fence devices and watchdogs that are left could fence a node (spec/fencing.md section 2).
 /// </summary>
-internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, LiveFacts? live)
+internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, long now, LiveFacts? live)
 {
+    // A manager evaluates a device's rules without transient attributes, so it may ban more than the scheduler.
+    private readonly HashSet<(string Device, string Node)> _bans = DeviceCatalog.BansByRules(cib, means.Devices, now);
+
     /// <summary>Why a node is in a gap.</summary>
     public static Message Uncovered { get; } =
         Message.Of("loss-node-uncovered", "no fence device that is left covers it");
@@ -55,6 +58,7 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, LiveFac
 
             // Every node may use a device, started there or not, unless a location constraint forbids it.
             var allowed = left.FindAll(user => instances.Count == 0 || !IsBanned(instances[0], user));
+            allowed.RemoveAll(user => _bans.Contains((device.Id, user.Name)));
             if (allowed.TrueForAll(user => live?.DefectOf(device.Id, user.Name) is not null)) continue;
             usable.Add(device.Id);
             if (Doubt(state, device, instances, allowed, node) is not { } reason) continue;

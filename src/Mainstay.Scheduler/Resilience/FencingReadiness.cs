@@ -21,7 +21,7 @@ public sealed record FencingPath(bool CanBeFenced, IReadOnlyList<string> Means, 
 /// <param name="live">What the running cluster tells beyond its CIB; null for a file.</param>
 public sealed class FencingReadiness(CibDocument cib, ClusterState state, long now, LiveFacts? live)
 {
-    private readonly FenceCoverage _coverage = new(cib, new FencingMeans(cib, now), live);
+    private readonly FenceCoverage _coverage = new(cib, new FencingMeans(cib, now), now, live);
 
     /// <summary>
     /// How the other online nodes would fence a node. Neither quorum nor <c>fencing-enabled</c> is considered.

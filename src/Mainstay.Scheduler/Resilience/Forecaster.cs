@@ -9,7 +9,9 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options)
     // Fencing, recovery and what depends on it take a few transitions. More mean that the plans go in circles.
     private const int TransitionsMax = 10;
 
-    private readonly FenceCoverage _coverage = new(start, new FencingMeans(start, options.Planning.Now), options.Live);
+    private readonly FenceCoverage _coverage =
+        new(start, new FencingMeans(start, options.Planning.Now), options.Planning.Now, options.Live);
+
     private readonly HostDefects _defects = new(options.Live ?? new LiveFacts());
     private readonly PromotionAssumption _promotions = new(options.Planning.Now);
     private readonly List<ForecastTransition> _transitions = [];

@@ -40,7 +40,7 @@ public sealed class ResilienceCheck
     {
         _live = live ?? new LiveFacts();
         var means = new FencingMeans(cib, options.Now);
-        _coverage = new FenceCoverage(cib, means, live);
+        _coverage = new FenceCoverage(cib, means, options.Now, live);
         _options = new ForecastOptions(options, live) { KeepsTransitions = false, AssumesPromotion = false };
         _quorum = quorum;
         _before = ClusterForecast.Of(cib, _options);
@@ -109,11 +109,18 @@ public sealed class ResilienceCheck
         var after = ClusterForecast.Of(marked, _options with { KnownDown = knownDown ?? [] });
         doubts.AddRange(after.Doubts);
         unfenced.AddRange(after.Unfenced);
+        var further = state.NodeList.FindAll(node => node is { Kind: NodeKind.Cluster, Online: true }
+            && !nodes.Contains(node) && after.Fenced.Contains(node.Name));
+        doubts.AddRange(further.Select(FencedToo));
+        if (further.Count > 0) hasQuorum = HasQuorum(state, [.. nodes, .. further], doubts);
         var gaps = _coverage.Gaps(after.State, [.. nodes.Select(n => n.Name)])
             .FindAll(g => !FencingGapsBefore.Any(b => b.Device == g.Device && b.Node == g.Node));
-        bool isHalted = !hasQuorum && state.Options.QuorumPolicy != QuorumPolicy.Ignore;
+        bool isAnyLeft = after.State.NodeList.Exists(node => node is { Kind: NodeKind.Cluster, Online: true });
+        bool isHalted = !hasQuorum && (state.Options.QuorumPolicy != QuorumPolicy.Ignore || !isAnyLeft);
         if (!isHalted) gaps.AddRange(LeftUnclean(after.State, toFence.Where(n => !unfenced.Contains(n.Name))));
-        var left = ServiceCensus.Of(after.State, isReset: node => !hasQuorum && _coverage.ResetsItself(node.Name));
+        var left = ServiceCensus.Of(
+            after.State,
+            isDown: (id, node) => HasFailedToStart(id, node) || (!hasQuorum && _coverage.ResetsItself(node.Name)));
         var services = new List<LostService>();
         int recovered = 0;
         var carriers = nodes.Select(n => LostNodes.CarrierOf(state, n)?.Id).OfType<string>().ToList();
@@ -141,6 +148,14 @@ public sealed class ResilienceCheck
             Unsettled = [.. after.RemainingWithout(nodes).Except(_before.Remaining, StringComparer.Ordinal)],
         };
     }
+
+    private static Message FencedToo(ClusterNode node) =>
+        Message.Of("loss-further-fencing", $"{node:node} would be fenced too during the recovery");
+
+    // With on-fail=block or ignore, the scheduler takes a resource for active where its start has failed.
+    private bool HasFailedToStart(string service, ClusterNode node) =>
+        _live.DefectOf(ResourceStatus.BaseId(service), node.Name) is not null
+        && !_census.CountOf(service).Nodes.Exists(earlier => earlier.Name == node.Name);
 
     /// <summary>The scheduler asks for no fencing while it manages no resource, although a device would work.</summary>
     private static IEnumerable<FencingGap> LeftUnclean(ClusterState after, IEnumerable<ClusterNode> lost)

@@ -28,11 +28,11 @@ internal sealed class ServiceCensus
     public List<string> Stopped { get; } = [];
 
     /// <param name="state">The cluster.</param>
-    /// <param name="isReset">Whether a node is reset by its watchdog, so that its services do not count.</param>
-    public static ServiceCensus Of(ClusterState state, Predicate<ClusterNode>? isReset = null)
+    /// <param name="isDown">Whether a service does not run on a node, although the status says so.</param>
+    public static ServiceCensus Of(ClusterState state, Func<string, ClusterNode, bool>? isDown = null)
     {
         var census = new ServiceCensus();
-        foreach (var resource in state.Primitives()) census.Add(resource, isReset);
+        foreach (var resource in state.Primitives()) census.Add(resource, isDown);
         foreach (string id in census._order)
         {
             if (census._services[id].Active > 0) census._running.Add(id, census._services[id]);
@@ -48,7 +48,7 @@ internal sealed class ServiceCensus
     /// <summary>The name of the service that a primitive is, or is an instance of.</summary>
     public static string NameOf(ClusterResource primitive) => primitive.IsUnique ? primitive.Id : primitive.BaseName;
 
-    private void Add(ClusterResource primitive, Predicate<ClusterNode>? isReset)
+    private void Add(ClusterResource primitive, Func<string, ClusterNode, bool>? isDown)
     {
         // A fence device works without running; whether it can be used is a question of its own.
         if (primitive.IsRemoved || primitive.IsImplicit || primitive.Settings.IsFenceDevice) return;
@@ -62,7 +62,7 @@ internal sealed class ServiceCensus
         count.Instances.Add(primitive);
         foreach (var node in primitive.Active)
         {
-            if (!node.Online || isReset?.Invoke(node) == true) continue;
+            if (!node.Online || isDown?.Invoke(id, node) == true) continue;
             count.Active++;
             count.Nodes.Add(node);
             if (primitive.CurrentRole == Role.Promoted) count.Promoted++;
