@@ -110,6 +110,12 @@ public static class ApiCodes
     /// <summary>Follows the cause of a failure: the change has disabled the resources that it removes.</summary>
     public const string LeftDisabled = "left-disabled";
 
+    /// <summary>A change on trial is confirmed. Its task runs until its actions have ended.</summary>
+    public const string Kept = "kept";
+
+    /// <summary>A <c>PUT</c> or <c>DELETE</c> has failed after it had changed the configuration as asked.</summary>
+    public const string Stored = "stored";
+
     /// <summary>A later change stands in the way of an undo.</summary>
     public const string UndoConflict = "undo-conflict";
 

@@ -107,13 +107,16 @@ public static class OpenApiText
             WriteOptions.DryRun => "Reports the difference and the moves, and changes nothing",
             WriteOptions.Force => "Goes on in spite of reports with canForce",
             WriteOptions.KeepMembers => "Keeps the members that leave, as resources of their own",
+            WriteOptions.NoWait => "Answers when the configuration is written, before its actions have ended",
             "If-Match" => "The version that the object must have, or * if it only has to exist",
             "If-None-Match" => "* if the object must not exist yet",
             _ => "The name or id",
         },
-        ["schema"] =
-            Typed(name is WriteOptions.DryRun or WriteOptions.Force or WriteOptions.KeepMembers ? "boolean" : "string"),
+        ["schema"] = Typed(IsFlag(name) ? "boolean" : "string"),
     };
+
+    private static bool IsFlag(string name) =>
+        name is WriteOptions.DryRun or WriteOptions.Force or WriteOptions.KeepMembers or WriteOptions.NoWait;
 
     private static JsonObject Typed(string type) => new() { ["type"] = type };
 

@@ -46,8 +46,8 @@ internal static class DefinitionOperations
                 Execution = ApiExecution.Write,
                 Kind = kind,
                 Query = kind is DefinitionKind.Group or DefinitionKind.Clone
-                    ? [WriteOptions.DryRun, WriteOptions.Force, WriteOptions.KeepMembers]
-                    : [WriteOptions.DryRun, WriteOptions.Force],
+                    ? [WriteOptions.DryRun, WriteOptions.Force, WriteOptions.KeepMembers, WriteOptions.NoWait]
+                    : [WriteOptions.DryRun, WriteOptions.Force, WriteOptions.NoWait],
             };
         return
         [

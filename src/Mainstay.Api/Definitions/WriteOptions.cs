@@ -11,6 +11,9 @@ public static class WriteOptions
     /// <summary>Goes on in spite of reports that can be overridden.</summary>
     public const string Force = "force";
 
+    /// <summary>Answers when the configuration is written, without waiting for the actions that follow.</summary>
+    public const string NoWait = "noWait";
+
     /// <summary>Keeps the members that leave a group or a clone, as resources of their own.</summary>
     public const string KeepMembers = "keepMembers";
 }

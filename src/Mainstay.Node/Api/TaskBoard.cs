@@ -45,7 +45,13 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
 
         // The deadline may have been the quicker.
         var view = await WaitAsync(entry, TaskStates.OnTrial, TimeSpan.FromMinutes(1), cancellation);
-        return !keeps || view.State == TaskStates.Succeeded ? view : throw NotOnTrial(view);
+        if (!keeps || view.State == TaskStates.Succeeded) return view;
+        if (!view.Reports.Any(report => report.Code == ApiCodes.Kept)) throw NotOnTrial(view);
+
+        // Callers take this answer for the end of the task, so it waits for the actions as long as a request may.
+        view = await WaitAsync(entry, TaskStates.Running, TimeSpan.FromMinutes(4), cancellation);
+        if (view.State != TaskStates.Failed) return view;
+        throw new ApiException([.. view.Reports.SkipWhile(report => report.Code != ApiCodes.Kept)]);
     }
 
     private static ApiException NotOnTrial(TaskView view) =>

@@ -13,6 +13,8 @@ public sealed class LimitedTrialTests
         using var manager = new FakeManager { DeniedText = TrialRecord.Prefix };
         manager.Answer("GET /v1/cib", File.ReadAllText(api.CibPath));
         manager.Answer("POST /v1/cib/operations", """{"version":"0.2.0","changed":true}""");
+        manager.Answer("GET /v1/idle?timeout=2", """{"idle":true,"transitionId":1}""");
+        manager.Answer("GET /v1/fencing/history", "[]");
         var file = api.Write([.. "location elsewhere g 20: n3"u8]);
         using var output = new StringWriter();
         using var input = new StringReader("keep");

@@ -16,6 +16,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
     private readonly TaskView _task = new();
     private readonly StopBeforeRemoval _stop = new(session, request.Force);
     private Action<TaskView> _publish = null!;
+    private ChangeFollower? _follower;
     private bool _hasBegun;
 
     /// <summary>Whether the task only does what every caller may do.</summary>
@@ -23,10 +24,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
 
     private bool HasEffects => _hasBegun || _stop.LeftDisabled is not null;
 
-    // A trial watches the cluster itself. A step that starts or stops nodes may leave no cluster to ask.
-    private bool IsFollowed => request.TakeBackAfter is null
-        && (_script.NeedsVersion || _script.Steps.Any(step => step.Effect == CommandEffect.ClearsFailures))
-        && !_script.Steps.Any(step => step.ChangesMembership);
+    private bool IsFollowed => _script.HasDefinitions || _script.Steps.Any(step => step.CausesActions);
 
     /// <summary>Carries the change out.</summary>
     /// <param name="process">Its input and its signals end a trial.</param>
@@ -42,10 +40,10 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         _task.Summary = request.Undo is { } revision ? $"mainstay undo {revision}" : string.Join("; ", lines);
         try
         {
-            var follower = IsFollowed ? ChangeFollower.Begin(session) : null;
+            _follower = IsFollowed ? ChangeFollower.Begin(session, _script.Steps) : null;
             if (_script.IsOneEdit) Edit(_script.Steps, isLast: true, process);
             else RunInTurn(process);
-            if (follower is not null) _script.Reports.AddRange(follower.Follow(_script.Steps));
+            if (request.TakeBackAfter is null) Follow(written: null, CancellationToken.None);
             if (_task.State != TaskStates.TakenBack) _task.State = TaskStates.Succeeded;
         }
         catch (Exception error) when (HasEffects && error is ApiException or CommandFailure or HostException)
@@ -267,6 +265,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         if (new ChangeTrial(session, edit.Before, edit.After).AwaitVerdict(input, deadline, signal) is not { } cause)
         {
             if (edit.Trial is { } trial) _task.Version = new TrialLedger(session).Keep(trial.Record, trial.Version);
+            FollowKept(edit, signal);
             return;
         }
 
@@ -280,9 +279,43 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
             HidesObjects = session.IsUnderAcls,
             Record = edit.Trial?.Record,
         };
+        _follower = ChangeFollower.Begin(session, steps: []);
         rollback.TakeBack();
         _task.State = TaskStates.TakenBack;
         _task.Version = null;
+        FollowRollback(signal);
+    }
+
+    private void Follow(XDocument? written, CancellationToken signal) =>
+        _script.Reports.AddRange(_follower?.Follow(written, signal) ?? []);
+
+    // The confirmation holds at once, so that a slow start cannot make the change miss its deadline.
+    private void FollowKept(WrittenEdit edit, CancellationToken signal)
+    {
+        if (_follower is null) return;
+        _script.Reports.Add(ApiReport.Of("info", ApiCodes.Kept, Message.Of("trial-kept", "The change is kept.")));
+        _task.State = TaskStates.Running;
+        Publish();
+
+        // Others may have made changes during the trial. But a caller under access control lists has seen only a part.
+        Follow(session.IsUnderAcls ? null : edit.After, signal);
+    }
+
+    // The state stays "taken-back", because a failed rollback means that the change is still there.
+    private void FollowRollback(CancellationToken signal)
+    {
+        if (signal.IsCancellationRequested) return;
+        try
+        {
+            Follow(written: null, signal);
+        }
+        catch (ApiException failure)
+        {
+            _script.Reports.Add(ApiReport.Of("error", failure.Problem.Code, Message.Of(
+                "take-back-actions-failed",
+                "the configuration is rolled back, but the resources may not be: 'status' shows what runs now")));
+            _script.Reports.AddRange(failure.Problem.Reports.Skip(1));
+        }
     }
 
     private void Fail(ApiException failure)

@@ -36,6 +36,21 @@ public sealed record CheckedStep(
     public bool ChangesMembership => Effect is CommandEffect.StartsNodes or CommandEffect.StopsNodes
         or CommandEffect.FencesNode or CommandEffect.ChangesHosts or CommandEffect.CreatesCluster;
 
+    /// <summary>Whether the step fences a node, or confirms that it is down.</summary>
+    public bool IsFencing => Effect is CommandEffect.FencesNode or CommandEffect.ConfirmsFencing;
+
+    /// <summary>Whether the step adds, replaces or removes a node of this cluster.</summary>
+    public bool EditsNodeList =>
+        Name is "cluster node add" or "cluster node replace" or "cluster node delete" or "cluster node remove";
+
+    /// <summary>Whether the step causes actions that the configuration after it does not explain.</summary>
+    public bool ActsWithoutLastingEdit => IsFencing || EditsNodeList
+        || Effect is CommandEffect.StartsNodes or CommandEffect.StopsNodes or CommandEffect.RestartsResource
+            or CommandEffect.MovesOneResource or CommandEffect.MovesResources;
+
+    /// <summary>Whether a task waits for the cluster after this step.</summary>
+    public bool CausesActions => Command.IsEdit || ActsWithoutLastingEdit || Effect == CommandEffect.ClearsFailures;
+
     /// <summary>A copy of the step with or without a flag.</summary>
     public CheckedStep With(string option, bool isGiven)
     {

@@ -16,6 +16,7 @@ internal sealed class ObjectWrite<T>(
     private readonly bool _isDryRun = IsSet(order, WriteOptions.DryRun);
     private readonly bool _isForced = IsSet(order, WriteOptions.Force);
     private readonly bool _keepsMembers = IsSet(order, WriteOptions.KeepMembers);
+    private readonly bool _waits = !IsSet(order, WriteOptions.NoWait);
     private string? _ifMatch = order.IfMatch;
 
     /// <summary>Creates the object, or gives it another definition.</summary>
@@ -46,6 +47,31 @@ internal sealed class ObjectWrite<T>(
     private WriteResult Run(Action<ObjectDraft, XElement?> edit)
     {
         ApiScopes.Demand(session.Scopes, ApiScopes.Configure, Message.Of("object-writing", "writing an object"));
+        var follower = _waits && !_isDryRun ? ChangeFollower.Begin(session, steps: []) : null;
+        var result = Store(edit);
+        return follower is null || result.Outcome == WriteOutcome.Unchanged ? result : Follow(follower, result);
+    }
+
+    private WriteResult Follow(ChangeFollower follower, WriteResult result)
+    {
+        // A caller must be able to tell a later failure from a refusal, which changes nothing.
+        var stored = ApiReport.Of("info", ApiCodes.Stored, Message.Of(
+            "object-stored", $"the change of '{_name:id}' is in the configuration"));
+        if (result.Version is { } version) stored = stored.WithParameter("version", version);
+        sink.SendAftermath(stored);
+        try
+        {
+            var warnings = follower.Follow(written: null, CancellationToken.None);
+            return result with { Reports = [.. result.Reports, .. warnings] };
+        }
+        catch (ApiException failure)
+        {
+            throw new ApiException([.. failure.Problem.Reports, .. result.Reports, stored]);
+        }
+    }
+
+    private WriteResult Store(Action<ObjectDraft, XElement?> edit)
+    {
         var stop = new StopBeforeRemoval(session, _isForced);
         try
         {
