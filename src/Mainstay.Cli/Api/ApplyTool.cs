@@ -114,7 +114,9 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         // The task repeats all reports except the predictions.
         context.Out.Write(ReportText.Of(preview));
         ReportText.Print(context, preview.Reports.Where(report =>
-            given.Has("dry-run") || report.Code.StartsWith("would-", StringComparison.Ordinal)));
+            given.Has("dry-run")
+            || report.Code == "outcome-unknown"
+            || report.Code.StartsWith("would-", StringComparison.Ordinal)));
         return given.Has("dry-run") ? WouldChange : Carry(context, cluster, change with { Version = preview.Version });
     }
 

@@ -25,9 +25,7 @@ internal sealed class ChangeCommands(Toolbox toolbox) : IChangeCommands
             throw new InvalidOperationException($"The declaration of '{step.Name}' names no interim edit.");
         }
 
-        // A restart may also name a node, but the edit disables the whole resource.
-        var arguments = step.Effect == CommandEffect.RestartsResource ? step.Arguments.Take(1) : step.Arguments;
-        return Substitute(step, edit, arguments);
+        return Substitute(step, edit, step.Arguments);
     }
 
     /// <inheritdoc/>

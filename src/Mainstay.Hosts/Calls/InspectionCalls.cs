@@ -51,7 +51,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
             _ => host.Ring.IsRunning ? host.Tool("corosync-quorumtool", "-p", "-s").Output : "Cannot initialize CMAP service"),
         Reading("cluster_status_plaintext", Read, call => PlainStatus(call.Caller, call.Data)),
         Reading("mainstay_get_facts", Full, call => Facts(call.Data.TextsAt("names"))),
-        Reading(HealthCall, Full, call => Inspect(call["devices"] ?? "none")),
+        Reading(HealthCall, Full, call => Inspect(call["devices"] ?? "none", call["agents"] ?? "")),
         Coordinating("mainstay_probe", Full, call =>
             LinkProbe.Unheard(call.Data.TextAt("own") ?? "", call.Data.TextsAt("peers")).ToJson()),
     ];
@@ -73,10 +73,12 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
     }
 
     // The tool does the work, so that the node agent stays small and knows no scheduler.
-    private string Inspect(string devices)
+    private string Inspect(string devices, string agents)
     {
         var timeout = TimeSpan.FromMinutes(devices == "none" ? 1 : 10);
-        return host.ToolWithin(timeout, "health", "inspect", "--", devices).OrFail("'mainstay health inspect'");
+        var names = agents.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        return host.ToolWithin(timeout, ["health", "inspect", "--", devices, .. names])
+            .OrFail("'mainstay health inspect'");
     }
 
     private bool IsConfigured()

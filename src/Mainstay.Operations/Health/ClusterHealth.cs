@@ -1,3 +1,4 @@
+using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
@@ -61,9 +62,14 @@ public static class ClusterHealth
         }
     }
 
-    private static List<InspectedHost> Inspect(OperationContext context, ClusterFacts cluster, DeviceCheckScope devices)
+    internal static List<InspectedHost> Inspect(
+        OperationContext context,
+        ClusterFacts cluster,
+        DeviceCheckScope devices,
+        params IReadOnlyList<AgentId> furtherAgents)
     {
-        if (!cluster.IsLimitedByAcls) return new MemberInspections(context, cluster).Collect(devices);
+        var inspections = new MemberInspections(context, cluster) { FurtherAgents = furtherAgents };
+        if (!cluster.IsLimitedByAcls) return inspections.Collect(devices);
 
         // An inspection names resources and devices that the access control lists may hide.
         return cluster.Members.ConvertAll(

@@ -23,19 +23,22 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
 
     private bool IsBan => node is not null && CibTree.IsClone(Outermost);
 
-    private string BanId => $"cli-ban-{Outermost.Id()}-restart-on-{node}";
+    private string BanId => Ban(Outermost.Id(), node!).Id();
+
+    /// <summary>The constraint that stops a clone on one node.</summary>
+    public static XElement Ban(string clone, string nodeName) => new(
+        "rsc_location",
+        new XAttribute("id", $"cli-ban-{clone}-restart-on-{nodeName}"),
+        new XAttribute("rsc", clone),
+        new XAttribute("node", nodeName),
+        new XAttribute("score", "-INFINITY"));
 
     /// <summary>Makes the cluster stop the resource itself, not its group.</summary>
     public void Place()
     {
         if (IsBan)
         {
-            Send(CibOperation.Modify, "constraints", new XElement(
-                "rsc_location",
-                new XAttribute("id", BanId),
-                new XAttribute("rsc", Outermost.Id()),
-                new XAttribute("node", node!),
-                new XAttribute("score", "-INFINITY")));
+            Send(CibOperation.Modify, "constraints", Ban(Outermost.Id(), node!));
             return;
         }
 

@@ -105,7 +105,7 @@ public sealed class TruePredictionTests : IDisposable
     }
 
     [Fact]
-    public void A_task_warns_of_a_start_that_the_cluster_does_not_begin()
+    public void A_task_fails_with_a_start_that_the_cluster_does_not_begin()
     {
         var cib = XDocument.Load(_api.CibPath);
         cib.Root!.SetAttributeValue("have-quorum", "0");
@@ -113,9 +113,36 @@ public sealed class TruePredictionTests : IDisposable
         _api.Settle();
         _api.Cluster = new BusyCluster(_api);
 
-        var warning = Assert.Single(Start("resource create c Dummy").Reports, one => one.Code == "action-blocked");
+        var task = Start("resource create c Dummy");
 
-        Assert.Equal("c", warning.Parameters["resource"]);
+        var blocked = Assert.Single(task.Reports, report => report.Code == "action-blocked");
+        Assert.Equal("c", blocked.Parameters["resource"]);
+        Assert.Equal(TaskStates.Failed, task.State);
+    }
+
+    [Fact]
+    public void A_restart_on_one_node_leaves_the_other_instances_alone()
+    {
+        _api.Do("resource", "create", "c", "ocf:heartbeat:Dummy", "clone");
+        _api.Settle();
+
+        Assert.Equal("restart c n3", Moves(Preview("resource restart c-clone n3")));
+        Assert.Equal("restart c n3", Moves(Preview("resource restart c n3")));
+        Assert.Equal("restart b n2", Moves(Preview("resource restart b n2")));
+        var refusal = Assert.Throws<ApiException>(() => Preview("resource restart b n1"));
+        Assert.Equal("preview-restart-not-running", refusal.Problem.Reports[0].Detail?.Code);
+    }
+
+    [Fact]
+    public void An_enabled_resource_that_no_node_may_run_is_named_by_preview_and_task()
+    {
+        _api.Do("resource", "create", "c", "ocf:heartbeat:Dummy", "--disabled");
+        _api.Do("constraint", "location", "c", "avoids", "n1", "n2", "n3");
+        _api.Settle();
+        _api.Cluster = new BusyCluster(_api);
+
+        Assert.Contains(Preview("resource enable c").Reports, report => report.Code == "would-not-run");
+        Assert.Contains(Start("resource enable c").Reports, report => report.Code == "not-running");
     }
 
     private static string Moves(ChangePreview preview) => string.Join(

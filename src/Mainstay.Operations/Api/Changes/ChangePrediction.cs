@@ -131,6 +131,9 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
                 MakeInterimEdit(step, draft);
                 draft.Write(draft.Cib, future.Move(before, draft.Cib, step.Arguments[0]));
                 break;
+            case CommandEffect.RestartsResource when step.Arguments is [var id, var node]:
+                draft.Write(draft.Cib, future.Restart(before, future.HoldOn(before, id, node)));
+                break;
             case CommandEffect.RestartsResource:
                 MakeInterimEdit(step, draft);
                 draft.Write(draft.Cib, future.Restart(before, draft.Cib));

@@ -4,6 +4,7 @@ using Mainstay.Cib;
 using Mainstay.Operations.Explain;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Resources;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Api.Changes;
@@ -21,7 +22,8 @@ internal sealed class PlannedFuture
     private readonly List<Assumption> _assumed;
     private readonly HashSet<string> _known;
     private readonly HashSet<string> _gone = new(StringComparer.Ordinal);
-    private readonly LiveFacts? _live;
+    private readonly XDocument _present;
+    private readonly PreviewFacts? _hosts;
 
     /// <summary>Begins with the present CIB. The assumptions come true together with the first step.</summary>
     public PlannedFuture(
@@ -36,7 +38,8 @@ internal sealed class PlannedFuture
 
         _session = session;
         _warnings = new PreviewWarnings(reports);
-        _live = session.Source.IsLive ? ReadLiveFacts() : null;
+        _present = present;
+        _hosts = session.Source.IsLive ? OpenHosts() : null;
         var date = _assumed.FindLast(assumption => assumption.Kind == "time-is")?.Subject;
         _options = PlanningInput.Circumstances(TimeOf(present, date), isSanitized: false);
         _known = present.Descendants("lrm_resource").Select(history => ResourceStatus.BaseId(CibTree.Id(history)))
@@ -69,8 +72,7 @@ internal sealed class PlannedFuture
     {
         if (FailureCleanup.Subject(arguments) is { } id && CibTree.FindResource(draft, id) is null)
         {
-            throw new ApiException(
-                ApiCodes.NotFound, Message.Of("preview-resource-not-found", $"there is no resource '{id:id}'"));
+            throw NotFound(id);
         }
 
         FailureCleanup.Apply(draft, arguments, _options);
@@ -98,6 +100,26 @@ internal sealed class PlannedFuture
         return started;
     }
 
+    /// <summary>The draft in which a restart on one node holds the resource down.</summary>
+    public XDocument HoldOn(XDocument before, string id, string node)
+    {
+        var outermost = CibTree.Outermost(CibTree.FindResource(before, id) ?? throw NotFound(id));
+        var subject = outermost.Name == "group" ? id : CibTree.Id(outermost);
+        var state = Planner.ReadState(Upgraded(before), _options);
+        var name = state.FindNode(node)?.Name;
+        if (!ResourceStatus.Locations(ResourceStatus.Find(state, subject)).Any(place => place.Node == name))
+        {
+            throw CommandFailure.Of(
+                "preview-restart-not-running",
+                $"{id:resource} does not run on {node:node}: name a node on which it runs");
+        }
+
+        if (!CibTree.IsClone(outermost)) return StopBeforeRemoval.Disabled(before, [subject]);
+        var held = new XDocument(before);
+        CibTree.Configuration(held).Element("constraints")!.Add(RestartHold.Ban(subject, name!));
+        return held;
+    }
+
     /// <summary>Plays a move. Like the command, it keeps the constraint if the resource would return.</summary>
     public XDocument Move(XDocument before, XDocument constrained, string id)
     {
@@ -112,15 +134,37 @@ internal sealed class PlannedFuture
     public List<PlannedMove> Finish(XDocument draft)
     {
         var end = Forecast(draft);
-        var idle = end.State.Resources.Where(StaysDown).Take(MoveList.ExplainedMax).ToList();
+        if (_hosts?.NewNeeds(end.Cib) is var (missing, doubts))
+        {
+            missing.ForEach(_warnings.WouldLack);
+            doubts.ForEach(_warnings.Doubt);
+        }
+
+        var idle = Idle(end.State).Take(MoveList.ExplainedMax).ToList();
         if (idle.Count == 0) return _moves.Moves;
         var cluster = new PlannedCluster(end.Cib, _options, showsLines: false);
+        var defects = FactsFor(end.Cib)?.Unrunnable ?? [];
         foreach (var resource in idle)
         {
-            _warnings.WouldStayDown(cluster, cluster.Find(resource.Id)!, _live?.Unrunnable ?? []);
+            _warnings.WouldStayDown(cluster, cluster.Find(resource.Id)!, defects);
         }
 
         return _moves.Moves;
+    }
+
+    private static ApiException NotFound(string id) =>
+        new(ApiCodes.NotFound, Message.Of("preview-resource-not-found", $"there is no resource '{id:id}'"));
+
+    /// <summary>The new resources that stay down as a whole, and then the new members and enabled resources.</summary>
+    private IEnumerable<ClusterResource> Idle(ClusterState end)
+    {
+        var whole = end.Resources.Where(StaysDown).ToList();
+
+        // The change may be the repair of a configuration that the scheduler cannot read.
+        var cib = PlanningInput.Prepare(CibDocument.FromRoot(new XElement(_present.Root!)), out _);
+        if (cib is null) return whole;
+        var parts = ChangeReach.WantedInVain(Planner.ReadState(cib, _options), end);
+        return whole.Concat(parts.Except(whole.SelectMany(ResourceStatus.Primitives)));
     }
 
     // A new resource that cannot start is no action of the plan, and silence would look like success.
@@ -180,16 +224,11 @@ internal sealed class PlannedFuture
     /// <summary>The facts of the running cluster as they are after the steps until now.</summary>
     private LiveFacts? FactsFor(CibDocument cib)
     {
-        if (_live is null) return null;
-
-        // No host has checked a device that the change adds.
-        var unasked = new DeviceTargets([], Message.Of(
-            "preview-device-not-asked", "it has no list of hosts; 'mainstay check resilience' asks it for one"));
-        var targets = _live.Targets.ToDictionary(StringComparer.Ordinal);
-        foreach (var device in new FencingMeans(cib, _options.Now).Devices) targets.TryAdd(device.Id, unasked);
-        if (_live.Votes is not { } votes) return _live with { Targets = targets };
+        if (!_session.Source.IsLive) return null;
+        var live = _hosts?.For(cib) ?? LiveVotes.Read(_session.Context);
+        if (live.Votes is not { } votes) return live;
         var members = votes.Members.Where(member => !_gone.Contains(member.Key)).ToDictionary(StringComparer.Ordinal);
-        return _live with { Targets = targets, Votes = votes with { Members = members } };
+        return live with { Votes = votes with { Members = members } };
     }
 
     private long TimeOf(XDocument cib, string? date)
@@ -200,16 +239,18 @@ internal sealed class PlannedFuture
     }
 
     // 'apply' makes a preview first. Facts that cannot be read must not keep it from the change.
-    private LiveFacts ReadLiveFacts()
+    private PreviewFacts? OpenHosts()
     {
         try
         {
-            return ClusterHealth.KnownFacts(_session.Context);
+            var cluster = ClusterFacts.ReadLive(_session.Context, isBrief: true);
+            return new PreviewFacts(
+                cluster, agents => ClusterHealth.Inspect(_session.Context, cluster, DeviceCheckScope.None, agents));
         }
         catch (CommandFailure failure)
         {
             _warnings.Doubt(failure.Reason);
-            return LiveVotes.Read(_session.Context);
+            return null;
         }
     }
 }

@@ -47,6 +47,10 @@ internal sealed class PreviewWarnings(List<ApiReport> reports)
             $"the cluster would plan {action.Key:action} on {action.NodeName:node} again and again"));
     }
 
+    /// <summary>Reports a node that may have to run a new resource, and could not.</summary>
+    public void WouldLack(UnrunnableResource defect) => Warn("would-lack-agent", Message.Of(
+        "preview-would-lack-agent", $"{defect.Resource:resource} could not run everywhere: {defect.Reason:reason}"));
+
     /// <summary>Reports a move that would not last.</summary>
     public void WouldReturn(string id) => Warn("would-return", Message.Of(
         "preview-would-return", $"{id:resource} would not stay there without a constraint or more stickiness."));

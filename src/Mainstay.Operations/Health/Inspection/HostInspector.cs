@@ -11,15 +11,16 @@ public static class HostInspector
 {
     private static readonly TimeSpan s_agentTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Inspects the host.</summary>
+    /// <summary>Inspects the host. A preview names further agents, which no resource uses yet.</summary>
     /// <exception cref="CommandFailure">A daemon does not answer, or a file cannot be read.</exception>
-    public static HostInspection Inspect(OperationContext context, DeviceCheckScope devices)
+    public static HostInspection Inspect(
+        OperationContext context, DeviceCheckScope devices, IReadOnlyList<AgentId> furtherAgents)
     {
         var cluster = ClusterFacts.ReadLive(context, isBrief: true);
         var host = new LocalHost(HostPaths.Of(context.Environment));
         try
         {
-            var digests = ReadDigestsAsync(context, host.Paths, cluster).GetAwaiter().GetResult();
+            var digests = ReadDigestsAsync(context, host.Paths, cluster, furtherAgents).GetAwaiter().GetResult();
             var deviceChecks = new DeviceChecks(context, cluster, digests);
             deviceChecks.Run(devices, () => IsUndisturbed(context, cluster));
             return new HostInspection
@@ -57,7 +58,7 @@ public static class HostInspector
     private static CommandFailure Failure(Message reason) => new(new Report(ReportSeverity.Error, reason));
 
     private static async Task<Dictionary<string, string?>> ReadDigestsAsync(
-        OperationContext context, HostPaths paths, ClusterFacts cluster)
+        OperationContext context, HostPaths paths, ClusterFacts cluster, IReadOnlyList<AgentId> furtherAgents)
     {
         using var timeout = new CancellationTokenSource(s_agentTimeout);
         await using var runtime = new AgentRuntime(InstalledAgents.Options(context));
@@ -74,6 +75,11 @@ public static class HostInspector
                 var secret = secrets.Find(needed.Resource, needed.Secret);
                 digests[needed.Key] = secret is { IsIntact: true } ? DigestOf(needed.Key + secret.Value) : null;
             }
+        }
+
+        foreach (var agent in furtherAgents)
+        {
+            digests[agent.ToString()] = await AgentFingerprint.ReadAsync(runtime, agent, timeout.Token);
         }
 
         return digests;

@@ -1,3 +1,4 @@
+using Mainstay.Agents;
 using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Local;
 
@@ -8,6 +9,9 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan s_deviceTimeout = TimeSpan.FromMinutes(5);
+
+    /// <summary>Agents to look for besides those of the configuration.</summary>
+    public IReadOnlyList<AgentId> FurtherAgents { get; init; } = [];
 
     /// <summary>Returns an entry for each member.</summary>
     public List<InspectedHost> Collect(DeviceCheckScope devices)
@@ -35,7 +39,9 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
         try
         {
             var asked = context.Now.ToUnixTimeMilliseconds();
-            var inspection = node == cluster.Status?.Node ? HostInspector.Inspect(context, devices) : Call(node, devices);
+            var inspection = node == cluster.Status?.Node
+                ? HostInspector.Inspect(context, devices, FurtherAgents)
+                : Call(node, devices);
             var answered = context.Now.ToUnixTimeMilliseconds();
 
             // The host has read its clock at some moment between the question and the answer.
@@ -56,7 +62,10 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
     {
         var timeout = devices == DeviceCheckScope.None ? s_timeout : s_deviceTimeout;
         using var session = LocalCluster.Open(context, new HostOptions { RequestTimeout = timeout });
-        var call = HostCall.Of(InspectionCalls.HealthCall, ("devices", devices.ToString().ToLowerInvariant()));
+        var call = HostCall.Of(
+            InspectionCalls.HealthCall,
+            ("devices", devices.ToString().ToLowerInvariant()),
+            ("agents", string.Join('\n', FurtherAgents)));
         return HealthJson.TryRead<HostInspection>(session.Peers.CallIfKnown(node, call))
             ?? throw new HostException(Message.Of(
                 "health-agent-too-old", "its node agent is of another release, and cannot inspect the host"));

@@ -52,7 +52,7 @@ internal static class HealthDeclarations
         Examples = [new("health refresh")],
     };
 
-    private static PcsCommand Inspect => new("health inspect", "[none|due|all]", HealthCommands.Inspect)
+    private static PcsCommand Inspect => new("health inspect", "[none|due|all [AGENT...]]", HealthCommands.Inspect)
     {
         Summary = "Print the facts of this host for another node's health check",
         Permission = CommandPermission.LocalOnly,
@@ -60,7 +60,7 @@ internal static class HealthDeclarations
         Description = """
             The node agent runs this command when another member asks. The word says which fence devices are checked
             first, and the default is none. The JSON is internal to Mainstay. It holds digests of secrets, so do not
-            pass it on.
+            pass it on. A preview names each AGENT that the host has to look for besides those of the configuration.
             """,
         Examples = [new("health inspect")],
     };

@@ -1,3 +1,4 @@
+using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Operations.Health;
@@ -28,18 +29,21 @@ internal static class HealthCommands
         return 0;
     }
 
-    /// <summary><c>health inspect [none|due|all]</c>.</summary>
+    /// <summary><c>health inspect [none|due|all [AGENT...]]</c>.</summary>
     public static int Inspect(PcsSession session, IReadOnlyList<string> args)
     {
         var devices = args switch
         {
-            [] or ["none"] => DeviceCheckScope.None,
-            ["due"] => DeviceCheckScope.Due,
-            ["all"] => DeviceCheckScope.All,
+            [] or ["none", ..] => DeviceCheckScope.None,
+            ["due", ..] => DeviceCheckScope.Due,
+            ["all", ..] => DeviceCheckScope.All,
             _ => throw new UsageFailure(),
         };
+        var agents = args.Skip(1)
+            .Select(name => AgentId.TryParse(name, out var agent) ? agent : throw new UsageFailure())
+            .ToList();
         session.RequireLive();
-        return session.Print([HealthJson.Write(HostInspector.Inspect(session.Context, devices))]);
+        return session.Print([HealthJson.Write(HostInspector.Inspect(session.Context, devices, agents))]);
     }
 
     private static int Print(PcsSession session, Func<HealthReport> check)
