@@ -20,6 +20,12 @@ public sealed record WorkOrder(
     /// <summary>The word before a report that the agent adds to a later failure, also if the worker dies.</summary>
     public const string Aftermath = "aftermath";
 
+    /// <summary>The word before a task that has only the reports and the output since the last line.</summary>
+    public const string Progress = "progress";
+
+    /// <summary>Whether the agent knows <see cref="Progress"/>. An earlier one may run on after an upgrade.</summary>
+    public bool WantsProgress { get; init; }
+
     /// <summary>The name of the user or the token that asks, for the history of the configuration.</summary>
     public string? Caller { get; init; }
 

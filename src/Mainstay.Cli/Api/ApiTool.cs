@@ -38,7 +38,7 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
             ["get", ['/', ..] path] =>
                 Ask(context, async api => Print(context, [Json.Print(JsonNode.Parse(await api.SendAsync(HttpMethod.Get, path))!)])),
             ["run", _, ..] and var words =>
-                Ask(context, async api => ReportText.Print(context, await api.RunAsync(RemoteTools.Change(words[1..])))),
+                Ask(context, api => new TaskPrinter(context).RunAsync(api, RemoteTools.Change(words[1..]))),
             ["preview", _, ..] and var words => Ask(context, async api =>
             {
                 var preview = await api.PreviewAsync(RemoteTools.Change(words[1..]));

@@ -12,6 +12,10 @@ namespace Mainstay.Cli.Api;
 /// </summary>
 internal sealed class ApiWorker(TextWriter output) : IAnswerSink
 {
+    // A command may report from several threads, and their lines must not mix.
+    private readonly Lock _gate = new();
+    private bool _hasTaskBegun;
+
     /// <summary>Reads the order and prints the answers.</summary>
     public static int Run(ToolContext context, Toolbox toolbox)
     {
@@ -24,7 +28,8 @@ internal sealed class ApiWorker(TextWriter output) : IAnswerSink
                 DefaultUser = HostPermissions.Superuser,
             };
             var authored = context.With(context.Environment, author);
-            var session = new ApiSession(authored, new ChangeCommands(toolbox), order.User, order.Scopes);
+            var commands = new ChangeCommands(toolbox, order.WantsProgress ? worker.SendProgress : null);
+            var session = new ApiSession(authored, commands, order.User, order.Scopes);
             new OrderHandler(session, order, context, worker).Serve();
             return 0;
         }
@@ -39,7 +44,11 @@ internal sealed class ApiWorker(TextWriter output) : IAnswerSink
     public void SendResult<T>(T value) => WriteLine("result", value);
 
     /// <inheritdoc/>
-    public void SendTask(TaskView task, bool onlyReads) => WriteLine(onlyReads ? WorkOrder.Reading : "task", task);
+    public void SendTask(TaskView task, bool onlyReads)
+    {
+        _hasTaskBegun = true;
+        WriteLine(onlyReads ? WorkOrder.Reading : "task", task);
+    }
 
     /// <inheritdoc/>
     public void SendState(ClusterView state) => WriteLine("state", state);
@@ -49,6 +58,20 @@ internal sealed class ApiWorker(TextWriter output) : IAnswerSink
 
     /// <inheritdoc/>
     public void SendAftermath(ApiReport report) => WriteLine(WorkOrder.Aftermath, report);
+
+    private void SendProgress(TaskView news)
+    {
+        // Until then, the request can still be refused.
+        if (!_hasTaskBegun) return;
+        try
+        {
+            lock (_gate) WriteLine(WorkOrder.Progress, news);
+        }
+        catch (IOException)
+        {
+            // The node agent is gone. The command still has to complete its work.
+        }
+    }
 
     private void WriteLine<T>(string word, T value) => output.Write($"{word} {ContractJson.Write(value)}\n");
 }

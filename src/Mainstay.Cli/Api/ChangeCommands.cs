@@ -5,11 +5,14 @@ using Mainstay.Cli.Text.Scripts;
 using Mainstay.Operations.Api;
 using Mainstay.Operations.Api.Changes;
 using Mainstay.Operations.Definitions;
+using Mainstay.Operations.Local;
 
 namespace Mainstay.Cli.Api;
 
 /// <summary>Gives the API the commands of this executable.</summary>
-internal sealed class ChangeCommands(Toolbox toolbox) : IChangeCommands
+/// <param name="toolbox">Runs the commands.</param>
+/// <param name="sendProgress">Receives what a command says while it works on the cluster.</param>
+internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProgress = null) : IChangeCommands
 {
     /// <inheritdoc/>
     public IReadOnlyList<CommandView> All => CommandCatalog.All;
@@ -72,18 +75,18 @@ internal sealed class ChangeCommands(Toolbox toolbox) : IChangeCommands
 
     private ToolResult Call(OperationContext caller, IReadOnlyList<string> words, string input)
     {
-        using var output = new StringWriter();
+        // What a command says about a draft has not happened yet, and may never happen.
+        using var output = new CommandTranscript(caller.StandIn<DraftCib>() is null ? sendProgress : null);
         using var error = new StringWriter();
         using var reader = new StringReader(input);
-        var reports = new List<Report>();
         var context = new ToolContext("mainstay", output, error, reader, caller.Environment, TerminalFacts.Plain)
         {
             StandIns = caller.StandIns,
             Clock = caller.Clock,
-            ReportSink = reports,
+            ReportSink = output.Reports,
             HidesSecrets = caller.HidesSecrets,
         };
         var exitCode = toolbox.Run(context, words);
-        return new ToolResult(exitCode, output.ToString(), error.ToString()) { Reports = reports };
+        return new ToolResult(exitCode, output.ToString(), error.ToString()) { Reports = output.Reports };
     }
 }

@@ -89,7 +89,7 @@ internal static class RemoteTools
         }
 
         using var remote = new RemoteCluster(context);
-        return ReportText.Print(context, remote.Api.RunAsync(Change(words)).GetAwaiter().GetResult());
+        return new TaskPrinter(context).RunAsync(remote.Api, Change(words)).GetAwaiter().GetResult();
     }
 
     private static bool ToolNeedsCluster(string[] words) => words is not [_, "--help" or "--version"]

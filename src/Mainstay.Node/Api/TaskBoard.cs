@@ -26,7 +26,7 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
     /// <summary>The tasks of a caller, newest first.</summary>
     public IReadOnlyList<TaskView> Of(Caller caller)
     {
-        lock (_gate) return [.. _entries.Where(entry => entry.IsOf(caller)).Select(entry => entry.View).Reverse()];
+        lock (_gate) return [.. _entries.Where(entry => entry.IsOf(caller)).Select(ViewOf).Reverse()];
     }
 
     /// <summary>A task, once it does not run any more or the timeout has passed.</summary>
@@ -67,7 +67,12 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
         }
 
         await end.CancelAsync();
-        return entry.View;
+        return ViewOf(entry);
+    }
+
+    private TaskView ViewOf(Entry entry)
+    {
+        lock (_gate) return entry.Progress.AppendTo(entry.View);
     }
 
     private Entry Find(Caller caller, string id)
@@ -92,11 +97,18 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
                     "too-many-tasks", $"{OpenMax:limit} tasks are under way: wait for one"));
             }
 
-            using var worker = workers.Start(order);
+            using var worker = workers.Start(order with { WantsProgress = true });
             while (entry?.View.State is null or TaskStates.Running or TaskStates.OnTrial)
             {
                 var (word, json) = await worker.ReadAsync(CancellationToken.None) ?? throw Worker.Ended();
                 entry ??= new Entry(caller, worker) { OnlyReads = word == WorkOrder.Reading };
+                if (word == WorkOrder.Progress)
+                {
+                    var news = ContractJson.Read<TaskView>(json);
+                    lock (_gate) entry.Progress.Add(news);
+                    continue;
+                }
+
                 Note(entry, ContractJson.Read<TaskView>(json) with { Id = id, Caller = caller.View.Name, Started = started });
                 accepted.TrySetResult(entry.View);
             }
@@ -104,8 +116,15 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
         catch (Exception error)
         {
             var reports = ((error as ApiException) ?? Worker.Ended()).Problem.Reports;
-            if (entry is null) accepted.SetException(error);
-            else Note(entry, entry.View with { State = TaskStates.Failed, Reports = [.. entry.View.Reports, .. reports] });
+            if (entry is null)
+            {
+                accepted.SetException(error);
+                return;
+            }
+
+            // The progress is all that says how far a dead worker has come.
+            var last = ViewOf(entry);
+            Note(entry, last with { State = TaskStates.Failed, Reports = [.. last.Reports, .. reports] });
         }
         finally
         {
@@ -124,6 +143,7 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
                 _entries.Remove(_entries.First(one => one.View.State is not (TaskStates.Running or TaskStates.OnTrial)));
             }
 
+            entry.Progress = new TaskProgress();
             var changed = entry.Changed;
             (entry.View, entry.Changed) = (view, new(TaskCreationOptions.RunContinuationsAsynchronously));
             changed.SetResult();
@@ -139,6 +159,8 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
         public bool OnlyReads { get; init; }
 
         public TaskView View { get; set; } = new();
+
+        public TaskProgress Progress { get; set; } = new();
 
         public TaskCompletionSource Changed { get; set; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
