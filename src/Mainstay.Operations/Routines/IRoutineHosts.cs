@@ -27,6 +27,12 @@ public interface IRoutineHosts
     /// <summary>Begins an orderly reboot.</summary>
     void Reboot(string node);
 
+    /// <summary>Stores the key of a routine on a host, where only root can read it. An empty key erases it.</summary>
+    void StoreKey(string node, Guid routine, byte[] key);
+
+    /// <summary>The key of a routine on this host, or null.</summary>
+    byte[]? ReadKey(Guid routine);
+
     /// <summary>Stores a shell command on a host, where only root can read it.</summary>
     void PrepareJob(string node, Guid job, string command);
 

@@ -12,14 +12,14 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
 {
     private const string Jobs = "/var/lib/mainstay/jobs";
 
-    // In /proc/PID/stat, counted from the field after the program's name.
-    private const int StartTimeField = 19;
-
     public RoutineDriver Self => field ??= new RoutineDriver(
         LocalNode.Name(context), Environment.ProcessId, BirthOf(session.Paths.Name, Environment.ProcessId)!);
 
     /// <summary>The folder with a job's command, output and exit code.</summary>
     public static string FolderOf(Guid job) => $"{Jobs}/{job:N}";
+
+    /// <summary>The file with a routine's key. Its name has the format of the record that it seals.</summary>
+    public static string KeyFileOf(Guid routine) => $"{Jobs}/{routine:N}.key{RoutineRecord.PresentFormat}";
 
     public bool IsAlive(RoutineDriver driver) => BirthOf(driver.Node, driver.Process) == driver.Birth;
 
@@ -55,6 +55,15 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
     public void Reboot(string node) =>
         Shell(node, "systemd-run --quiet --collect sh -c 'sleep 1; systemctl reboot'").OrFail("systemd-run");
 
+    // A shell command would show the key in the list of processes.
+    public void StoreKey(string node, Guid routine, byte[] key) => session.Peers.Call(node, HostCall.Of(
+        "mainstay_put_path",
+        ("path", KeyFileOf(routine)),
+        ("mode", $"{(int)HostFile.Private}"),
+        ("data", Convert.ToBase64String(key))));
+
+    public byte[]? ReadKey(Guid routine) => Peers.Try(KeyFileOf(routine), HostFile.Read).Value;
+
     public void PrepareJob(string node, Guid job, string command) => Shell(node, $"""
         set -e
         umask 077
@@ -85,14 +94,7 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
     public HostProgram Shell(string node, string command) =>
         HostShell.ReadResult(session.Peers.Ask(node, HostCall.Of("mainstay_run", ("command", command))));
 
-    private string? BirthOf(string node, int process)
-    {
-        if (ReadFile(node, $"/proc/{process}/stat") is not { } status) return null;
-        var fields = status[(status.LastIndexOf(')') + 2)..].Split(' ');
-        var isZombie = fields[0] == "Z";
-        if (isZombie || ReadFile(node, "/proc/sys/kernel/random/boot_id") is not { } boot) return null;
-        return $"{boot.Trim()}/{fields[StartTimeField]}";
-    }
+    private string? BirthOf(string node, int process) => ProcessBirth.Of(process, path => ReadFile(node, path));
 
     private string? ReadFile(string node, string path)
     {

@@ -6,12 +6,15 @@ namespace Mainstay.Operations.Routines;
 public sealed class RoutineControl(OperationContext context, HostSession session)
 {
     private static readonly TimeSpan s_usualLimit = TimeSpan.FromMinutes(30);
-    private readonly RoutineStore _store = new(CibSource.Of(context));
     private readonly IRoutineCluster _cluster = LiveRoutineCluster.Of(context);
     private readonly IRoutineHosts _hosts = context.StandIn<IRoutineHosts>() ?? new LiveRoutineHosts(context, session);
 
+    private RoutineStore Store => field ??= new RoutineStore(CibSource.Of(context), _hosts);
+
+    private RoutineKeys Keys => new(context, _cluster, _hosts);
+
     /// <summary>The latest routine, or null.</summary>
-    public RoutineRecord? Latest() => _store.Read();
+    public RoutineRecord? Latest() => Store.Read();
 
     /// <summary>Whether a process works on a routine; null if its node is online but cannot be asked.</summary>
     public bool? IsDriven(RoutineRecord record)
@@ -25,7 +28,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
     public void Begin(RoutineRequest request)
     {
         var record = Plan(request);
-        Drive(_store.Change((stored, _) =>
+        Drive(Store.Change((stored, _) =>
         {
             RefuseOpen(stored);
             return record;
@@ -35,7 +38,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
     /// <summary>Continues with the step at which the routine has stopped.</summary>
     /// <param name="force">Accepts what has stopped it, and dismisses a driver that cannot be asked.</param>
     /// <param name="limit">A new limit for each wait.</param>
-    public void Resume(bool force, TimeSpan? limit) => Drive(_store.Change((stored, cib) =>
+    public void Resume(bool force, TimeSpan? limit) => Drive(Store.Change((stored, cib) =>
     {
         var record = RequireOpen(stored);
         var isDriven = IsDriven(record);
@@ -56,6 +59,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
 
         // A host that is no longer a node would pass for one that is stopped, and be rebooted without any check.
         _ = _cluster.View().Node(record.Node);
+        RequireGenuine(record);
         RoutineEdits.RemoveConstraints(cib);
         return record with
         {
@@ -68,6 +72,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
             Accepted = force ? [.. record.Accepted, .. record.Pending] : record.Accepted,
             Pending = [],
             Problem = null,
+            Handover = null,
         };
     }));
 
@@ -75,15 +80,16 @@ public sealed class RoutineControl(OperationContext context, HostSession session
     /// <param name="force">Does not wait for the driver.</param>
     public void Abort(bool force)
     {
-        var result = _store.Change((stored, cib) =>
+        var result = Store.Change((stored, cib) =>
         {
             var record = RequireOpen(stored);
             var mayBeDriven = IsDriven(record) != false;
             if (mayBeDriven && !force) return record with { IsAborting = true };
             RoutineEdits.RemoveConstraints(cib);
 
-            // Services must not move to a node that is half upgraded, or that is about to go down.
-            var isFit = record.Step is RoutineStep.Drain or RoutineStep.Release;
+            // Services must not move to a node that is half upgraded, or that is about to go down. An edited record
+            // could name any node and any step.
+            var isFit = record is { Step: RoutineStep.Drain or RoutineStep.Release, IsDoubtful: false };
             return (isFit ? RoutineEdits.EndStandby(record, cib) : record).Closed(RoutineState.Aborted);
         });
         if (result.IsOpen)
@@ -96,6 +102,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
 
         context.Emit(Report.Info(
             "routine-aborted", $"The work is aborted after {result.Done:done} of {result.Nodes.Count:count} nodes"));
+        Keys.Erase(result);
         if (!result.OwnsStandby) return;
         context.Emit(Report.Warning(
             "routine-node-left-out",
@@ -116,13 +123,14 @@ public sealed class RoutineControl(OperationContext context, HostSession session
             return false;
         }
 
-        var winner = _store.Change((stored, _) => stored is null || stored.Id == known?.Id ? planned : stored);
+        var winner = Store.Change((stored, _) => stored is null || stored.Id == known?.Id ? planned : stored);
         if (winner.Id != planned.Id) return false;
         Drive(planned);
         return true;
     }
 
-    private static long Seconds(TimeSpan time) => (long)Math.Ceiling(time.TotalSeconds);
+    private static long Seconds(TimeSpan time) =>
+        Math.Clamp((long)Math.Ceiling(time.TotalSeconds), 0, RoutineLimits.WaitSecondsMax);
 
     private static RoutineRecord RequireOpen(RoutineRecord? record) => record is { IsOpen: true }
         ? record
@@ -137,6 +145,26 @@ public sealed class RoutineControl(OperationContext context, HostSession session
             + $"'mainstay cluster rolling status', then wait for it, resume it or abort it");
     }
 
+    private void RequireGenuine(RoutineRecord record)
+    {
+        if (record.IsDoubtful)
+        {
+            throw CommandFailure.Of(
+                "routine-record-doubtful",
+                $"the cluster property {RoutineStore.Property:name} was edited, or {_hosts.Self.Node:node} lacks the "
+                + $"key of this work: resume on a node that was online when the work began, or run "
+                + $"'mainstay cluster rolling abort' and begin again");
+        }
+
+        // Nobody reads the status before a handover, so an earlier record with an intact seal must not pass either.
+        if (context.Environment(RoutineHandover.Variable) is { } job && job != $"{record.Handover}")
+        {
+            throw CommandFailure.Of(
+                "routine-handover-replaced",
+                "the stored progress was replaced during the handover: see 'mainstay cluster rolling status'");
+        }
+    }
+
     private RoutineRecord Plan(RoutineRequest request)
     {
         RefuseOpen(Latest());
@@ -147,6 +175,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
         var record = new RoutineRecord
         {
             Id = Guid.NewGuid(),
+            Key = RoutineSeal.NewKey(),
             Kind = request.Kind,
             Began = context.Now.ToUnixTimeSeconds(),
             Nodes = nodes,
@@ -165,24 +194,26 @@ public sealed class RoutineControl(OperationContext context, HostSession session
             if (request.Command is not null) _hosts.PrepareJob(node, record.Id, request.Command);
             return true;
         });
+        Keys.Share(record);
         return record;
     }
 
     private List<string> Accept(RoutineRequest request, List<string> nodes)
     {
         List<Surprise> found = [.. nodes.SelectMany(new RoutineGuards(_cluster).BeforeTurn), .. _cluster.Health()];
-        if (!request.IsUnattended) found.RemoveAll(surprise => surprise.IsOfUpgrade);
         var errors = new List<Report>();
         foreach (var surprise in found)
         {
             var error = new Report(ReportSeverity.Error, surprise.Reason);
             if (surprise.Key is null || request.IsUnattended) errors.Add(error);
-            else if (request.Force || surprise.IsMinor) context.Emit(error.AsWarning());
+            else if (request.Force || surprise.IsMinor || surprise.IsOfUpgrade) context.Emit(error.AsWarning());
             else errors.Add(error.AsForceable());
         }
 
         if (errors.Count > 0) throw new CommandFailure(errors);
-        return found.ConvertAll(surprise => surprise.Key!);
+
+        // A host that cannot be inspected after its upgrade gives the same key as before it, and has to stop the work.
+        return [.. found.Where(surprise => !surprise.IsOfUpgrade).Select(surprise => surprise.Key!)];
     }
 
     private void Drive(RoutineRecord record) =>

@@ -6,6 +6,9 @@ namespace Mainstay.Operations.Routines;
 /// </summary>
 internal sealed class RoutineHandover(RoutineSession session)
 {
+    /// <summary>The environment variable that tells the successor which handover it is to continue.</summary>
+    public const string Variable = "MAINSTAY_HANDOVER";
+
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan s_silenceLimit = TimeSpan.FromMinutes(1);
     private readonly Guid _job = Guid.NewGuid();
@@ -23,9 +26,11 @@ internal sealed class RoutineHandover(RoutineSession session)
                 "routine-no-successor",
                 $"no other node can continue while {session.Node:node} is out: one must be online, run its node agent "
                 + $"and have a release with this command");
-        session.Hosts.PrepareJob(successor, _job, "mainstay cluster rolling resume");
+        session.Hosts.StoreKey(successor, session.Record.Id, session.Record.Key!);
+        session.Hosts.PrepareJob(successor, _job, $"{Variable}={_job} mainstay cluster rolling resume");
         var note = Message.Of("routine-handed-over", $"{successor:node} was asked to continue");
-        session.Save((record, _) => record with { State = RoutineState.Stopped, Driver = null, Problem = note.Text });
+        session.Save((record, _) =>
+            record with { State = RoutineState.Stopped, Driver = null, Problem = note.Text, Handover = _job });
         return successor;
     }
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Mainstay.Operations.Routines;
 
 /// <summary>The plan and the progress of work that goes from node to node. It is stored as JSON.</summary>
@@ -71,6 +73,19 @@ public sealed record RoutineRecord
 
     /// <summary>What a drill has measured.</summary>
     public IReadOnlyList<DrillResult> Results { get; set; } = [];
+
+    /// <summary>The job that is to continue after a handover. That job follows no other record.</summary>
+    public Guid? Handover { get; set; }
+
+    /// <summary>Whether the work is unfinished, and this host cannot confirm that root has written the record.</summary>
+    [JsonIgnore]
+    public bool IsDoubtful => IsOpen && Key is null;
+
+    /// <summary>
+    /// The key that seals the record. A stored record gets it only if its seal is intact, so no change of an edited
+    /// record can give that record a valid seal.
+    /// </summary>
+    internal byte[]? Key { get; init; }
 
     internal string Node => Nodes[Done];
 

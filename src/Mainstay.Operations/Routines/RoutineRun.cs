@@ -68,6 +68,7 @@ internal sealed class RoutineRun(RoutineSession session)
 
     private void Conclude()
     {
+        new RoutineKeys(session.Context, session.Cluster, session.Hosts).Erase(Record);
         if (Record.State == RoutineState.Aborted)
         {
             throw CommandFailure.Of(

@@ -15,7 +15,7 @@ internal sealed class RoutineSession(
     private static readonly TimeSpan s_grace = TimeSpan.FromMinutes(1);
 
     // An interrupted routine still has to record where it stands.
-    private readonly RoutineStore _store = new(CibSource.Of(context.WithoutCancellation()));
+    private readonly RoutineStore _store = new(CibSource.Of(context.WithoutCancellation()), hosts);
 
     public OperationContext Context => context;
 
@@ -137,9 +137,10 @@ internal sealed class RoutineSession(
         var isInStep = stored?.Id == Record.Id && stored.Done == Record.Done && stored.Step == Record.Step;
         if (isInStep && stored!.Driver == hosts.Self)
         {
-            // Whoever may set properties can edit the record, so the plan is never taken from there. The standby is,
-            // because a write that was reported as failed may still have set it.
-            return Record with { IsAborting = stored.IsAborting, OwnsStandby = stored.OwnsStandby };
+            // Whoever may set properties can edit the record, so the plan is never taken from there. A sealed
+            // standby is, because a write that was reported as failed may still have set it.
+            var ownsStandby = Record.OwnsStandby || stored is { OwnsStandby: true, IsDoubtful: false };
+            return Record with { IsAborting = stored.IsAborting, OwnsStandby = ownsStandby };
         }
 
         IsDismissed = true;

@@ -9,12 +9,12 @@ namespace Mainstay.Operations.Routines;
 /// Keeps the latest routine in a cluster property, which managers of all releases replicate and store. The manager
 /// refuses a write that is based on an older configuration, so the property is also the lock between administrators.
 /// </summary>
-public sealed class RoutineStore(CibSource source)
+public sealed class RoutineStore(CibSource source, IRoutineHosts hosts)
 {
     /// <summary>The name of the property.</summary>
     public const string Property = "mainstay-routine";
 
-    /// <summary>The latest routine in a CIB, or null.</summary>
+    /// <summary>The latest routine in a CIB, or null. Its seal is not checked.</summary>
     /// <exception cref="CommandFailure">The record is damaged, or has a later format.</exception>
     public static RoutineRecord? Read(XDocument cib)
     {
@@ -26,27 +26,33 @@ public sealed class RoutineStore(CibSource source)
     }
 
     /// <summary>The latest routine, or null.</summary>
-    public RoutineRecord? Read() => Read(source.Read());
+    public RoutineRecord? Read() => Authenticate(source.Read());
 
     /// <summary>Writes a new record, and what the function has changed in the CIB, in one change.</summary>
     internal RoutineRecord Change(Func<RoutineRecord?, XDocument, RoutineRecord> change) => ConcurrentChange.Retry(() =>
     {
         var before = source.Read();
         var after = new XDocument(before);
-        var record = change(Read(before), after);
-        RoutineEdits.SetProperty(after, Property, JsonSerializer.Serialize(record, RoutineJson.Default.RoutineRecord));
+        var record = change(Authenticate(before), after);
+        var json = JsonSerializer.Serialize(record, RoutineJson.Default.RoutineRecord);
+        RoutineEdits.SetProperty(after, Property, record.Key is null ? json : RoutineSeal.Add(json, record.Key));
         source.Write(before, after);
         return record;
     });
+
+    private RoutineRecord? Authenticate(XDocument cib)
+    {
+        var record = Read(cib);
+        if (record is null || hosts.ReadKey(record.Id) is not { } key) return record;
+        return RoutineSeal.IsIntact(RoutineEdits.Property(cib, Property)!, key) ? record with { Key = key } : record;
+    }
 
     private static RoutineRecord? Parse(string text)
     {
         try
         {
             var record = JsonSerializer.Deserialize(text, RoutineJson.Default.RoutineRecord);
-            if (record is not { Format: RoutineRecord.PresentFormat, Done: >= 0 }) return null;
-            if (!Enum.IsDefined(record.Kind) || !RoutinePlan.Steps(record).Contains(record.Step)) return null;
-            return record.IsOpen && record.Done >= record.Nodes.Count ? null : record;
+            return record is { Format: RoutineRecord.PresentFormat } && RoutineLimits.AreKept(record) ? record : null;
         }
         catch (JsonException)
         {

@@ -25,9 +25,16 @@ public sealed record Surprise(string? Key, Message Reason)
             .Select(finding => new Surprise($"{finding.Key}/{finding.Severity}", Describe(finding))
             {
                 IsMinor = finding.Severity != HealthSeverity.Critical,
-                IsOfUpgrade = s_ofUpgrade.Contains(finding.Code, StringComparer.Ordinal),
+                IsOfUpgrade = s_ofUpgrade.Contains(finding.Code, StringComparer.Ordinal) || IsOfOldAgents(finding),
             }),
     ];
+
+    // These doubts go from node to node with the services, so they would seem new after each turn.
+    private static bool IsOfOldAgents(HealthFinding finding) =>
+        finding is { Severity: HealthSeverity.Unknown, Evidence.Count: > 0 } && finding.Evidence.All(BlamesOldAgent);
+
+    private static bool BlamesOldAgent(Message reason) => reason.Code == "health-agent-too-old"
+        || reason.Arguments.Any(argument => argument.Message is { } cause && BlamesOldAgent(cause));
 
     private static Message Describe(HealthFinding finding) =>
         Message.Of("routine-health-finding", $"'mainstay health' reports \"{finding.Summary:finding}\"");

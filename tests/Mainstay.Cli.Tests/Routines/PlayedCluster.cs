@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Tools;
@@ -30,7 +31,11 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public Dictionary<string, int> Boots { get; } = s_nodes.ToDictionary(node => node, _ => 0, StringComparer.Ordinal);
 
-    public Dictionary<(string, Guid), (string Command, int? ExitCode, string Output)> Jobs { get; } = [];
+    public ConcurrentDictionary<(string, Guid), (string Command, int? ExitCode, string Output)> Jobs { get; } = [];
+
+    public ConcurrentDictionary<(string Node, Guid Routine), byte[]> Keys { get; } = [];
+
+    public Action? BeforeHandover { get; set; }
 
     public string? CommandFailsOn { get; set; }
 
@@ -52,12 +57,13 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public override DateTimeOffset GetUtcNow() => DateTimeOffset.FromUnixTimeSeconds(1_800_000_000) + _elapsed;
 
-    public (int Code, string Text) Run(string node, string line)
+    public (int Code, string Text) Run(string node, string line, string variable = "")
     {
+        string? Lookup(string name) => variable.Split('=') is [var key, var value] && key == name ? value : null;
         var process = ++_lastProcess;
         using var text = new StringWriter();
         var context = new ToolContext(
-            "mainstay", text, text, TextReader.Null, static _ => null, TerminalFacts.Plain, () => Cancellation)
+            "mainstay", text, text, TextReader.Null, Lookup, TerminalFacts.Plain, () => Cancellation)
         {
             StandIns = [this, Store, new PlayedHosts(this, new RoutineDriver(node, process, ""))],
             Clock = this,

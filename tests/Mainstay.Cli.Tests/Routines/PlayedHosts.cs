@@ -44,15 +44,24 @@ internal sealed class PlayedHosts(PlayedCluster cluster, RoutineDriver self) : I
         cluster.Did($"reboot {node}");
     }
 
+    public void StoreKey(string node, Guid routine, byte[] key)
+    {
+        cluster.Reach(node);
+        cluster.Keys[(node, routine)] = key;
+    }
+
+    public byte[]? ReadKey(Guid routine) => cluster.Keys.GetValueOrDefault((self.Node, routine));
+
     public void PrepareJob(string node, Guid job, string command) => cluster.Jobs[(node, job)] = (command, null, "");
 
     public void StartJob(string node, Guid job)
     {
         var (command, exitCode, _) = cluster.Jobs[(node, job)];
         if (exitCode == 0) return;
-        if (command.Split(' ', 2) is ["mainstay", var line])
+        if (command.Split(' ', 3) is [var variable, "mainstay", var line])
         {
-            var (code, text) = cluster.Run(node, line);
+            cluster.BeforeHandover?.Invoke();
+            var (code, text) = cluster.Run(node, line, variable);
             cluster.Jobs[(node, job)] = (command, code, text);
             return;
         }

@@ -130,6 +130,25 @@ public sealed class RollingTests
         other.Expect(ifNew, Restart);
     }
 
+    [Theory]
+    [InlineData("health-agent-too-old", 0)]
+    [InlineData("health-device-unasked", 1)]
+    public void A_new_doubt_passes_only_if_old_agents_are_its_whole_cause(string secondCause, int exitCode)
+    {
+        _cluster.After["start n2"] = () => _cluster.Findings.AddRange(Doubt("health-agent-too-old", secondCause));
+
+        _cluster.Expect(exitCode, Restart);
+    }
+
+    [Fact]
+    public void A_doubt_that_outlasts_the_old_agent_stops_the_work()
+    {
+        _cluster.Findings.AddRange(Doubt("health-agent-too-old"));
+        _cluster.After["start n2"] = () => _cluster.Findings[0] = Doubt("host-unreachable")[0];
+
+        _cluster.Expect(1, Restart, "stopped at n2 while checking the health");
+    }
+
     [Fact]
     public void A_failed_command_keeps_its_node_out_and_is_not_in_the_configuration()
     {
@@ -286,6 +305,17 @@ public sealed class RollingTests
         Assert.Contains(part, value.Value, StringComparison.Ordinal);
         value.Value = value.Value.Replace(part, replacement, StringComparison.Ordinal);
         _cluster.Store.Write(_cluster.Store.Read(), cib);
+    }
+
+    private static IReadOnlyList<Surprise> Doubt(params string[] causes)
+    {
+        var reasons = causes.Select(code => new Message(code, code, []));
+        var finding = new HealthFinding("loss-unknown", HealthSeverity.Unknown, default, Message.Verbatim("doubt"))
+        {
+            Command = "",
+            Evidence = [.. reasons.Select(reason => Message.Of("loss-node-unchecked", $"n3: {reason:reason}"))],
+        };
+        return Surprise.Of([finding]);
     }
 
     private static void Kill() => throw new ThreadInterruptedException();

@@ -35,7 +35,11 @@ internal sealed class RoutineText(RoutineRecord record, bool? isDriven)
             };
         }
 
-        if (State is "stopped" or "interrupted")
+        if (record.IsDoubtful)
+        {
+            yield return "This record was edited, or its key cannot be read here. It cannot be resumed from here.";
+        }
+        else if (State is "stopped" or "interrupted")
         {
             yield return "Run 'mainstay cluster rolling resume' or 'mainstay cluster rolling abort'.";
         }
@@ -56,6 +60,7 @@ internal sealed class RoutineText(RoutineRecord record, bool? isDriven)
             ("driver", record.Driver?.Node),
             ("service", record.Service),
             ("results", Json.Array(record.Results.Select(JsonOf))),
+            ("doubtful", record.IsDoubtful),
             ("problem", record.Problem)));
     }
 
