@@ -85,6 +85,9 @@ public static class ClusterHealth
         if (cluster.Status is { Transition.IsRunning: true }) return survey;
         if (survey.Situation != cluster.Situation) return null;
 
+        // The death of a routine's driver changes nothing in the cluster, so only an inspection finds it.
+        if (UnfinishedWorkRules.DriverOf(cluster) is not null) return null;
+
         // Hosts, links and arbiters often come back by themselves, so their faults are checked again each time.
         var isSettled = survey.Hosts.All(
             host => host.Inspection is { IsDeviceCheckDue: false, HasLostArbiter: false, BrokenLinks: [] });

@@ -211,6 +211,19 @@ public sealed class HealthRulesTests
         Assert.Equal(hasStopped, Keys(_cluster.Check()).Contains("routine-stopped///"));
     }
 
+    [Theory]
+    [InlineData(7, true)]
+    [InlineData(6, false)]
+    public void Rolling_work_has_stopped_when_its_present_driver_is_dead(int deadProcess, bool hasStopped)
+    {
+        _cluster.Set("options", "mainstay-routine", """
+            {"kind":0,"state":"Running","driver":{"node":"n2","process":7,"birth":""},"nodes":["n3"],"limitSeconds":60}
+            """);
+        _cluster.Change("n2", host => host with { DeadDriver = new("n2", deadProcess, "") });
+
+        Assert.Equal(hasStopped, Keys(_cluster.Check()).Contains("routine-stopped///"));
+    }
+
     [Fact]
     public void A_survey_counts_only_while_it_is_young_and_the_cluster_is_unchanged()
     {

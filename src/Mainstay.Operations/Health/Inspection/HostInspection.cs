@@ -33,6 +33,9 @@ public sealed record HostInspection
     /// <summary>Whether the quorum device of this host does not reach its arbiter.</summary>
     public bool HasLostArbiter { get; init; }
 
+    /// <summary>The process on this host that should drive rolling work or a drill, if it no longer runs.</summary>
+    public Routines.RoutineDriver? DeadDriver { get; init; }
+
     /// <summary>Why the manager cannot store the configuration.</summary>
     public string? StorageError { get; init; }
 

@@ -3,6 +3,7 @@ using System.Text;
 using Mainstay.Agents;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Routines;
 
 namespace Mainstay.Operations.Health;
 
@@ -20,6 +21,8 @@ public static class HostInspector
         var host = new LocalHost(HostPaths.Of(context.Environment));
         try
         {
+            // This comes first, because a driver may finish its work while the devices are checked.
+            var deadDriver = DeadDriver(cluster);
             var digests = ReadDigestsAsync(context, host.Paths, cluster, furtherAgents).GetAwaiter().GetResult();
             var deviceChecks = new DeviceChecks(context, cluster, digests);
             deviceChecks.Run(devices, () => IsUndisturbed(context, cluster));
@@ -34,6 +37,7 @@ public static class HostInspector
                 Devices = deviceChecks.Results,
                 IsDeviceCheckDue = deviceChecks.IsAnyDue,
                 HasLostArbiter = cluster.HasQuorumDevice && ArbiterLink.IsConnected(host.Paths) == false,
+                DeadDriver = deadDriver,
                 StorageError = cluster.Status?.StorageError,
                 CertificateProblem = new HostCertificate(host.Paths).Problem(context.Now),
                 Time = context.Now.ToUnixTimeMilliseconds(),
@@ -53,6 +57,12 @@ public static class HostInspector
         var status = LocalManager.Ask(context, static (client, token) => client.GetStatusAsync(token));
         var fencing = LocalManager.Ask(context, static (client, token) => client.GetFencingHistoryAsync(token));
         return status.Nodes.SequenceEqual(before.Status!.Nodes) && fencing.All(entry => entry.State != "pending");
+    }
+
+    private static RoutineDriver? DeadDriver(ClusterFacts cluster)
+    {
+        if (UnfinishedWorkRules.DriverOf(cluster) is not { } driver || driver.Node != cluster.Status?.Node) return null;
+        return ProcessBirth.OfLocal(driver.Process) == driver.Birth ? null : driver;
     }
 
     private static CommandFailure Failure(Message reason) => new(new Report(ReportSeverity.Error, reason));

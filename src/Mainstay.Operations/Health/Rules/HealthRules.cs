@@ -28,7 +28,7 @@ public static class HealthRules
             .. new ServiceRules(cluster).Find(),
             .. RingRules.Find(cluster, hosts),
             .. PrerequisiteRules.Find(cluster, hosts),
-            .. UnfinishedWorkRules.Find(cluster),
+            .. UnfinishedWorkRules.Find(cluster, hosts),
             .. HostRules.Find(cluster, hosts),
         ];
         if (isCurrent) findings.AddRange(survey!.Losses);

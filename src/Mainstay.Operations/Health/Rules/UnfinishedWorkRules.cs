@@ -11,9 +11,9 @@ internal static class UnfinishedWorkRules
     /// <summary>The code of rolling work or a drill that has stopped.</summary>
     public const string RoutineStopped = "routine-stopped";
 
-    public static IEnumerable<HealthFinding> Find(ClusterFacts cluster)
+    public static IEnumerable<HealthFinding> Find(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
     {
-        if (ProblemOfRoutine(cluster) is { } problem)
+        if (ProblemOfRoutine(cluster, hosts) is { } problem)
         {
             var summary = Message.Of("health-routine-stopped", "Rolling work or a drill has stopped before its end.");
             yield return new HealthFinding(RoutineStopped, Warning, HealthArea.Cluster, summary)
@@ -36,7 +36,21 @@ internal static class UnfinishedWorkRules
         }
     }
 
-    private static Message? ProblemOfRoutine(ClusterFacts cluster)
+    /// <summary>The process that should be driving a routine now, or null.</summary>
+    public static RoutineDriver? DriverOf(ClusterFacts cluster)
+    {
+        try
+        {
+            return RoutineStore.Read(cluster.Cib.Xml)?.Driver;
+        }
+        catch (CommandFailure)
+        {
+            // A damaged record is a finding of its own.
+            return null;
+        }
+    }
+
+    private static Message? ProblemOfRoutine(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
     {
         try
         {
@@ -45,6 +59,13 @@ internal static class UnfinishedWorkRules
                 && !cluster.Members.Exists(node => node.Name == driver))
             {
                 return Message.Of("problem-node-offline", $"{driver:node} is offline.");
+            }
+
+            if (record?.Driver is { } process && hosts.Any(host => host.Inspection?.DeadDriver == process))
+            {
+                return Message.Of(
+                    "routine-driver-dead",
+                    $"Process {process.Process:process} on {process.Node:node} did the work, and no longer runs.");
             }
 
             return record is { State: RoutineState.Stopped } ? Message.Verbatim(record.Problem ?? "") : null;
