@@ -6,6 +6,7 @@
 #
 # A name also selects the parts that begin with it and a hyphen: "vm" runs all VM fixtures.
 #   MAINSTAY_PACKAGE   the Debian package to test; by default eng/package.sh builds one
+#   UPGRADE_FROM       the package with which "upgrade" begins; by default that of commit 005d047 is built
 #   NEMESIS_MINUTES    the length of each nemesis part (30)
 #   NEMESIS_SEED       the seed of the nemesis's faults (1)
 set -u -o pipefail
@@ -18,7 +19,7 @@ programs=$root/artifacts/bin
 labs=/srv/lab-acceptance-$$
 
 parts=(
-    live agents predictions
+    live agents predictions routines upgrade
     vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum sim-predictions
@@ -33,6 +34,22 @@ build_package() {
     local built=("$root"/artifacts/package/*.deb)
     MAINSTAY_PACKAGE=${built[0]}
 }
+
+build_earlier_package() {
+    [ -z "${UPGRADE_FROM:-}" ] || return 0
+    local commit=005d047
+    local tree=$root/artifacts/release-$commit
+    if [ ! -e "$tree/built" ]; then
+        mkdir -p "$tree"
+        git -C "$root" archive "$commit" | tar -x -C "$tree" || return 1
+        RunAnalyzers=false bash "$tree/eng/package.sh" || return 1
+        touch "$tree/built"
+    fi
+    local built=("$tree"/artifacts/package/*.deb)
+    UPGRADE_FROM=${built[0]}
+}
+
+routines() { LAB_DIR=$labs/routines "$root/lab/routines.py" --package "$MAINSTAY_PACKAGE" "$@"; }
 
 # Mainstay does not run remote nodes, guests or bundles. Of their scenarios, only remote-unreachable applies.
 live() {
@@ -99,6 +116,8 @@ run_part() {
     live) build_programs && live ;;
     agents) build_programs && "$root/lab/agents/compare.py" --bin "$programs" ;;
     predictions) build_package && LAB_DIR=$labs/$1 "$root/lab/predictions.py" --package "$MAINSTAY_PACKAGE" ;;
+    routines) build_package && routines ;;
+    upgrade) build_package && build_earlier_package && routines --upgrade-from "$UPGRADE_FROM" ;;
     vm-*) build_package && vm_fixture "$1" ;;
     nemesis-*) build_package && nemesis "$1" ;;
     sim-cluster) build_programs && simulate_clusters ;;
@@ -132,6 +151,7 @@ for part in "${selected[@]}"; do
     fi
 done
 if [ -n "${MAINSTAY_PACKAGE:-}" ]; then MAINSTAY_PACKAGE=$(realpath -e "$MAINSTAY_PACKAGE") || exit 64; fi
+if [ -n "${UPGRADE_FROM:-}" ]; then UPGRADE_FROM=$(realpath -e "$UPGRADE_FROM") || exit 64; fi
 
 mkdir -p "$results"
 nemesis_results=()

@@ -1,0 +1,1 @@
+"""Rolling work and drills on lab hosts."""

@@ -1,0 +1,189 @@
+"""What can happen during rolling work and drills. Each case begins and ends with a whole cluster."""
+import json
+import shlex
+
+from chaos.hosts import lab, shell
+from foresight.cluster import must
+
+from .cluster import (
+    HOSTS, ROLLING, Command, boot_of, expect, expect_text, fencing_events, state_on, wait_for, wait_for_agent,
+    wait_for_state, wait_until)
+
+# This shell command holds the work until the case lets it go on, so that a fault always hits the same step.
+HELD = "echo began | tee -a /var/tmp/runs; until [ -e /var/tmp/go ]; do sleep 1; done"
+RUN_HELD = f"{ROLLING} run '{HELD}'"
+RECORD = "crm_attribute --name mainstay-routine"
+
+
+def forget_runs() -> None:
+    for host in HOSTS:
+        must(host, "rm -f /var/tmp/runs /var/tmp/go")
+
+
+def runs_on(host: str) -> int:
+    return len(shell(host, "cat /var/tmp/runs").output.splitlines())
+
+
+def hold_at_n2() -> Command:
+    driver = Command("n1", f"{RUN_HELD} n2")
+    wait_until(lambda: runs_on("n2") == 1 or driver.has_ended(), "the command begins on n2")
+    if driver.has_ended():
+        expect(False, f"the work has ended early:\n{driver.output()}")
+    return driver
+
+
+def finish_on(host: str, runs: int) -> None:
+    must("n2", "touch /var/tmp/go")
+    Command(host, f"{ROLLING} resume").expect(0, "has finished on n2")
+    expect(runs_on("n2") == runs, f"the command ran {runs_on('n2')} times instead of {runs}")
+
+
+def ctrl_c() -> None:
+    driver = hold_at_n2()
+    driver.signal("INT")
+    driver.expect(130, "the work has stopped at n2 while running the command")
+    Command("n3", f"{ROLLING} status").expect(0, "run: stopped")
+    finish_on("n3", runs=1)
+
+
+def killed_driver_and_edited_plan() -> None:
+    driver = hold_at_n2()
+    expect("Rolling work" not in shell("n3", "mainstay health").output, "running work counts as stopped")
+    driver.signal("KILL")
+    driver.expect(137)
+    expect_text("Rolling work or a drill has stopped", Command("n3", "mainstay health").output())
+    wait_for("n1", "mainstay status | grep 'Rolling work or a drill has stopped'")
+
+    genuine = must("n3", f"{RECORD} --query --quiet").strip()
+    edited = genuine.replace('"kind":"Run"', '"kind":"RunAndReboot"')
+    must("n3", f"{RECORD} --update {shlex.quote(edited)}")
+    Command("n3", f"{ROLLING} resume --force").expect(1, "was edited")
+    must("n3", f"{RECORD} --update {shlex.quote(genuine)}")
+    finish_on("n3", runs=1)
+
+
+def two_administrators_and_abort() -> None:
+    commands = [Command(host, f"{RUN_HELD} n2 n1 n3") for host in ("n1", "n3")]
+    wait_until(lambda: any(command.has_ended() for command in commands), "one command is refused")
+    winner, loser = sorted(commands, key=Command.has_ended)
+    loser.expect(1, "is unfinished at n2")
+    wait_for("n2", "test -e /var/tmp/runs")
+    Command("n3", "mainstay drill n1 --yes").expect(1, "is unfinished at n2")
+    Command("n3", f"{ROLLING} resume --force").expect(1, "is still doing this work")
+    Command("n3", f"{ROLLING} abort").expect(0, "as soon as n2 is in service")
+    must("n2", "touch /var/tmp/go")
+    winner.expect(1, "aborted the work after 1 of 3 nodes")
+    expect([runs_on(host) for host in HOSTS] == [0, 1, 0], "the command did not run just once, on n2")
+
+
+def api_progress_and_forced_abort() -> None:
+    token = must("n1", "mainstay api token create routines admin scopes=read,hosts").strip()
+    curl = f"curl --noproxy '*' -sk --fail-with-body -H 'Authorization: Bearer {token}' https://n1:2224/api/v1/tasks"
+    change = {"steps": [{"command": "cluster rolling run", "arguments": [HELD, "n2"]}]}
+    task = json.loads(must("n1", f"{curl} --json {shlex.quote(json.dumps(change))}"))["id"]
+    wait_for("n1", f"{curl}/{task} | grep 'n2| began'")
+    expect(json.loads(must("n1", f"{curl}/{task}"))["state"] == "running", "the task has ended early")
+
+    Command("n3", f"{ROLLING} abort --force").expect(0, "n2 stays in standby")
+    ended = must("n1", f"{curl}/{task}?wait=60")
+    expect_text("routine-dismissed", ended)
+    must("n2", "touch /var/tmp/go")
+    must("n1", "mainstay cluster start n2 --wait=120; mainstay node unstandby n2; mainstay api token delete routines")
+
+
+def node_dies_in_its_turn() -> None:
+    driver = hold_at_n2()
+    lab("reboot", "n2")
+    driver.expect(1, "n2 has rebooted before the command ended")
+    finish_on("n1", runs=2)
+
+
+def driver_dies() -> None:
+    hold_at_n2()
+    lab("poweroff", "n1")
+    wait_for_state("n3", "interrupted")
+
+    # With n2, the cluster has its quorum again and fences n1, which switches that host on.
+    must("n2", "touch /var/tmp/go; mainstay cluster start")
+    wait_for_agent("n1")
+    wait_for("n3", "crm_mon -1 | grep -F 'OFFLINE: [ n1 ]'")
+    Command("n3", f"{ROLLING} resume").expect(1, "would lose its quorum without n2")
+    must("n1", "mainstay cluster start --wait=120")
+    finish_on("n3", runs=1)
+
+
+def third_node_dies() -> None:
+    driver = hold_at_n2()
+    lab("poweroff", "n3")
+    wait_for("n1", "crm_mon -1 | grep 'WITHOUT quorum'")
+    must("n2", "touch /var/tmp/go")
+    driver.expect(1, "the work has stopped at n2")
+    must("n2", "mainstay cluster start")
+    wait_for_agent("n3")
+    wait_for("n1", "crm_mon -1 | grep -F 'OFFLINE: [ n3 ]'")
+    must("n3", "mainstay cluster start --wait=120")
+    finish_on("n1", runs=1)
+
+
+def ctrl_c_in_a_drill() -> None:
+    lab("fencemode", "n2", "slow", "10")
+    driver = Command("n1", "mainstay drill n2 --yes")
+    wait_for("n3", "crm_mon -1 | grep 'of n2 pending'")
+    driver.signal("INT")
+    driver.expect(130, "n2 stays in standby")
+    lab("fencemode", "n2", "ok")
+    wait_for("n3", "crm_mon -1 | grep 'n2: OFFLINE'")
+    Command("n3", f"{ROLLING} abort").expect(0, "n2 stays in standby")
+    expect("fence-proven" not in must("n3", "pcs node attribute n2"), "an aborted drill has left a proof")
+    wait_for_agent("n2")
+    must("n1", "mainstay cluster start n2 --wait=120; mainstay node unstandby n2")
+
+
+def driver_dies_in_a_drill() -> None:
+    boot = boot_of("n2")
+    lab("fencemode", "n2", "slow", "10")
+    Command("n1", "mainstay drill n2 --yes")
+    wait_for("n3", "crm_mon -1 | grep 'of n2 pending'")
+    lab("poweroff", "n1")
+    lab("fencemode", "n2", "ok")
+    wait_for_state("n3", "interrupted")
+    wait_until(lambda: shell("n2", "true").succeeded and boot_of("n2") != boot, "n2 is fenced")
+
+    # Nobody has seen the result of that fencing, so the cluster repeats it when n2 brings the quorum back.
+    wait_for("n2", "mainstay cluster start --wait=30 && crm_mon -1 >/run/status && ! grep pending /run/status")
+    wait_for_agent("n1")
+    wait_for("n3", "crm_mon -1 | grep -F 'OFFLINE: [ n1 ]'")
+    must("n1", "mainstay cluster start --wait=120")
+    expect("fence-proven" not in must("n3", "pcs node attribute n2"), "an unfinished drill has left a proof")
+    Command("n3", f"{ROLLING} resume").expect(0, "n2 was fenced by 'power'")
+    expect_text("mainstay-fence-proven", must("n3", "pcs node attribute n2"))
+
+
+def arbiter_run_and_reboot() -> None:
+    boots = {node: boot_of(node) for node in ("n1", "n2")}
+    fenced = fencing_events()
+    expect_text("n2 continues", Command("n1", f"{ROLLING} run 'echo ran >>/var/tmp/runs' --reboot").output())
+    wait_until(lambda: state_on("n2") != "running", "the work ends")
+    Command("n2", f"{ROLLING} status").expect(0, "--reboot: finished")
+    for node, boot in boots.items():
+        expect(runs_on(node) == 1 and boot_of(node) != boot, f"{node} has not run the command once and rebooted")
+    expect(fencing_events() == fenced, f"a node was fenced: {fencing_events()}")
+
+
+def arbiter_drill() -> None:
+    fenced = fencing_events()
+    Command("n2", "mainstay drill n1 --yes").expect(0, "n1 was fenced by 'power'")
+    expect(fencing_events() != fenced, "the lab has seen no fencing")
+
+
+def arbiter_is_down() -> None:
+    must("n3", "systemctl stop mainstay-qnetd")
+    wait_for("n1", "corosync-quorumtool -s | grep 'Total votes: *2'")
+    Command("n1", f"{ROLLING} restart --force").expect(1, "would lose its quorum")
+    must("n3", "systemctl start mainstay-qnetd")
+
+
+ON_THREE_NODES = [
+    ctrl_c, killed_driver_and_edited_plan, two_administrators_and_abort, api_progress_and_forced_abort,
+    node_dies_in_its_turn, driver_dies, third_node_dies, ctrl_c_in_a_drill, driver_dies_in_a_drill]
+WITH_ARBITER = [arbiter_run_and_reboot, arbiter_drill, arbiter_is_down]
