@@ -33,7 +33,7 @@ def play_named(names: list[str]) -> None:
 
 def print_evidence() -> None:
     for host in HOSTS:
-        result = shell(host, f"{ROLLING} status; crm_mon -1; journalctl -n 30 -u 'mainstay-*'")
+        result = shell(host, f"{ROLLING} status 2>&1 | head; crm_mon -1; journalctl -n 30 -u 'mainstay-*'")
         print(f"-- {host}\n{result.output}{result.errors}")
     print(lab("events").output)
 

@@ -154,6 +154,13 @@ internal sealed class DrillSteps(RoutineSession session)
             WithdrawProof();
             throw;
         }
+        catch (CommandFailure)
+        {
+            session.Context.Emit(Report.Warning(
+                "drill-fencing-goes-on",
+                $"a request for fencing cannot be withdrawn, so the cluster may still fence {Node:node}"));
+            throw;
+        }
     }
 
     private void RefuseSurvivor()

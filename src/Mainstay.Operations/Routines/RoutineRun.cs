@@ -132,6 +132,13 @@ internal sealed class RoutineRun(RoutineSession session)
             // The record still has the step, and the next command finds that this process has ended.
             session.Context.Emit(Report.Warning(
                 "routine-stop-unrecorded", $"the reason for the stop was not recorded: {error.Message:reason}"));
+
+            // Neither a resumption nor an abort can be stored without a quorum, and the services are down meanwhile.
+            if (!Record.OwnsStandby || Record.Step is RoutineStep.Drain or RoutineStep.Release) return;
+            session.Context.Emit(Report.Warning(
+                "routine-vote-missing",
+                $"if the cluster has lost its quorum, 'mainstay cluster start {Record.Node:node}' brings back the vote "
+                + $"of the node that this work has taken out"));
         }
     }
 }
