@@ -3,7 +3,7 @@ import json
 import shlex
 
 from chaos.hosts import lab, shell
-from foresight.cluster import must
+from foresight.cluster import API, must
 
 from .cluster import (
     HOSTS, ROLLING, Command, boot_of, expect, expect_text, fencing_events, state_on, wait_for, wait_for_agent,
@@ -77,16 +77,16 @@ def two_administrators_and_abort() -> None:
 
 
 def api_progress_and_forced_abort() -> None:
-    token = must("n1", "mainstay api token create routines admin scopes=read,hosts").strip()
-    curl = f"curl --noproxy '*' -sk --fail-with-body -H 'Authorization: Bearer {token}' https://n1:2224/api/v1/tasks"
-    change = {"steps": [{"command": "cluster rolling run", "arguments": [HELD, "n2"]}]}
-    task = json.loads(must("n1", f"{curl} --json {shlex.quote(json.dumps(change))}"))["id"]
-    wait_for("n1", f"{curl}/{task} | grep 'n2| began'")
-    expect(json.loads(must("n1", f"{curl}/{task}"))["state"] == "running", "the task has ended early")
+    must("n1", "mainstay api token create routines admin scopes=read,hosts >/var/tmp/token")
+    script = f"{API}set -o pipefail; {RUN_HELD} n2 2>&1 | tee /var/tmp/terminal"
+    client = Command("n1", f"bash -c {shlex.quote(script)}")
+    wait_for("n1", "grep 'n2| began' /var/tmp/terminal")
+    tasks = json.loads(must("n1", f"{API}mainstay api get /tasks"))
+    expect([task["state"] for task in tasks] == ["running"], f"the work is not the one running task: {tasks}")
 
     Command("n3", f"{ROLLING} abort --force").expect(0, "n2 stays in standby")
-    ended = must("n1", f"{curl}/{task}?wait=60")
-    expect_text("routine-dismissed", ended)
+    printed = client.expect(1, "somebody has aborted this work")
+    expect(printed.count("n2| began") == 1, "the progress was printed again at the end")
     must("n2", "touch /var/tmp/go")
     must("n1", "mainstay cluster start n2 --wait=120; mainstay node unstandby n2; mainstay api token delete routines")
 

@@ -40,7 +40,8 @@ internal sealed class TaskPrinter(ToolContext context)
     // The final list has further reports between those of the progress, so positions say nothing.
     private TaskView Unprinted(TaskView task)
     {
-        var printed = _printedReports.CountBy(text => text, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+        var printed = _printedReports.CountBy(text => text, StringComparer.Ordinal)
+            .ToDictionary(StringComparer.Ordinal);
         var reports = new List<ApiReport>();
         foreach (var report in task.Reports)
         {

@@ -77,7 +77,7 @@ public sealed record RoutineRecord
     /// <summary>The job that is to continue after a handover. That job follows no other record.</summary>
     public Guid? Handover { get; set; }
 
-    /// <summary>Whether the work is unfinished, and this host cannot confirm that root has written the record.</summary>
+    /// <summary>Whether the work is unfinished, and this host cannot confirm that root has written this.</summary>
     [JsonIgnore]
     public bool IsDoubtful => IsOpen && Key is null;
 
