@@ -6,8 +6,8 @@ from chaos.hosts import lab, shell
 from foresight.cluster import API, must
 
 from .cluster import (
-    HOSTS, ROLLING, Command, boot_of, expect, expect_text, fencing_events, state_on, wait_for, wait_for_agent,
-    wait_for_state, wait_until)
+    HOSTS, ROLLING, Command, boot_of, expect, expect_text, fencing_events, wait_for, wait_for_agent, wait_for_state,
+    wait_until)
 
 # This shell command holds the work until the case lets it go on, so that a fault always hits the same step.
 HELD = "echo began | tee -a /var/tmp/runs; until [ -e /var/tmp/go ]; do sleep 1; done"
@@ -162,8 +162,11 @@ def driver_dies_in_a_drill() -> None:
 def arbiter_run_and_reboot() -> None:
     boots = {node: boot_of(node) for node in ("n1", "n2")}
     fenced = fencing_events()
-    expect_text("n2 continues", Command("n1", f"{ROLLING} run 'echo ran >>/var/tmp/runs' --reboot").output())
-    wait_until(lambda: state_on("n2") != "running", "the work ends")
+
+    # A session from outside can block the reboot of a lab host: the shutdown stops it, and nobody reaps its shell.
+    must("n1", f"systemd-run {ROLLING} run 'echo ran >>/var/tmp/runs' --reboot")
+    wait_for("n2", f"{ROLLING} status | grep 'n2: done' && test -e /var/tmp/runs")
+    wait_for_state("n2", "finished")
     Command("n2", f"{ROLLING} status").expect(0, "--reboot: finished")
     for node, boot in boots.items():
         expect(runs_on(node) == 1 and boot_of(node) != boot, f"{node} has not run the command once and rebooted")
