@@ -69,12 +69,22 @@ public sealed class ClusterDaemons(HostSession session)
             throw CommandFailure.Of("restart-without-hosts", "none of the hosts answers, so nothing was restarted");
         }
 
-        // A node that fails to stop must not keep the others down.
-        var errors = StopInOrder(reached).Select(answer => answer.Error).OfType<Report>().ToList();
-        if (errors.Count == 0) onStopped?.Invoke();
+        // Neither a signal, a lost terminal nor a node that fails to stop may keep the nodes down.
+        using var signals = new RestartSignals(session.Emit);
+        var errors = new List<Report>();
         try
         {
-            Start(reached, wait);
+            try
+            {
+                errors.AddRange(StopInOrder(reached).Select(answer => answer.Error).OfType<Report>());
+                if (errors.Count == 0) onStopped?.Invoke();
+            }
+            finally
+            {
+                Start(reached, signals.HasArrived ? null : wait);
+            }
+
+            signals.ThrowIfArrived();
         }
         catch (CommandFailure failure)
         {

@@ -88,6 +88,7 @@ internal static class ServiceCommands
     // The agent knows only stop and start. A stop that fails on one node has still stopped the others.
     private static void RestartThroughAgent(CrmShell shell, string[] args)
     {
+        using var signals = new RestartSignals(shell.Context.Emit);
         try
         {
             Stop(shell, args);
@@ -96,6 +97,8 @@ internal static class ServiceCommands
         {
             Start(shell, args);
         }
+
+        signals.ThrowIfArrived();
     }
 
     private static void Run(
