@@ -42,6 +42,10 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
     /// <summary>The manager's revisions.</summary>
     public string CibDir => Path.Combine(StateDir, "cib");
 
+    /// <summary>The values that <c>cibsecret</c> keeps outside the CIB.</summary>
+    public string SecretsDir =>
+        StateDir == s_usual.StateDir ? "/var/lib/pacemaker/lrm/secrets" : Path.Combine(StateDir, "secrets");
+
     /// <summary>The manager's socket.</summary>
     public string ManagerSocket => Path.Combine(RunDir, "manager.sock");
 

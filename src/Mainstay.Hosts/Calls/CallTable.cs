@@ -22,6 +22,7 @@ public sealed class CallTable
                 .. new FileCalls(host, clock).All(),
             .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(), .. new AdministrationCalls(host).All(),
             .. new WatchdogCalls(host).All(),
+            .. new BackupCalls(host, clock).All(),
             RelayedCommands.Kind(host),
             Changing("mainstay_set_metrics", Full, call =>
             {

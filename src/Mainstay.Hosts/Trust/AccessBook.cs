@@ -63,6 +63,14 @@ public sealed class AccessBook(HostPaths paths, TimeProvider clock)
         HostFile.Delete(_unsaved);
     }
 
+    /// <summary>The entries for a backup, which are all but the sessions.</summary>
+    internal JsonObject Export() => Read()
+        .Where(entry => !entry.Value.IsTrueAt("value", "session"))
+        .ToJson(entry => entry.Key, entry => entry.Value?.DeepClone());
+
+    /// <summary>Adds the entries of a backup. A token that this host knows as withdrawn stays withdrawn.</summary>
+    internal void Import(JsonObject entries) => Change(entries, mayStayUnsaved: false);
+
     private JsonObject Offer() => new() { ["cluster"] = paths.ReadConf()?.ClusterName, ["book"] = Read() };
 
     private void Take(JsonNode? offer)

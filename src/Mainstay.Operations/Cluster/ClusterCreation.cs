@@ -106,7 +106,9 @@ public sealed class ClusterCreation(HostSession session, SetupChoices choices)
         foreach (var host in checkup.Reports.Where(host => !host.IsFree))
         {
             var isUsable = same.Contains(host) && (isKept || !host.HasState);
-            if (!isUsable) checkup.AddLeftOver(host);
+            if (isUsable) continue;
+            if (session.IsForced || !IsMemberOf(plan, host)) checkup.AddLeftOver(host);
+            else AddMember(checkup, host);
         }
 
         return isKept ? same.ConvertAll(host => host.Name) : [];
@@ -118,6 +120,25 @@ public sealed class ClusterCreation(HostSession session, SetupChoices choices)
             conf.Sections.RemoveAll(section => section.Name == "mainstay");
             return conf.Print();
         }
+    }
+
+    private static bool IsMemberOf(SetupPlan plan, HostReport host)
+    {
+        if (host.Conf is null || !host.HasState) return false;
+        var conf = CorosyncConf.Parse(host.Conf);
+        return conf.ClusterName == plan.ClusterName
+            && conf.NodeNames.ToHashSet(StringComparer.Ordinal).SetEquals(plan.Nodes.Select(node => node.Name));
+    }
+
+    // The refusal names neither 'cluster destroy' nor --force, because both would end a healthy cluster.
+    private static void AddMember(Checkup checkup, HostReport host)
+    {
+        var blank = checkup.Reports.Find(other => other.IsFree)?.Name ?? "NODE";
+        var problem = Message.Of(
+            "checkup-is-member",
+            $"it is already a node of this cluster. To bring back a reinstalled host, run 'cluster node rejoin "
+            + $"{blank:node}' there; to change settings, use 'cluster config update'");
+        checkup.Add(host.Name, "existing cluster", problem, isOverridable: false);
     }
 
     private void Create(List<HostReport> reports, string text)

@@ -191,8 +191,8 @@ public sealed class ClusterMembers(HostSession session)
         {
             throw CommandFailure.Of(
                 "node-name-in-ring",
-                $"Node name '{name:node}' is already used; for a host installed anew: 'cluster node replace "
-                + $"{name:_} {name:_}'");
+                $"Node name '{name:node}' is already used; for a host installed anew: 'cluster node rejoin "
+                + $"{name:_}'");
         }
 
         var addresses = newNode.Addresses.DefaultIfEmpty(session.Peers.Known.Find(name)?.Address ?? name).ToList();

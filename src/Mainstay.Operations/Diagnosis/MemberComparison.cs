@@ -22,6 +22,14 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
         var keyDigest = key is null ? null : Convert.ToHexStringLower(SHA256.HashData(key));
         foreach (var host in checkup.Reports)
         {
+            if (host is { IsFree: true, RunsMainstay: true })
+            {
+                checkup.Add(host.Name, "configuration", Message.Of(
+                    "checkup-reinstalled",
+                    $"it has no cluster files, as after a reinstallation: run 'cluster node rejoin {host.Name:node}'"));
+                continue;
+            }
+
             if (host.Conf != conf.Print())
             {
                 checkup.Add(host.Name, "configuration", Message.Of(

@@ -41,7 +41,10 @@ public sealed class Checkup
         Problems.Add(new HostProblem(host, layer, text, isOverridable));
 
     /// <summary>Notes a host that belongs to another cluster.</summary>
-    public void AddLeftOver(HostReport host)
+    public void AddLeftOver(HostReport host) => AddLeftOver(host, isOverridable: true);
+
+    /// <inheritdoc cref="AddLeftOver(HostReport)"/>
+    public void AddLeftOver(HostReport host, bool isOverridable)
     {
         var cluster = host.Conf is null
             ? Message.Of("checkup-earlier-cluster", "an earlier cluster")
@@ -52,7 +55,7 @@ public sealed class Checkup
             : Message.Of(
                 "checkup-has-other-cluster",
                 $"it has the files of {cluster:cluster}; 'cluster destroy' there removes that in order");
-        Add(host.Name, "left-over cluster", problem);
+        Add(host.Name, "left-over cluster", problem, isOverridable);
     }
 
     /// <summary>Checks names and addresses of all links, and sends datagrams where no ring has the port.</summary>

@@ -117,6 +117,31 @@ public sealed class QuorumDeviceSetup(HostSession session)
         }
     }
 
+    /// <summary>After a restore, gets a new certificate if the arbiter is known here and was reinstalled too.</summary>
+    public void FollowArbiter()
+    {
+        var change = RingChange.OfCluster(session);
+        if (change.Conf.Device?.Find("net") is not { } net || !CheckArbiter(change.Conf)) return;
+        var arbiter = ArbiterName(net);
+        var own = NssDatabase.OfClient(session.Paths);
+        if (!own.Exists || session.Peers.Known.Find(arbiter) is null) return;
+
+        var answer = Peers.Try(arbiter, name => session.Peers.Call(name, "qdevice_net_get_ca_certificate"));
+        if (answer.Problem is { } problem)
+        {
+            session.Emit(Report.Warning(
+                "arbiter-not-compared",
+                $"it is unknown whether the arbiter accepts the certificate: {problem:problem}"));
+            return;
+        }
+
+        var authority = Encoding.ASCII.GetString(HostCall.Decode(answer.Value, "the certificate"));
+        if (authority.ReplaceLineEndings("") != own.ReadAuthority().ReplaceLineEndings("")) Certify(change);
+    }
+
+    private string ArbiterName(CorosyncConf net) =>
+        session.Peers.Known.All().FirstOrDefault(host => host.Address == net["host"])?.Name ?? net["host"]!;
+
     private static CorosyncConf Device(RingChange change) =>
         change.Conf.Device ?? throw CommandFailure.Of(
             "quorum-device-absent", "no quorum device is defined in this cluster");
@@ -174,7 +199,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
         var peers = session.Peers;
         var members = change.Members;
         if (net["tls"] == "off") return;
-        var arbiter = peers.Known.All().FirstOrDefault(host => host.Address == net["host"])?.Name ?? net["host"]!;
+        var arbiter = ArbiterName(net);
         var scratch = Directory.CreateTempSubdirectory("mainstay-").FullName;
         try
         {

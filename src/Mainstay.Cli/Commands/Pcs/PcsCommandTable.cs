@@ -9,6 +9,7 @@ internal static class PcsCommandTable
     [
         ("acl", "access control lists"),
         ("alert", "programs that are run on events"),
+        ("backup", "the whole cluster in one encrypted file, and back"),
         ("booth", "tickets between sites"),
         ("cib", "elements of the configuration"),
         ("client", "commands as another user than root"),
@@ -38,6 +39,7 @@ internal static class PcsCommandTable
     [
         new("acl", "acl", "Access control lists", AclDeclarations.All),
         new("alert", "alert", "Alerts", AlertDeclarations.All),
+        new("backup", "backup", "Encrypted backups of the whole cluster", BackupDeclarations.All),
         new("booth", "booth", "Tickets between sites", BoothDeclarations.All),
         new("cib", "cib", "Elements of the configuration", CibDeclarations.All),
         new("client", "client", "Commands as another user than root", ClientDeclarations.All),

@@ -29,7 +29,8 @@ internal static class LoginPrompt
             "answer-missing", $"{what:what} is missing: give {option:option}, or use 'mainstay host invite'");
     }
 
-    private static string ReadWithoutEcho(ToolContext context)
+    /// <summary>Reads a line from the terminal without showing it.</summary>
+    public static string ReadWithoutEcho(ToolContext context)
     {
         var typed = "";
         while (true)

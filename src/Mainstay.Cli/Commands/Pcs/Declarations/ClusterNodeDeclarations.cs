@@ -55,6 +55,22 @@ internal static class ClusterNodeDeclarations
         Examples = [new("cluster node add-outside node1 node4 --start")],
     };
 
+    private static PcsCommand NodeRejoin => new("cluster node rejoin", "NODE [include=PATH]...", BackupCommands.Rejoin)
+    {
+        Summary = "Bring a reinstalled host back into the cluster",
+        Permission = CommandPermission.Hosts,
+        Effect = CommandEffect.ChangesHosts,
+        Description = """
+            Gives NODE the keys, secrets, settings and agents of this node, starts it, and checks the health. NODE
+            keeps its addresses, attributes and constraints. Each `include=` copies a further file or folder.
+
+            First introduce the host with `host invite`, and install your services there, because they can move back
+            at once. Run the command on a node where the cluster runs. If it is interrupted, run it again.
+            """,
+        Options = [WaitFor("Wait at most this long for the node and the services. The default limit is 15 minutes.")],
+        Examples = [new("cluster node rejoin node2")],
+    };
+
     private static PcsCommand NodeReplace => new(
         "cluster node replace",
         "OLD NODE [addr=ADDRESS]... [watchdog=PATH] [device=PATH]... [--enable] [--start [--wait[=N]]]",
@@ -65,7 +81,7 @@ internal static class ClusterNodeDeclarations
         Effect = CommandEffect.ChangesHosts,
         Description = """
             Removes OLD and adds NODE. Location constraints, fencing levels and the host lists of fence devices get the
-            new name. Use the same name twice for a host that was reinstalled. Run the command on a node that stays.
+            new name. For a reinstalled host, use `cluster node rejoin`. Run the command on a node that stays.
             If that node starts the cluster at boot, the new one does so too.
 
             The attributes and capacities of OLD are lost. Fence devices keep their addresses and plugs, so check with
@@ -229,7 +245,7 @@ internal static class ClusterNodeDeclarations
     /// <summary>The commands, in the order of the manual.</summary>
     public static PcsCommand[] All() =>
     [
-        NodeAdd, NodeAddOutside, NodeReplace, NodeDelete, NodeClear, NodeRename, NodeRenameCorosync, NodeRenameCib,
-        NodeAddRemote, NodeAddGuest, NodeDeleteRemote, NodeDeleteGuest,
+        NodeAdd, NodeAddOutside, NodeRejoin, NodeReplace, NodeDelete, NodeClear, NodeRename, NodeRenameCorosync,
+        NodeRenameCib, NodeAddRemote, NodeAddGuest, NodeDeleteRemote, NodeDeleteGuest,
     ];
 }

@@ -49,6 +49,9 @@ internal static class ConfigDeclarations
             Packs the CIB, corosync.conf and the keys of this node into FILE, and adds `.tar.bz2` to the name if it is
             missing. Without FILE, the archive goes to standard output. It holds keys and passwords, so protect it. It
             holds no data of your services.
+
+            The archive lacks the values of `cibsecret`, the certificate of a quorum device, watchdog settings, API
+            tokens, your own agents and the start at boot. `backup create` saves these too, and encrypts them.
             """,
         Options = [Flag("force", "Replace FILE if it exists.")],
         Examples = [new("config backup /root/shop")],

@@ -64,7 +64,7 @@ internal static class ConfigArchives
             session.Emit(Report.Warning(
                 "backup-lacks-secrets",
                 $"the backup does not contain the secrets {OptionNames.Quoted(secrets):secrets}: "
-                + $"keep their values elsewhere, and run 'cibsecret set' for each after a restore"));
+                + $"use 'mainstay backup create', or run 'cibsecret set' for each after a restore"));
         }
 
         return archive;

@@ -1,0 +1,122 @@
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Hosts.Backups;
+
+/// <summary>Collects what the cluster keeps on this host. docs/backup.md explains what is left out.</summary>
+internal sealed class HostInventory(LocalHost host, TimeProvider clock)
+{
+    /// <summary>The timer of scheduled drills.</summary>
+    public const string DrillTimer = "mainstay-drill.timer";
+
+    // An image has to fit into one call after it is encoded.
+    private const int SizeMax = 16 << 20;
+    private const int CountMax = 2000;
+    private const int PermissionBits = 0b111_111_111;
+
+    private static readonly string[] s_settings =
+        ["mainstay", "mainstay-agents", "pacemaker", "pcsd", "sbd", "corosync", "corosync-qdevice"];
+
+    private readonly HostPaths _paths = host.Paths;
+
+    /// <summary>The daemons whose start at boot is saved.</summary>
+    public static HostService[] Daemons(LocalHost host) =>
+        [host.Sbd, host.Ring, host.Qdevice, host.Manager, host.Agent];
+
+    /// <summary>The folders whose saved content must not be mixed with what a host has.</summary>
+    public static string[] WholeFolders(HostPaths paths) =>
+        [paths.SecretsDir, Path.Combine(paths.StateDir, "deleted-secrets"), NssDatabase.OfClient(paths).Folder];
+
+    /// <summary>Takes the image of this host.</summary>
+    /// <param name="programs">Paths that are saved unless a package has installed them.</param>
+    /// <param name="included">Paths that are saved in any case.</param>
+    public HostImage Collect(IReadOnlyList<string> programs, IReadOnlyList<string> included)
+    {
+        var conf = _paths.ReadConf()
+            ?? throw new HostException(Message.Of("host-in-no-cluster", "it is in no cluster"));
+        var found = List(programs);
+        var packaged = PackageOwners.Of([.. found.Select(file => file.Path).Where(File.Exists)]);
+        var files = List([.. ClusterFiles(conf), .. included])
+            .Concat(found.Where(file => !packaged.ContainsKey(file.Path)))
+            .Where(file => file.Path != _paths.CorosyncConf)
+            .DistinctBy(file => file.Path, StringComparer.Ordinal)
+            .OrderBy(file => file.Path, StringComparer.Ordinal)
+            .ToList();
+        CheckSize(files);
+        return new HostImage
+        {
+            Node = _paths.Name,
+            StateDir = _paths.StateDir,
+            RingConfiguration = WithContent(List([_paths.CorosyncConf])[0]),
+            Files = files.ConvertAll(WithContent),
+            Packaged = packaged,
+            Enabled = EnabledUnits(),
+            Access = new AccessBook(_paths, clock).Export(),
+        };
+    }
+
+    private static SavedFile WithContent(SavedFile file)
+    {
+        if (file.IsFolder) return file;
+        return file with { Content = File.ReadAllBytes(file.Path) };
+    }
+
+    // .NET tells neither the owner of a file nor whether it is a pipe, which would block the reader.
+    private static List<SavedFile> List(IEnumerable<string> roots)
+    {
+        var present = roots.Where(Path.Exists).Select(root => Path.GetFullPath(root)).ToList();
+        if (present.Count == 0) return [];
+        var listing = HostProgram.Run("find", ["-L", .. present, "-type", "f,d", "-printf", @"%p\0%m\0%u\0%g\0"])
+            .OrFail("listing the files");
+        var files = new List<SavedFile>();
+        foreach (var fields in listing.Split('\0', StringSplitOptions.RemoveEmptyEntries).Chunk(4))
+        {
+            var mode = (UnixFileMode)(Convert.ToInt32(fields[1], fromBase: 8) & PermissionBits);
+            var modified = new DateTimeOffset(File.GetLastWriteTimeUtc(fields[0])).ToUnixTimeSeconds();
+            var isFolder = Directory.Exists(fields[0]);
+            files.Add(new SavedFile(fields[0], mode, User: fields[2], Group: fields[3], modified, isFolder, []));
+        }
+
+        return files;
+    }
+
+    private static void CheckSize(List<SavedFile> files)
+    {
+        var size = files.Where(file => !file.IsFolder)
+            .Sum(file => new FileInfo(PackageOwners.Resolve(file.Path)).Length);
+        if (size <= SizeMax && files.Count <= CountMax) return;
+        throw new HostException(Message.Of(
+            "host-image-too-large",
+            $"{files.Count:count} files with {size >> 20:size} MiB exceed the limit of {CountMax:files} files and "
+            + $"{SizeMax >> 20:limit} MiB for a host: include less, or install large programs from packages"));
+    }
+
+    private IEnumerable<string> ClusterFiles(CorosyncConf conf) =>
+    [
+        conf.Find("totem")?["keyfile"] ?? _paths.RingKey,
+        _paths.RemoteKey,
+        _paths.BesideConf("uidgid.d"),
+        .. WholeFolders(_paths),
+        _paths.OfAgent(HostPermissions.FileName),
+        _paths.OfAgent("disaster-recovery"),
+        _paths.MetricsToken,
+        _paths.InEtc("booth"),
+        _paths.InEtc("crm/crm.conf"),
+        .. s_settings.Select(name => _paths.InEtc("default/" + name)),
+        .. s_settings.Select(name => _paths.InEtc("sysconfig/" + name)),
+        .. Daemons(host).Select(daemon => _paths.InEtc($"systemd/system/{daemon.Name}.service.d")),
+        _paths.InEtc("systemd/system/resource-agents-deps.target.d"),
+        _paths.InEtc("systemd/system/mainstay-drill.service"),
+        _paths.InEtc("systemd/system/" + DrillTimer),
+    ];
+
+    private List<string> EnabledUnits()
+    {
+        var units = Daemons(host).Where(daemon => daemon.IsEnabled).Select(daemon => daemon.Name).ToList();
+        if (host.Ring.IsUnit && HostProgram.Run("systemctl", ["is-enabled", DrillTimer]).Code == 0)
+        {
+            units.Add(DrillTimer);
+        }
+
+        return units;
+    }
+}

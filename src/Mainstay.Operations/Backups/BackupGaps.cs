@@ -1,0 +1,52 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+
+namespace Mainstay.Operations.Backups;
+
+/// <summary>Says what a backup does not contain.</summary>
+public static class BackupGaps
+{
+    /// <summary>A warning for each gap of this backup, and then what no backup contains.</summary>
+    public static IEnumerable<Report> Of(ClusterBackup backup)
+    {
+        var ring = backup.ReadRing();
+        foreach (var node in ring.NodeNames.Except(backup.Hosts.Select(host => host.Node), StringComparer.Ordinal))
+        {
+            yield return Report.Warning(
+                "backup-lacks-node",
+                $"the backup lacks the files of {node:node}: a restore gives it those of "
+                + $"{backup.Hosts[0].Node:source}");
+        }
+
+        foreach (var (resource, parameter) in LostSecrets(backup))
+        {
+            yield return Report.Warning(
+                "backup-lacks-secret",
+                $"no node had the secret '{parameter:parameter}' of {resource:resource}: set it with 'cibsecret set'");
+        }
+
+        yield return Report.Info(
+            "backup-leaves-out",
+            """
+            Not in the backup:
+              - packages, users, network settings, and your services' data and files: the cluster does not own them
+              - certificates and logins of the node agents: a fresh host makes its own
+              - proofs of fencing and watchdog tests: they do not hold for other hardware
+              - status, tickets, sessions, rolling work, history and logs: they describe the old hosts
+            """);
+        if (ring.Device?.Find("net")?["host"] is { } arbiter)
+        {
+            yield return Report.Info(
+                "backup-leaves-out-arbiter",
+                $"  - the keys of the arbiter {arbiter:host}: it can serve other clusters too");
+        }
+    }
+
+    private static IEnumerable<(string Resource, string Parameter)> LostSecrets(ClusterBackup backup) =>
+        from primitive in backup.ReadCib().Descendants("primitive")
+        from pair in primitive.Elements("instance_attributes").Elements("nvpair")
+        where pair.Text("value") == SecretFiles.Marker
+        let name = Path.Join(primitive.Id(), pair.Text("name"))
+        where backup.Hosts.All(host => host.ContentOf(Path.Join(SecretFiles.DirectoryFor(host.StateDir), name)) is null)
+        select (primitive.Id(), pair.Text("name") ?? "");
+}
