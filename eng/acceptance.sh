@@ -20,6 +20,7 @@ labs=/srv/lab-acceptance-$$
 
 parts=(
     live agents predictions routines upgrade
+    backup
     vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum sim-predictions
@@ -59,6 +60,11 @@ live() {
     "${run[@]}" --skip remote --skip guest --skip bundle || failed=1
     "${run[@]}" --only remote-unreachable || failed=1
     return "$failed"
+}
+
+host_script() {
+    MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_SCRIPTS=$1 dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- \
+        --filter-method '*What_an_administrator_types_has_its_effect' --fail-skips on
 }
 
 vm_fixture() {
@@ -118,6 +124,7 @@ run_part() {
     predictions) build_package && LAB_DIR=$labs/$1 "$root/lab/predictions.py" --package "$MAINSTAY_PACKAGE" ;;
     routines) build_package && routines ;;
     upgrade) build_package && build_earlier_package && routines --upgrade-from "$UPGRADE_FROM" ;;
+    backup) build_package && host_script backup.long ;;
     vm-*) build_package && vm_fixture "$1" ;;
     nemesis-*) build_package && nemesis "$1" ;;
     sim-cluster) build_programs && simulate_clusters ;;
