@@ -14,6 +14,7 @@ packages=(
     faketime                                                                       # recorded command lines at their time
     libxml2-utils                                                                  # RELAX NG beside our own validator
     zlib1g-dev binutils lintian dpkg-repack                                        # machine code, and the package
+    openssh-client libwrap0                                                        # 'mainstay takeover' between hosts
     dbus systemd                                                                   # hosts with a real systemd
     pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates
     prometheus prometheus-hacluster-exporter                                       # the reader of our metrics, and their reference
@@ -25,7 +26,7 @@ missing=()
 for package in "${packages[@]}"; do
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
 done
-[ ${#missing[@]} -gt 0 ] || exit 0
+[ ${#missing[@]} -gt 0 ] || [ ! -x /opt/mainstay-lab/usr/sbin/sshd ] || exit 0
 
 # Debian starts services on installation unless this policy says no.
 if [ ! -e /usr/sbin/policy-rc.d ]; then
@@ -34,3 +35,10 @@ if [ ! -e /usr/sbin/policy-rc.d ]; then
 fi
 apt-get update -qq
 apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+
+# Only lab hosts run the ssh server. Installing its package would open this machine to logins at its next boot.
+download=$(mktemp -d)
+trap 'rm -rf "$download"' EXIT
+chown _apt "$download"
+(cd "$download" && apt-get download -qq openssh-server)
+dpkg-deb --extract "$download"/openssh-server_*.deb /opt/mainstay-lab

@@ -15,6 +15,7 @@ using Mainstay.Cli.Commands.Pcs.Hosts;
 using Mainstay.Cli.Commands.Programs;
 using Mainstay.Cli.Commands.Ring;
 using Mainstay.Cli.Commands.Simulator;
+using Mainstay.Cli.Commands.Takeover;
 using Mainstay.Cli.Text.Manual;
 
 namespace Mainstay.Cli;
@@ -92,6 +93,7 @@ internal static class ToolRegistry
         ("ring", "The ring of this node: status, listen, send, expected, reload", static () => new RingTool()),
         ("ring-sim", "Simulate rings under faults and check every guarantee", static () => new SimulatorTool("ring")),
         ("sim", "Simulate whole clusters under faults and check what runs", static () => new SimulatorTool("cluster")),
+        ("takeover", "Replace Pacemaker with Mainstay while the services keep running", static () => new TakeoverTool()),
         ("undo", "Revert one change of the configuration, after a preview", static () => new UndoTool(Toolbox)),
     ];
 

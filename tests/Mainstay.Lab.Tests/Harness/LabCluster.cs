@@ -80,6 +80,9 @@ internal sealed partial class LabCluster : IDisposable
         return process;
     }
 
+    /// <summary>A path that all hosts see, and that is removed with the lab.</summary>
+    public string SharedPath(string name) => Path.Combine(_directory, name);
+
     /// <summary>A path in a running host as this process can open it.</summary>
     public string PathIn(string node, string path) =>
         $"/proc/{File.ReadAllText(Path.Combine(_directory, node, "pid")).Trim()}/root{path}";

@@ -11,6 +11,7 @@ internal static class ProgramTable
         new("explain", "Explaining, checking and replaying", PlanningDeclarations.All),
         new("apply", "Files and the API", AutomationDeclarations.All),
         new("history", "Past changes and failures", HistoryDeclarations.All),
+        new("takeover", "From Pacemaker to Mainstay, and back", TakeoverDeclarations.All),
         new("utilities", "The ring, agents, the demo and other utilities", UtilityDeclarations.All),
     ];
 

@@ -1,0 +1,136 @@
+using static Mainstay.Operations.ShellScript;
+
+namespace Mainstay.Operations.Takeover;
+
+/// <summary>All that a takeover knows about apt and dpkg.</summary>
+internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool hasQuorumDevice)
+{
+    private const string KeptPackage = TakeoverFiles.Folder + "/mainstay.deb";
+    private const string Required = "corosync pacemaker pacemaker-cli-utils";
+    private const string Optional = "corosync-qdevice pcs crmsh";
+    private const string Status = "dpkg-query --show --showformat='${db:Status-Status}'";
+
+    // Without its variable, needrestart would restart services that use an outdated library.
+    private const string Unattended = "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1";
+
+    private const string Apt = Unattended + " apt-get --quiet --yes --no-install-recommends"
+        + " -o APT::Get::AutomaticRemove=false -o APT::Get::Purge=false -o DPkg::Lock::Timeout=120"
+        + " -o Dpkg::Options::=--force-confold -o Dpkg::Use-Pty=0";
+
+    // The folder is not below /tmp, because many hosts forbid programs there.
+    private const string Receive = $"""
+        scratch=$(mktemp -d {TakeoverFiles.Folder}-check.XXXXXX)
+        trap 'rm -rf "$scratch"' EXIT
+        package=$scratch/mainstay.deb
+        cat >"$package"
+        [ -s "$package" ] || package={KeptPackage}
+        if [ "$(dpkg-deb --field "$package" Package 2>/dev/null)" != mainstay ]; then
+            echo "Mainstay's Debian package is needed: name its file with --package" >&2
+            exit 1
+        fi
+        """;
+
+    private readonly byte[] _package = packageFile is null ? [] : ReadPackage(packageFile);
+
+    public static string CommandToKeep(string package) => $"apt-mark manual {package}";
+
+    public bool IsInstalled(string node, ClusterStack stack)
+    {
+        var names = stack == ClusterStack.Mainstay ? "mainstay" : PacemakerPackages();
+        return shell.Holds(node, $"""( for name in {names}; do [ "$({Status} $name)" = installed ] || exit; done )""");
+    }
+
+    /// <summary>Runs a script in the folder of Mainstay's programs, which are unpacked only for that.</summary>
+    public string AskUnpacked(string node, string script) => shell.Ask(node, $"""
+        {Receive}
+        dpkg-deb --extract "$package" "$scratch"
+        cd "$scratch/usr/lib/mainstay"
+        {script}
+        """, _package);
+
+    /// <summary>The package that a file belongs to, or null.</summary>
+    public string? OwnerOf(string node, string file)
+    {
+        var lines = shell.Ask(node, $"dpkg-query --search {Quote(file)} 2>/dev/null | grep -v diversion || true");
+        return lines.Length == 0 ? null : lines.Split(':', ',')[0];
+    }
+
+    public PackagePlan Plan(string node, ClusterStack target)
+    {
+        var isForward = target == ClusterStack.Mainstay;
+        var install = $"{Apt} --simulate install {Operands(target, "\"$package\"")}";
+        var lines = shell.Ask(node, $"""
+            {(isForward ? Receive : "")}
+            {install} 2>&1 || echo 'E: apt-get has failed'
+            {install} --auto-remove 2>&1 | sed -n 's/^Remv /Orphan /p'
+            apt-mark showhold | sed 's/^/Held /'
+            """, isForward ? _package : null).Split('\n');
+        var rows = lines.Select(line => line.Split(' ')).ToLookup(words => words[0], StringComparer.Ordinal);
+        var removed = rows["Remv"].Select(words => words[1]).ToList();
+        var stack = (isForward ? $"{Required} {Optional}" : "mainstay").Split(' ');
+        var refusals = rows["E:"].Concat(rows["Held"].Where(words => removed.Contains(words[1]))).ToList();
+        return new PackagePlan(
+            Replaced: [.. removed.Intersect(stack, StringComparer.Ordinal)],
+            Removed: [.. removed.Except(stack, StringComparer.Ordinal)],
+            Upgraded: [.. rows["Inst"].Where(words => words[2].StartsWith('[')).Select(words => words[1])],
+            Orphaned: [.. rows["Orphan"].Select(words => words[1])])
+        {
+            Refusal = refusals.Count == 0 ? null : string.Join(' ', refusals[0]),
+        };
+    }
+
+    /// <summary>Downloads the packages, and keeps a copy of the programs with which the node can resume.</summary>
+    public void Fetch(string node, ClusterStack target)
+    {
+        var isForward = target == ClusterStack.Mainstay;
+        var findPrograms = isForward
+            ? $"""
+                {Receive}
+                [ "$package" = {KeptPackage} ] || mv "$package" {KeptPackage}
+                dpkg-deb --extract {KeptPackage} "$scratch"
+                programs=$scratch/usr/lib/mainstay
+                """
+            : "programs=/usr/lib/mainstay";
+        shell.Change(node, $$"""
+            {{findPrograms}}
+            mkdir -p {{TakeoverFiles.Programs}}
+            if [ -x "$programs/mainstay" ]; then
+                find "$programs" -maxdepth 1 -type f -exec cp --remove-destination -t {{TakeoverFiles.Programs}} {} +
+            fi
+            {{Apt}} --download-only install {{Operands(target, KeptPackage)}}
+            find {{TakeoverFiles.Folder}} -maxdepth 2 -exec sync {} +
+            """, isForward ? _package : []);
+    }
+
+    /// <summary>Installs a stack. It first finishes what a power cut has interrupted.</summary>
+    public void Install(string node, ClusterStack target) => shell.Change(node, $"""
+        {Unattended} dpkg --force-confold --configure --pending || true
+        {Apt} install {Operands(target, KeptPackage)}
+        """);
+
+    private static byte[] ReadPackage(string file)
+    {
+        try
+        {
+            var content = InputFile.Read(file);
+            if (content.AsSpan().StartsWith("!<arch>"u8)) return content;
+            throw CommandFailure.Of("takeover-no-package", $"{file:file} is no Debian package: check --package");
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw CommandFailure.Of(
+                "takeover-package-unreadable",
+                $"cannot read the package '{file:file}': {InputFile.Reason(file, error):reason}");
+        }
+    }
+
+    // Mainstay provides Pacemaker's names, so apt has to be told that it goes.
+    private string Operands(ClusterStack target, string file) => target == ClusterStack.Mainstay
+        ? file
+        : $"{PacemakerPackages()} $({Status} mainstay 2>/dev/null | grep -qvE 'not-|config-files' && echo mainstay-)";
+
+    // dpkg remembers a removed package by its configuration files, so the tools that a node once had come back.
+    private string PacemakerPackages() =>
+        $"{Required} {(hasQuorumDevice ? "corosync-qdevice" : "")} $(for tool in {Optional}; do "
+        + $"if {Status} $tool 2>/dev/null | grep -qv not-installed; then echo $tool; fi; done)";
+}

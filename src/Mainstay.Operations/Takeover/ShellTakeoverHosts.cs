@@ -1,0 +1,289 @@
+using System.Globalization;
+using System.Xml.Linq;
+using Mainstay.Cib;
+using static Mainstay.Operations.ShellScript;
+
+namespace Mainstay.Operations.Takeover;
+
+/// <summary>Works on real hosts, with systemd and the command-line tools that both stacks have.</summary>
+public sealed class ShellTakeoverHosts : ITakeoverHosts
+{
+    private const string Managers = "pacemaker mainstay-manager";
+    private const string BlockFile = "/etc/systemd/system/$unit.service.d/mainstay-takeover.conf";
+
+    private readonly OperationContext _context;
+    private readonly CorosyncConf _conf;
+    private readonly NodeShell _shell;
+    private readonly DebianPackages _packages;
+    private readonly int _idleSeconds;
+
+    /// <summary>Reads the nodes from this host's corosync.conf.</summary>
+    public ShellTakeoverHosts(OperationContext context, TakeoverRequest request)
+    {
+        var paths = HostPaths.Of(context.Environment);
+        var conf = paths.AreUsual ? paths.ReadConf() : null;
+        if (conf is not { IsExample: false, Nodes.Count: > 0 } || conf.NodeNames.Any(name => name is "" or ['-', ..]))
+        {
+            throw CommandFailure.Of(
+                "takeover-no-cluster",
+                "/etc/corosync/corosync.conf has no usable list of nodes: run the command on a node of the cluster");
+        }
+
+        _context = context;
+        _conf = conf;
+        _shell = new NodeShell(request, context.Cancellation);
+        _packages = new DebianPackages(_shell, request.Package, hasQuorumDevice: conf.Device is not null);
+
+        // The tool gives up first, because it can say which actions are left.
+        _idleSeconds = (int)Math.Ceiling(request.Timeout.TotalSeconds * 0.9);
+        Nodes = conf.NodeNames;
+    }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<string> Nodes { get; }
+
+    /// <inheritdoc/>
+    public void Pause() => _context.Cancellation.WaitHandle.WaitOne(TimeSpan.FromSeconds(1));
+
+    /// <inheritdoc/>
+    public IDisposable Claim()
+    {
+        var claims = new NodeClaims(_shell, _context.Clock);
+        try
+        {
+            // All commands take the locks in one order, so one of two gets them all.
+            foreach (var node in Nodes.Order(StringComparer.Ordinal)) claims.Add(node);
+            return claims;
+        }
+        catch
+        {
+            claims.Dispose();
+            throw;
+        }
+    }
+
+    /// <inheritdoc/>
+    public bool IsClaimed(string node) =>
+        _shell.Holds(node, $"[ -e {TakeoverFiles.CommandLock} ] && ! flock -sn {TakeoverFiles.CommandLock} true");
+
+    /// <inheritdoc/>
+    public TakeoverRecord? ReadRecord(string node)
+    {
+        var json = _shell.Ask(
+            node, $"if [ -e {TakeoverFiles.Record} ]; then cat {TakeoverFiles.Record}; else echo none; fi");
+        return json == "none" ? null : TakeoverRecord.Parse(json, node);
+    }
+
+    /// <inheritdoc/>
+    public void WriteRecord(string node, TakeoverRecord record) => _shell.Change(node, $"""
+        umask 077
+        head -n 1 >{TakeoverFiles.Record}.new
+        cat >{TakeoverFiles.SavedCib}.new
+        for file in {TakeoverFiles.SavedCib} {TakeoverFiles.Record}; do
+            sync $file.new
+            mv $file.new $file
+        done
+        sync {TakeoverFiles.Folder}
+        """, $"{record.ToJson()}\n{record.LaterCib ?? record.Snapshot}");
+
+    /// <inheritdoc/>
+    public IReadOnlyList<TakeoverFinding> Inspect(string node, ClusterStack target, TakeoverCib? cib) =>
+        new TakeoverHostRules(_shell, _packages, node, target).Check(_conf, cib);
+
+    /// <inheritdoc/>
+    public NodeStartup ReadStartup(string node, ClusterStack target)
+    {
+        var units = StackUnits.ReplacedBy(target);
+        var enabled = StackUnits.OfPacemaker.All.Zip(units.All)
+            .Where(names => _shell.Holds(node, $"systemctl is-enabled {names.Second}"))
+            .Select(names => names.First);
+        return new NodeStartup(node, [.. enabled], _shell.Holds(node, $"systemctl is-active {units.Agent}"));
+    }
+
+    /// <inheritdoc/>
+    public void RestoreStartup(NodeStartup node, ClusterStack target)
+    {
+        var units = StackUnits.Of(target);
+        var lines = new List<string>();
+        foreach (var (name, unit) in StackUnits.OfPacemaker.All.Zip(units.All))
+        {
+            var isEnabled = node.Enabled.Contains(name, StringComparer.Ordinal);
+            lines.Add(isEnabled ? Enable(unit) : Disable(unit));
+        }
+
+        lines.Add(IfPresent(units.Agent, node.RunsAgent ? "start" : "stop"));
+        _shell.Change(node.Name, string.Join('\n', lines));
+    }
+
+    /// <inheritdoc/>
+    public void Fetch(string node, ClusterStack target) => _packages.Fetch(node, target);
+
+    /// <inheritdoc/>
+    public bool IsInstalled(string node, ClusterStack stack) => _packages.IsInstalled(node, stack);
+
+    /// <inheritdoc/>
+    public void Install(string node, ClusterStack target)
+    {
+        var lines = StackUnits.ReplacedBy(target).All
+            .SelectMany(unit => new[] { IfPresent(unit, "stop"), Disable(unit) });
+        _shell.Change(node, string.Join('\n', lines.Prepend("systemctl daemon-reload")));
+        _packages.Install(node, target);
+    }
+
+    /// <inheritdoc/>
+    public void MarkBoot(string node) => _shell.Change(node, $"touch {TakeoverFiles.BootMark}");
+
+    /// <inheritdoc/>
+    public bool HasRebooted(string node) => !_shell.Holds(node, $"[ -e {TakeoverFiles.BootMark} ]");
+
+    /// <inheritdoc/>
+    /// <remarks>
+    /// The block is a condition and not a mask. A masked unit loses its KillMode, which protects the services when it
+    /// stops, and package scripts set and remove masks themselves.
+    /// </remarks>
+    public void BlockManagers(string node) => _shell.Change(node, $$"""
+        for unit in {{Managers}}; do
+            file={{BlockFile}}
+            mkdir -p "${file%/*}"
+            printf '# See "mainstay takeover status".\n[Unit]\nConditionPathExists=!%s\n' "$file" >"$file.new"
+            sync "$file.new"
+            mv "$file.new" "$file"
+            sync "${file%/*}" /etc/systemd/system
+        done
+        systemctl daemon-reload
+        """);
+
+    /// <inheritdoc/>
+    /// <remarks>Pacemaker's daemons can outlive pacemakerd. The kernel cuts their names to 15 characters.</remarks>
+    public bool RunsManager(string node) => _shell.Holds(node, $"""
+        systemctl show --property=MainPID --value {Managers} | grep '[1-9]' ||
+            pgrep --ns 1 --nslist pid -x 'pacemakerd|pacemaker-contr|pacemaker-fence|mainstay-manage'
+        """);
+
+    /// <inheritdoc/>
+    public void StopManager(string node) =>
+        _shell.Change(node, $"for unit in {Managers}; do {IfPresent("$unit", "stop")}; done");
+
+    /// <inheritdoc/>
+    public void SetStateAside(string node, ClusterStack target)
+    {
+        var paths = target == ClusterStack.Mainstay
+            ? "/var/lib/mainstay/{cib,promises.json} /run/mainstay/{runs,services,parameters.json}"
+            : "/var/lib/pacemaker/cib/cib*";
+        _shell.Change(node, $$"""
+            aside=
+            for path in {{paths}}; do
+                [ -e "$path" ] || continue
+                [ -n "$aside" ] || aside=$(mktemp -d {{TakeoverFiles.Folder}}/earlier-{{target}}.XXXXXX)
+                mv "$path" "$aside"
+                sync "$aside" "${path%/*}"
+            done
+            """);
+    }
+
+    /// <inheritdoc/>
+    public void StartManager(string node, ClusterStack target) => _shell.Change(node, $$"""
+        for unit in {{Managers}}; do
+            file={{BlockFile}}
+            rm -f "$file"
+            rmdir "${file%/*}" 2>/dev/null || true
+        done
+        systemctl daemon-reload
+        systemctl start {{StackUnits.Of(target).Manager}}
+        """);
+
+    /// <inheritdoc/>
+    /// <remarks>The removal of a package may mask its units, and Mainstay uses their names as aliases.</remarks>
+    public void StartRing(string node, ClusterStack target)
+    {
+        var units = StackUnits.Of(target);
+        _shell.Change(node, $"""
+            systemctl unmask {Words(StackUnits.OfPacemaker.All)}
+            systemctl start {units.Ring} {(_conf.Device is null ? "" : units.Device)}
+            """);
+    }
+
+    /// <inheritdoc/>
+    public RingSight? ReadRing(string node)
+    {
+        var rows = _shell.Ask(node, "corosync-quorumtool -s || true").Split('\n')
+            .Select(line => line.Split(':', 2, StringSplitOptions.TrimEntries))
+            .ToLookup(row => row[0], row => row[^1], StringComparer.Ordinal);
+        if (!int.TryParse(rows["Nodes"].FirstOrDefault(), CultureInfo.InvariantCulture, out var members)) return null;
+        var hasAllVotes = rows["Quorate"].FirstOrDefault() == "Yes"
+            && rows["Total votes"].FirstOrDefault() == rows["Expected votes"].FirstOrDefault();
+        return new RingSight(members, hasAllVotes);
+    }
+
+    /// <inheritdoc/>
+    public TakeoverCib ReadCib(string node) => TakeoverCib.Parse(_shell.Ask(node, "cibadmin --query"), _context.Now);
+
+    /// <inheritdoc/>
+    public void SetMaintenanceMode(string? value)
+    {
+        var change = value is null ? "--delete" : $"--update {Quote(value)}";
+        _shell.Change(Nodes[0], $"crm_attribute --type crm_config --name maintenance-mode {change}");
+    }
+
+    /// <inheritdoc/>
+    public void WaitUntilIdle() => _shell.Ask(Nodes[0], $"crm_resource --wait --timeout={_idleSeconds}s >&2");
+
+    /// <inheritdoc/>
+    public void SetAttributes(string node, IReadOnlyDictionary<string, string> attributes) => _shell.Change(node, """
+        while IFS= read -r -d '' name && IFS= read -r -d '' value; do
+            attrd_updater --name="$name" --update="$value" </dev/null
+        done
+        """, string.Concat(attributes.Select(pair => $"{pair.Key}\0{pair.Value}\0")));
+
+    /// <inheritdoc/>
+    public void Load(TakeoverCib cib, ClusterStack target)
+    {
+        var lines = new List<string>();
+        foreach (var ticket in cib.Tickets)
+        {
+            var tool = $"crm_ticket --force --ticket={Quote(ticket.Id() ?? "")}";
+            lines.AddRange(ticket.Attributes().Where(attribute => attribute.Name != "id").Select(attribute =>
+                $"{tool} --set-attr={Quote(attribute.Name.LocalName)} --attr-value={Quote(attribute.Value)}"));
+        }
+
+        // The configuration keeps its schema, because the newest one refuses some of Pacemaker 2's syntax.
+        var schema = cib.Document.SchemaName;
+        var isTooNew = target == ClusterStack.Pacemaker
+            && CibSchema.Find(schema)?.CompareTo(TakeoverCibRules.PacemakerSchema) > 0;
+        if (schema is not null && !isTooNew)
+        {
+            var root = new XElement("cib", new XAttribute("validate-with", schema));
+            lines.Add($"cibadmin --modify --xml-text {Quote(root.ToString())}");
+        }
+
+        lines.Add("cibadmin --replace --scope configuration --xml-pipe");
+        _shell.Change(Nodes[0], string.Join('\n', lines), cib.Document.Configuration!.ToString());
+    }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<string> Simulate(TakeoverCib cib)
+    {
+        var graph = _shell.Ask(Nodes[0], """
+            scratch=$(mktemp -d)
+            trap 'rm -rf "$scratch"' EXIT
+            cat >"$scratch/cib.xml"
+            crm_simulate --xml-file "$scratch/cib.xml" --run --save-graph "$scratch/graph.xml" >&2
+            cat "$scratch/graph.xml"
+            """, System.Text.Encoding.UTF8.GetBytes(cib.Document.ToXml()));
+        return
+        [
+            .. from action in XElement.Parse(graph).Descendants("action_set").Elements()
+               where TakeoverCib.Disturbs(action.Value("operation"), action.Element("primitive")?.Value("class"))
+               select $"{action.Value("operation_key")} ({action.Value("on_node")})",
+        ];
+    }
+
+    private static string Enable(string unit) => $"systemctl -q is-enabled {unit} || {IfPresent(unit, "enable")}";
+
+    private static string Disable(string unit) => $"! systemctl -q is-enabled {unit} || {IfPresent(unit, "disable")}";
+
+    // The name may be missing, or be an alias of the other stack's unit.
+    private static string IfPresent(string unit, string verb) =>
+        $"if systemctl show -p FragmentPath {unit} | grep -q \"/system/{unit}.service\"; "
+        + $"then systemctl {verb} {unit}; fi";
+}

@@ -1,0 +1,122 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Operations.Health;
+using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Operations.Takeover;
+
+/// <summary>The questions that a takeover asks of a CIB of either stack.</summary>
+/// <param name="document">The CIB, which is not changed.</param>
+/// <param name="now">The time for its rules.</param>
+public sealed class TakeoverCib(CibDocument document, DateTimeOffset now)
+{
+    internal const string MaintenanceProperty = "maintenance-mode";
+
+    /// <summary>The CIB as the cluster gave it.</summary>
+    public CibDocument Document => document;
+
+    internal DateTimeOffset Now => now;
+
+    internal long Epoch => document.Version.Epoch;
+
+    internal ClusterState State => field ??= Planner.ReadState(Upgraded(), Planning);
+
+    internal IEnumerable<XElement> Properties => document.Section("crm_config")?.Descendants("nvpair") ?? [];
+
+    internal string? MaintenanceMode => PropertiesNamed(MaintenanceProperty).FirstOrDefault()?.Value("value");
+
+    internal IEnumerable<XElement> Tickets => document.Status?.Elements("tickets").Elements("ticket_state") ?? [];
+
+    /// <summary>The primitives and templates that name an agent.</summary>
+    internal IEnumerable<XElement> AgentUsers =>
+        document.Section("resources")?.Descendants().Where(element => element.Value("type") is not null
+            && element.Name.LocalName is "primitive" or "template") ?? [];
+
+    internal IEnumerable<ClusterResource> Primitives => State.Resources.SelectMany(ResourceStatus.Primitives);
+
+    /// <summary>Whether a manager that stops would leave every service running.</summary>
+    internal bool IsFrozen => Primitives.All(resource => !resource.IsManaged);
+
+    /// <summary>Where the services run. Fence devices are left out, because they end with their manager.</summary>
+    internal IEnumerable<string> Places =>
+        from resource in Primitives
+        where resource.AgentClass != "stonith"
+        from node in resource.ActiveNodes
+        let role = resource.CurrentRole == Role.Promoted ? ", promoted" : ""
+        select $"{ResourceFamily.ConfiguredId(resource)} ({node.Name}{role})";
+
+    /// <summary>The resources that have failed, each with its node.</summary>
+    internal IEnumerable<string> Failures =>
+        from resource in Primitives
+        from node in State.Nodes
+        where State.FailCount(resource, node) > 0 || (resource.IsFailed && resource.ActiveNodes.Contains(node))
+        select $"{ResourceFamily.ConfiguredId(resource)} ({node.Name})";
+
+    private PlannerOptions Planning => PlanningInput.Circumstances(now.ToUnixTimeSeconds(), isSanitized: false);
+
+    /// <summary>Reads the text of a CIB.</summary>
+    public static TakeoverCib Parse(string xml, DateTimeOffset now)
+    {
+        var loaded = CibLoad.OfParse(CibDocument.Parse(xml));
+        return new TakeoverCib(loaded.Document ?? throw loaded.ToFailure(), now);
+    }
+
+    /// <summary>Whether an action of a transition touches a service or fences a node.</summary>
+    internal static bool Disturbs(string? task, string? agentClass) =>
+        task is "stonith" || (agentClass is not (null or "stonith")
+            && task is not ("monitor" or "cancel" or "notify" or "delete" or "lrm_delete" or "clear_failcount"));
+
+    internal IEnumerable<XElement> PropertiesNamed(string name) => Properties.Where(pair => pair.Value("name") == name);
+
+    internal bool IsOnline(string node) =>
+        State.FindNode(node) is { Online: true, Unclean: false, Pending: false, ShuttingDown: false };
+
+    /// <summary>The transient attributes of a node, without those that belong to its manager.</summary>
+    internal Dictionary<string, string> AttributesOf(string node)
+    {
+        var states = document.Status?.Elements("node_state").Where(state => state.Value("uname") == node) ?? [];
+        var attributes = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var pair in states.Elements("transient_attributes").Descendants("nvpair"))
+        {
+            var name = pair.Value("name");
+            if (name is null or "#feature-set" or "shutdown" or "terminate") continue;
+            if (pair.Value("value") is { Length: > 0 } value) attributes[name] = value;
+        }
+
+        return attributes;
+    }
+
+    internal TakeoverCib WithoutMaintenanceMode()
+    {
+        var copy = new TakeoverCib(document.Clone(), now);
+        copy.PropertiesNamed(MaintenanceProperty).Remove();
+        return copy;
+    }
+
+    /// <summary>Pacemaker writes its version only at an election, so the other stack's would stay on display.</summary>
+    internal TakeoverCib WithVersionOf(TakeoverCib running)
+    {
+        var copy = new TakeoverCib(document.Clone(), now);
+        var version = running.PropertiesNamed("dc-version").FirstOrDefault()?.Value("value") ?? "unknown";
+        foreach (var pair in copy.PropertiesNamed("dc-version")) pair.SetAttributeValue("value", version);
+        return copy;
+    }
+
+    /// <summary>What Mainstay would do to services and nodes after it has taken this cluster over.</summary>
+    internal List<string> PlannedActions()
+    {
+        // Fence devices are placed anew, which can push a service without stickiness to another node.
+        var trial = WithoutMaintenanceMode().Upgraded();
+        trial.Status?.Descendants("lrm_resource").Where(history => history.Value("class") == "stonith").Remove();
+        return
+        [
+            .. from synapse in Planner.Plan(trial, Planning).Graph.Synapses
+               from action in synapse.Actions
+               where Disturbs(action.Task, action.Resource?.Class)
+               select $"{action.Key} ({action.NodeName})",
+        ];
+    }
+
+    private CibDocument Upgraded() => PlanningInput.PrepareOrThrow(document.Clone());
+}

@@ -1,0 +1,172 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Routines;
+using static Mainstay.Operations.Takeover.TakeoverFinding;
+
+namespace Mainstay.Operations.Takeover;
+
+/// <summary>Finds in a CIB what would not survive a takeover.</summary>
+internal static class TakeoverCibRules
+{
+    /// <summary>The newest schema of Pacemaker 2.1.5, which Debian 12 has.</summary>
+    public static CibSchema PacemakerSchema { get; } = new(3, 9);
+
+    public static List<TakeoverFinding> Check(TakeoverCib cib, ClusterStack target)
+    {
+        List<TakeoverFinding> findings =
+        [
+            .. target == ClusterStack.Mainstay ? ForMainstay(cib) : ForPacemaker(cib),
+            .. Properties(cib),
+            .. CibVerification.Check(cib.Document.Clone(), cib.Now).Select(FindingOf),
+        ];
+        var canPlan = PlanningInput.Prepare(cib.Document.Clone(), out _) is not null;
+        if (canPlan && cib.Document.Status?.Element("node_state") is not null)
+        {
+            findings.AddRange(Status(cib));
+        }
+        else
+        {
+            findings.Add(Unknown(Message.Of(
+                "takeover-no-status",
+                "failures and planned actions were not checked, because the CIB is invalid or has no status")));
+        }
+
+        return findings;
+    }
+
+    private static TakeoverFinding FindingOf(CibProblem problem) =>
+        problem.Severity == CibSeverity.Error ? Problem(problem.ToReport().Message) : Note(problem.ToReport().Message);
+
+    private static IEnumerable<TakeoverFinding> ForMainstay(TakeoverCib cib) =>
+        UnsupportedResource.Find(cib.Document.Section("resources")).Select(resource => resource.Detail)
+            .Concat(cib.AgentUsers.Select(ObstacleOf).OfType<Message>())
+            .Select(Problem);
+
+    private static Message? ObstacleOf(XElement resource) => (resource.Value("class"), resource.Value("type")) switch
+    {
+        _ when NeedsCorosync(resource) => Message.Of(
+            "takeover-needs-corosync",
+            $"resource '{resource.Id():id}' needs DLM or Corosync's libraries, which do not work with Mainstay"),
+        ("ocf", "booth-site") => Message.Of(
+            "takeover-booth", $"resource '{resource.Id():id}' runs booth, which Mainstay does not support"),
+        ("stonith", "fence_sbd" or "external/sbd") => Message.Of(
+            "takeover-sbd-device",
+            $"fence device '{resource.Id():id}' needs sbd, which cannot run during the change: use another device"),
+        ("nagios" or "upstart", _) => Message.Of(
+            "takeover-agent-class",
+            $"resource '{resource.Id():id}' has the class {resource.Value("class"):standard}, "
+            + $"which Mainstay does not run: use an OCF agent or a systemd unit"),
+        _ => null,
+    };
+
+    private static bool NeedsCorosync(XElement resource) =>
+        resource.Value("type") is "controld" or "o2cb" or "lvmlockd" or "clvm" or "dlm"
+        || resource.Descendants("nvpair").Any(pair =>
+            (pair.Value("name"), pair.Value("value")) is ("fstype", "gfs2") or ("vg_access_mode", "lvmlockd"));
+
+    private static IEnumerable<TakeoverFinding> ForPacemaker(TakeoverCib cib)
+    {
+        foreach (var resource in cib.AgentUsers.Where(resource => resource.Value("provider") == "mainstay"))
+        {
+            yield return Problem(Message.Of(
+                "takeover-built-in-agent",
+                $"resource '{resource.Id():id}' uses an agent that is part of Mainstay: replace the resource"));
+        }
+
+        foreach (var option in ClusterOptions.All.Where(option => option.LegacyName is not null))
+        {
+            var value = cib.PropertiesNamed(option.Name).FirstOrDefault()?.Value("value");
+            var oldValue = cib.PropertiesNamed(option.LegacyName!).FirstOrDefault()?.Value("value") ?? option.Default;
+            if (value is null || value == oldValue) continue;
+            yield return Problem(Message.Of(
+                "takeover-property-name",
+                $"Pacemaker 2.1 would ignore the property {option.Name:name}: "
+                + $"run 'crm_attribute --name {option.LegacyName:oldName} --update {value:value}'"));
+        }
+
+        if (CibSchema.Find(cib.Document.SchemaName)?.CompareTo(PacemakerSchema) > 0)
+        {
+            var older = cib.Document.Clone();
+            older.Root.SetAttributeValue("validate-with", PacemakerSchema.Name);
+            older.Root.SetAttributeValue("no-quorum-panic", value: null);
+            foreach (var problem in CibValidator.Validate(older)) yield return FindingOf(problem);
+        }
+
+        yield return Note(Message.Of(
+            "takeover-corosync-later", "whether Corosync accepts corosync.conf is unknown until it is installed"));
+        yield return Note(Message.Of(
+            "takeover-plan-later",
+            "Pacemaker's plan is unknown until Pacemaker is installed; it is checked before maintenance mode ends"));
+    }
+
+    private static IEnumerable<TakeoverFinding> Properties(TakeoverCib cib)
+    {
+        var timeouts = cib.Properties
+            .Where(pair => pair.Value("name") is "stonith-watchdog-timeout" or "fencing-watchdog-timeout");
+        if (timeouts.Any(pair => !Interval.TryParse(pair.Value("value") ?? "0", out var timeout) || timeout != 0))
+        {
+            yield return Problem(Message.Of(
+                "takeover-watchdog",
+                "the cluster relies on watchdogs, which nobody feeds during the change: "
+                + "switch self-fencing off, and use a fence device meanwhile"));
+        }
+
+        var settings = cib.PropertiesNamed(TakeoverCib.MaintenanceProperty).ToList();
+        if (settings.Count > 1 || settings.Exists(pair => pair.Parent?.Element("rule") is not null))
+        {
+            yield return Problem(Message.Of(
+                "takeover-maintenance-rule",
+                "maintenance-mode is set twice or by a rule, so it could end by itself: keep one plain setting"));
+        }
+
+        if (CibBoolean.IsTrue(cib.MaintenanceMode))
+        {
+            yield return Note(Message.Of("takeover-maintenance-stays", "maintenance mode is on, and stays on"));
+        }
+
+        if (RoutineStore.Read(cib.Document.Xml) is { State: RoutineState.Running or RoutineState.Stopped })
+        {
+            yield return Problem(Message.Of(
+                "takeover-routine", "rolling work or a drill is unfinished: see 'mainstay cluster rolling status'"));
+        }
+
+        if (cib.PropertiesNamed(DrillSchedule.Property).Any())
+        {
+            yield return Problem(Message.Of(
+                "takeover-drills", "drills are scheduled: run 'mainstay drill schedule delete'"));
+        }
+    }
+
+    private static IEnumerable<TakeoverFinding> Status(TakeoverCib cib)
+    {
+        foreach (var node in cib.State.Nodes.Where(node => !node.IsRemoteOrGuest && !cib.IsOnline(node.Name)))
+        {
+            yield return Problem(Message.Of(
+                "takeover-node-offline", $"node {node.Name:node} is not online: start it, or remove it"));
+        }
+
+        foreach (var failure in cib.Failures)
+        {
+            yield return Problem(Message.Of(
+                "takeover-failure", $"{failure:resource} has failed: repair it, and run 'crm_resource --cleanup'"));
+        }
+
+        var operations = cib.Document.Status!.Descendants("lrm_rsc_op");
+        foreach (var operation in operations.Where(operation => operation.Value("op-status") == "-1"))
+        {
+            yield return Problem(Message.Of(
+                "takeover-pending",
+                $"the action {operation.Value("operation"):action} of {operation.Parent!.Id():resource} is pending: "
+                + $"run 'crm_resource --wait'"));
+        }
+
+        var actions = cib.PlannedActions();
+        if (actions.Count == 0) yield break;
+        var planned = Message.Of(
+            "takeover-planned",
+            $"outside maintenance mode, Mainstay would run {Message.Join(ListStyle.And, actions):actions}: "
+            + $"let the cluster finish its work, or keep the services in place with resource-stickiness");
+        yield return CibBoolean.IsTrue(cib.MaintenanceMode) ? Note(planned) : Problem(planned);
+    }
+}

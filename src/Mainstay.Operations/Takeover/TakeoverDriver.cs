@@ -1,0 +1,142 @@
+namespace Mainstay.Operations.Takeover;
+
+/// <summary>Begins, resumes or reverses a takeover, and runs its steps.</summary>
+/// <param name="context">The caller, who gets the progress.</param>
+/// <param name="hosts">The nodes.</param>
+/// <param name="request">What is asked.</param>
+public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts hosts, TakeoverRequest request)
+{
+    /// <summary>Runs until the target manages the cluster, or throws at the first surprise.</summary>
+    public void Run()
+    {
+        using var claim = hosts.Claim();
+        var journal = new TakeoverJournal(hosts);
+        try
+        {
+            Drive(journal);
+        }
+        catch (CommandFailure failure) when (journal.Latest is { Step: not TakeoverStep.Done } record)
+        {
+            var state = new Report(ReportSeverity.Info, TakeoverProgress.Stopped(record));
+            throw new CommandFailure([.. failure.Reports, state]);
+        }
+    }
+
+    private void Drive(TakeoverJournal journal)
+    {
+        var steps = new TakeoverSteps(context, hosts, journal, request);
+        if (journal.Latest is { Step: not TakeoverStep.Done } unfinished)
+        {
+            RequireSameNodes(unfinished);
+            if (unfinished.Target == request.Target) Resume(journal, steps);
+            else Reverse(journal);
+        }
+        else if (hosts.Nodes.All(node => hosts.IsInstalled(node, request.Target)))
+        {
+            // The last write of an interrupted command may have reached only some nodes.
+            if (journal.Latest is { } finished) journal.Write(finished);
+            context.Emit(Report.Info("takeover-needless", $"All nodes have {request.Target:stack} already."));
+            return;
+        }
+        else
+        {
+            Begin(journal);
+        }
+
+        while (journal.Current.Step is var step and not TakeoverStep.Done)
+        {
+            context.Emit(Report.Info("takeover-step", $"Step {TakeoverProgress.Title(step):step}"));
+            steps.Run(step);
+            journal.Write(journal.Current with { Step = step + 1 });
+        }
+
+        steps.ReportResult();
+    }
+
+    private void Begin(TakeoverJournal journal)
+    {
+        if (request.AcceptsChanges)
+        {
+            throw CommandFailure.Of(
+                "takeover-nothing-to-accept", "--accept-changes is only for a takeover that has stopped: leave it out");
+        }
+
+        RequireCheck();
+        Fetch();
+        var nodes = hosts.Nodes.Select(node => hosts.ReadStartup(node, request.Target)).ToList();
+        journal.Write(new TakeoverRecord(TakeoverRecord.CurrentFormat, request.Target, TakeoverStep.Freeze, nodes)
+        {
+            MaintenanceMode = hosts.ReadCib(hosts.Nodes[0]).MaintenanceMode,
+        });
+    }
+
+    private void Resume(TakeoverJournal journal, TakeoverSteps steps)
+    {
+        var record = journal.Current;
+        context.Emit(Report.Info("takeover-resuming", $"Resuming the change to {record.Target:stack}"));
+        journal.Write(record);
+        if (record.Step == TakeoverStep.Freeze) RequireCheck();
+        if (record.Step <= TakeoverStep.StartManagers || record.Snapshot is null) return;
+
+        // A node may have rebooted, so an earlier verification no longer counts.
+        steps.Run(TakeoverStep.StartManagers);
+        if (record.Step == TakeoverStep.Release && hosts.ReadCib(hosts.Nodes[0]).IsFrozen)
+        {
+            journal.Write(record with { Step = TakeoverStep.Verify });
+        }
+    }
+
+    private void Reverse(TakeoverJournal journal)
+    {
+        var record = journal.Current with { Target = request.Target };
+        if (record.Step == TakeoverStep.Release)
+        {
+            throw CommandFailure.Of(
+                "takeover-too-late", "the change is at its last step: finish it before you reverse it");
+        }
+
+        context.Emit(Report.Info("takeover-reversing", $"Returning to {record.Target:stack}"));
+        if (record.Step == TakeoverStep.Freeze)
+        {
+            // No daemon was touched, so only maintenance mode has to be restored.
+            journal.Write(record with { Step = TakeoverStep.Release, Snapshot = null });
+            return;
+        }
+
+        Fetch();
+        journal.Write(record with { Step = TakeoverStep.StopManagers });
+    }
+
+    private void RequireCheck()
+    {
+        context.Emit(Report.Info("takeover-check", "Checking the cluster"));
+        var obstacles = new List<Report>();
+        foreach (var finding in TakeoverCheck.OfCluster(hosts, request.Target))
+        {
+            if (finding.Severity == TakeoverSeverity.Note) context.Emit(new(ReportSeverity.Warning, finding.Detail));
+            else obstacles.Add(new Report(ReportSeverity.Error, finding.Detail));
+        }
+
+        if (obstacles.Count == 0) return;
+        obstacles.Add(Report.Info("takeover-refused", "This command has not changed the cluster."));
+        throw new CommandFailure(obstacles);
+    }
+
+    private void Fetch()
+    {
+        context.Emit(Report.Info("takeover-fetch", "Bringing the packages to the nodes"));
+        foreach (var node in hosts.Nodes.Where(node => !hosts.IsInstalled(node, request.Target)))
+        {
+            hosts.Fetch(node, request.Target);
+        }
+    }
+
+    private void RequireSameNodes(TakeoverRecord record)
+    {
+        var names = record.Nodes.Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
+        if (names.SetEquals(hosts.Nodes)) return;
+        throw CommandFailure.Of(
+            "takeover-nodes-changed",
+            $"the change began with {Message.Join(ListStyle.And, names):nodes}: restore that list in corosync.conf");
+    }
+}

@@ -1,0 +1,16 @@
+namespace Mainstay.Operations.Takeover;
+
+/// <summary>What an administrator asks of a takeover.</summary>
+/// <param name="Target">The stack that runs at the end.</param>
+/// <param name="Timeout">The limit for each wait and for each command on a node.</param>
+public sealed record TakeoverRequest(ClusterStack Target, TimeSpan Timeout)
+{
+    /// <summary>Whether a resumed takeover ends although services are missing or would be moved.</summary>
+    public bool AcceptsChanges { get; init; }
+
+    /// <summary>The file of Mainstay's package on this host.</summary>
+    public string? Package { get; init; }
+
+    /// <summary>The command that is given a node's name and a command line, and runs the line there as root.</summary>
+    public string? RemoteShell { get; init; }
+}

@@ -1,0 +1,259 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+
+namespace Mainstay.Operations.Takeover;
+
+/// <summary>
+/// The steps of a takeover, which are the same in both directions. Managers of two stacks would fence each other. So
+/// all managers are blocked before a package changes, and no block is lifted until all nodes have the new packages.
+/// </summary>
+internal sealed class TakeoverSteps(
+    OperationContext context, ITakeoverHosts hosts, TakeoverJournal journal, TakeoverRequest request)
+{
+    private TakeoverRecord Record => journal.Current;
+
+    private TakeoverCib Snapshot => TakeoverCib.Parse(Record.Snapshot!, context.Now);
+
+    private TakeoverCib LatestCib => Record.LaterCib is { } later ? TakeoverCib.Parse(later, context.Now) : Snapshot;
+
+    private bool StaysInMaintenance => CibBoolean.IsTrue(Record.MaintenanceMode);
+
+    public void Run(TakeoverStep step)
+    {
+        Action work = step switch
+        {
+            TakeoverStep.Freeze => Freeze,
+            TakeoverStep.StopManagers => StopManagers,
+            TakeoverStep.ChangePackages => ChangePackages,
+            TakeoverStep.StartManagers => StartManagers,
+            TakeoverStep.Load => Load,
+            TakeoverStep.Verify => Verify,
+            TakeoverStep.Release => Release,
+            _ => throw new ArgumentOutOfRangeException(nameof(step)),
+        };
+        work();
+    }
+
+    /// <summary>Looks at the services once more, now that their monitors run.</summary>
+    public void ReportResult()
+    {
+        context.Emit(Report.Info("takeover-finished", $"The change to {Record.Target:stack} is finished."));
+        if (Record.Snapshot is null) return;
+        hosts.WaitUntilIdle();
+        var cib = ReadCib();
+        var differences = Differences(cib);
+        if (differences.Count == 0)
+        {
+            context.Emit(Report.Info("takeover-in-place", "All services run where they ran before."));
+        }
+        else if (request.AcceptsChanges && !cib.Failures.Any())
+        {
+            foreach (var difference in differences) context.Emit(difference.AsWarning());
+        }
+        else
+        {
+            throw new CommandFailure(differences);
+        }
+    }
+
+    private static void RequireFrozen(TakeoverCib cib)
+    {
+        if (cib.IsFrozen) return;
+        throw CommandFailure.Of(
+            "takeover-not-frozen",
+            "maintenance mode is off, so the next step could stop services: "
+            + "run 'crm_attribute --name maintenance-mode --update true'");
+    }
+
+    private void Freeze()
+    {
+        hosts.WaitUntilIdle();
+        hosts.SetMaintenanceMode("true");
+        hosts.WaitUntilIdle();
+        foreach (var node in hosts.Nodes) hosts.MarkBoot(node);
+        WaitUntilOnline();
+        var cib = ReadCib();
+        RequireFrozen(cib);
+        journal.Write(Record with { Snapshot = cib.Document.ToXml(), SavedEpoch = cib.Epoch });
+    }
+
+    private void StopManagers()
+    {
+        foreach (var node in hosts.Nodes) hosts.BlockManagers(node);
+        foreach (var node in hosts.Nodes.Where(hosts.RunsManager))
+        {
+            var cib = hosts.ReadCib(node);
+            RequireFrozen(cib);
+            if (HasChangeToKeep(cib))
+            {
+                journal.Write(Record with { LaterCib = cib.Document.ToXml(), SavedEpoch = cib.Epoch });
+            }
+
+            hosts.StopManager(node);
+        }
+    }
+
+    // A new manager may still be empty, and the manager of a rebooted node may be behind.
+    private bool HasChangeToKeep(TakeoverCib cib)
+    {
+        if (Record.SavedEpoch is not { } saved) return cib.AgentUsers.Any();
+        var hasSameTickets = cib.Tickets.SequenceEqual<XNode>(LatestCib.Tickets, XNode.EqualityComparer);
+        return cib.Epoch > saved || (cib.Epoch == saved && !hasSameTickets);
+    }
+
+    private void ChangePackages()
+    {
+        if (hosts.Nodes.FirstOrDefault(hosts.RunsManager) is { } active)
+        {
+            throw CommandFailure.Of(
+                "takeover-manager-runs",
+                $"a resource manager runs on {active:node} in spite of the block: stop it in maintenance mode");
+        }
+
+        journal.Write(Record with { SavedEpoch = null });
+        foreach (var node in hosts.Nodes)
+        {
+            if (!hosts.IsInstalled(node, Record.Target)) hosts.Install(node, Record.Target);
+            hosts.SetStateAside(node, Record.Target);
+            hosts.StartRing(node, Record.Target);
+            WaitFor(
+                Message.Of("takeover-wait-ring", $"{node:node} has not joined the ring: see 'corosync-quorumtool'"),
+                () => HasJoined(node));
+            context.Emit(Report.Info(
+                "takeover-node-changed", $"  {node:node} has {Record.Target:stack} and is in the ring"));
+        }
+    }
+
+    // A node that has rebooted may have no ring daemon until its turn comes.
+    private bool HasJoined(string node) =>
+        hosts.ReadRing(node)?.Members == hosts.Nodes.Count(other => hosts.ReadRing(other) is not null);
+
+    private void StartManagers()
+    {
+        if (hosts.Nodes.FirstOrDefault(node => !hosts.IsInstalled(node, Record.Target)) is { } other)
+        {
+            throw CommandFailure.Of(
+                "takeover-package-gone", $"{other:node} no longer has {Record.Target:stack}: install it again");
+        }
+
+        foreach (var node in hosts.Nodes) hosts.StartRing(node, Record.Target);
+        WaitForAllVotes();
+        foreach (var node in hosts.Nodes) hosts.StartManager(node, Record.Target);
+        WaitUntilOnline();
+    }
+
+    private void Load()
+    {
+        // The attributes come first, because agents read and correct them in their probes.
+        var snapshot = Snapshot;
+        foreach (var node in hosts.Nodes) RestoreAttributes(node, snapshot.AttributesOf(node));
+
+        // After an interruption the configuration may be there already, and somebody may have changed it since.
+        var running = ReadCib();
+        if (!running.AgentUsers.Any()) hosts.Load(LatestCib.WithVersionOf(running), Record.Target);
+    }
+
+    private void RestoreAttributes(string node, Dictionary<string, string> attributes)
+    {
+        // An old promotion score could get a copy with stale data promoted.
+        if (hosts.HasRebooted(node))
+        {
+            context.Emit(Report.Warning(
+                "takeover-rebooted", $"{node:node} has rebooted, so its transient attributes are not restored"));
+            return;
+        }
+
+        foreach (var present in ReadCib().AttributesOf(node).Keys) attributes.Remove(present);
+        hosts.SetAttributes(node, attributes);
+        WaitFor(
+            Message.Of("takeover-wait-attributes", $"the CIB lacks attributes of {node:node}: see 'crm_mon -1A'"),
+            () => attributes.Keys.All(ReadCib().AttributesOf(node).ContainsKey));
+    }
+
+    private void Verify()
+    {
+        WaitForAllVotes();
+        WaitUntilOnline();
+        hosts.WaitUntilIdle();
+        var cib = ReadCib();
+        var surprises = Differences(cib);
+        var actions = StaysInMaintenance ? [] : hosts.Simulate(cib.WithoutMaintenanceMode());
+        if (actions.Count > 0)
+        {
+            surprises.Add(Report.Error(
+                "takeover-would-act",
+                $"{Record.Target:stack} would run {Message.Join(ListStyle.And, actions):actions}"));
+        }
+
+        if (surprises.Count > 0 && !request.AcceptsChanges)
+        {
+            surprises.Add(Report.Info(
+                "takeover-accept-hint", "Correct the cause, or add --accept-changes to let the cluster act."));
+            throw new CommandFailure(surprises);
+        }
+
+        foreach (var surprise in surprises) context.Emit(surprise.AsWarning());
+    }
+
+    private void Release()
+    {
+        foreach (var node in Record.Nodes) hosts.RestoreStartup(node, Record.Target);
+        hosts.SetMaintenanceMode(Record.MaintenanceMode);
+    }
+
+    private List<Report> Differences(TakeoverCib cib)
+    {
+        var before = Snapshot.Places.ToList();
+        return
+        [
+            .. before.Except(cib.Places, StringComparer.Ordinal).Select(place =>
+                Report.Error("takeover-service-gone", $"{place:resource} ran before, and does not run now")),
+            .. cib.Places.Except(before, StringComparer.Ordinal).Select(place =>
+                Report.Error("takeover-service-new", $"{place:resource} runs now, and did not run before")),
+            .. cib.Failures.Distinct(StringComparer.Ordinal).Select(failure => Report.Error(
+                "takeover-failure", $"{failure:resource} has failed: repair it, and run 'crm_resource --cleanup'")),
+        ];
+    }
+
+    private TakeoverCib ReadCib() => hosts.ReadCib(hosts.Nodes[0]);
+
+    private void WaitForAllVotes() => WaitFor(
+        Message.Of(
+            "takeover-votes-missing",
+            "the vote of a node or of the quorum device is missing: see 'corosync-quorumtool'"),
+        () => hosts.Nodes.All(node => hosts.ReadRing(node) is { } ring
+            && ring.Members == hosts.Nodes.Count
+            && (ring.HasAllVotes || request.AcceptsChanges)));
+
+    private void WaitUntilOnline() => WaitFor(
+        Message.Of("takeover-wait-online", "not all nodes are online: see 'crm_mon -1'"),
+        () => hosts.Nodes.All(hosts.RunsManager) && AreAllOnline());
+
+    private bool AreAllOnline()
+    {
+        try
+        {
+            return hosts.Nodes.All(ReadCib().IsOnline);
+        }
+        catch (CommandFailure)
+        {
+            // A manager that has just started does not answer yet.
+            return false;
+        }
+    }
+
+    private void WaitFor(Message complaint, Func<bool> holds)
+    {
+        var start = context.Clock.GetTimestamp();
+        while (!holds())
+        {
+            if (context.Clock.GetElapsedTime(start) > request.Timeout)
+            {
+                throw CommandFailure.Of(
+                    "takeover-timeout", $"after {request.Timeout.TotalSeconds:seconds} s, {complaint:reason}");
+            }
+
+            hosts.Pause();
+        }
+    }
+}

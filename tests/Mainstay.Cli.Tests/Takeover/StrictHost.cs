@@ -1,0 +1,35 @@
+using Mainstay.Operations.Takeover;
+
+namespace Mainstay.Cli.Tests.Takeover;
+
+/// <summary>One host of <see cref="StrictHosts"/>.</summary>
+internal sealed class StrictHost(string name, ClusterStack stack)
+{
+    public string Name => name;
+
+    /// <summary>Null in the middle of an installation.</summary>
+    public ClusterStack? Installed { get; set; } = stack;
+
+    public HashSet<ClusterStack> Fetched { get; } = [];
+
+    /// <summary>The stacks that would start with a configuration from the disk.</summary>
+    public HashSet<ClusterStack> Stored { get; } = [ClusterStack.Pacemaker, ClusterStack.Mainstay];
+
+    public Dictionary<string, string> Attributes { get; } = new(StringComparer.Ordinal) { ["pingd"] = name };
+
+    public bool RunsManager { get; set; } = true;
+
+    public bool RunsRing { get; set; } = true;
+
+    public bool RunsService { get; set; } = true;
+
+    public bool IsEnabled { get; set; } = true;
+
+    public bool IsBlocked { get; set; }
+
+    public bool IsMarked { get; set; }
+
+    public bool IsDown { get; set; }
+
+    public string? Record { get; set; }
+}

@@ -1,0 +1,247 @@
+using Mainstay.Cli.Tools;
+using Mainstay.Operations.Takeover;
+
+namespace Mainstay.Cli.Tests.Takeover;
+
+/// <summary>Hosts that fail the test at any call which would stop a service or mix the two stacks.</summary>
+internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverHosts
+{
+    private long _seconds;
+    private int _epoch = 50;
+    private bool _isLoaded = true;
+
+    public StrictHost[] All { get; } = [new("n1", stack), new("n2", stack), new("n3", stack)];
+
+    public IReadOnlyList<string> Nodes => [.. All.Select(host => host.Name)];
+
+    /// <summary>The changes so far.</summary>
+    public List<string> Changes { get; } = [];
+
+    /// <summary>Runs after each change, and in the middle of an installation.</summary>
+    public Action? AfterChange { get; set; }
+
+    public string? MaintenanceMode { get; set; }
+
+    public string? Delay { get; private set; } = "60s";
+
+    public bool HasArbiter { get; set; } = true;
+
+    public List<string> Planned { get; } = [];
+
+    public override long TimestampFrequency => 1;
+
+    public override long GetTimestamp() => _seconds;
+
+    public (int Code, string Text) Run(string arguments, string input = "")
+    {
+        using var text = new StringWriter();
+        using var reader = new StringReader(input);
+        var context = new ToolContext("mainstay", text, text, reader, static _ => null, TerminalFacts.Plain)
+        {
+            StandIns = [this],
+            Clock = this,
+        };
+        var words = arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var code = ToolRegistry.Run(context, ["takeover", .. words]);
+        return (code, text.ToString());
+    }
+
+    public void Configure(string delay)
+    {
+        Delay = delay;
+        _epoch++;
+    }
+
+    /// <summary>Boots a host, which starts all that it can.</summary>
+    public void Reboot(StrictHost host)
+    {
+        host.IsDown = false;
+        host.IsMarked = false;
+        host.Attributes.Clear();
+        host.RunsManager = host is { Installed: not null, IsBlocked: false, IsEnabled: true };
+        host.RunsRing = host is { Installed: not null, IsEnabled: true };
+        host.RunsService = host.RunsManager && _isLoaded && MaintenanceMode != "true";
+    }
+
+    public void Pause() => _seconds += 100;
+
+    public IDisposable Claim()
+    {
+        foreach (var node in Nodes) Reach(node);
+        return Stream.Null;
+    }
+
+    public bool IsClaimed(string node) => false;
+
+    public TakeoverRecord? ReadRecord(string node) =>
+        Reach(node).Record is { } json ? TakeoverRecord.Parse(json, node) : null;
+
+    public void WriteRecord(string node, TakeoverRecord record) =>
+        Change(node, $"record {record.Step}", host => host.Record = record.ToJson());
+
+    public IReadOnlyList<TakeoverFinding> Inspect(string node, ClusterStack target, TakeoverCib? cib)
+    {
+        Assert.NotEqual(target, Reach(node).Installed);
+        return [];
+    }
+
+    public NodeStartup ReadStartup(string node, ClusterStack target) =>
+        new(node, Reach(node).IsEnabled ? ["pacemaker"] : [], RunsAgent: false);
+
+    public void RestoreStartup(NodeStartup node, ClusterStack target) =>
+        Change(node.Name, "enable", host => host.IsEnabled = node.Enabled.Count > 0);
+
+    public void Fetch(string node, ClusterStack target) => Change(node, "fetch", host => host.Fetched.Add(target));
+
+    public bool IsInstalled(string node, ClusterStack stack) => Reach(node).Installed == stack;
+
+    public void Install(string node, ClusterStack target)
+    {
+        Assert.DoesNotContain(All, host => host.RunsManager || !host.IsBlocked);
+        Assert.Contains(target, Reach(node).Fetched);
+        Change(node, "remove", host =>
+        {
+            host.Installed = null;
+            host.RunsRing = false;
+        });
+        Change(node, "install", host =>
+        {
+            host.Installed = target;
+            host.IsEnabled = target == ClusterStack.Pacemaker;
+        });
+    }
+
+    public void MarkBoot(string node) => Change(node, "mark", host => host.IsMarked = true);
+
+    public bool HasRebooted(string node) => !Reach(node).IsMarked;
+
+    public void BlockManagers(string node) => Change(node, "block", host => host.IsBlocked = true);
+
+    public bool RunsManager(string node) => Reach(node).RunsManager;
+
+    public void StopManager(string node) => Change(node, "stop", host =>
+    {
+        Assert.True(!_isLoaded || MaintenanceMode == "true", "the manager would stop its services");
+        host.RunsManager = false;
+        host.Attributes.Clear();
+    });
+
+    public void SetStateAside(string node, ClusterStack target) => Change(node, "clear", host =>
+    {
+        Assert.DoesNotContain(All, other => other.RunsManager);
+        host.Stored.Remove(target);
+        _isLoaded = false;
+        _epoch = 1;
+        MaintenanceMode = null;
+        Delay = null;
+    });
+
+    public void StartManager(string node, ClusterStack target) => Change(node, "start", host =>
+    {
+        Assert.All(All, other => Assert.Equal(target, other.Installed));
+        Assert.True(host.RunsRing);
+        Assert.True(_isLoaded || !host.Stored.Contains(target), "the manager would act on an old configuration");
+        host.IsBlocked = false;
+        host.RunsManager = true;
+    });
+
+    public void StartRing(string node, ClusterStack target) => Change(node, "ring", host =>
+    {
+        Assert.Equal(target, host.Installed);
+        host.RunsRing = true;
+    });
+
+    public RingSight? ReadRing(string node) =>
+        Reach(node).RunsRing ? new RingSight(All.Count(host => host.RunsRing && !host.IsDown), HasArbiter) : null;
+
+    public TakeoverCib ReadCib(string node)
+    {
+        Assert.True(Reach(node).RunsManager);
+        return TakeoverCib.Parse(CibText(), GetUtcNow());
+    }
+
+    public void SetMaintenanceMode(string? value) => Change("n1", "maintenance", _ =>
+    {
+        Assert.True(_isLoaded);
+        MaintenanceMode = value;
+        _epoch++;
+    });
+
+    public void WaitUntilIdle() => Assert.True(Reach("n1").RunsManager);
+
+    public void SetAttributes(string node, IReadOnlyDictionary<string, string> attributes) =>
+        Change(node, "attributes", host =>
+        {
+            foreach (var (name, value) in attributes) host.Attributes[name] = value;
+        });
+
+    public void Load(TakeoverCib cib, ClusterStack target) => Change("n1", "load", _ =>
+    {
+        Assert.All(All, host => Assert.True(host.RunsManager, "a late node would be fenced"));
+        MaintenanceMode = ValueOf(cib, "maintenance-mode");
+        Assert.Equal("true", MaintenanceMode);
+        Configure(ValueOf(cib, "cluster-delay")!);
+        _isLoaded = true;
+        foreach (var host in All) host.Stored.Add(target);
+    });
+
+    public IReadOnlyList<string> Simulate(TakeoverCib cib)
+    {
+        Assert.Null(ValueOf(cib, "maintenance-mode"));
+        return Planned;
+    }
+
+    public string CibText()
+    {
+        const string Service = """
+            <clone id="webs"><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></clone>
+            """;
+        return $"""
+            <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="{_epoch}" num_updates="0" have-quorum="1">
+            <configuration><crm_config><cluster_property_set id="options">
+            {Pair("stonith-enabled", "false")}{Pair("maintenance-mode", MaintenanceMode)}{Pair("cluster-delay", Delay)}
+            </cluster_property_set></crm_config>
+            <nodes>{string.Concat(Nodes.Select(node => $"<node id='{node[1]}' uname='{node}'/>"))}</nodes>
+            <resources>{(_isLoaded ? Service : "")}</resources><constraints/></configuration>
+            <status>{string.Concat(All.Where(host => host.RunsManager && !host.IsDown).Select(StateOf))}</status></cib>
+            """;
+    }
+
+    private static string? ValueOf(TakeoverCib cib, string name) => cib.Document.Root.Descendants("nvpair")
+        .FirstOrDefault(pair => pair.Attribute("name")?.Value == name)?.Attribute("value")?.Value;
+
+    private static string Pair(string name, string? value) =>
+        value is null ? "" : $"<nvpair id='{name}-{value}' name='{name}' value='{value}'/>";
+
+    private string StateOf(StrictHost host)
+    {
+        const string History = """
+            <lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy">
+            <lrm_rsc_op id="web_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0"
+             transition-key="1:1:0:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>
+            """;
+        var id = host.Name[1];
+        return $"""
+            <node_state id="{id}" uname="{host.Name}" in_ccm="true" crmd="online" join="member" expected="member">
+            <transient_attributes id="{id}"><instance_attributes id="status-{id}">
+            {string.Concat(host.Attributes.Select(pair => Pair(pair.Key, pair.Value)))}
+            </instance_attributes></transient_attributes>
+            <lrm id="{id}"><lrm_resources>{(_isLoaded && host.RunsService ? History : "")}</lrm_resources></lrm>
+            </node_state>
+            """;
+    }
+
+    private StrictHost Reach(string node) => All.SingleOrDefault(host => host.Name == node && !host.IsDown)
+        ?? throw CommandFailure.Of("down", $"cannot reach {node:node}");
+
+    private void Change(string node, string name, Action<StrictHost> change)
+    {
+        change(Reach(node));
+        Changes.Add($"{name} {node}");
+
+        // A manager that is not blocked could start at any moment.
+        var possible = All.Where(host => host.RunsManager || !host.IsBlocked).Select(host => host.Installed);
+        Assert.True(possible.Distinct().Count() <= 1, "managers of both stacks could run");
+        AfterChange?.Invoke();
+    }
+}

@@ -1,0 +1,76 @@
+using Mainstay.Operations.Takeover;
+
+namespace Mainstay.Cli.Tests.Takeover;
+
+public sealed class TakeoverCheckTests
+{
+    private readonly StrictHosts _hosts = new(ClusterStack.Pacemaker);
+
+    [Theory]
+    [InlineData("", "pacemaker-3.9")]
+    [InlineData("--back", "pacemaker-4.0")]
+    public void A_sound_file_leaves_the_hosts_unknown(string option, string schema)
+    {
+        var (code, text) = CheckFile("pacemaker-3.9", schema, option);
+
+        Assert.StartsWith("Unknown: a file does not show", text);
+        Assert.Equal(3, code);
+    }
+
+    [Fact]
+    public void A_node_that_cannot_be_reached_is_unknown()
+    {
+        Assert.Equal(0, _hosts.Run("check").Code);
+        _hosts.All[0].IsDown = true;
+
+        var result = _hosts.Run("check");
+
+        Assert.Contains("Unknown: cannot reach n1", result.Text);
+        AssertProblem("n1 is not online", result);
+        Assert.Empty(_hosts.Changes);
+    }
+
+    [Theory]
+    [InlineData("class='ocf' provider='pacemaker' type='remote'", "", "is a remote node")]
+    [InlineData("class='ocf' provider='pacemaker' type='controld'", "", "needs DLM")]
+    [InlineData("class='ocf' provider='pacemaker' type='booth-site'", "", "runs booth")]
+    [InlineData("class='stonith' type='external/sbd'", "", "needs sbd")]
+    [InlineData("class='nagios' type='check_tcp'", "", "has the class nagios")]
+    [InlineData("class='systemd' type='nginx'", "", "would run x_start_0")]
+    [InlineData("class='ocf' provider='mainstay' type='Dummy'", "--back", "part of Mainstay")]
+    public void A_resource_that_would_not_work_is_named(string agent, string option, string complaint) =>
+        AssertProblem(complaint, CheckFile("<resources>", $"<resources><primitive id='x' {agent}/>", option));
+
+    [Fact]
+    public void Guest_nodes_and_bundles_are_named_together()
+    {
+        var result = CheckFile("<resources>", """
+            <resources>
+            <primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain">
+            <meta_attributes id="m"><nvpair id="g" name="remote-node" value="guest"/></meta_attributes></primitive>
+            <bundle id="box"><podman image="i"/><network control-port="3121"/>
+            <primitive id="inner" class="ocf" provider="heartbeat" type="Dummy"/></bundle>
+            """);
+
+        AssertProblem("'vm' is a guest node", result);
+        AssertProblem("bundle 'box'", result);
+    }
+
+    [Theory]
+    [InlineData("pacemaker-3.9", "pacemaker-9.9", "", "pacemaker-9.9")]
+    [InlineData("rc-code=\"0\"", "rc-code=\"1\"", "", "web .n1. has failed")]
+    [InlineData("op-status=\"0\"", "op-status=\"-1\"", "", "start of web is pending")]
+    [InlineData("cluster-delay", "stonith-watchdog-timeout", "", "relies on watchdogs")]
+    [InlineData("stonith-enabled", "fencing-enabled", "--back", "--name stonith-enabled --update false")]
+    public void A_state_that_would_not_work_is_named(string before, string after, string option, string complaint) =>
+        AssertProblem(complaint, CheckFile(before, after, option));
+
+    private static void AssertProblem(string pattern, (int Code, string Text) result)
+    {
+        Assert.Matches($"Problem: .*{pattern}", result.Text);
+        Assert.Equal(1, result.Code);
+    }
+
+    private (int Code, string Text) CheckFile(string before, string after, string option = "") =>
+        _hosts.Run($"check --xml-file - {option}", _hosts.CibText().Replace(before, after, StringComparison.Ordinal));
+}

@@ -1,0 +1,205 @@
+using Mainstay.Operations.Takeover;
+
+namespace Mainstay.Cli.Tests.Takeover;
+
+public sealed class TakeoverRunTests
+{
+    public static TheoryData<ClusterStack, string?> Beginnings => new()
+    {
+        { ClusterStack.Pacemaker, null },
+        { ClusterStack.Pacemaker, "true" },
+        { ClusterStack.Mainstay, "false" },
+    };
+
+    [Theory]
+    [MemberData(nameof(Beginnings))]
+    public void A_command_that_is_killed_after_any_change_is_resumed(ClusterStack from, string? maintenance)
+    {
+        foreach (var count in EveryChange(from))
+        {
+            var hosts = new StrictHosts(from) { MaintenanceMode = maintenance };
+            Kill(hosts, Other(from), () => hosts.Changes.Count == count);
+
+            Succeed(hosts, To(Other(from)));
+            AssertWhole(hosts, Other(from), maintenance);
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Beginnings))]
+    public void A_command_that_is_killed_after_any_change_is_reversed(ClusterStack from, string? maintenance)
+    {
+        foreach (var count in EveryChange(from))
+        {
+            var hosts = new StrictHosts(from) { MaintenanceMode = maintenance };
+            Kill(hosts, Other(from), () => hosts.Changes.Count == count);
+            if (hosts.ReadRecord("n1")?.Step == TakeoverStep.Release)
+            {
+                Fail(hosts, To(from), "finish it before you reverse it");
+                Succeed(hosts, To(Other(from)));
+            }
+
+            Succeed(hosts, To(from));
+            AssertWhole(hosts, from, maintenance);
+        }
+    }
+
+    [Theory]
+    [InlineData(ClusterStack.Pacemaker, 0)]
+    [InlineData(ClusterStack.Pacemaker, 2)]
+    [InlineData(ClusterStack.Mainstay, 1)]
+    public void A_node_that_dies_after_any_change_is_taken_along_when_it_is_back(ClusterStack from, int index)
+    {
+        foreach (var count in EveryChange(from))
+        {
+            var hosts = new StrictHosts(from);
+            var victim = hosts.All[index];
+            hosts.AfterChange = () => victim.IsDown |= hosts.Changes.Count == count;
+            Assert.Equal(1, hosts.Run(To(Other(from))).Code);
+            Assert.Contains($"Unknown: cannot reach {victim.Name}", hosts.Run("status").Text);
+
+            hosts.Reboot(victim);
+            var (code, text) = hosts.Run(To(Other(from)));
+            if (code != 0)
+            {
+                Assert.Contains($"web ({victim.Name}) ran before", text);
+                Assert.Equal("true", hosts.MaintenanceMode);
+                Succeed(hosts, To(Other(from)) + " --accept-changes");
+            }
+
+            Assert.Empty(victim.Attributes);
+            victim.Attributes["pingd"] = victim.Name;
+            AssertWhole(hosts, Other(from), maintenance: null);
+        }
+    }
+
+    [Theory]
+    [InlineData("stop n1", ClusterStack.Mainstay)]
+    [InlineData("load n1", ClusterStack.Mainstay)]
+    [InlineData("load n1", ClusterStack.Pacemaker)]
+    public void A_change_of_the_configuration_in_between_is_kept(string moment, ClusterStack target)
+    {
+        var hosts = KilledAfter(moment);
+        hosts.Configure("77s");
+
+        Succeed(hosts, To(target));
+        Assert.Equal("77s", hosts.Delay);
+    }
+
+    [Fact]
+    public void No_manager_is_stopped_after_somebody_has_ended_maintenance_mode()
+    {
+        var hosts = KilledAfter("block n3");
+        hosts.MaintenanceMode = null;
+
+        Fail(hosts, "--yes", "maintenance mode is off");
+        Assert.All(hosts.All, host => Assert.True(host.RunsManager));
+    }
+
+    [Fact]
+    public void Maintenance_mode_stays_on_while_the_new_manager_would_touch_a_service()
+    {
+        var hosts = new StrictHosts(ClusterStack.Pacemaker) { Planned = { "web_stop_0 (n1)" } };
+
+        Fail(hosts, "--yes", "Mainstay would run web_stop_0 (n1)");
+        Fail(hosts, "status", "has stopped at step 6 of 7");
+        Assert.Equal("true", hosts.MaintenanceMode);
+    }
+
+    [Fact]
+    public void No_manager_starts_without_the_vote_of_the_quorum_device()
+    {
+        var hosts = KilledAfter("install n3");
+        hosts.HasArbiter = false;
+
+        Fail(hosts, "--yes", "quorum device is missing");
+        Assert.DoesNotContain(hosts.All, host => host.RunsManager);
+        Succeed(hosts, "--yes --accept-changes");
+    }
+
+    [Theory]
+    [InlineData("\"format\":1", "\"format\":2")]
+    [InlineData("{", "")]
+    public void An_unreadable_record_stops_the_command(string before, string after)
+    {
+        var hosts = KilledAfter("stop n1");
+        hosts.All[1].Record = hosts.All[1].Record!.Replace(before, after, StringComparison.Ordinal);
+
+        Fail(hosts, "--yes", "on n2 is damaged or comes from a later release");
+        Assert.Equal("stop n1", hosts.Changes[^1]);
+    }
+
+    [Theory]
+    [InlineData("", 1, "add --yes")]
+    [InlineData("--yes", 1, "has not changed the cluster")]
+    [InlineData("--yes --accept-changes", 1, "only for a takeover that has stopped")]
+    [InlineData("--yes check", 64, "'check' is not expected")]
+    [InlineData("--yes --timeout 0", 64, "--timeout needs")]
+    [InlineData("--yes --xml-file live.xml", 64, "xml-file")]
+    public void A_refused_command_changes_nothing(string arguments, int code, string complaint)
+    {
+        var hosts = new StrictHosts(ClusterStack.Pacemaker) { HasArbiter = false };
+
+        var result = hosts.Run(arguments);
+
+        Assert.Contains(complaint, result.Text);
+        Assert.Equal(code, result.Code);
+        Assert.Empty(hosts.Changes);
+    }
+
+    private static ClusterStack Other(ClusterStack stack) =>
+        stack == ClusterStack.Mainstay ? ClusterStack.Pacemaker : ClusterStack.Mainstay;
+
+    private static string To(ClusterStack target) => target == ClusterStack.Mainstay ? "--yes" : "--yes --back";
+
+    private static IEnumerable<int> EveryChange(ClusterStack from)
+    {
+        var hosts = new StrictHosts(from);
+        Succeed(hosts, To(Other(from)));
+        AssertWhole(hosts, Other(from), maintenance: null);
+        return Enumerable.Range(1, hosts.Changes.Count);
+    }
+
+    private static StrictHosts KilledAfter(string change)
+    {
+        var hosts = new StrictHosts(ClusterStack.Pacemaker);
+        Kill(hosts, ClusterStack.Mainstay, () => hosts.Changes[^1] == change);
+        return hosts;
+    }
+
+    private static void Kill(StrictHosts hosts, ClusterStack target, Func<bool> isTime)
+    {
+        hosts.AfterChange = () =>
+        {
+            if (isTime()) throw new ThreadInterruptedException();
+        };
+        Assert.Throws<ThreadInterruptedException>(() => hosts.Run(To(target)));
+        hosts.AfterChange = null;
+    }
+
+    private static void Succeed(StrictHosts hosts, string arguments)
+    {
+        var (code, text) = hosts.Run(arguments);
+        Assert.True(code == 0, text + string.Join(", ", hosts.Changes));
+    }
+
+    private static void Fail(StrictHosts hosts, string arguments, string complaint)
+    {
+        var (code, text) = hosts.Run(arguments);
+        Assert.Contains(complaint, text);
+        Assert.Equal(1, code);
+    }
+
+    private static void AssertWhole(StrictHosts hosts, ClusterStack stack, string? maintenance)
+    {
+        Assert.Equal(maintenance, hosts.MaintenanceMode);
+        Assert.Equal("60s", hosts.Delay);
+        Succeed(hosts, "status");
+        Assert.All(hosts.All, host =>
+        {
+            Assert.Equal(stack, host.Installed);
+            Assert.True(host is { RunsManager: true, RunsRing: true, IsEnabled: true, IsBlocked: false });
+            Assert.Equal(host.Name, host.Attributes["pingd"]);
+        });
+    }
+}
