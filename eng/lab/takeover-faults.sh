@@ -27,7 +27,7 @@ expect() {
 }
 
 "$lab" up 3 --init systemd
-trap '"$lab" down' EXIT
+trap '"$lab" down; rm -rf "$share"' EXIT
 on n1 "MAINSTAY_SSHD=${MAINSTAY_SSHD:-} $host share $share $(realpath "$1") pcs" >/dev/null
 on all "$host node $share 3"
 wait_for n1 "crm_mon -1 | grep 'Online: . n1 n2 n3'"

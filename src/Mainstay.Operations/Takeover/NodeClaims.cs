@@ -40,6 +40,7 @@ internal sealed class NodeClaims(NodeShell shell, TimeProvider clock) : IDisposa
                     + $"if its host has died, try again in {LapseSeconds:seconds} s");
             case null:
                 shell.Await(node, holder, Task.WhenAll(error, holder.WaitForExitAsync()));
+                if (holder.ExitCode == 0) throw NodeShell.Noise(node, error.Result);
                 throw shell.Failure(node, holder.ExitCode, error.Result);
             default:
                 throw NodeShell.Noise(node, answer.Result);
