@@ -46,13 +46,14 @@ on n2 'cp /bin/sleep /var/tmp/sbd; cp /bin/sleep /var/tmp/boothd
     apt-mark hold pacemaker
     sed -i.good s/aes256/rot13/ /etc/corosync/corosync.conf'
 on n1 "cibadmin --modify --allow-create --scope configuration --xml-text '<configuration><alerts>
+    <alert id=\"b\" path=\"/usr/bin/corosync-xmlproc\"/>
     <alert id=\"a\" path=\"/usr/share/pacemaker/alerts/alert_file.sh.sample\"/></alerts></configuration>'"
 expect n1 "$takeover check $package" 1 'n2: sbd runs' 'n2: booth runs' 'n2: boothd uses libraries' \
     'n2: systemd would stop obstacle-1' 'n2: the packages cannot be installed' 'n2: corosync.conf differs' \
-    'n2: mainstay-ring would not start' 'n1: the agent .*alert_file.* would be removed'
+    'n2: mainstay-ring would not start' 'n1: the agent .*xmlproc would be removed' 'apt-mark manual pacemaker-common'
 on n2 'systemctl stop obstacle-1 obstacle-2; apt-mark unhold pacemaker
     mv /etc/corosync/corosync.conf.good /etc/corosync/corosync.conf
-    cibadmin --delete --xpath //alert'
+    cibadmin --delete --xpath //alerts'
 
 echo '== The node that runs the command loses its power while dpkg changes its packages.'
 on $victim "$takeover --yes $package" &

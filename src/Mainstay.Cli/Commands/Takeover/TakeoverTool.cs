@@ -8,6 +8,13 @@ namespace Mainstay.Cli.Commands.Takeover;
 /// <summary><c>mainstay takeover</c>.</summary>
 internal sealed class TakeoverTool : ITool
 {
+    private const string Usage = """
+        Usage: mainstay takeover [--package FILE | --back] [--yes] [--accept-changes]
+               mainstay takeover check [--package FILE | --back] [--xml-file FILE]
+               mainstay takeover status
+        All three also take --remote-shell COMMAND and --timeout SECONDS.
+        """;
+
     private const int ExitUnknown = 3;
     private const int TimeoutMaxSeconds = 86400;
 
@@ -17,6 +24,12 @@ internal sealed class TakeoverTool : ITool
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
+        if (args.Any(word => word is "--help" or "-h"))
+        {
+            context.Out.WriteLine(Usage);
+            return 0;
+        }
+
         try
         {
             return args switch
