@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Xml.Linq;
 using Mainstay.Cib;
 using static Mainstay.Operations.ShellScript;
@@ -269,7 +270,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
             cat >"$scratch/cib.xml"
             crm_simulate --xml-file "$scratch/cib.xml" --run --save-graph "$scratch/graph.xml" >&2
             cat "$scratch/graph.xml"
-            """, System.Text.Encoding.UTF8.GetBytes(cib.Document.ToXml()));
+            """, Encoding.UTF8.GetBytes(cib.Document.ToXml()));
         return
         [
             .. from action in XElement.Parse(graph).Descendants("action_set").Elements()

@@ -49,7 +49,7 @@ internal static class TakeoverCibRules
             "takeover-needs-corosync",
             $"resource '{resource.Id():id}' needs DLM or Corosync's libraries, which do not work with Mainstay"),
         ("ocf", "booth-site") => Message.Of(
-            "takeover-booth", $"resource '{resource.Id():id}' runs booth, which Mainstay does not support"),
+            "takeover-booth", $"resource '{resource.Id():id}' runs booth, which is untested with Mainstay"),
         ("stonith", "fence_sbd" or "external/sbd") => Message.Of(
             "takeover-sbd-device",
             $"fence device '{resource.Id():id}' needs sbd, which cannot run during the change: use another device"),

@@ -127,7 +127,8 @@ internal sealed class TakeoverHostRules(NodeShell shell, DebianPackages packages
 
         if (shell.Holds(node, "pgrep -x boothd"))
         {
-            yield return Problem(Message.Of("takeover-booth-daemon", "booth runs, which Mainstay does not support"));
+            yield return Problem(Message.Of(
+                "takeover-booth-daemon", "booth runs, and could not enforce its tickets during the change: stop it"));
         }
 
         if (target == ClusterStack.Pacemaker)
