@@ -19,9 +19,7 @@ programs=$root/artifacts/bin
 labs=/srv/lab-acceptance-$$
 
 parts=(
-    live agents predictions routines upgrade
-    backup
-    takeover
+    live agents predictions health routines upgrade backup takeover
     vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum sim-predictions
@@ -123,6 +121,7 @@ run_part() {
     live) build_programs && live ;;
     agents) build_programs && "$root/lab/agents/compare.py" --bin "$programs" ;;
     predictions) build_package && LAB_DIR=$labs/$1 "$root/lab/predictions.py" --package "$MAINSTAY_PACKAGE" ;;
+    health) build_package && host_script health-faults.long ;;
     routines) build_package && routines ;;
     upgrade) build_package && build_earlier_package && routines --upgrade-from "$UPGRADE_FROM" ;;
     backup) build_package && host_script backup.long ;;
