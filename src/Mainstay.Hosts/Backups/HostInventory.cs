@@ -33,7 +33,7 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
     {
         var conf = _paths.ReadConf()
             ?? throw new HostException(Message.Of("host-in-no-cluster", "it is in no cluster"));
-        var found = List(programs);
+        var found = List(programs.Select(path => Path.GetFullPath(path)).Where(CanBeProgram));
         var packaged = PackageOwners.Of([.. found.Select(file => file.Path).Where(File.Exists)]);
         var files = List([.. ClusterFiles(conf), .. included])
             .Concat(found.Where(file => !packaged.ContainsKey(file.Path)))
@@ -42,6 +42,7 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
             .OrderBy(file => file.Path, StringComparer.Ordinal)
             .ToList();
         CheckSize(files);
+        SymbolicLinks.RequireTrusted(files.Select(file => file.Path));
         return new HostImage
         {
             Node = _paths.Name,
@@ -88,6 +89,17 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
             "host-image-too-large",
             $"{files.Count:count} files with {size >> 20:size} MiB exceed the limit of {CountMax:files} files and "
             + $"{SizeMax >> 20:limit} MiB for a host: include less, or install large programs from packages"));
+    }
+
+    // These paths come from the CIB. They must bring neither whole trees nor the identity of this host into an image.
+    private bool CanBeProgram(string path)
+    {
+        if (IsBelow(_paths.StateDir) || IsBelow(_paths.AgentDir)) return false;
+        if (!Directory.Exists(path)) return true;
+        var isDropIn = path.Contains("/systemd/system/", StringComparison.Ordinal) && Path.GetExtension(path) == ".d";
+        return isDropIn || IsBelow("/usr/lib/ocf/lib");
+
+        bool IsBelow(string folder) => path.StartsWith(folder + "/", StringComparison.Ordinal);
     }
 
     private IEnumerable<string> ClusterFiles(CorosyncConf conf) =>

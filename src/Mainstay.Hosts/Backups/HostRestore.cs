@@ -110,6 +110,8 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
 
     private void Write(List<SavedFile> files, List<string> missingOwners)
     {
+        // A file is first written under a temporary name, which could be a link too.
+        SymbolicLinks.RequireTrusted(files.SelectMany(file => (string[])[file.Path, file.Path + ".tmp"]));
         files.ForEach(Write);
         foreach (var owned in files.GroupBy(OwnerOf, file => file.Path, StringComparer.Ordinal))
         {
