@@ -49,6 +49,13 @@ public sealed record ChangeRequest
     /// <summary>The change is taken back after so many seconds, or at the first failed operation, unless somebody keeps it.</summary>
     public int? TakeBackAfter { get; init; }
 
+    /// <summary>
+    /// A kept change ends only with its actions. Without this, the confirmation ends the task, as released clients
+    /// expect. It is sent only if set, so that older nodes take the rest.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WaitAfterKeep { get; init; }
+
     /// <summary>For a preview only: what else is assumed to happen.</summary>
     public IReadOnlyList<Assumption>? Assumptions { get; init; }
 }

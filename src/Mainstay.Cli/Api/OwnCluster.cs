@@ -26,7 +26,7 @@ internal sealed class OwnCluster(ToolContext context, Toolbox toolbox) : IHistor
     public TaskView Run(ChangeRequest change, Action ask)
     {
         var last = new TaskView();
-        new ChangeRun(_session, change).Run(context, task =>
+        new ChangeRun(_session, change with { WaitAfterKeep = true }).Run(context, task =>
         {
             last = task;
             if (task.State == TaskStates.OnTrial) ask();

@@ -60,6 +60,15 @@ public sealed class ChangeOutcomeTests : IDisposable
     }
 
     [Fact]
+    public void A_plain_confirmation_ends_the_task_at_once()
+    {
+        RunCluster(FailingStart);
+        var change = PreviewTests.Change("resource create c Dummy") with { TakeBackAfter = 600 };
+
+        Assert.Equal(TaskStates.Succeeded, _api.Start(change, () => WorkOrder.Keep).State);
+    }
+
+    [Fact]
     public void A_dependant_that_waits_fails_only_the_change_that_should_start_it()
     {
         RunCluster();
@@ -103,5 +112,5 @@ public sealed class ChangeOutcomeTests : IDisposable
     private TaskView Start(string change) => _api.Start(PreviewTests.Change(change));
 
     private TaskView Try(string change, string verdict) =>
-        _api.Start(PreviewTests.Change(change) with { TakeBackAfter = 600 }, () => verdict);
+        _api.Start(PreviewTests.Change(change) with { TakeBackAfter = 600, WaitAfterKeep = true }, () => verdict);
 }

@@ -265,7 +265,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         if (new ChangeTrial(session, edit.Before, edit.After).AwaitVerdict(input, deadline, signal) is not { } cause)
         {
             if (edit.Trial is { } trial) _task.Version = new TrialLedger(session).Keep(trial.Record, trial.Version);
-            FollowKept(edit, signal);
+            if (request.WaitAfterKeep) FollowKept(edit, signal);
             return;
         }
 
