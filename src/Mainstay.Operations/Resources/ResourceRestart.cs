@@ -55,9 +55,12 @@ public sealed class ResourceRestart(OperationContext context, IReadOnlyList<stri
     /// <summary>Stops the resources, lets them run again, and waits for their start.</summary>
     public RestartOutcome Run()
     {
+        // An instance of a clone may come back on another node, but the other instances must not hide its absence.
+        var expectedInstances = node is null ? 0 : CountInstances();
         var stuck = StopAndRelease();
         Wait();
         if (stuck.Count > 0) return RestartOutcome.NotStopped;
+        if (node is not null && CountInstances() < expectedInstances) return RestartOutcome.NotStarted;
         var haveStarted = ids.All(id => IsRunning(context, id, nodeName: null));
         return haveStarted ? RestartOutcome.Restarted : RestartOutcome.NotStarted;
     }
@@ -84,6 +87,8 @@ public sealed class ResourceRestart(OperationContext context, IReadOnlyList<stri
             ReleaseAll(holds);
         }
     }
+
+    private int CountInstances() => ids.SelectMany(id => ResourceSelection.Open(context, id).Locations()).Count();
 
     private void ReleaseAll(List<RestartHold> holds)
     {
