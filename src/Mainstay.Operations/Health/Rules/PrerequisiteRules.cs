@@ -72,7 +72,7 @@ internal static class PrerequisiteRules
 
     private static string CommandFor(Prerequisite needed)
     {
-        if (needed.Secret is { } name) return HealthRules.Command("cibsecret set", needed.Resource, name, "VALUE");
+        if (needed.Secret is { } name) return HealthRules.Command("cibsecret set", needed.Resource, name);
         var agent = needed.Agent;
         return agent.Standard switch
         {
