@@ -17,7 +17,6 @@ public sealed class PredictionJudgeTests
 
     [Theory]
     [InlineData(88)] // A primary is promoted again after its reload.
-    [InlineData(887)] // A level of a topology fails on the one node that cannot use its device.
     public void A_cluster_that_was_once_called_safe_wrongly_gets_a_doubt(int seed)
     {
         var verdicts = Seeds(seed, count: 1).Select(comparison => comparison.Verdict).ToList();
@@ -25,6 +24,14 @@ public sealed class PredictionJudgeTests
         Assert.DoesNotContain(PredictionVerdict.FalseSafe, verdicts);
         Assert.Contains(PredictionVerdict.JustifiedDoubt, verdicts);
     }
+
+    [Theory]
+    [InlineData(887)] // A level of a topology fails on the one node that cannot use its device.
+    [InlineData(7120)] // The last node is lost under no-quorum-policy=ignore.
+    public void A_cluster_that_was_once_judged_wrongly_has_no_surprise(int seed) =>
+        Assert.DoesNotContain(
+            Seeds(seed, count: 1),
+            comparison => comparison.Verdict is PredictionVerdict.FalseSafe or PredictionVerdict.IncompleteAlarm);
 
     // The search begins at a seed that is known to fail, and goes on if a change of the simulator moves the failure.
     [Theory]

@@ -101,9 +101,10 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, long no
             .OfType<Message>()
             .ToList();
 
-        // Without a topology the nodes try one after the other. A level fails with the first node that fails.
-        var hasTopology = FencingTopology.LevelsFor(cib, target.Name).Count > 0;
-        return hasTopology || problems.Count == users.Count ? problems.FirstOrDefault() : null;
+        // The nodes try one after the other. A node that was not inspected may run an earlier release, in which a
+        // level fails with the first node that fails.
+        var hasOneTry = live is not { UncheckedNodes.Count: 0 } && FencingTopology.LevelsFor(cib, target.Name).Count > 0;
+        return hasOneTry || problems.Count == users.Count ? problems.FirstOrDefault() : null;
     }
 
     private static Message FailsOn(string node, Message reason) =>

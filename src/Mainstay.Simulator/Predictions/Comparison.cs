@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Manager;
+
 namespace Mainstay.Simulator.Predictions;
 
 /// <summary>How a prediction compares with what happened.</summary>
@@ -28,6 +30,8 @@ internal enum PredictionVerdict
 /// <summary>One prediction beside what happened. Both list the harm in the same words.</summary>
 internal sealed record Comparison(string Event, List<string> Predicted, bool HasDoubts, List<string> Happened)
 {
+    public const string NoRest = "no rest";
+
     public PredictionVerdict Verdict
     {
         get
@@ -39,6 +43,12 @@ internal sealed record Comparison(string Event, List<string> Predicted, bool Has
             return Happened.Count == 0 ? PredictionVerdict.FalseAlarm : PredictionVerdict.TrueAlarm;
         }
     }
+
+    public static string Fenced(string node) => $"{node} fenced";
+
+    /// <summary>The harm to those of some nodes that no longer run.</summary>
+    public static IEnumerable<string> Fenced(IEnumerable<SimNode> nodes) =>
+        nodes.Where(node => !node.IsRunning).Select(node => Fenced(node.Name));
 
     public override string ToString() =>
         $"{Verdict}: {Event}: predicted [{string.Join(", ", Predicted)}], happened [{string.Join(", ", Happened)}]";

@@ -17,7 +17,8 @@ internal sealed class EditTrial(JudgedCluster judged)
     {
         var before = judged.Plans.Services.ConvertAll(service => ServiceTruth.Of(_cluster, service.Id));
         _witness.Interrupted.Clear();
-        var node = judged.Members[0];
+        var members = judged.Members;
+        var node = members[0];
         RequestAnswer? answer = null;
         node.Ask(id => new ChangeCib(id, change, IsDryRun: false), given => answer = given);
         _cluster.TryRunUntil(() => answer is not null, limitMs: 10_000);
@@ -26,9 +27,10 @@ internal sealed class EditTrial(JudgedCluster judged)
         // The predictor gets the new configuration with the status from before the edit, as a preview does.
         cib.Configuration!.ReplaceWith(node.Core.GetConfiguration()!.Configuration);
         var forecast = ClusterForecast.Of(cib, options);
-        judged.RunToRest();
-        List<string> predicted = [.. forecast.Remaining];
-        List<string> happened = [];
+        var isAtRest = judged.RunToRest();
+        var predicted = forecast.Fenced.Select(Comparison.Fenced).ToList();
+        if (forecast.Remaining.Count > 0) predicted.Add(Comparison.NoRest);
+        var happened = Comparison.Fenced(members).ToList();
         foreach (var service in before)
         {
             var expected = Expected(forecast, service.Id);
@@ -37,6 +39,7 @@ internal sealed class EditTrial(JudgedCluster judged)
             happened.AddRange(Harm(service, real, expected, _witness.Interrupted.Contains(service.Id)));
         }
 
+        if (!isAtRest && happened.Count == 0) happened.Add(Comparison.NoRest);
         return new Comparison(title, predicted, forecast.Doubts.Count > 0, happened);
     }
 

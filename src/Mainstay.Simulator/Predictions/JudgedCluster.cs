@@ -28,6 +28,7 @@ internal sealed class JudgedCluster
         _configuration = cib.Element("configuration")!;
         if (!hasWatchdogs || OneIn(3)) AddFencing();
         AddConstraints();
+        new RareSettings(_configuration, new Prng(seed, stream: 5)).Add();
         trace?.WriteLine(cib);
         Cluster = new SimCluster(_nodes, cib.ToString(SaveOptions.DisableFormatting), (int)seed)
         {

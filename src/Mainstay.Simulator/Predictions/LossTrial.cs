@@ -17,10 +17,13 @@ internal sealed class LossTrial(JudgedCluster judged, List<SimNode> lost)
             .Evaluate(names);
         var before = judged.Plans.Services.ConvertAll(service => ServiceTruth.Of(_cluster, service.Id));
         foreach (var node in lost) node.PowerOff();
-        judged.RunToRest();
+        var survivors = judged.Members;
+        var isAtRest = judged.RunToRest();
         var happened = before.Where(IsHarmed).Select(service => $"{service.Id} lost").ToList();
         if (!judged.CanAct) happened.Add(NoQuorum);
         else happened.AddRange(names.Where(IsUnclean).Select(name => $"{name} unfenced"));
+        if (judged.CanAct) happened.AddRange(Comparison.Fenced(survivors));
+        if (!isAtRest && happened.Count == 0) happened.Add(Comparison.NoRest);
         var title = $"loss of {string.Join(" and ", names)}";
         return new Comparison(title, Predicted(outcome), outcome.Doubts.Count > 0, happened);
     }
@@ -34,8 +37,8 @@ internal sealed class LossTrial(JudgedCluster judged, List<SimNode> lost)
         [
             .. outcome.Services.Select(service => $"{service.Resource} lost"),
             .. unfenced.Select(node => $"{node} unfenced"),
-            .. outcome.Unsettled,
         ];
+        if (outcome.Unsettled.Count > 0) harm.Add(Comparison.NoRest);
         if (outcome.IsHalted) harm.Add(NoQuorum);
         return harm;
     }
