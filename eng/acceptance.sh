@@ -19,7 +19,7 @@ programs=$root/artifacts/bin
 labs=/srv/lab-acceptance-$$
 
 parts=(
-    live agents predictions health routines upgrade backup takeover
+    live agents predictions health routines upgrade backup takeover takeover-dead-node
     vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum sim-predictions
@@ -126,6 +126,7 @@ run_part() {
     upgrade) build_package && build_earlier_package && routines --upgrade-from "$UPGRADE_FROM" ;;
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
+    takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/$1.sh" "$MAINSTAY_PACKAGE" ;;
     vm-*) build_package && vm_fixture "$1" ;;
     nemesis-*) build_package && nemesis "$1" ;;
     sim-cluster) build_programs && simulate_clusters ;;

@@ -4,27 +4,8 @@
 #
 # Usage: LAB_DIR=/srv/lab-takeover eng/lab/takeover-faults.sh PACKAGE
 set -eu -o pipefail
-root=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
-lab=$root/lab/lab
-host=$root/eng/lab/takeover-host.sh
-share=${LAB_DIR:?}/share
-takeover="$share/unpacked/usr/lib/mainstay/mainstay takeover"
-package="--package $share/mainstay.deb"
-
-on() { "$lab" exec "$1" bash -ec "$2"; }
-
-wait_for() { on "$1" "until { $2; } >/dev/null 2>&1; do [ \$SECONDS -lt 900 ]; sleep 0.5; done"; }
-
-# expect NODE COMMAND STATUS PATTERN...
-expect() {
-    local status=0 pattern
-    echo "$1# $2"
-    on "$1" "$2" 2>&1 | tee "$share/output" || status=$?
-    [ "$status" = "$3" ] || { echo "FAILED: the exit status is $status, not $3"; exit 1; }
-    for pattern in "${@:4}"; do
-        grep -qE "$pattern" "$share/output" || { echo "FAILED: the output lacks '$pattern'"; exit 1; }
-    done
-}
+# shellcheck source=eng/lab/takeover-common.sh
+. "$(dirname "$(readlink -f "$0")")/takeover-common.sh"
 
 "$lab" up 3 --init systemd
 trap '"$lab" down; rm -rf "$share"' EXIT

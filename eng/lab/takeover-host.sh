@@ -76,6 +76,7 @@ END
 print_conf() {
     printf 'totem {\nversion: 2\ncluster_name: lab\ntoken: 10000\ncrypto_cipher: aes256\ncrypto_hash: sha256\n}\n'
     printf 'quorum {\nprovider: corosync_votequorum\n'
+    if [ "$1" = 2 ] && [ -z "$2" ]; then echo 'two_node: 1'; fi
     [ -z "$2" ] || printf 'device {\nmodel: net\nvotes: 1\nnet {\nhost: %s\nalgorithm: ffsplit\n}\n}\n' "$2"
     printf '}\nnodelist {\n'
     for id in $(seq "$1"); do

@@ -5,8 +5,17 @@ namespace Mainstay.Operations.Takeover;
 /// </summary>
 public interface ITakeoverHosts
 {
-    /// <summary>The nodes of corosync.conf.</summary>
+    /// <summary>The nodes of corosync.conf, except those that are left out.</summary>
     IReadOnlyList<string> Nodes { get; }
+
+    /// <summary>Takes a node out of <see cref="Nodes"/>. No host is changed.</summary>
+    void LeaveOut(string node);
+
+    /// <summary>Lets a node's ring have quorum although it has not seen all nodes since its start.</summary>
+    void CancelWaitForAll(string node);
+
+    /// <summary>Tells the managers that a node is powered off.</summary>
+    void ConfirmOff(string node);
 
     /// <summary>Lets a moment pass before the next look at the cluster.</summary>
     void Pause();

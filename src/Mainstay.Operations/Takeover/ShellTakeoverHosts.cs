@@ -41,7 +41,17 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<string> Nodes { get; }
+    public IReadOnlyList<string> Nodes { get; private set; }
+
+    /// <inheritdoc/>
+    public void LeaveOut(string node) => Nodes = [.. Nodes.Where(other => other != node)];
+
+    /// <inheritdoc/>
+    public void CancelWaitForAll(string node) =>
+        _shell.Change(node, "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1");
+
+    /// <inheritdoc/>
+    public void ConfirmOff(string node) => _shell.Change(Nodes[0], $"stonith_admin --confirm={Quote(node)}");
 
     /// <inheritdoc/>
     public void Pause() => _context.Cancellation.WaitHandle.WaitOne(TimeSpan.FromSeconds(1));
@@ -211,9 +221,9 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
             .Select(line => line.Split(':', 2, StringSplitOptions.TrimEntries))
             .ToLookup(row => row[0], row => row[^1], StringComparer.Ordinal);
         if (!int.TryParse(rows["Nodes"].FirstOrDefault(), CultureInfo.InvariantCulture, out var members)) return null;
-        var hasAllVotes = rows["Quorate"].FirstOrDefault() == "Yes"
-            && rows["Total votes"].FirstOrDefault() == rows["Expected votes"].FirstOrDefault();
-        return new RingSight(members, hasAllVotes);
+        var isQuorate = rows["Quorate"].FirstOrDefault() == "Yes";
+        var hasAllVotes = isQuorate && rows["Total votes"].FirstOrDefault() == rows["Expected votes"].FirstOrDefault();
+        return new RingSight(members, hasAllVotes, isQuorate);
     }
 
     /// <inheritdoc/>

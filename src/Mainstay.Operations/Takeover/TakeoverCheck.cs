@@ -35,7 +35,7 @@ public static class TakeoverCheck
         ITakeoverHosts hosts, string node, ClusterStack target, TakeoverCib? cib)
     {
         var findings = hosts.Inspect(node, target, cib).ToList();
-        if (hosts.ReadRing(node) != new RingSight(hosts.Nodes.Count, HasAllVotes: true))
+        if (hosts.ReadRing(node) != new RingSight(hosts.Nodes.Count, HasAllVotes: true, IsQuorate: true))
         {
             findings.Add(Problem(Message.Of(
                 "takeover-votes-missing",

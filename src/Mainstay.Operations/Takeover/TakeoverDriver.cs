@@ -9,8 +9,24 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
     /// <summary>Runs until the target manages the cluster, or throws at the first surprise.</summary>
     public void Run()
     {
+        try
+        {
+            DeadNodes.LeaveOut(hosts, request.Without);
+            ClaimAndDrive();
+        }
+        catch (CommandFailure failure) when (failure.Reports.Any(IsAboutLostNode))
+        {
+            throw new CommandFailure([.. failure.Reports, DeadNodes.Hint]);
+        }
+    }
+
+    private static bool IsAboutLostNode(Report report) => report.Message.Code == "takeover-unreachable";
+
+    private void ClaimAndDrive()
+    {
         using var claim = hosts.Claim();
         var journal = new TakeoverJournal(hosts);
+        DeadNodes.RequireFit(journal.Latest, request);
         try
         {
             Drive(journal);
@@ -72,7 +88,7 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
 
     private void Resume(TakeoverJournal journal, TakeoverSteps steps)
     {
-        var record = journal.Current;
+        var record = journal.Current with { LeftOut = request.Without };
         context.Emit(Report.Info("takeover-resuming", $"Resuming the change to {record.Target:stack}"));
         journal.Write(record);
         if (record.Step == TakeoverStep.Freeze) RequireCheck();
@@ -88,7 +104,7 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
 
     private void Reverse(TakeoverJournal journal)
     {
-        var record = journal.Current with { Target = request.Target };
+        var record = journal.Current with { Target = request.Target, LeftOut = request.Without };
         if (record.Step == TakeoverStep.Release)
         {
             throw CommandFailure.Of(
@@ -134,7 +150,7 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
     private void RequireSameNodes(TakeoverRecord record)
     {
         var names = record.Nodes.Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
-        if (names.SetEquals(hosts.Nodes)) return;
+        if (names.SetEquals(hosts.Nodes.Concat(request.Without))) return;
         throw CommandFailure.Of(
             "takeover-nodes-changed",
             $"the change began with {Message.Join(ListStyle.And, names):nodes}: restore that list in corosync.conf");

@@ -48,10 +48,13 @@ public sealed record TakeoverProgress(TakeoverRecord? Record, bool IsRunning, IR
         "takeover-stopped",
         $"The change to {record.Target:stack} has stopped at step {Title(record.Step):step}.\n"
         + $"Until it is finished, do not count on the cluster to recover a service.\n"
-        + $"To go on, run '{CommandFor(record.Target):command}' on any node.");
+        + $"To go on, run '{CommandToResume(record):command}' on any node.");
 
     internal static Message Title(TakeoverStep step) => Message.Of(
         "takeover-step-title", $"{(int)step:number} of {(int)TakeoverStep.Release:count}: {Work(step):work}");
+
+    internal static string CommandToResume(TakeoverRecord record) =>
+        CommandFor(record.Target) + string.Concat(record.LeftOut.Select(node => $" --without {node}"));
 
     private static Message Work(TakeoverStep step) => step switch
     {

@@ -28,6 +28,9 @@ public sealed record TakeoverRecord(
     /// <summary>The epoch of the saved CIB. Null once its managers are gone, because new ones count anew.</summary>
     public long? SavedEpoch { get; init; }
 
+    /// <summary>The dead nodes that the takeover has gone on without.</summary>
+    public IReadOnlyList<string> LeftOut { get; init => field = value ?? []; } = [];
+
     /// <summary>Reads the copy of a node.</summary>
     public static TakeoverRecord Parse(string json, string node)
     {

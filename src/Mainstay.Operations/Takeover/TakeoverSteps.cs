@@ -39,6 +39,13 @@ internal sealed class TakeoverSteps(
     {
         context.Emit(Report.Info("takeover-finished", $"The change to {Record.Target:stack} is finished."));
         if (Record.Snapshot is null) return;
+        foreach (var node in Record.LeftOut)
+        {
+            context.Emit(Report.Warning(
+                "takeover-left-out",
+                $"{node:node} was left out, and may have the other stack: keep it off until you reinstall it"));
+        }
+
         hosts.WaitUntilIdle();
         var cib = ReadCib();
         var differences = Differences(cib);
@@ -137,9 +144,20 @@ internal sealed class TakeoverSteps(
         }
 
         foreach (var node in hosts.Nodes) hosts.StartRing(node, Record.Target);
+        if (Record.LeftOut.Count > 0) StopWaitingForDeadNodes();
         WaitForAllVotes();
         foreach (var node in hosts.Nodes) hosts.StartManager(node, Record.Target);
         WaitUntilOnline();
+
+        // Otherwise the cluster would fence a dead node, and a reboot powers it on with the wrong stack.
+        foreach (var node in Record.LeftOut) hosts.ConfirmOff(node);
+    }
+
+    // The last node of two has restarted its ring, and would wait for the other one forever.
+    private void StopWaitingForDeadNodes()
+    {
+        WaitForRings(_ => true);
+        if (hosts.ReadRing(hosts.Nodes[0]) is { IsQuorate: false }) hosts.CancelWaitForAll(hosts.Nodes[0]);
     }
 
     private void Load()
@@ -197,7 +215,8 @@ internal sealed class TakeoverSteps(
 
     private void Release()
     {
-        foreach (var node in Record.Nodes) hosts.RestoreStartup(node, Record.Target);
+        var living = Record.Nodes.ExceptBy(Record.LeftOut, node => node.Name, StringComparer.Ordinal);
+        foreach (var node in living) hosts.RestoreStartup(node, Record.Target);
         hosts.SetMaintenanceMode(Record.MaintenanceMode);
     }
 
@@ -217,13 +236,20 @@ internal sealed class TakeoverSteps(
 
     private TakeoverCib ReadCib() => hosts.ReadCib(hosts.Nodes[0]);
 
-    private void WaitForAllVotes() => WaitFor(
+    // No option waives quorum, because a cluster without it stops all services when maintenance mode ends.
+    private void WaitForAllVotes()
+    {
+        var mayLackVotes = request.AcceptsChanges || Record.LeftOut.Count > 0;
+        WaitForRings(ring => mayLackVotes ? ring.IsQuorate : ring.HasAllVotes);
+    }
+
+    private void WaitForRings(Func<RingSight, bool> isReady) => WaitFor(
         Message.Of(
             "takeover-votes-missing",
             "the vote of a node or of the quorum device is missing: see 'corosync-quorumtool'"),
         () => hosts.Nodes.All(node => hosts.ReadRing(node) is { } ring
             && ring.Members == hosts.Nodes.Count
-            && (ring.HasAllVotes || request.AcceptsChanges)));
+            && isReady(ring)));
 
     private void WaitUntilOnline() => WaitFor(
         Message.Of("takeover-wait-online", "not all nodes are online: see 'crm_mon -1'"),

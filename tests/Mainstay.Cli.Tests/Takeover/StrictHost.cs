@@ -31,5 +31,12 @@ internal sealed class StrictHost(string name, ClusterStack stack)
 
     public bool IsDown { get; set; }
 
+    /// <summary>Whether the host runs but its remote shell does not answer.</summary>
+    public bool IsMute { get; set; }
+
+    public bool IsLeftOut { get; set; }
+
+    public bool IsConfirmedOff { get; set; }
+
     public string? Record { get; set; }
 }

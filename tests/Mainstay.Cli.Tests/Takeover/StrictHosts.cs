@@ -12,7 +12,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     public StrictHost[] All { get; } = [new("n1", stack), new("n2", stack), new("n3", stack)];
 
-    public IReadOnlyList<string> Nodes => [.. All.Select(host => host.Name)];
+    public IReadOnlyList<string> Nodes => [.. Included.Select(host => host.Name)];
 
     /// <summary>The changes so far.</summary>
     public List<string> Changes { get; } = [];
@@ -26,14 +26,21 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     public bool HasArbiter { get; set; } = true;
 
+    public bool HasQuorum { get; set; } = true;
+
+    public bool WaitsForAll { get; set; }
+
     public List<string> Planned { get; } = [];
 
     public override long TimestampFrequency => 1;
+
+    private IEnumerable<StrictHost> Included => All.Where(host => !host.IsLeftOut);
 
     public override long GetTimestamp() => _seconds;
 
     public (int Code, string Text) Run(string arguments, string input = "")
     {
+        foreach (var host in All) host.IsLeftOut = false;
         using var text = new StringWriter();
         using var reader = new StringReader(input);
         var context = new ToolContext("mainstay", text, text, reader, static _ => null, TerminalFacts.Plain)
@@ -64,6 +71,17 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
     }
 
     public void Pause() => _seconds += 100;
+
+    public void LeaveOut(string node) => All.Single(host => host.Name == node).IsLeftOut = true;
+
+    public void CancelWaitForAll(string node) => Change(node, "unblock", _ => WaitsForAll = false);
+
+    public void ConfirmOff(string node) => Change(Nodes[0], "confirm", host =>
+    {
+        var dead = All.Single(other => other.Name == node);
+        Assert.True(host.RunsManager && dead.IsDown);
+        dead.IsConfirmedOff = true;
+    });
 
     public IDisposable Claim()
     {
@@ -97,7 +115,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     public void Install(string node, ClusterStack target)
     {
-        Assert.DoesNotContain(All, host => host.RunsManager || !host.IsBlocked);
+        Assert.DoesNotContain(Included, host => host.RunsManager || !host.IsBlocked);
         Assert.Contains(target, Reach(node).Fetched);
         Change(node, "remove", host =>
         {
@@ -128,7 +146,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     public void SetStateAside(string node, ClusterStack target) => Change(node, "clear", host =>
     {
-        Assert.DoesNotContain(All, other => other.RunsManager);
+        Assert.DoesNotContain(Included, other => other.RunsManager);
         host.Stored.Remove(target);
         _isLoaded = false;
         _epoch = 1;
@@ -138,7 +156,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     public void StartManager(string node, ClusterStack target) => Change(node, "start", host =>
     {
-        Assert.All(All, other => Assert.Equal(target, other.Installed));
+        Assert.All(Included, other => Assert.Equal(target, other.Installed));
         Assert.True(host.RunsRing);
         Assert.True(_isLoaded || !host.Stored.Contains(target), "the manager would act on an old configuration");
         host.IsBlocked = false;
@@ -151,8 +169,13 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
         host.RunsRing = true;
     });
 
-    public RingSight? ReadRing(string node) =>
-        Reach(node).RunsRing ? new RingSight(All.Count(host => host.RunsRing && !host.IsDown), HasArbiter) : null;
+    public RingSight? ReadRing(string node)
+    {
+        if (!Reach(node).RunsRing) return null;
+        var members = All.Count(host => host.RunsRing && !host.IsDown);
+        var isQuorate = HasQuorum && !WaitsForAll;
+        return new RingSight(members, isQuorate && HasArbiter && members == All.Length, isQuorate);
+    }
 
     public TakeoverCib ReadCib(string node)
     {
@@ -160,14 +183,14 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
         return TakeoverCib.Parse(CibText(), GetUtcNow());
     }
 
-    public void SetMaintenanceMode(string? value) => Change("n1", "maintenance", _ =>
+    public void SetMaintenanceMode(string? value) => Change(Nodes[0], "maintenance", _ =>
     {
         Assert.True(_isLoaded);
         MaintenanceMode = value;
         _epoch++;
     });
 
-    public void WaitUntilIdle() => Assert.True(Reach("n1").RunsManager);
+    public void WaitUntilIdle() => Assert.True(Reach(Nodes[0]).RunsManager);
 
     public void SetAttributes(string node, IReadOnlyDictionary<string, string> attributes) =>
         Change(node, "attributes", host =>
@@ -175,9 +198,10 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
             foreach (var (name, value) in attributes) host.Attributes[name] = value;
         });
 
-    public void Load(TakeoverCib cib, ClusterStack target) => Change("n1", "load", _ =>
+    public void Load(TakeoverCib cib, ClusterStack target) => Change(Nodes[0], "load", _ =>
     {
-        Assert.All(All, host => Assert.True(host.RunsManager, "a late node would be fenced"));
+        Assert.DoesNotContain(All, host => host.IsLeftOut && !host.IsConfirmedOff);
+        Assert.All(Included, host => Assert.True(host.RunsManager, "a late node would be fenced"));
         MaintenanceMode = ValueOf(cib, "maintenance-mode");
         Assert.Equal("true", MaintenanceMode);
         Configure(ValueOf(cib, "cluster-delay")!);
@@ -231,8 +255,9 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
             """;
     }
 
-    private StrictHost Reach(string node) => All.SingleOrDefault(host => host.Name == node && !host.IsDown)
-        ?? throw CommandFailure.Of("down", $"cannot reach {node:node}");
+    private StrictHost Reach(string node) =>
+        All.SingleOrDefault(host => host.Name == node && !host.IsDown && !host.IsMute)
+        ?? throw CommandFailure.Of("takeover-unreachable", $"cannot reach {node:node}");
 
     private void Change(string node, string name, Action<StrictHost> change)
     {
@@ -240,7 +265,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
         Changes.Add($"{name} {node}");
 
         // A manager that is not blocked could start at any moment.
-        var possible = All.Where(host => host.RunsManager || !host.IsBlocked).Select(host => host.Installed);
+        var possible = Included.Where(host => host.RunsManager || !host.IsBlocked).Select(host => host.Installed);
         Assert.True(possible.Distinct().Count() <= 1, "managers of both stacks could run");
         AfterChange?.Invoke();
     }

@@ -74,6 +74,83 @@ public sealed class TakeoverRunTests
     }
 
     [Theory]
+    [InlineData(ClusterStack.Pacemaker, 0)]
+    [InlineData(ClusterStack.Mainstay, 2)]
+    public void A_node_that_stays_dead_after_any_change_can_be_left_out(ClusterStack from, int index)
+    {
+        foreach (var count in EveryChange(from))
+        {
+            var hosts = new StrictHosts(from);
+            Kill(hosts, Other(from), () => hosts.Changes.Count == count);
+            var victim = hosts.All[index];
+            victim.IsDown = true;
+            hosts.WaitsForAll = true;
+            Fail(hosts, To(Other(from)), "add --without NODE");
+
+            var options = $" --without {victim.Name} --accept-changes";
+            var step = TakeoverProgress.Read(hosts).Record?.Step;
+            switch (step)
+            {
+                case null or TakeoverStep.Done:
+                    Fail(hosts, To(Other(from)) + options, "--without is only for a takeover that has stopped");
+                    break;
+                case TakeoverStep.Freeze:
+                    Fail(hosts, To(Other(from)) + options, "cancel the change with");
+                    Succeed(hosts, To(from) + options);
+                    break;
+                default:
+                    Succeed(hosts, To(Other(from)) + options);
+                    Assert.True(victim.IsConfirmedOff);
+                    break;
+            }
+
+            Assert.Null(hosts.MaintenanceMode);
+            Assert.Equal("60s", hosts.Delay);
+            Assert.All(hosts.All.Where(host => !host.IsDown), host =>
+            {
+                Assert.Equal(step > TakeoverStep.Freeze ? Other(from) : from, host.Installed);
+                Assert.True(host is { RunsManager: true, IsEnabled: true, IsBlocked: false });
+            });
+        }
+    }
+
+    [Theory]
+    [InlineData("--yes --without n2", "n2 answers")]
+    [InlineData("--yes --without n3", "still in the ring")]
+    [InlineData("--yes --without n4", "'n4' is not one of the other nodes")]
+    [InlineData("--without n3", "n3 must be powered off")]
+    public void A_node_that_may_be_alive_is_not_left_out(string arguments, string complaint)
+    {
+        var hosts = KilledAfter("stop n3");
+        hosts.All[2].IsMute = true;
+
+        Fail(hosts, arguments, complaint);
+        Assert.Equal("stop n3", hosts.Changes[^1]);
+    }
+
+    [Fact]
+    public void A_node_that_has_missed_steps_is_not_taken_along_again()
+    {
+        var hosts = KilledAfter("stop n3");
+        hosts.All[2].IsDown = true;
+        Fail(hosts, "--yes --without n3", "takeover --without n3' on any node");
+        hosts.Reboot(hosts.All[2]);
+
+        Fail(hosts, "--yes --accept-changes", "has gone on without n3");
+        Assert.Equal("true", hosts.MaintenanceMode);
+    }
+
+    [Fact]
+    public void Maintenance_mode_does_not_end_without_quorum()
+    {
+        var hosts = KilledAfter("load n1");
+        hosts.HasQuorum = false;
+
+        Fail(hosts, "--yes --accept-changes", "quorum device is missing");
+        Assert.Equal("true", hosts.MaintenanceMode);
+    }
+
+    [Theory]
     [InlineData("stop n1", ClusterStack.Mainstay)]
     [InlineData("load n1", ClusterStack.Mainstay)]
     [InlineData("load n1", ClusterStack.Pacemaker)]

@@ -36,6 +36,7 @@ internal static class TakeoverDeclarations
             .. Direction,
             Flag("yes", "Do not ask."),
             Flag("accept-changes", "Finish a stopped takeover although services would move or the arbiter is lost."),
+            Valued("without", "NODE", "Finish a stopped takeover without this node, which you have powered off."),
             .. Transport,
         ],
         Examples = [new("takeover --package mainstay.deb"), new("takeover --back")],

@@ -9,7 +9,7 @@ namespace Mainstay.Cli.Commands.Takeover;
 internal sealed class TakeoverTool : ITool
 {
     private const string Usage = """
-        Usage: mainstay takeover [--package FILE | --back] [--yes] [--accept-changes]
+        Usage: mainstay takeover [--package FILE | --back] [--yes] [--accept-changes] [--without NODE]...
                mainstay takeover check [--package FILE | --back] [--xml-file FILE]
                mainstay takeover status
         All three also take --remote-shell COMMAND and --timeout SECONDS.
@@ -20,6 +20,9 @@ internal sealed class TakeoverTool : ITool
 
     private static readonly Option[] s_statusOptions = [Option.Valued("remote-shell"), Option.Valued("timeout")];
     private static readonly Option[] s_options = [.. s_statusOptions, Option.Valued("package"), Option.Flag("back")];
+
+    private static readonly Option[] s_changeOptions =
+        [.. s_options, Option.Flag("yes"), Option.Flag("accept-changes"), Option.Valued("without")];
 
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
@@ -36,7 +39,7 @@ internal sealed class TakeoverTool : ITool
             {
                 ["check", ..] => Check(context, Read([.. s_options, Option.Valued("xml-file", 'x')], args.Skip(1))),
                 ["status", ..] => Status(context, Read(s_statusOptions, args.Skip(1))),
-                _ => Change(context, Read([.. s_options, Option.Flag("yes"), Option.Flag("accept-changes")], args)),
+                _ => Change(context, Read(s_changeOptions, args)),
             };
         }
         catch (CommandFailure failure)
@@ -76,6 +79,7 @@ internal sealed class TakeoverTool : ITool
         return new TakeoverRequest(target, TimeSpan.FromSeconds(seconds))
         {
             AcceptsChanges = given.Has("accept-changes"),
+            Without = [.. given.All("without").Distinct(StringComparer.Ordinal)],
             Package = given["package"],
             RemoteShell = string.IsNullOrWhiteSpace(given["remote-shell"]) ? null : given["remote-shell"],
         };
@@ -122,13 +126,21 @@ internal sealed class TakeoverTool : ITool
     private static int Change(ToolContext context, GivenOptions given)
     {
         var request = RequestOf(given);
-        if (!given.Has("yes")) Confirm(context, request.Target);
+        if (!given.Has("yes")) Confirm(context, request);
         new TakeoverDriver(context, HostsOf(context, request), request).Run();
         return 0;
     }
 
-    private static void Confirm(ToolContext context, ClusterStack target)
+    private static void Confirm(ToolContext context, TakeoverRequest request)
     {
+        foreach (var node in request.Without)
+        {
+            context.Emit(Report.Warning(
+                "takeover-without-danger",
+                $"{node:node} must be powered off. If it is not, its services run twice, which destroys data."));
+        }
+
+        var target = request.Target;
         if (context.Terminal.IsInteractive)
         {
             context.Error.Write($"No service is recovered during the change. Change all nodes to {target}? [y/N] ");
