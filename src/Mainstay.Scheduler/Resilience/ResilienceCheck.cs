@@ -110,7 +110,7 @@ public sealed class ResilienceCheck
         doubts.AddRange(after.Doubts);
         unfenced.AddRange(after.Unfenced);
         var further = state.NodeList.FindAll(node => node is { Kind: NodeKind.Cluster, Online: true }
-            && !nodes.Contains(node) && after.Fenced.Contains(node.Name));
+            && !nodes.Contains(node) && after.Fenced.Contains(node.Name, StringComparer.Ordinal));
         doubts.AddRange(further.Select(FencedToo));
         if (further.Count > 0) hasQuorum = HasQuorum(state, [.. nodes, .. further], doubts);
         var gaps = _coverage.Gaps(after.State, [.. nodes.Select(n => n.Name)])
