@@ -97,9 +97,5 @@ internal sealed class RemoteCluster : IHistorySource
         {
             // The deadline or a failure was the quicker, and the task says which.
         }
-        catch (ApiException failure) when (failure.Problem.Reports.Any(report => report.Code == ApiCodes.Kept))
-        {
-            // The task has the same reports about the failed actions.
-        }
     }
 }
