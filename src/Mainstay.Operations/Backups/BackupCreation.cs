@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Hosts.Backups;
-using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Routines;
 
@@ -69,9 +68,7 @@ public sealed class BackupCreation(OperationContext context, HostSession session
             RoutineEdits.SetProperty(cib, RoutineStore.Property, "");
         }
 
-        CibTree.Nodes(cib).Descendants("nvpair")
-            .Where(pair => pair.Text("name") == FencingRules.ProofAttribute)
-            .Remove();
+        RoutineEdits.Proofs(CibTree.Nodes(cib)).Remove();
         cib.Root!.Element("status")?.RemoveAll();
         cib.Root.SetAttributeValue("dc-uuid", null);
         cib.Root.SetAttributeValue("have-quorum", null);

@@ -1,8 +1,8 @@
 using System.Xml.Linq;
 using Mainstay.Client;
 using Mainstay.Operations.Api.Changes;
-using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Routines;
 
 namespace Mainstay.Operations.Backups;
 
@@ -150,9 +150,7 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         {
             var before = _cluster.Read();
             var after = new XDocument(before);
-            CibTree.Nodes(after).Where(entry => entry.Text("uname") == node).Descendants("nvpair")
-                .Where(pair => pair.Text("name") == FencingRules.ProofAttribute)
-                .Remove();
+            RoutineEdits.Proofs(CibTree.Nodes(after).Where(entry => entry.Text("uname") == node)).Remove();
             _cluster.Write(before, after);
             return after;
         });

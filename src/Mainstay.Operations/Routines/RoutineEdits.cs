@@ -68,6 +68,10 @@ internal static class RoutineEdits
         || Property(before, DrillSchedule.Property) != Property(after, DrillSchedule.Property)
         || !ConstraintIds(before).SequenceEqual(ConstraintIds(after), StringComparer.Ordinal);
 
+    /// <summary>The attributes in which drills have recorded a fencing of some nodes.</summary>
+    public static IEnumerable<XElement> Proofs(IEnumerable<XElement> nodes) =>
+        nodes.Descendants("nvpair").Where(pair => pair.Text("name") == Health.FencingRules.ProofAttribute);
+
     private static IEnumerable<string> ConstraintIds(XDocument cib) =>
         CibTree.Configuration(cib).Elements("constraints").Elements()
             .Select(constraint => constraint.Id())

@@ -3,7 +3,6 @@ using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Operations.Api.Changes;
-using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Routines;
 
@@ -57,10 +56,8 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         .Where(pair => pair.Text("value") == SecretFiles.Marker)
         .Select(CibTree.Id);
 
-    private static IEnumerable<(string Id, string? Time)> Proofs(XDocument cib) => CibTree.Nodes(cib)
-        .Descendants("nvpair")
-        .Where(pair => pair.Text("name") == FencingRules.ProofAttribute)
-        .Select(pair => (CibTree.Id(pair), pair.Text("value")));
+    private static IEnumerable<(string Id, string? Time)> Proofs(XDocument cib) =>
+        RoutineEdits.Proofs(CibTree.Nodes(cib)).Select(pair => (CibTree.Id(pair), pair.Text("value")));
 
     private void CheckWhollyKnown(StoredRevision revision)
     {
