@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
-"""Runs the interoperation matrix, rings of Mainstay beside real Corosync, and writes its table into docs/conformance.md.
+"""Runs the interoperation matrix, rings of Mainstay beside real Corosync, and writes its table into docs/internals/conformance.md.
 
   eng/interop-matrix.py [--only PATTERNS] [--jobs N] [--results FILE] [--write]
 
 --only takes what MAINSTAY_MATRIX takes: patterns TRANSPORT/MIX/SCENARIO, separated by commas, with *; without it all cells of mixed
 rings run. --results FILE keeps one JSON object per cell; a later run with the same file replaces the cells that it repeats.
---write puts the table into docs/conformance.md. Needs root, the lab, Corosync, and a build (dotnet build). About 30 minutes with --jobs 2.
+--write puts the table into docs/internals/conformance.md. Needs root, the lab, Corosync, and a build (dotnet build).
+About 30 minutes with --jobs 2.
 """
 import argparse
 import concurrent.futures
@@ -17,7 +18,7 @@ import tempfile
 
 ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.realpath(__file__)), ".."))
 TESTS = os.path.join(ROOT, "artifacts/build/bin/Mainstay.Lab.Tests/debug/Mainstay.Lab.Tests")
-DOCUMENT = os.path.join(ROOT, "docs", "conformance.md")
+DOCUMENT = os.path.join(ROOT, "docs", "internals", "conformance.md")
 BEGIN, END = "<!-- interop:begin (generated) -->", "<!-- interop:end -->"
 TRANSPORTS = {
     "udp": "udp (multicast)", "udpu": "udpu", "knet": "knet", "knet-aes256-sha256": "knet, aes256 sha256",

@@ -44,8 +44,10 @@ install -D -m 644 packaging/pam/pcsd "$root/usr/lib/pam.d/pcsd"
 install -D -m 644 packaging/completions/mainstay.bash "$root/usr/share/bash-completion/completions/mainstay"
 for name in pcs crm; do ln -s mainstay "$root/usr/share/bash-completion/completions/$name"; done
 install -D -m 644 packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/mainstay"
-install -D -m 644 -t "$doc" packaging/debian/copyright docs/*.md
-install -D -m 644 -t "$doc/commands" docs/commands/*.md
+install -D -m 644 -t "$doc" packaging/debian/copyright
+find docs -path docs/spec -prune -o -name '*.md' -print | while read -r page; do
+    install -D -m 644 "$page" "$doc/${page#docs/}"
+done
 install -D -m 644 -t "$root/usr/share/mainstay/metrics" packaging/metrics/*
 gzip -9n <packaging/debian/changelog >"$doc/changelog.gz"
 gzip -9n <CHANGELOG.md >"$doc/NEWS.gz"

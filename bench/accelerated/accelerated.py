@@ -9,7 +9,8 @@ Needs root, the lab (lab/README.md) with libcpg's header, and cc. Every host han
 messages wait for. The window is set in the running ring (corosync-cmapctl), and before each figure for the variant that is measured.
 
 Throughput: all nodes send all they can; the slowest member's rate. Latency: all nodes send at a fixed rate, together half of what the ring
-carried without the window; until a message is delivered to its sender in agreed order. --write puts the table into docs/benchmarks.md.
+carried without the window; until a message is delivered to its sender in agreed order. --write puts the table into
+docs/internals/benchmarks.md.
 """
 import argparse
 import json

@@ -6,7 +6,7 @@
 Needs root, the lab (lab/README.md) and the packages of eng/install-lab-packages.sh.
 Both stacks get the same hosts, token, agents, monitor interval (2 s for the service), stickiness and fence device; the service is
 IPaddr2 + nginx in a group, plus a Dummy clone. A client outside asks every 20 ms. What is measured is what that client sees.
---write puts the table into docs/benchmarks.md; --raw appends one JSON object per measurement; --with takes the rows that are not
+--write puts the table into docs/internals/benchmarks.md; --raw appends one JSON object per measurement; --with takes the rows that are not
 measured now from an earlier --raw file.
 """
 import argparse

@@ -3,7 +3,7 @@
 
   bench/failover/footprint.py [--write]
 
-Needs what failover.py needs. --write puts the table into docs/benchmarks.md.
+Needs what failover.py needs. --write puts the table into docs/internals/benchmarks.md.
 """
 import argparse
 import os

@@ -6,7 +6,7 @@
 
 Needs root, the lab (lab/README.md) and Corosync. Only the rings run. Both get the corosync.conf that the lab writes; the
 victim is another node each time. The time is that of the last survivor's log line "A new membership", counted from the signal to the
-daemon, or from the order to the power switch. --write puts the table into docs/benchmarks.md; --raw appends one JSON object per
+daemon, or from the order to the power switch. --write puts the table into docs/internals/benchmarks.md; --raw appends one JSON object per
 measurement; --with adds the measurements of an earlier --raw file.
 """
 import argparse

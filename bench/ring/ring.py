@@ -16,7 +16,8 @@ until the slowest other member has it. Idle: the ring daemon of each node. On a 
 time the host's other guests took meanwhile (stolen): a 99th percentile of any ring is theirs where that is more than a few per cent.
 --stolen-max leaves measurements of either ring beside more than that out of the tables; their number is told, and --raw has them all.
 --managed adds a third ring, of the programs that ./mainstay has built in that folder, and compares machine code with them.
---write puts the tables into docs/benchmarks.md; --raw appends one JSON object per measurement; --with adds those of an earlier --raw
+--write puts the tables into docs/internals/benchmarks.md; --raw appends one JSON object per measurement; --with adds
+those of an earlier --raw
 file. --before and --after are run around each group of measurements, to quieten the machine.
 """
 import argparse

@@ -7,7 +7,7 @@ Clusters come from gen_cib.py in this folder. Each is planned by both programs w
 (-x FILE -R -Q -G OUT): processor seconds (user and system), wall time and peak memory of the whole process, medians of --repeat runs. The
 engine alone is timed warm, inside one process, by bench/scheduler/engine. A program that needs more than --limit seconds once is cut,
 and not asked for larger clusters of the same kind and state. Growth is the slope of processor time over nodes x resources in logarithms,
-from 250 resources on: 1 is linear. --write puts the table into docs/benchmarks.md; --quick is a smoke test of a minute.
+from 250 resources on: 1 is linear. --write puts the table into docs/internals/benchmarks.md; --quick is a smoke test of a minute.
 """
 import argparse
 import datetime

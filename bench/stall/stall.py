@@ -11,7 +11,7 @@ read after start-up and the first ten seconds of load, set to zero, and read aga
   loop.wakeup_late_max_us  the most that the kernel woke it too late for a timer (other work on the machine, most of all)
   gc.*                     collections of garbage, and the time that all of them together stopped the process
 
---write puts the result into docs/benchmarks.md.
+--write puts the result into docs/internals/benchmarks.md.
 """
 import argparse
 import json

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gives clusters to the scheduler of Pacemaker 3 and to Mainstay's, and compares the plans (docs/conformance-fuzz.md)."""
+"""Gives clusters to the scheduler of Pacemaker 3 and to Mainstay's, and compares the plans (docs/internals/conformance-fuzz.md)."""
 
 import argparse
 import collections

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Quorum device and arbiter, the real ones and Mainstay's in every pairing, under the same faults; prints the table of docs/conformance.md.
+"""Quorum device and arbiter, the real ones and Mainstay's in every pairing, under the same faults; prints the table of
+docs/internals/conformance.md.
 
 A real device runs on Corosync and Pacemaker, ours on Mainstay; TLS is on. Fencing is off, so that the losing side can be asked too.
 Needs root, the lab and artifacts/bin (or MAINSTAY_PROGRAMS). Exit code 1: a pairing differs from the real pair.

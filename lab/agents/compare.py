@@ -46,7 +46,7 @@ def main() -> int:
     parser.add_argument("--run", nargs="*", choices=STACKS, default=STACKS,
                         help="stacks to run (default: both); for the others, the last recording is used")
     parser.add_argument("--keep", action="store_true", help="leave the labs up")
-    parser.add_argument("--write", action="store_true", help="write the tables into docs/conformance.md")
+    parser.add_argument("--write", action="store_true", help="write the tables into docs/internals/conformance.md")
     options = parser.parse_args()
 
     work = options.work.resolve()
@@ -64,7 +64,7 @@ def main() -> int:
     print(tables)
     print(report.listing(unexplained))
     if options.write:
-        report.write(REPOSITORY / "docs/conformance.md", tables)
+        report.write(REPOSITORY / "docs/internals/conformance.md", tables)
     return 1 if unexplained else 0
 
 

@@ -1,4 +1,4 @@
-"""The upgrade of docs/rolling.md under a running client."""
+"""The upgrade of docs/operations/rolling.md under a running client."""
 import shlex
 from pathlib import Path
 

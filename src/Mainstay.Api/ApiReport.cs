@@ -62,7 +62,7 @@ public sealed class ApiException(ApiProblem problem) : Exception(problem.Message
     public ApiProblem Problem => problem;
 }
 
-/// <summary>The codes that decide the status of an answer. docs/api.md lists the others.</summary>
+/// <summary>The codes that decide the status of an answer. docs/reference/api.md lists the others.</summary>
 public static class ApiCodes
 {
     /// <summary>The request is not understood.</summary>

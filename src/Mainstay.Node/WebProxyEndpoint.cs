@@ -8,7 +8,10 @@ using Yarp.ReverseProxy.Forwarder;
 
 namespace Mainstay.Node;
 
-/// <summary><c>/ui/</c>: lets who is signed in through to the process of the interface (docs/adr/0007-web-interface.md).</summary>
+/// <summary>
+/// <c>/ui/</c>: lets who is signed in through to the process of the interface
+/// (docs/internals/adr/0007-web-interface.md).
+/// </summary>
 internal sealed class WebProxyEndpoint(
     WebProcess process, Callers callers, Gate gate, EventFeeds feeds, IHttpForwarder forwarder, AgentSettings settings)
 {

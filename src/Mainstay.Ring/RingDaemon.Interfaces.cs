@@ -1,6 +1,6 @@
 namespace Mainstay.Ring;
 
-/// <content>What the kernel says of this host's interfaces (docs/ring.md, "Failure detection").</content>
+/// <content>What the kernel says of this host's interfaces (docs/operations/ring.md, "Failure detection").</content>
 internal sealed partial class RingDaemon
 {
     private void WatchInterfaces() =>

@@ -5,8 +5,8 @@ namespace Mainstay.Totem;
 
 /// <content>
 /// What goes beyond the reference, and only where every node concerned is known to run this implementation: acting on evidence that a
-/// node is gone before the timeouts say so, and holding out nodes that make the ring form anew again and again (docs/totem.md, "Failure
-/// detection").
+/// node is gone before the timeouts say so, and holding out nodes that make the ring form anew again and again
+/// (docs/internals/totem.md, "Failure detection").
 /// </content>
 public sealed partial class TotemRing
 {

@@ -48,7 +48,10 @@ public enum TotemRule : byte
     /// <summary>Section 4.1 step 11: nothing is sent that the receivers' windows may not hold.</summary>
     SendingStoppedByWindow,
 
-    /// <summary>Beyond the spec (docs/totem.md, "Accelerated token"): messages follow the token instead of preceding it.</summary>
+    /// <summary>
+    /// Beyond the spec (docs/internals/totem.md, "Accelerated token"): messages follow the token instead of
+    /// preceding it.
+    /// </summary>
     MessagesSentBehindToken,
 
     /// <summary>Section 4.1 step 14: a node that lacks messages lowers the aru.</summary>
@@ -96,7 +99,7 @@ public enum TotemRule : byte
     /// <summary>Section 4.10, departure: a late packet of an older ring of a member is no news.</summary>
     ForeignPacketOfThePastIgnored,
 
-    /// <summary>Departure (docs/totem.md): nobody from outside the ring is heard before all members have installed it.</summary>
+    /// <summary>Departure (docs/internals/totem.md): nobody from outside the ring is heard before all members have installed it.</summary>
     OutsiderWaitsForInstallation,
 
     /// <summary>Section 4.10, 9.2: in Gather a foreign packet of a node that takes part is no news.</summary>

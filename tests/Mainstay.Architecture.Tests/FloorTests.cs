@@ -1,6 +1,6 @@
 namespace Mainstay.Architecture.Tests;
 
-/// <summary>docs/architecture.md, "Inside the command line".</summary>
+/// <summary>docs/internals/architecture.md, "Inside the command line".</summary>
 public sealed class FloorTests
 {
     private const string Root = "src/Mainstay.Cli/";

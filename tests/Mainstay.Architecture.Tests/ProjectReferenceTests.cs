@@ -3,7 +3,10 @@ using Mainstay.Testing;
 
 namespace Mainstay.Architecture.Tests;
 
-/// <summary>Dependencies point one way (docs/architecture.md, "Projects"). A new reference is a decision: it is added here on purpose.</summary>
+/// <summary>
+/// Dependencies point one way (docs/internals/architecture.md, "Projects"). A new reference is a decision: it is
+/// added here on purpose.
+/// </summary>
 public sealed class ProjectReferenceTests
 {
     private static readonly SortedDictionary<string, string[]> Allowed = new(StringComparer.Ordinal)

@@ -6,7 +6,7 @@ namespace Mainstay.Configuration.Checks;
 /// <summary>Checks that what constraints, fencing levels and alerts name exists.</summary>
 internal static class ReferenceChecks
 {
-    // A fencing level names self-fencing by this word, which needs no resource (docs/fencing.md).
+    // A fencing level names self-fencing by this word, which needs no resource (docs/operations/fencing.md).
     private const string WatchdogDevice = "watchdog";
 
     private static readonly string[] s_scoreWords = ["inf", "infinity", "mandatory", "advisory"];

@@ -1,7 +1,7 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// This node's part in self-fencing (docs/fencing.md; the times are in <see cref="SelfFencingBounds"/>). It owns the
+/// This node's part in self-fencing (docs/operations/fencing.md; the times are in <see cref="SelfFencingBounds"/>). It owns the
 /// lease, the promises, the feeding of the watchdog and the waits for lost nodes, and runs them in their order.
 /// </summary>
 internal sealed class SelfFencer

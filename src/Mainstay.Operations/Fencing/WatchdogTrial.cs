@@ -11,7 +11,7 @@ public sealed record WatchdogTrialResult(WatchdogReport Watchdog, Report? Remind
     public bool HasPassed => Watchdog.LastTest?.Outcome == WatchdogTestOutcome.Passed;
 }
 
-/// <summary>Tests a host's watchdog by letting it reset the host (docs/watchdogs.md).</summary>
+/// <summary>Tests a host's watchdog by letting it reset the host (docs/operations/watchdogs.md).</summary>
 public sealed class WatchdogTrial(HostSession session, string node)
 {
     private static readonly TimeSpan s_pollPeriod = TimeSpan.FromSeconds(1);

@@ -3,7 +3,7 @@ using System.Text.Unicode;
 
 namespace Mainstay.Operations.Input;
 
-/// <summary>Reads what a user gives a tool, within the limits that docs/input.md states.</summary>
+/// <summary>Reads what a user gives a tool, within the limits that docs/reference/input.md states.</summary>
 public static class InputFile
 {
     /// <summary>The name that stands for standard input.</summary>

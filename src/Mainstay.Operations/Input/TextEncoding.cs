@@ -5,7 +5,7 @@ namespace Mainstay.Operations.Input;
 
 /// <summary>
 /// Turns bytes into characters. Text is Unicode unless the user names another encoding, and bytes that fit no character
-/// are refused (docs/input.md, "Encodings").
+/// are refused (docs/reference/input.md, "Encodings").
 /// </summary>
 public sealed class TextEncoding
 {

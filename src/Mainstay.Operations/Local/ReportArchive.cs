@@ -5,7 +5,7 @@ using ICSharpCode.SharpZipLib.BZip2;
 
 namespace Mainstay.Operations.Local;
 
-/// <summary>The archive of <c>mainstay report</c>: a tar file with a folder for each node (docs/flight-recorder.md).</summary>
+/// <summary>The archive of <c>mainstay report</c>: a tar file with a folder for each node (docs/operations/flight-recorder.md).</summary>
 public static class ReportArchive
 {
     /// <summary>A node's steps in words, in place of the recording that they were read from.</summary>

@@ -3,7 +3,7 @@ using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Operations;
 
-/// <summary>Changes which hosts this one may talk to: by passwords, tokens or invitations (docs/hosts.md).</summary>
+/// <summary>Changes which hosts this one may talk to: by passwords, tokens or invitations (docs/operations/hosts.md).</summary>
 public sealed class HostLogins(HostSession session)
 {
     private const int TokenSizeMax = 256;

@@ -4,10 +4,10 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Core.Detection;
 
 /// <summary>
-/// Finds out who keeps a ring from being formed (docs/totem.md, "Failure detection"). A node that loses packets is good enough to agree
-/// with and too bad to recover with: token after token comes round with it, late, and no ring is installed. When the same nodes have tried
-/// in vain for as long as losing one of them would have cost, the one of them that answers too few pings is named. Nothing happens while
-/// a ring is installed.
+/// Finds out who keeps a ring from being formed (docs/internals/totem.md, "Failure detection"). A node that loses
+/// packets is good enough to agree with and too bad to recover with: token after token comes round with it, late, and
+/// no ring is installed. When the same nodes have tried in vain for as long as losing one of them would have cost, the
+/// one of them that answers too few pings is named. Nothing happens while a ring is installed.
 /// </summary>
 internal sealed class FormationWatch
 {

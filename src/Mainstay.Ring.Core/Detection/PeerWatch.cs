@@ -13,9 +13,10 @@ internal enum PeerGoneCause : byte
 }
 
 /// <summary>
-/// Finds out which members are gone, before the ring's timeouts do (docs/ring.md, "Failure detection"). Nothing happens while the token
-/// goes round and no datagram is refused. A member that refuses is probed twice more; when the token is late all members are probed, ten
-/// times in the time that <c>totem.token</c> names. Whoever is heard meanwhile, by whatever packet, is cleared.
+/// Finds out which members are gone, before the ring's timeouts do (docs/operations/ring.md, "Failure detection").
+/// Nothing happens while the token goes round and no datagram is refused. A member that refuses is probed twice more;
+/// when the token is late all members are probed, ten times in the time that <c>totem.token</c> names. Whoever is heard
+/// meanwhile, by whatever packet, is cleared.
 /// </summary>
 internal sealed class PeerWatch
 {

@@ -125,9 +125,8 @@ public sealed partial record RingScenario
     }
 
     /// <summary>
-    /// Real timers, virtual minutes, and a fault of each kind that the run has every half minute to five minutes. docs/reliability-ring.md
-    /// has the
-    /// rates that come out of it.
+    /// Real timers, virtual minutes, and a fault of each kind that the run has every half minute to five minutes.
+    /// docs/internals/reliability-ring.md has the rates that come out of it.
     /// </summary>
     private static RingScenario DrawEndurance(ulong seed)
     {

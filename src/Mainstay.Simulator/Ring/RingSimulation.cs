@@ -292,7 +292,7 @@ public sealed partial class RingSimulation
         return core;
     }
 
-    /// <summary>Generous, but proportional to the timers: docs/totem.md has the worst case seen.</summary>
+    /// <summary>Generous, but proportional to the timers: docs/internals/totem.md has the worst case seen.</summary>
     private long ConvergenceBound()
     {
         var options = _scenario.Options;

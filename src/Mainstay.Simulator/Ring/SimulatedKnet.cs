@@ -57,7 +57,7 @@ internal sealed class SimulatedKnet : IPeerContact, IDisposable
     /// <inheritdoc/>
     public void Dispose() => Transport.Dispose();
 
-    /// <summary>As the daemon has it (docs/ring.md, "Failure detection").</summary>
+    /// <summary>As the daemon has it (docs/operations/ring.md, "Failure detection").</summary>
     private static TimeSpan LateAfter(TotemOptions options) => options.Hold < options.TokenRetransmit
         ? options.Hold + ((options.TokenRetransmit - options.Hold) / 4)
         : options.TokenRetransmit;

@@ -28,7 +28,7 @@ public sealed class GeneratedFileTests
     [Fact]
     public void The_command_reference_is_up_to_date()
     {
-        var folder = Path.Combine(Repository.Root, "docs", "commands");
+        var folder = Path.Combine(Repository.Root, "docs", "reference", "commands");
         var pages = ManualFiles.Reference();
         if (Updates)
         {

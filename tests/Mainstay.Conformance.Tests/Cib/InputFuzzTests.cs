@@ -9,7 +9,7 @@ namespace Mainstay.Conformance.Tests.Cib;
 
 /// <summary>
 /// Damaged configurations through the reader, the upgrade, the validation, the planner and the simulator: whatever the input, an answer or a
-/// list of problems, never an exception, and soon. docs/conformance.md says how to run many more seeds and to replay one.
+/// list of problems, never an exception, and soon. docs/internals/conformance.md says how to run many more seeds and to replay one.
 /// </summary>
 public sealed class InputFuzzTests(ITestOutputHelper output)
 {

@@ -6,7 +6,7 @@ namespace Mainstay.Conformance.Tests.CommandLine;
 
 /// <summary>
 /// Recorded command lines against a ratchet: what behaved as recorded once must keep doing so. <c>eng/conformance-cli.sh</c> rewrites the
-/// lists and docs/conformance-cli.md.
+/// lists and docs/internals/conformance-cli.md.
 /// </summary>
 public sealed class CommandLineConformanceTests
 {
@@ -15,7 +15,7 @@ public sealed class CommandLineConformanceTests
 
     private static bool Updates => Environment.GetEnvironmentVariable("MAINSTAY_UPDATE") == "1";
 
-    private static string PagePath => Path.Combine(Repository.Root, "docs", "conformance-cli.md");
+    private static string PagePath => Path.Combine(Repository.Root, "docs", "internals", "conformance-cli.md");
 
     [Fact]
     public void Native_tools_that_behaved_as_recorded_still_do() => Hold("cli-passing.txt", RecordedCommands.Tools);
@@ -56,7 +56,7 @@ public sealed class CommandLineConformanceTests
         var page = File.ReadAllText(PagePath);
         var begin = page.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = page.IndexOf(End, StringComparison.Ordinal);
-        Assert.True(begin >= Begin.Length && end > begin, "docs/conformance-cli.md has no generated part");
+        Assert.True(begin >= Begin.Length && end > begin, "docs/internals/conformance-cli.md has no generated part");
         if (Updates)
         {
             File.WriteAllText(PagePath, $"{page[..begin]}\n{table}{page[end..]}");

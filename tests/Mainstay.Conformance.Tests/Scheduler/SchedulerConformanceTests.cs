@@ -6,7 +6,7 @@ namespace Mainstay.Conformance.Tests.Scheduler;
 
 /// <summary>
 /// The recorded scheduler cases against a ratchet: what passed once must keep passing. After an improvement run the tests with
-/// <c>MAINSTAY_UPDATE=1</c>, which rewrites the list and the table in docs/conformance.md.
+/// <c>MAINSTAY_UPDATE=1</c>, which rewrites the list and the table in docs/internals/conformance.md.
 /// </summary>
 public sealed class SchedulerConformanceTests
 {
@@ -19,7 +19,7 @@ public sealed class SchedulerConformanceTests
 
     private static string ListPath => Path.Combine(Repository.Root, "tests", "Mainstay.Conformance.Tests", "scheduler-passing.txt");
 
-    private static string TablePath => Path.Combine(Repository.Root, "docs", "conformance.md");
+    private static string TablePath => Path.Combine(Repository.Root, "docs", "internals", "conformance.md");
 
     [Fact]
     public void Cases_that_passed_before_still_pass()
@@ -59,7 +59,7 @@ public sealed class SchedulerConformanceTests
         string page = File.ReadAllText(TablePath);
         int begin = page.IndexOf(Begin, StringComparison.Ordinal);
         int end = page.IndexOf(End, StringComparison.Ordinal);
-        Assert.True(begin >= 0 && end > begin, "docs/conformance.md has no generated part");
+        Assert.True(begin >= 0 && end > begin, "docs/internals/conformance.md has no generated part");
         Assert.Equal(table, page[(begin + Begin.Length)..end].Trim('\n'));
     }
 

@@ -14,7 +14,7 @@ public sealed class HostScriptTests
     [Fact]
     public async Task The_six_commands_of_getting_started_give_an_address_that_fails_over()
     {
-        var typed = File.ReadLines(Path.Combine(Repository.Root, "docs", "getting-started.md"))
+        var typed = File.ReadLines(Path.Combine(Repository.Root, "docs", "tutorials", "first-cluster.md"))
             .Select(line => Regex.Match(line, "^    (each|others|node1)# (.*)")).Where(match => match.Success).ToList();
         Assert.InRange(typed.Count, 1, 6);
         using var script = new HostScript();

@@ -1,6 +1,6 @@
 namespace Mainstay.Lab.Tests.Package;
 
-/// <summary>The remedies of docs/operations.md, each after its symptom.</summary>
+/// <summary>The remedies of docs/operations/troubleshooting.md, each after its symptom.</summary>
 [LabLoad(isBusy: true)]
 public sealed class OperationsTests
 {

@@ -3,7 +3,7 @@ using Mainstay.Testing;
 
 namespace Mainstay.Simulator.Tests.Fuzzing;
 
-/// <summary>A small share of the run that docs/reliability-ring.md describes.</summary>
+/// <summary>A small share of the run that docs/internals/reliability-ring.md describes.</summary>
 public sealed class DecoderFuzzerTests
 {
     private const ulong PacketCount = 6 * DecoderFuzzer.ChunkSize;

@@ -125,10 +125,10 @@ public sealed class RingSimulationTests(ITestOutputHelper output)
         return [.. inputs.Concat(rules).Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>The table "Not reached, and why" in docs/reliability-ring.md: states and inputs, each a list.</summary>
+    /// <summary>The table "Not reached, and why" in docs/internals/reliability-ring.md: states and inputs, each a list.</summary>
     private static string[] DocumentedAsUnreached()
     {
-        var lines = File.ReadLines(Path.Combine(Repository.Root, "docs", "reliability-ring.md"))
+        var lines = File.ReadLines(Path.Combine(Repository.Root, "docs", "internals", "reliability-ring.md"))
             .SkipWhile(line => !line.StartsWith("| State | Input | Why |", StringComparison.Ordinal))
             .Skip(2)
             .TakeWhile(line => line.StartsWith('|'));
@@ -145,9 +145,9 @@ public sealed class RingSimulationTests(ITestOutputHelper output)
         campaign.Failures.Count == 0,
         string.Join(Environment.NewLine, campaign.Failures.Select(failure => $"seed {failure.Seed}: {failure.Violations[0]}")));
 
-    /// <summary>The table of transitions in docs/totem.md.</summary>
+    /// <summary>The table of transitions in docs/internals/totem.md.</summary>
     private static IEnumerable<string> DocumentedTransitions() =>
-        from line in File.ReadLines(Path.Combine(Repository.Root, "docs", "totem.md"))
+        from line in File.ReadLines(Path.Combine(Repository.Root, "docs", "internals", "totem.md"))
             .SkipWhile(line => !line.StartsWith("| From | To |", StringComparison.Ordinal))
             .Skip(2)
             .TakeWhile(line => line.StartsWith('|'))

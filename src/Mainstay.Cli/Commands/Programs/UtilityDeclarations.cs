@@ -202,7 +202,7 @@ internal static class UtilityDeclarations
             `man` writes one man page for each program. `markdown` writes the command reference of the manual. Both come
             from the same declarations as `--help`. Files of the same names are replaced.
             """,
-        Examples = [new("manual markdown docs/commands")],
+        Examples = [new("manual markdown docs/reference/commands")],
     };
 
     /// <summary>The commands, in the order of the manual.</summary>

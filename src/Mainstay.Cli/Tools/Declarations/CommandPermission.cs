@@ -1,6 +1,6 @@
 namespace Mainstay.Cli.Tools.Declarations;
 
-/// <summary>The scope that a caller of the API needs for a command (docs/api.md, "Who may do what").</summary>
+/// <summary>The scope that a caller of the API needs for a command (docs/reference/api.md, "Who may do what").</summary>
 internal enum CommandPermission
 {
     /// <summary>The API does not offer the command.</summary>

@@ -2,7 +2,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Simulator.Ring.Checkers;
 
-/// <summary>A ring is not given up for somebody from outside while a member has still to install it (docs/totem.md).</summary>
+/// <summary>A ring is not given up for somebody from outside while a member has still to install it (docs/internals/totem.md).</summary>
 internal sealed class InstallationChecker : RingChecker
 {
     private readonly Dictionary<uint, (TotemState State, RingKey Ring)> _states = [];

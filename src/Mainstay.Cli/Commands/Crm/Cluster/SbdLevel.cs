@@ -3,7 +3,7 @@ using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 
-/// <summary><c>sbd</c>, and the stage of that name (docs/fencing.md).</summary>
+/// <summary><c>sbd</c>, and the stage of that name (docs/operations/fencing.md).</summary>
 internal static class SbdLevel
 {
     /// <summary>The commands of the level.</summary>

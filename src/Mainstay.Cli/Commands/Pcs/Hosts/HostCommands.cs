@@ -3,7 +3,7 @@ using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Cli.Commands.Pcs.Hosts;
 
-/// <summary><c>host ...</c> and <c>cluster auth</c>: which hosts this one may talk to (docs/hosts.md).</summary>
+/// <summary><c>host ...</c> and <c>cluster auth</c>: which hosts this one may talk to (docs/operations/hosts.md).</summary>
 internal static class HostCommands
 {
     private const long DefaultLifetimeMs = 15 * TimeSpan.MillisecondsPerMinute;

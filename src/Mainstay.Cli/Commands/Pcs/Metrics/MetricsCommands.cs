@@ -5,7 +5,7 @@ using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Cli.Commands.Pcs.Metrics;
 
-/// <summary><c>metrics ...</c> (docs/metrics.md).</summary>
+/// <summary><c>metrics ...</c> (docs/reference/metrics.md).</summary>
 internal static class MetricsCommands
 {
     /// <summary><c>metrics</c>.</summary>

@@ -5,7 +5,7 @@ namespace Mainstay.Cli.Commands.Pcs.OldForms;
 
 /// <summary>
 /// Rewrites command lines of pcs 0.9 to 0.11 before the grammar sees them, so that the commands know only today's
-/// syntax (docs/old-pcs-syntax.md).
+/// syntax (docs/reference/old-pcs-syntax.md).
 /// </summary>
 internal static class OldSyntax
 {

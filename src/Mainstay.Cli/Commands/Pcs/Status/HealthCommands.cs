@@ -5,7 +5,7 @@ using Mainstay.Operations.Health;
 
 namespace Mainstay.Cli.Commands.Pcs.Status;
 
-/// <summary><c>health ...</c> (docs/health.md).</summary>
+/// <summary><c>health ...</c> (docs/operations/health.md).</summary>
 internal static class HealthCommands
 {
     /// <summary><c>health</c>.</summary>

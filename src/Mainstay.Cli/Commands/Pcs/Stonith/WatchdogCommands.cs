@@ -4,7 +4,7 @@ using Mainstay.Manager.Watchdog;
 namespace Mainstay.Cli.Commands.Pcs.Stonith;
 
 /// <summary>
-/// <c>stonith watchdog ...</c>: whether the watchdog of a host is known to reset it (docs/watchdogs.md).
+/// <c>stonith watchdog ...</c>: whether the watchdog of a host is known to reset it (docs/operations/watchdogs.md).
 /// </summary>
 internal static class WatchdogCommands
 {
