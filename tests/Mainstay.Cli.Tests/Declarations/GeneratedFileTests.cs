@@ -1,4 +1,5 @@
 using Mainstay.Cli.Api;
+using Mainstay.Cli.Tests.Reference;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Declarations;
@@ -43,6 +44,23 @@ public sealed class GeneratedFileTests
             .ToList();
         Assert.True(stale.Count == 0, $"Run this test with MAINSTAY_UPDATE=1. Stale pages: {string.Join(", ", stale)}");
         Assert.Empty(pages.Where(page => page.Value.Count('\n') > LinesMax).Select(page => page.Key));
+    }
+
+    [Theory]
+    [InlineData("api-routes")]
+    [InlineData("corosync-conf")]
+    [InlineData("files")]
+    [InlineData("limits")]
+    [InlineData("meta-attributes")]
+    [InlineData("metrics")]
+    [InlineData("properties")]
+    public void A_page_of_the_reference_is_up_to_date(string page)
+    {
+        var path = Path.Combine(Repository.Root, "docs", "reference", page + ".md");
+        var text = ReferencePages.Of(page).Render(page);
+        if (Updates) File.WriteAllText(path, text);
+
+        Assert.True(File.Exists(path) && File.ReadAllText(path) == text, $"Run this test with MAINSTAY_UPDATE=1. Stale page: {page}.md");
     }
 
     [Fact]

@@ -11,7 +11,6 @@ namespace Mainstay.Cli.Text.Metrics;
 /// </summary>
 internal static class ResourceMetrics
 {
-    private const string Prefix = "ha_cluster_pacemaker_";
     private static readonly string[] s_nodeStates =
         ["online", "standby", "standby_onfail", "maintenance", "pending", "unclean", "shutdown", "expected_up", "dc"];
     private static readonly string[] s_resourceStates = ["active", "orphaned", "blocked", "failed", "failure_ignored"];
@@ -39,7 +38,7 @@ internal static class ResourceMetrics
 
     private static void AddNodes(MetricSet set, XElement status)
     {
-        var nodes = set.Gauge(Prefix + "nodes", "Whether a node is in a state.", "node", "status", "type");
+        var nodes = set.Family(MetricCatalog.Nodes);
         foreach (var node in status.Elements("nodes").Elements())
         {
             foreach (var state in s_nodeStates)
@@ -48,7 +47,7 @@ internal static class ResourceMetrics
             }
         }
 
-        var attributes = set.Gauge(Prefix + "node_attributes", "An attribute of a node; always 1.", "name", "node", "value");
+        var attributes = set.Family(MetricCatalog.NodeAttributes);
         foreach (var one in status.Elements("node_attributes").Elements().Elements())
         {
             var (name, value) = (one.Text("name") ?? "", one.Text("value") ?? "");
@@ -58,9 +57,7 @@ internal static class ResourceMetrics
 
     private static void AddResources(MetricSet set, XElement status)
     {
-        var resources = set.Gauge(
-            Prefix + "resources", "Whether a resource is in a state.",
-            "agent", "clone", "group", "managed", "node", "resource", "role", "status");
+        var resources = set.Family(MetricCatalog.Resources);
         foreach (var one in status.Elements("resources").Descendants("resource"))
         {
             var (clone, group) = (one.Ancestors("clone").FirstOrDefault()?.Id(), one.Ancestors("group").FirstOrDefault()?.Id()
@@ -79,10 +76,9 @@ internal static class ResourceMetrics
 
     private static void AddHistory(MetricSet set, XElement status)
     {
-        var counts = set.Gauge(Prefix + "fail_count", "Failures of a resource on a node.", "node", "resource");
-        var limits = set.Gauge(Prefix + "migration_threshold", "The failures after which it leaves the node.", "node", "resource");
-        var times = set.Gauge(
-            "mainstay_operation_duration_seconds", "How long the last recorded operation of a kind took.", "node", "operation", "resource");
+        var counts = set.Family(MetricCatalog.FailCount);
+        var limits = set.Family(MetricCatalog.MigrationThreshold);
+        var times = set.Family(MetricCatalog.OperationDurationSeconds);
         foreach (var one in status.Elements("node_history").Elements().Elements())
         {
             var node = one.Parent!.Text("name");
@@ -97,9 +93,7 @@ internal static class ResourceMetrics
             }
         }
 
-        var failures = set.Gauge(
-            "mainstay_failed_operation", "An operation that has failed and is not cleaned up; always 1.", "node", "operation", "reason",
-            "result");
+        var failures = set.Family(MetricCatalog.FailedOperation);
         foreach (var one in status.Elements("failures").Elements())
         {
             failures.Add(1, one.Text("node"), one.Text("op_key"), one.Text("exitreason"), one.Text("exitstatus"));
@@ -109,20 +103,19 @@ internal static class ResourceMetrics
     private static void AddConfiguration(MetricSet set, ClusterSnapshot snapshot, XElement status)
     {
         var options = status.Descendants("cluster_options").First();
-        set.Gauge(Prefix + "stonith_enabled", "Whether fencing is on.").Add(Is(options, "stonith-enabled"));
-        set.Gauge("mainstay_maintenance_mode", "Whether the cluster leaves all resources alone.").Add(Is(options, "maintenance-mode"));
+        set.Family(MetricCatalog.StonithEnabled).Add(Is(options, "stonith-enabled"));
+        set.Family(MetricCatalog.MaintenanceMode).Add(Is(options, "maintenance-mode"));
 
         // The reference calls it a counter, whose name OpenMetrics would want otherwise.
         if (DateTimeOffset.TryParseExact(
             snapshot.Cib.Root!.Text("cib-last-written"), "ddd MMM d HH:mm:ss yyyy", CultureInfo.InvariantCulture,
             DateTimeStyles.AllowInnerWhite, out var written))
         {
-            set.Gauge(Prefix + "config_last_change", "When the configuration was changed, in seconds since 1970.")
+            set.Family(MetricCatalog.ConfigLastChange)
                 .Add(written.ToUnixTimeSeconds());
         }
 
-        var locations = set.Gauge(
-            Prefix + "location_constraints", "The score of a location constraint.", "constraint", "node", "resource", "role");
+        var locations = set.Family(MetricCatalog.LocationConstraints);
         foreach (var one in CibTree.FindSection(snapshot.Cib, "constraints")?.Elements("rsc_location") ?? [])
         {
             locations.Add(ScoreOf(one.Text("score")), one.Id(), one.Text("node"), one.Text("rsc"), one.Text("role")?.ToLowerInvariant());
@@ -131,10 +124,9 @@ internal static class ResourceMetrics
 
     private static void AddFencing(MetricSet set, ClusterSnapshot snapshot)
     {
-        var last = set.Gauge(
-            "mainstay_fencing_last_timestamp_seconds", "When fencing of a node last ended so, in seconds since 1970.", "node", "result");
+        var last = set.Family(MetricCatalog.FencingLastTimestampSeconds);
         foreach (var one in snapshot.Fencing.Where(one => one.Completed > 0)) last.Add(one.Completed, one.Target, one.State);
-        var problems = set.Gauge("mainstay_fencing_failures", "Failures in a row to fence a node that is still needed down.", "node");
+        var problems = set.Family(MetricCatalog.FencingFailures);
         foreach (var one in snapshot.FencingProblems) problems.Add(one.Failures, one.Node);
     }
 }

@@ -7,7 +7,6 @@ namespace Mainstay.Cli.Text.Metrics;
 /// <summary>The disks of sbd and the volumes of DRBD, from what their own programs print.</summary>
 internal static class StorageMetrics
 {
-    private const string Drbd = "ha_cluster_drbd_";
     private const string SplitBrain = "drbd-split-brain-detected-";
 
     /// <summary>Adds the disks of sbd.</summary>
@@ -15,8 +14,8 @@ internal static class StorageMetrics
     /// <param name="dumps">Each disk with the answer of <c>sbd dump</c>.</param>
     public static void AddSbd(MetricSet set, IEnumerable<(string Disk, HostProgram Dump)> dumps)
     {
-        var devices = set.Gauge("ha_cluster_sbd_devices", "A disk of sbd, and whether it can be read; always 1.", "device", "status");
-        var timeouts = set.Gauge("ha_cluster_sbd_timeouts", "A timeout in its header, in seconds.", "device", "type");
+        var devices = set.Family(MetricCatalog.SbdDevices);
+        var timeouts = set.Family(MetricCatalog.SbdTimeouts);
         foreach (var (disk, dump) in dumps)
         {
             devices.Add(1, disk, dump.Code == 0 ? "healthy" : "unhealthy");
@@ -35,8 +34,8 @@ internal static class StorageMetrics
     {
         var volumes = status.ItemsAt().SelectMany(resource => resource.ItemsAt("devices"), (resource, volume) => (resource, volume))
             .ToList();
-        var states = set.Gauge(Drbd + "resources", "A volume with its states; always 1.", "disk_state", "resource", "role", "volume");
-        var quorum = set.Gauge(Drbd + "quorum", "Whether it has quorum.", "resource", "volume");
+        var states = set.Family(MetricCatalog.DrbdResources);
+        var quorum = set.Family(MetricCatalog.DrbdQuorum);
         foreach (var (resource, volume) in volumes)
         {
             var (name, number) = (resource.TextAt("name"), volume.TextAt("volume"));
@@ -44,14 +43,23 @@ internal static class StorageMetrics
             quorum.Add(volume.IsTrueAt("quorum"), name, number);
         }
 
-        foreach (var key in (string[])["written", "read", "al-writes", "bm-writes", "upper-pending", "lower-pending"])
+        (string Key, Metric Metric)[] figures =
+        [
+            ("written", MetricCatalog.DrbdWritten),
+            ("read", MetricCatalog.DrbdRead),
+            ("al-writes", MetricCatalog.DrbdAlWrites),
+            ("bm-writes", MetricCatalog.DrbdBmWrites),
+            ("upper-pending", MetricCatalog.DrbdUpperPending),
+            ("lower-pending", MetricCatalog.DrbdLowerPending),
+        ];
+        foreach (var (key, metric) in figures)
         {
-            var family = set.Gauge(Drbd + key.Replace('-', '_'), $"DRBD's figure '{key}' of a volume.", "resource", "volume");
+            var family = set.Family(metric);
             foreach (var (resource, volume) in volumes) family.Add(Number(volume, key), resource.TextAt("name"), volume.TextAt("volume"));
         }
 
         AddConnections(set, status);
-        var split = set.Gauge(Drbd + "split_brain", "A volume that has had a split brain; always 1.", "resource", "volume");
+        var split = set.Family(MetricCatalog.DrbdSplitBrain);
         foreach (var mark in marks.Where(mark => mark.StartsWith(SplitBrain, StringComparison.Ordinal)))
         {
             if (mark[SplitBrain.Length..].Split('-') is [.. { Length: > 0 } name, var volume]) split.Add(1, string.Join('-', name), volume);
@@ -69,19 +77,23 @@ internal static class StorageMetrics
             from volume in peer.ItemsAt("peer_devices")
             select (Name: resource.TextAt("name"), Id: peer.TextAt("peer-node-id"), Role: peer.TextAt("peer-role"), Volume: volume))
                 .ToList();
-        var states = set.Gauge(
-            Drbd + "connections", "A volume of a peer with its states; always 1.",
-            "peer_disk_state", "peer_node_id", "peer_role", "resource", "volume");
+        var states = set.Family(MetricCatalog.DrbdConnections);
         foreach (var (name, id, role, volume) in ends)
         {
             states.Add(1, volume.TextAt("peer-disk-state")?.ToLowerInvariant(), id, role, name, volume.TextAt("volume"));
         }
 
-        foreach (var key in (string[])["percent-in-sync", "received", "sent", "pending", "unacked"])
+        (string Key, Metric Metric)[] figures =
+        [
+            ("percent-in-sync", MetricCatalog.DrbdConnectionsSync),
+            ("received", MetricCatalog.DrbdConnectionsReceived),
+            ("sent", MetricCatalog.DrbdConnectionsSent),
+            ("pending", MetricCatalog.DrbdConnectionsPending),
+            ("unacked", MetricCatalog.DrbdConnectionsUnacked),
+        ];
+        foreach (var (key, metric) in figures)
         {
-            var family = set.Gauge(
-                $"{Drbd}connections_{key.Split('-')[^1]}", $"DRBD's figure '{key}' of a peer's volume.", "peer_node_id", "resource",
-                    "volume");
+            var family = set.Family(metric);
             foreach (var (name, id, _, volume) in ends) family.Add(Number(volume, key), id, name, volume.TextAt("volume"));
         }
     }

@@ -21,10 +21,10 @@ internal sealed class Scrape(PcsSession session)
     {
         var readings = Task.WhenAll(Sources().Select(source => ReadAsync(source.Name, source.Collect))).GetAwaiter().GetResult();
         var own = new MetricSet();
-        own.Gauge("mainstay_build_info", "The version of this node; always 1.", "node", "version")
+        own.Family(MetricCatalog.BuildInfo)
             .Add(1, session.Paths.Name, ProductVersion.Text);
-        var successes = own.Gauge("ha_cluster_scrape_success", "Whether a source has answered.", "collector");
-        var durations = own.Gauge("ha_cluster_scrape_duration_seconds", "How long it took.", "collector");
+        var successes = own.Family(MetricCatalog.ScrapeSuccess);
+        var durations = own.Family(MetricCatalog.ScrapeDurationSeconds);
         foreach (var (name, _, problem, took) in readings)
         {
             successes.Add(problem is null, name);
@@ -77,11 +77,11 @@ internal sealed class Scrape(PcsSession session)
     private void AddManager(MetricSet set)
     {
         var status = LocalManager.Ask(_context, static (client, token) => client.GetStatusAsync(token));
-        set.Gauge("mainstay_manager_joined", "Whether this node's manager has joined the others.").Add(status.Replica == "member");
-        set.Gauge("mainstay_storage_failed", "Whether this node cannot store the configuration.").Add(status.StorageError is not null);
-        set.Gauge("mainstay_planning_failures", "Failures in a row to make a plan.").Add(status.PlanningProblem?.Failures ?? 0);
-        set.Gauge("mainstay_transition_running", "Whether the cluster is carrying out a plan.").Add(status.Transition.IsRunning);
-        set.Gauge("mainstay_pending_actions", "Actions that are under way.").Add(status.Transition.PendingActions.Count);
+        set.Family(MetricCatalog.ManagerJoined).Add(status.Replica == "member");
+        set.Family(MetricCatalog.StorageFailed).Add(status.StorageError is not null);
+        set.Family(MetricCatalog.PlanningFailures).Add(status.PlanningProblem?.Failures ?? 0);
+        set.Family(MetricCatalog.TransitionRunning).Add(status.Transition.IsRunning);
+        set.Family(MetricCatalog.PendingActions).Add(status.Transition.PendingActions.Count);
     }
 
     private void AddSbd(MetricSet set)
