@@ -63,7 +63,7 @@ live() {
 
 host_script() {
     MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_SCRIPTS=$1 dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- \
-        --filter-method '*What_an_administrator_types_has_its_effect' --fail-skips on
+        --filter-class '*.HostScriptTests' --filter-method '*What_an_administrator_types_has_its_effect' --fail-skips on
 }
 
 vm_fixture() {
@@ -97,7 +97,7 @@ simulate() {
     return "$failed"
 }
 
-# These are the campaigns of docs/reliability.md.
+# These are the campaigns of docs/internals/reliability.md.
 simulate_clusters() {
     simulate cluster \
         '--profile self-fencing --count 1000' \
@@ -106,7 +106,7 @@ simulate_clusters() {
         '--profile failover --seed 1 --count 3450' '--profile failover --seed 3451 --count 3450'
 }
 
-# These are the campaigns of docs/reliability-ring.md.
+# These are the campaigns of docs/internals/reliability-ring.md.
 simulate_rings() {
     simulate ring \
         '--count 3000' '--transport knet --count 1500' \
@@ -132,7 +132,7 @@ run_part() {
     sim-cluster) build_programs && simulate_clusters ;;
     sim-ring) build_programs && simulate_rings ;;
     sim-quorum) build_programs && simulate quorum --count=20000 ;;
-    sim-predictions) build_programs && simulate predictions --count=8500 ;;
+    sim-predictions) build_programs && simulate predictions --count=8500 '--profile=utilization --seed=10001 --count=1000' ;;
     esac
 }
 

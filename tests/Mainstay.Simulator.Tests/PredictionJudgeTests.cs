@@ -17,6 +17,10 @@ public sealed class PredictionJudgeTests
 
     [Theory]
     [InlineData(88)] // A primary is promoted again after its reload.
+    [InlineData(1366)] // With full nodes, a new plan in mid-transition drops the start of an instance.
+    [InlineData(4085)] // An instance on a full node is promoted, so its address finds no room.
+    [InlineData(5654)] // The cluster is idle although a new plan would move resources to make room.
+    [InlineData(7829)] // After a loss, a newly started instance on a full node is promoted.
     public void A_cluster_that_was_once_called_safe_wrongly_gets_a_doubt(int seed)
     {
         var verdicts = Seeds(seed, count: 1).Select(comparison => comparison.Verdict).ToList();
@@ -32,6 +36,18 @@ public sealed class PredictionJudgeTests
         Assert.DoesNotContain(
             Seeds(seed, count: 1),
             comparison => comparison.Verdict is PredictionVerdict.FalseSafe or PredictionVerdict.IncompleteAlarm);
+
+    [Fact]
+    public void Full_nodes_give_no_false_safe_and_few_doubts()
+    {
+        var verdicts = Enumerable.Range(70, 10)
+            .SelectMany(seed => new PredictionJudge((ulong)seed, needsUtilization: true).Run())
+            .Select(comparison => comparison.Verdict)
+            .ToList();
+
+        Assert.DoesNotContain(PredictionVerdict.FalseSafe, verdicts);
+        Assert.True(verdicts.Count(verdict => verdict == PredictionVerdict.NeedlessDoubt) < verdicts.Count / 5);
+    }
 
     // The search begins at a seed that is known to fail, and goes on if a change of the simulator moves the failure.
     [Theory]

@@ -37,6 +37,7 @@ internal sealed partial class Assigner
     private void BanOverloaded(ClusterResource resource, ClusterNode node, Amounts need)
     {
         resource.Table.SetScore(node, -Scores.Infinity);
+        state.HasFullNode = true;
         state.Reasons?.Overloaded(resource, node, need);
     }
 

@@ -144,6 +144,9 @@ public sealed partial class ClusterState
 
     internal bool HasFenceDevice { get; set; }
 
+    /// <summary>Whether the placement has refused a node to some resource for lack of capacity.</summary>
+    internal bool HasFullNode { get; set; }
+
     /// <summary>True if inputs may lack private parameters, so that only secure digests can be compared.</summary>
     internal bool IsSanitized { get; init; }
 

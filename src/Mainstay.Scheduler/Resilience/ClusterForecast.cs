@@ -48,13 +48,13 @@ public sealed class ClusterForecast
     public IReadOnlyList<string> Unfenced { get; internal init; } = [];
 
     /// <summary>Why actions that were taken to succeed may fail.</summary>
-    public IReadOnlyList<Message> Doubts { get; internal init; } = [];
+    public IReadOnlyList<Message> Doubts { get; internal set; } = [];
 
     /// <summary>What is planned again and again, as <c>KEY on NODE</c>; empty if the cluster comes to rest.</summary>
     public IReadOnlyList<string> Remaining => RemainingWithout([]);
 
     /// <summary>The work that the forecast took, as <see cref="WorkCounter"/> counts it.</summary>
-    internal long Steps { get; init; }
+    internal long Steps { get; set; }
 
     /// <summary>The actions that are planned again and again.</summary>
     public IReadOnlyList<GraphAction> RemainingActions { get; }
@@ -62,7 +62,21 @@ public sealed class ClusterForecast
     /// <summary>Plans and carries out transitions until nothing is left that can be done.</summary>
     /// <param name="cib">The CIB in the form of the newest schema; not changed.</param>
     /// <param name="options">The circumstances.</param>
-    public static ClusterForecast Of(CibDocument cib, ForecastOptions options) => new Forecaster(cib, options).Run();
+    public static ClusterForecast Of(CibDocument cib, ForecastOptions options)
+    {
+        var forecast = new Forecaster(cib, options).Run();
+        if (CapacityRisk.Applies(forecast.State)) forecast.AddCapacityDoubts(cib, options);
+        return forecast;
+    }
+
+    /// <summary>Adds the doubts about services that may find no room on the way from a CIB to this end.</summary>
+    internal void AddCapacityDoubts(CibDocument start, ForecastOptions options)
+    {
+        var risk = new CapacityRisk(options, State);
+        risk.Try(start);
+        Doubts = [.. Doubts.Concat(risk.Doubts).DistinctBy(doubt => doubt.Text, StringComparer.Ordinal)];
+        Steps += risk.Steps;
+    }
 
     /// <summary>Leaves out the fencing of some nodes: a remote node is fenced until its connection is back.</summary>
     internal IReadOnlyList<string> RemainingWithout(IReadOnlyList<ClusterNode> fenced) =>

@@ -4,7 +4,7 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>Makes one <see cref="ClusterForecast"/>. An action succeeds unless a known fact prevents it.</summary>
-internal sealed class Forecaster(CibDocument start, ForecastOptions options)
+internal sealed class Forecaster(CibDocument start, ForecastOptions options, PlanInterruptions? interruptions = null)
 {
     // Fencing, recovery and what depends on it take a few transitions. More mean that the plans go in circles.
     private const int TransitionsMax = 10;
@@ -23,13 +23,14 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options)
     public ClusterForecast Run()
     {
         // Each action that fails ends its transition.
-        int limit = TransitionsMax + (options.Live?.Unrunnable.Count ?? 0);
+        int limit = TransitionsMax + (options.Live?.Unrunnable.Count ?? 0) + (interruptions?.Count ?? 0);
         var cib = start;
         for (int count = 0; ; count++)
         {
             var plan = Planner.Plan(cib, options.Planning);
             var fencings = JudgeFencing(plan);
             var graph = WithoutImpossibleFencing(plan.Graph);
+            if (interruptions is not null) graph = interruptions.Cut(plan, graph);
             var next = count < limit ? Advance(cib, plan, graph, fencings) : null;
             _steps += plan.State.Work.Total;
             if (next is null) return Finish(cib, plan, graph, fencings);
@@ -67,13 +68,17 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options)
     /// <summary>The CIB after a transition; null if the cluster is at rest.</summary>
     private CibDocument? Advance(CibDocument cib, Plan plan, TransitionGraph graph, List<PlannedNodeChange> fencings)
     {
+        // An agent sets its score as it starts, so the score is there when a manager plans again in mid-transition.
+        if (interruptions is not null && _promotions.Apply(cib, plan.State) is { } withScores) return withScores;
         if (!Work(graph).Any()) return options.AssumesPromotion ? _promotions.Apply(cib, plan.State) : null;
         var next = cib.Clone();
         if (next.Status is null) next.Root.Add(new XElement("status"));
         var execution = new SimulatedExecution(next, plan.State, options.Planning.Now);
         execution.Run(graph, _defects.Failures(Work(graph)));
         var done = execution.Results.Where(result => result.IsSuccess).Select(result => result.Action).ToList();
-        new ManagerBookkeeping(new SimulatedStatus(next, options.Planning.Now, plan.State.Work)).Apply(done);
+        var status = new SimulatedStatus(next, options.Planning.Now, plan.State.Work);
+        new ManagerBookkeeping(status).Apply(done);
+        if (interruptions is not null) PromotionAssumption.DeleteScoresOfStopped(status, done);
         _doubts.AddRange(_promotions.Note(done));
         _doubts.AddRange(UnfencingDoubts(plan.State, done));
         _doubts.AddRange(_defects.Doubts(done));

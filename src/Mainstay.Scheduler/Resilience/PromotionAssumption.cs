@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Cib;
 
 namespace Mainstay.Scheduler;
@@ -60,6 +61,19 @@ internal sealed class PromotionAssumption(long now)
         }
 
         return copy;
+    }
+
+    /// <summary>Deletes the promotion scores of the instances that have stopped, as their agents do.</summary>
+    public static void DeleteScoresOfStopped(SimulatedStatus status, IEnumerable<GraphAction> actions)
+    {
+        foreach (var action in actions)
+        {
+            if (action is not { Task: "stop", Planned.Resource: { IsPrimitive: true } instance }) continue;
+            if (status.FindNodeState(action.NodeName, action.NodeId) is not { } node) continue;
+            node.Elements("transient_attributes").Descendants()
+                .Where(pair => pair.Value("name") == ScoreName(instance))
+                .Remove();
+        }
     }
 
     private static string LowestScore(ClusterState state, ClusterResource instance) => state.NodeList

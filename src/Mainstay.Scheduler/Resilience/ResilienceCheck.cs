@@ -26,6 +26,7 @@ public sealed class ResilienceCheck
 {
     private readonly ForecastOptions _options;
     private readonly QuorumAssumption _quorum;
+    private readonly CibDocument _present;
     private readonly ClusterForecast _before;
     private readonly ServiceCensus _census;
     private readonly LiveFacts _live;
@@ -43,6 +44,7 @@ public sealed class ResilienceCheck
         _coverage = new FenceCoverage(cib, means, options.Now, live);
         _options = new ForecastOptions(options, live) { KeepsTransitions = false, AssumesPromotion = false };
         _quorum = quorum;
+        _present = cib;
         _before = ClusterForecast.Of(cib, _options);
         _census = ServiceCensus.Of(_before.State);
         var online = _before.State.NodeList.FindAll(n => n is { IsOnlineAndClean: true, Pending: false });
@@ -105,8 +107,7 @@ public sealed class ResilienceCheck
             if (!path.CanBeFenced) unfenced.Add(node.Name);
         }
 
-        var marked = LostNodes.Mark(_before.Cib, state, nodes, hasQuorum, _options.Planning.Now);
-        var after = ClusterForecast.Of(marked, _options with { KnownDown = knownDown ?? [] });
+        var after = Recover(nodes, hasQuorum, _options with { KnownDown = knownDown ?? [] });
         doubts.AddRange(after.Doubts);
         unfenced.AddRange(after.Unfenced);
         var further = state.NodeList.FindAll(node => node is { Kind: NodeKind.Cluster, Online: true }
@@ -147,6 +148,20 @@ public sealed class ResilienceCheck
             Steps = after.Steps,
             Unsettled = [.. after.RemainingWithout(nodes).Except(_before.Remaining, StringComparer.Ordinal)],
         };
+    }
+
+    private ClusterForecast Recover(List<ClusterNode> lost, bool hasQuorum, ForecastOptions options)
+    {
+        long now = options.Planning.Now;
+        var after = ClusterForecast.Of(LostNodes.Mark(_before.Cib, _before.State, lost, hasQuorum, now), options);
+
+        // A running cluster can be idle although a new plan would move resources. The loss then meets them where they are.
+        if (options.Live is not null && _present != _before.Cib && CapacityRisk.Applies(after.State))
+        {
+            after.AddCapacityDoubts(LostNodes.Mark(_present, _before.State, lost, hasQuorum, now), options);
+        }
+
+        return after;
     }
 
     private static Message FencedToo(ClusterNode node) =>

@@ -3,19 +3,20 @@ using Mainstay.Simulator.Predictions;
 namespace Mainstay.Simulator.CommandLine;
 
 /// <summary><c>mainstay-sim predictions</c>.</summary>
-internal sealed record PredictionTool(string? Blindness = null) : CampaignOptions
+internal sealed record PredictionTool(string? Blindness = null, bool NeedsUtilization = false) : CampaignOptions
 {
     private static readonly string s_usage = $"""
-        usage: mainstay-sim predictions [--seed=N] [--count=N] [--jobs=N] [--blind=FACT] [--trace]
+        usage: mainstay-sim predictions [--seed=N] [--count=N] [--jobs=N] [--blind=FACT] [--profile=utilization] [--trace]
 
         Compares predictions of losses and edits with what random clusters really do. Each seed is one cluster.
         --blind hides a kind of fact from the predictor: {string.Join(", ", PredictorBlindness.Kinds)}.
+        --profile=utilization gives every cluster capacities, instead of one in six.
         The exit code is 1 if a prediction has said "safe" and harm came.
         """;
 
     protected override ulong DefaultCount => 200;
 
-    protected override IReadOnlyList<string> OwnOptions => ["blind"];
+    protected override IReadOnlyList<string> OwnOptions => ["blind", "profile"];
 
     public static int Run(Terminal terminal, IReadOnlyList<string> args)
     {
@@ -31,10 +32,12 @@ internal sealed record PredictionTool(string? Blindness = null) : CampaignOption
         return 0;
     }
 
-    protected override CampaignOptions? Take(string name, string value) =>
-        name == "blind" && PredictorBlindness.Kinds.Contains(value, StringComparer.Ordinal)
-            ? this with { Blindness = value }
-            : null;
+    protected override CampaignOptions? Take(string name, string value) => name switch
+    {
+        "blind" when PredictorBlindness.Kinds.Contains(value, StringComparer.Ordinal) => this with { Blindness = value },
+        "profile" when value == "utilization" => this with { NeedsUtilization = true },
+        _ => null,
+    };
 
     private static bool IsWrong(PredictionVerdict verdict) =>
         verdict is PredictionVerdict.FalseSafe or PredictionVerdict.IncompleteAlarm or PredictionVerdict.FalseAlarm;
@@ -50,7 +53,8 @@ internal sealed record PredictionTool(string? Blindness = null) : CampaignOption
 
         void RunSeed(ulong seed)
         {
-            foreach (var comparison in new PredictionJudge(seed, Blindness, Trace ? output : null).Run())
+            var judge = new PredictionJudge(seed, Blindness, Trace ? output : null, NeedsUtilization);
+            foreach (var comparison in judge.Run())
             {
                 Interlocked.Increment(ref counts[(int)comparison.Verdict]);
                 if (IsWrong(comparison.Verdict)) output.WriteLine($"--seed={seed}: {comparison}");

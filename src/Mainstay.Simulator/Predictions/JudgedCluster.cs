@@ -15,7 +15,7 @@ internal sealed class JudgedCluster
     private readonly int _nodes;
     private readonly XElement _configuration;
 
-    public JudgedCluster(ulong seed, TextWriter? trace)
+    public JudgedCluster(ulong seed, TextWriter? trace, bool needsUtilization)
     {
         _random = new Prng(seed, stream: 1);
         _nodes = 2 + _random.Below(4);
@@ -28,7 +28,7 @@ internal sealed class JudgedCluster
         _configuration = cib.Element("configuration")!;
         if (!hasWatchdogs || OneIn(3)) AddFencing();
         AddConstraints();
-        new RareSettings(_configuration, new Prng(seed, stream: 5)).Add();
+        new RareSettings(_configuration, new Prng(seed, stream: 5)).Add(needsUtilization);
         trace?.WriteLine(cib);
         Cluster = new SimCluster(_nodes, cib.ToString(SaveOptions.DisableFormatting), (int)seed)
         {

@@ -20,9 +20,9 @@ internal sealed class PredictionJudge
     private readonly List<Setting> _settings;
     private Setting? _changed;
 
-    public PredictionJudge(ulong seed, string? blindness = null, TextWriter? trace = null)
+    public PredictionJudge(ulong seed, string? blindness = null, TextWriter? trace = null, bool needsUtilization = false)
     {
-        _judged = new JudgedCluster(seed, trace);
+        _judged = new JudgedCluster(seed, trace, needsUtilization);
         _random = new Prng(seed, stream: 2);
         _defects = new HiddenDefects(_judged, new Prng(seed, stream: 3));
         _blindness = new PredictorBlindness(blindness);

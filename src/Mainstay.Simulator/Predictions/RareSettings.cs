@@ -12,11 +12,12 @@ internal sealed class RareSettings(XElement configuration, Prng random)
     private List<XElement> Services =>
         [.. configuration.Descendants("primitive").Where(primitive => Text(primitive, "class") != "stonith")];
 
-    public void Add()
+    /// <param name="needsUtilization">Whether the cluster places by utilization in any case.</param>
+    public void Add(bool needsUtilization)
     {
         if (random.Below(6) == 0) AddFailurePolicy();
         if (random.Below(6) == 0) AddRule();
-        if (random.Below(6) == 0) AddUtilization();
+        if (random.Below(6) == 0 || needsUtilization) AddUtilization();
     }
 
     private static string Text(XElement element, string attribute) => element.Attribute(attribute)!.Value;
