@@ -20,16 +20,24 @@ internal static class TakeoverCibRules
             .. Properties(cib),
             .. CibVerification.Check(cib.Document.Clone(), cib.Now).Select(FindingOf),
         ];
-        var canPlan = PlanningInput.Prepare(cib.Document.Clone(), out _) is not null;
-        if (canPlan && cib.Document.Status?.Element("node_state") is not null)
+        if (PlanningInput.Prepare(cib.Document.Clone(), out var problems) is null)
         {
-            findings.AddRange(Status(cib));
+            var error = problems.First(problem => problem.Severity == CibSeverity.Error).ToReport().Message;
+            findings.Add(Unknown(Message.Of(
+                "takeover-cib-invalid",
+                $"failures and planned actions were not checked, because the CIB is invalid. Correct it, and check "
+                + $"again. The first error is: {error:reason}")));
         }
-        else
+        else if (cib.Document.Status?.Element("node_state") is null)
         {
             findings.Add(Unknown(Message.Of(
                 "takeover-no-status",
-                "failures and planned actions were not checked, because the CIB is invalid or has no status")));
+                "failures and planned actions were not checked, because the CIB has no status of any node: "
+                + "check the whole output of 'cibadmin --query' from a running cluster")));
+        }
+        else
+        {
+            findings.AddRange(Status(cib));
         }
 
         return findings;

@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Operations.Takeover;
 
 namespace Mainstay.Cli.Tests.Takeover;
@@ -64,6 +65,27 @@ public sealed class TakeoverCheckTests
     [InlineData("stonith-enabled", "fencing-enabled", "--back", "--name stonith-enabled --update false")]
     public void A_state_that_would_not_work_is_named(string before, string after, string option, string complaint) =>
         AssertProblem(complaint, CheckFile(before, after, option));
+
+    [Fact]
+    public void An_invalid_cib_is_named_as_the_reason_for_unchecked_actions()
+    {
+        var (_, text) = CheckFile("<resources>", "<resources><stranger id='x'/>");
+
+        Assert.Matches("Unknown: .*the CIB is invalid.*stranger", text);
+        Assert.DoesNotContain("no status", text);
+    }
+
+    [Fact]
+    public void A_missing_status_is_named_as_the_reason_for_unchecked_actions()
+    {
+        var cib = XElement.Parse(_hosts.CibText());
+        cib.Element("status")!.RemoveAll();
+
+        var (_, text) = _hosts.Run("check --xml-file -", cib.ToString());
+
+        Assert.Matches("Unknown: .*has no status.*cibadmin --query", text);
+        Assert.DoesNotContain("invalid", text);
+    }
 
     private static void AssertProblem(string pattern, (int Code, string Text) result)
     {
