@@ -16,7 +16,7 @@ public sealed class SecretFiles(string directory)
     public const string Marker = "lrm://";
 
     /// <summary>Where the files are, also those that Pacemaker has left.</summary>
-    public const string DefaultDirectory = "/var/lib/pacemaker/lrm/secrets";
+    public const string DefaultDirectory = SecretsFolder.Usual;
 
     private const string SignatureSuffix = ".sign";
     private const string TemporarySuffix = ".tmp";
@@ -24,8 +24,7 @@ public sealed class SecretFiles(string directory)
     private const UnixFileMode OwnerFolder = OwnerFile | UnixFileMode.UserExecute;
 
     /// <summary>The folder of a manager. One with a state directory of its own has its own secrets.</summary>
-    public static string DirectoryFor(string stateDirectory) =>
-        stateDirectory == "/var/lib/mainstay" ? DefaultDirectory : Path.Combine(stateDirectory, "secrets");
+    public static string DirectoryFor(string stateDirectory) => SecretsFolder.Of(stateDirectory);
 
     /// <summary>Whether a resource id or a parameter can name a file here.</summary>
     public static bool IsName([NotNullWhen(true)] string? name) =>

@@ -9,6 +9,9 @@ namespace Mainstay.Hosts;
 /// <param name="Node">The node's name where the host's does not tell it (<c>MAINSTAY_NODE</c>).</param>
 public sealed record HostPaths(string CorosyncConf, string StateDir, string RunDir, string? Node = null)
 {
+    /// <summary>The <see cref="AgentDir"/> of the package.</summary>
+    public const string UsualAgentDir = "/var/lib/pcsd";
+
     private static readonly HostPaths s_usual = new("/etc/corosync/corosync.conf", "/var/lib/mainstay", "/run/mainstay");
 
     /// <summary>Whether the paths are the packaged ones, which the systemd units use.</summary>
@@ -18,7 +21,7 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
     public string Name => Node ?? Environment.MachineName;
 
     /// <summary>Tokens, known hosts and the certificate: pcsd's folder and formats, so either can take over from the other.</summary>
-    public string AgentDir => AreUsual ? "/var/lib/pcsd" : Path.Combine(StateDir, "node");
+    public string AgentDir => AreUsual ? UsualAgentDir : Path.Combine(StateDir, "node");
 
     /// <summary>What an arbiter remembers. It is about other clusters, so it outlives this host's own.</summary>
     public string ArbiterDir => Path.Combine(StateDir, "qnetd");
@@ -41,10 +44,6 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
 
     /// <summary>The manager's revisions.</summary>
     public string CibDir => Path.Combine(StateDir, "cib");
-
-    /// <summary>The values that <c>cibsecret</c> keeps outside the CIB.</summary>
-    public string SecretsDir =>
-        StateDir == s_usual.StateDir ? "/var/lib/pacemaker/lrm/secrets" : Path.Combine(StateDir, "secrets");
 
     /// <summary>The manager's socket.</summary>
     public string ManagerSocket => Path.Combine(RunDir, "manager.sock");

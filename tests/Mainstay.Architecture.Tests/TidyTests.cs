@@ -24,6 +24,10 @@ public sealed partial class TidyTests
     public void Lines_are_short() => Assert.Empty(Matching(["src"], line => line.Length > ColumnsMax));
 
     [Fact]
+    public void The_folder_of_the_secrets_is_named_once() =>
+        Assert.Single(Matching(["src"], line => line.Contains("/lrm/secrets", StringComparison.Ordinal)));
+
+    [Fact]
     public void Components_are_as_short() => Assert.Empty(SourceTree.Components
         .Where(file => SourceTree.Lines(file) is var lines && (lines.Length > LinesMax || lines.Any(line => line.Length > ColumnsMax))));
 

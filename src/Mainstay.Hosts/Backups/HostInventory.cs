@@ -1,8 +1,9 @@
+using Mainstay.Agents;
 using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Hosts.Backups;
 
-/// <summary>Collects what the cluster keeps on this host. docs/backup.md explains what is left out.</summary>
+/// <summary>Collects what the cluster keeps on this host. docs/operations/backup.md explains what is left out.</summary>
 internal sealed class HostInventory(LocalHost host, TimeProvider clock)
 {
     /// <summary>The timer of scheduled drills.</summary>
@@ -24,7 +25,7 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
 
     /// <summary>The folders whose saved content must not be mixed with what a host has.</summary>
     public static string[] WholeFolders(HostPaths paths) =>
-        [paths.SecretsDir, Path.Combine(paths.StateDir, "deleted-secrets"), NssDatabase.OfClient(paths).Folder];
+        [SecretsFolder.Of(paths.StateDir), Path.Combine(paths.StateDir, "deleted-secrets"), NssDatabase.OfClient(paths).Folder];
 
     /// <summary>Takes the image of this host.</summary>
     /// <param name="programs">Paths that are saved unless a package has installed them.</param>

@@ -8,6 +8,8 @@ namespace Mainstay.Hosts.Backups;
 internal sealed class HostRestore(LocalHost host, TimeProvider clock)
 {
     private const UnixFileMode PrivateFolder = HostFile.Private | UnixFileMode.UserExecute;
+    private const UnixFileMode OpenFolder =
+        HostFile.Open | UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     private readonly HostPaths _paths = host.Paths;
     private readonly string _kept =
@@ -35,6 +37,13 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
             .Select(OwnerOf),
     ];
 
+    /// <summary>Fails if a step would meet a link of another user. It is asked before any host is changed.</summary>
+    public void CheckLinks(HostImage image)
+    {
+        SymbolicLinks.RequireTrusted(HostInventory.WholeFolders(_paths));
+        RequireTrustedLinks(image.Files.Append(image.RingConfiguration));
+    }
+
     /// <summary>Takes the host out of its cluster, so that it cannot start with half of the files.</summary>
     public void Clear()
     {
@@ -60,8 +69,14 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
         RequireStopped();
         RequireSameLayout(image);
         Write([.. image.Files.Select(WithOwnEndpoint)], MissingOwners(image));
+        CreateFolder(_paths.AgentDir);
         new AccessBook(_paths, clock).Import(image.Access);
-        if (cib is not null) HostFile.Write(Path.Combine(_paths.CibDir, "restored.xml"), cib);
+        if (cib is not null)
+        {
+            CreateFolder(_paths.CibDir);
+            HostFile.Write(Path.Combine(_paths.CibDir, "restored.xml"), cib);
+        }
+
         if (!host.Ring.IsUnit) return;
         HostProgram.Require("systemctl", "daemon-reload");
 
@@ -91,6 +106,10 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
         }
     }
 
+    // A file is first written under a temporary name, which could be a link too.
+    private static void RequireTrustedLinks(IEnumerable<SavedFile> files) =>
+        SymbolicLinks.RequireTrusted(files.SelectMany(file => (string[])[file.Path, file.Path + ".tmp"]));
+
     private static string OwnerOf(SavedFile file) => $"{file.User}:{file.Group}";
 
     private static bool IsKnown(string database, string name) =>
@@ -110,8 +129,8 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
 
     private void Write(List<SavedFile> files, List<string> missingOwners)
     {
-        // A file is first written under a temporary name, which could be a link too.
-        SymbolicLinks.RequireTrusted(files.SelectMany(file => (string[])[file.Path, file.Path + ".tmp"]));
+        // A link may have appeared since the first check, for example while the administrator was asked.
+        RequireTrustedLinks(files);
         files.ForEach(Write);
         foreach (var owned in files.GroupBy(OwnerOf, file => file.Path, StringComparer.Ordinal))
         {
@@ -122,9 +141,10 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
 
     private void Write(SavedFile file)
     {
+        CreateFolder(Path.GetDirectoryName(file.Path));
         if (file.IsFolder)
         {
-            DurableFile.CreateDirectory(file.Path);
+            DurableFile.CreateDirectory(file.Path, file.Mode);
         }
         else
         {
@@ -140,9 +160,20 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
         File.SetUnixFileMode(file.Path, file.Mode);
     }
 
+    // The image has no mode for these folders. The umask could lock out the user of an alert, or let everybody write.
+    private void CreateFolder(string? folder)
+    {
+        if (folder is null || Directory.Exists(folder)) return;
+        CreateFolder(Path.GetDirectoryName(folder));
+        var mode = folder == _paths.AgentDir ? PrivateFolder : OpenFolder;
+        DurableFile.CreateDirectory(folder, mode);
+        File.SetUnixFileMode(folder, mode);
+    }
+
     private void Keep(string path)
     {
         if (HostFile.Read(path) is not { } content) return;
+        CreateFolder(_paths.StateDir);
         DurableFile.CreateDirectory(_kept, PrivateFolder);
         HostFile.Write(Path.Join(_kept, path), content);
     }

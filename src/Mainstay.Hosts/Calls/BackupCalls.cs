@@ -27,9 +27,14 @@ internal sealed class BackupCalls(LocalHost host, TimeProvider clock)
     private HostImage Collect(HostCall call) =>
         new HostInventory(host, clock).Collect(call.Data.TextsAt("programs"), call.Data.TextsAt("included"));
 
-    private JsonObject Check(HostImage image) => new()
+    private JsonObject Check(HostImage image)
     {
-        ["packages"] = new HostRestore(host, clock).MissingPackages(image).ToJson(),
-        ["owners"] = HostRestore.MissingOwners(image).ToJson(),
-    };
+        var restore = new HostRestore(host, clock);
+        restore.CheckLinks(image);
+        return new JsonObject
+        {
+            ["packages"] = restore.MissingPackages(image).ToJson(),
+            ["owners"] = HostRestore.MissingOwners(image).ToJson(),
+        };
+    }
 }

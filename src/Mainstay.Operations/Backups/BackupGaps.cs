@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
+using Mainstay.Hosts.Backups;
 
 namespace Mainstay.Operations.Backups;
 
@@ -25,6 +26,8 @@ public static class BackupGaps
                 $"no node had the secret '{parameter:parameter}' of {resource:resource}: set it with 'cibsecret set'");
         }
 
+        foreach (var warning in OfOwnFolders(backup.ReadCib(), backup.Hosts[0])) yield return warning;
+
         yield return Report.Info(
             "backup-leaves-out",
             """
@@ -40,6 +43,21 @@ public static class BackupGaps
                 "backup-leaves-out-arbiter",
                 $"  - the keys of the arbiter {arbiter:host}: it can serve other clusters too");
         }
+    }
+
+    /// <summary>A warning for each file that the cluster uses, and that an image lacks because of its folder.</summary>
+    internal static IEnumerable<Report> OfOwnFolders(XDocument cib, HostImage image)
+    {
+        string[] folders = [image.StateDir, HostPaths.UsualAgentDir];
+        return
+            from named in NeededPrograms.Of(cib, image.ReadRing())
+            let path = Path.GetFullPath(named)
+            from folder in folders
+            where path.StartsWith(folder + "/", StringComparison.Ordinal) && image.ContentOf(path) is null
+            select Report.Warning(
+                "backup-lacks-file",
+                $"'{path:file}' is left out, because it lies in Mainstay's own folder {folder:folder}: move it to "
+                + $"another folder on all nodes, and change its path in the configuration");
     }
 
     private static IEnumerable<(string Resource, string Parameter)> LostSecrets(ClusterBackup backup) =>

@@ -35,7 +35,9 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         List<string> pair = [status.Node, node];
         session.Emit(Report.Info("restore-checking", $"Checking {Message.Join(ListStyle.And, pair):nodes}"));
         peers.Claim(pair);
-        var image = _hosts.Collect([status.Node], _cluster.Read(), included)[0].For(node);
+        var cib = _cluster.Read();
+        var image = _hosts.Collect([status.Node], cib, included)[0].For(node);
+        foreach (var warning in BackupGaps.OfOwnFolders(cib, image)) session.Emit(warning);
         var ring = image.ReadRing();
         var checkup = new Checkup(session, ring, pair);
         var host = checkup.Reports.Find(report => report.Name == node);
@@ -45,6 +47,7 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         _hosts.Check([image], checkup);
         checkup.StopIfAny();
 
+        TryRemoveProof();
         _steps.Take(Message.Of("restore-step-introduce", "Introducing the hosts to each other"), Introduce);
         if (host!.HasState)
         {
@@ -102,7 +105,18 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         // An empty node would give the quorum to nodes that may have missed the latest changes.
         var online = status.Nodes.Where(member => member.Online).Select(member => member.Name);
         var absent = session.Peers.Members.Except(online.Append(node), StringComparer.Ordinal).ToList();
-        if (status.HaveQuorum || absent.Count == 0) return;
+        if (status.HaveQuorum) return;
+        if (absent.Count == 0)
+        {
+            // Only the lost disk could have had later changes, so a refusal would save nothing.
+            session.Emit(Report.Warning(
+                "rejoin-gives-quorum",
+                $"{status.Node:source} has no quorum, and may have missed the last changes on {node:node}. The "
+                + $"services can start with its configuration as soon as {node:node} joins: check it with "
+                + $"'mainstay config'"));
+            return;
+        }
+
         checkup.Add(status.Node, "quorum", Message.Of(
             "rejoin-without-quorum",
             $"it has no quorum, and {OptionNames.Quoted(absent):nodes} may have a later configuration: start the "
@@ -145,14 +159,33 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
     {
         new ClusterDaemons(session).Start([node], limit);
 
-        // The fence device may still point at the old machine, so the last drill proves nothing now.
-        ConcurrentChange.Retry(() =>
-        {
-            var before = _cluster.Read();
-            var after = new XDocument(before);
-            RoutineEdits.Proofs(CibTree.Nodes(after).Where(entry => entry.Text("uname") == node)).Remove();
-            _cluster.Write(before, after);
-            return after;
-        });
+        // A cluster that needed this node for its quorum accepts the change only now.
+        RemoveProof();
     }
+
+    // The host may join although the command ends early, so the proof goes before the host is changed.
+    private void TryRemoveProof()
+    {
+        try
+        {
+            RemoveProof();
+        }
+        catch (CommandFailure failure)
+        {
+            session.Emit(Report.Warning(
+                "rejoin-proof-stays",
+                $"the old proof that {node:node} can be fenced stays until the node has joined. If this command ends "
+                + $"early, run it again. The cluster has answered: {failure.Reason:reason}"));
+        }
+    }
+
+    // The fence device may still point at the old machine, so the last drill proves nothing now.
+    private void RemoveProof() => ConcurrentChange.Retry(() =>
+    {
+        var before = _cluster.Read();
+        var after = new XDocument(before);
+        RoutineEdits.Proofs(CibTree.Nodes(after).Where(entry => entry.Text("uname") == node)).Remove();
+        _cluster.Write(before, after);
+        return after;
+    });
 }

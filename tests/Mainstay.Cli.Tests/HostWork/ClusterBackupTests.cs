@@ -240,6 +240,64 @@ public sealed class ClusterBackupTests : IDisposable
         Assert.Equal("PCSD_PORT=4000\nPCSD_DISABLE_GUI=true\n", File.ReadAllText(settings));
     }
 
+    [Theory]
+    [InlineData("host/alert.sh")]
+    [InlineData("host/etc/corosync.conf.tmp")]
+    public void A_link_of_another_user_stops_a_restore_before_anything_changes(string name)
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a link to another user");
+        Create();
+        var link = PathOf(name);
+        File.Delete(link);
+        File.CreateSymbolicLink(link, PathOf("elsewhere"));
+        HostProgram.Require("chown", "-h", "65534", link);
+
+        Assert.Equal(["host-problem"], Errors(Passphrase, "restore", "--yes", "--force"));
+
+        Assert.Contains(link, _reports[^1].Text, StringComparison.Ordinal);
+        Assert.NotNull(_paths.ReadConf());
+        Assert.NotNull(_secrets.Find("db", "password"));
+        Assert.True(File.Exists(Path.Combine(_paths.CibDir, "cib.xml")));
+    }
+
+    [Theory]
+    [InlineData("077")]
+    [InlineData("000")]
+    public void The_mode_of_a_missing_folder_does_not_depend_on_the_umask(string umask)
+    {
+        const string Alert = "host/scripts/mail/alert.sh";
+        HostFile.Write(PathOf(Alert), "#!/bin/sh");
+        WriteCib(properties: "", Alert);
+        Create();
+        Directory.Delete(PathOf("host"), recursive: true);
+        HostFile.Write(PathOf("passphrase"), Passphrase);
+        var tool = Path.Combine(AppContext.BaseDirectory, "mainstay");
+        string[] restore = [tool, "backup", "restore", Archive, "passphrase-file=" + PathOf("passphrase"), "--yes"];
+
+        // The umask belongs to a whole process, so the restore needs one of its own.
+        HostProgram.Run("sh", ["-c", $"umask {umask}; exec \"$@\"", "sh", .. restore], _paths).OrFail("restore");
+
+        string[] folders = [PathOf("host/scripts"), PathOf("host/scripts/mail"), _paths.CibDir];
+        var modes = folders.Select(folder => Convert.ToString((int)new DirectoryInfo(folder).UnixFileMode, toBase: 8));
+        Assert.Equal(["755", "755", "755"], modes);
+    }
+
+    [Theory]
+    [InlineData("host/state/alert.sh")]
+    [InlineData("host/etc/../state/node/alert.sh")]
+    public void A_script_in_a_folder_of_mainstay_is_named_as_left_out(string alert)
+    {
+        var script = Path.GetFullPath(PathOf(alert));
+        HostFile.Write(script, "#!/bin/sh");
+        WriteCib(properties: "", alert);
+
+        Create();
+
+        var warning = Assert.Single(_reports, report => report.Code == "backup-lacks-file");
+        Assert.Equal(ReportSeverity.Warning, warning.Severity);
+        Assert.Contains(script, warning.Text, StringComparison.Ordinal);
+    }
+
     private string PathOf(string name) => Path.Combine(_folder.Path, name);
 
     private void WriteRing(string name, string otherNode = "") => HostFile.Write(
@@ -247,7 +305,9 @@ public sealed class ClusterBackupTests : IDisposable
         $"totem {{\n cluster_name: {name}\n}}\n"
         + $"nodelist {{\nnode {{\n ring0_addr: 127.0.0.1\n name: here\n nodeid: 1\n}}\n{otherNode}}}\n");
 
-    private void WriteCib(string properties) => HostFile.Write(Path.Combine(_paths.CibDir, "cib.xml"), $"""
+    private void WriteCib(string properties, string alert = "host/alert.sh") => HostFile.Write(
+        Path.Combine(_paths.CibDir, "cib.xml"),
+        $"""
         <cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
           <crm_config>{properties}</crm_config>
           <nodes><node id="1" uname="here"><instance_attributes id="nodes-1">
@@ -257,7 +317,7 @@ public sealed class ClusterBackupTests : IDisposable
             <instance_attributes id="set"><nvpair id="pair" name="password" value="lrm://"/></instance_attributes>
           </primitive></resources>
           <constraints><rsc_location id="mainstay-routine-db" rsc="db" node="here" score="1"/></constraints>
-          <alerts><alert id="mail" path="{PathOf("host/alert.sh")}"/></alerts>
+          <alerts><alert id="mail" path="{PathOf(alert)}"/></alerts>
         </configuration><status><node_state id="1"/></status></cib>
         """);
 
