@@ -29,8 +29,10 @@ done
 while read -r tool; do
     [ -n "$tool" ] || continue
     ln -s ../lib/mainstay/mainstay "$root/usr/sbin/$tool"
-    # The package corosync-qnetd may stay beside this one, and has those pages.
-    [[ $tool = corosync-qnetd-* ]] || gzip -9n <"$pages/$tool.8" >"$man/$tool.8.gz"
+    # The package corosync-qnetd may stay beside this one, so the pages of its tools need other file names.
+    section=8
+    [[ $tool != corosync-qnetd-* ]] || section=8mainstay
+    gzip -9n <"$pages/$tool.8" >"$man/$tool.$section.gz"
 done < <(cat src/Mainstay.Cli/native-tools.txt; echo pacemakerd; echo corosync)
 install -D -m 644 -t "$root/lib/systemd/system" packaging/systemd/*.service
 # Automation knows the services by these names.

@@ -6,12 +6,12 @@ groups:
         expr: up{cluster!=""} == 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "The agent of {{ $labels.instance }} does not answer"}
+        annotations: {summary: "The node agent of {{ $labels.instance }} does not answer"}
       - alert: ClusterSourceDown
         expr: ha_cluster_scrape_success == 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} has no values of {{ $labels.collector }}: 'mainstay metrics' there says why"}
+        annotations: {summary: "{{ $labels.instance }} cannot collect {{ $labels.collector }}: run 'mainstay metrics' there"}
       - alert: ClusterHealthCritical
         expr: max by (cluster, code, node, resource, subject) (mainstay_health_finding{severity="critical"})
         for: 2m
@@ -39,7 +39,7 @@ groups:
         expr: max by (cluster, node) (ha_cluster_pacemaker_nodes{status="unclean"}) == 1
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.node }} is lost and not fenced: its services run nowhere"}
+        annotations: {summary: "{{ $labels.node }} is lost and not fenced: its services are not recovered"}
       - alert: ClusterNodeOffline
         expr: max by (cluster, node) (ha_cluster_pacemaker_nodes{status="online"}) == 0
         for: 5m
@@ -68,7 +68,7 @@ groups:
         expr: count by (cluster, constraint, resource) (ha_cluster_pacemaker_location_constraints{constraint=~"cli-.*"})
         for: 12h
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.constraint }} still binds {{ $labels.resource }}: 'resource clear' removes it"}
+        annotations: {summary: "{{ $labels.constraint }} still constrains {{ $labels.resource }}: 'resource clear' removes it"}
       - alert: ClusterFencingOff
         expr: min by (cluster) (ha_cluster_pacemaker_stonith_enabled) == 0
         for: 1h
@@ -86,7 +86,7 @@ groups:
       - alert: ClusterManagerInTrouble
         expr: mainstay_storage_failed + mainstay_planning_failures > 0
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} cannot store the configuration, or the cluster has no plan"}
+        annotations: {summary: "{{ $labels.instance }} cannot store the configuration, or the scheduler fails"}
       - alert: ClusterSbdDiskUnreadable
         expr: ha_cluster_sbd_devices{status!="healthy"}
         for: 1m

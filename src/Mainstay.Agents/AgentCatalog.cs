@@ -239,7 +239,7 @@ public sealed class AgentCatalog
         {
             child.Signal(NativeMethods.SIGKILL, isAgentOnly: false);
             if (e is OperationCanceledException) throw;
-            _runtime.Log(AgentLogLevel.Warning, path, $"meta-data did not come within {MetadataTimeout.TotalSeconds} s");
+            _runtime.Log(AgentLogLevel.Warning, path, $"meta-data did not arrive within {MetadataTimeout.TotalSeconds} s");
             return null;
         }
 

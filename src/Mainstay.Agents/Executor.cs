@@ -183,7 +183,8 @@ public sealed class Executor : IAsyncDisposable
 
             if (_queue.Miss(now, action, left.Record.StartedAt, effects))
             {
-                Runtime.Log(AgentLogLevel.Information, action.Key, "has ended while no manager ran; a monitor tells what came of it");
+                Runtime.Log(AgentLogLevel.Information, action.Key,
+                    "ended while no manager was running; a monitor will determine the result");
                 _store.SaveIfChanged();
             }
 

@@ -32,7 +32,7 @@ internal static class SpawnFailure
         EACCES => "permission denied (is it executable?)",
         EPERM => "operation not permitted",
         EISDIR or ENOTDIR => "not a file",
-        E2BIG => "its parameters are too long for the system (128 KiB each at most); 'crm_verify -L' names such a one",
+        E2BIG => "its parameters are too long for the system (128 KiB each at most); 'crm_verify -L' names the parameter",
         _ => System.Runtime.InteropServices.Marshal.GetPInvokeErrorMessage(errno),
     };
 }

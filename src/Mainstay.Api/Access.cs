@@ -38,7 +38,7 @@ public static class ApiScopes
         "operator" => [Read, Operate],
         "admin" => All,
         _ => throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-            "api-role-unknown", $"'{role:role}' is no role: use {Message.Join(ListStyle.Commas, Roles):roles}")),
+            "api-role-unknown", $"'{role:role}' is not a role: use {Message.Join(ListStyle.Commas, Roles):roles}")),
     };
 
     /// <summary>Refuses who lacks a scope.</summary>
@@ -58,7 +58,7 @@ public static class ApiScopes
     public static ApiReport Missing(string scope, Message what) =>
         ApiReport.Of("error", ApiCodes.ScopeMissing, Message.Of(
         "api-scope-missing",
-        $"{what:what} takes the scope '{scope:scope}': ask an administrator for another role or token"));
+        $"{what:what} requires the scope '{scope:scope}': ask an administrator for another role or token"));
 }
 
 /// <summary>A user with a password, or a token. The method is <c>password</c> or <c>token</c>; others may follow.</summary>

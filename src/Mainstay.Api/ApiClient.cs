@@ -22,7 +22,7 @@ public sealed class ApiClient(HttpClient http, string secret)
         if (!Uri.TryCreate(address, UriKind.Absolute, out var place) || place.Scheme != "https" || place.UserInfo.Length > 0)
         {
             throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                "api-address-invalid", $"'{address:address}' is no address like https://node1:2224"));
+                "api-address-invalid", $"'{address:address}' is not an address like https://node1:2224"));
         }
 
         var handler = Handler();
@@ -34,8 +34,8 @@ public sealed class ApiClient(HttpClient http, string secret)
                 ? true
                 : throw new UnknownCertificateException(Message.Of(
                     "api-certificate-unknown",
-                    $"its certificate is {shown:fingerprint}; name that fingerprint if 'mainstay host fingerprint' "
-                    + $"there shows the same"));
+                    $"its certificate is {shown:fingerprint}; if 'mainstay host fingerprint' on that node shows the same, "
+                    + $"pass that fingerprint"));
         };
         return Client(handler, place);
     }

@@ -50,14 +50,14 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         Get<NetworkView>("network", "/network", "Votes, and latency and loss of each link"),
         Slow<HistoryView>("history", "/history", "What has happened; by default in the last day", "from", "to"),
         Slow<DifferenceView>(
-            "difference", "/history/difference", "What differs between two moments; by default until now", "from", "to"),
+            "difference", "/history/difference", "What differs between two points in time; by default until now", "from", "to"),
         Slow<IReadOnlyList<RevisionView>>("revisions", "/revisions", "Who changed what, the newest first", "limit"),
         Slow<RevisionView>("revision", "/revisions/{name}", "One change of the configuration, with its difference"),
         Slow<IncidentList>("incidents", "/incidents", "The failures that this node has recorded", "from", "to"),
         Get<IReadOnlyList<CommandView>>("commands", "/commands", "The commands that a step can name"),
         new("preview", "POST", "/previews", Read, typeof(ChangePreview), "What a change would do")
             { IsChange = false, Body = typeof(ChangeRequest), Execution = ApiExecution.Plan },
-        new("start", "POST", "/tasks", Read, typeof(TaskView), "Begins a change; each step takes the scope of its command")
+        new("start", "POST", "/tasks", Read, typeof(TaskView), "Begins a change; each step requires the scope of its command")
         {
             IsChange = true,
             Body = typeof(ChangeRequest),
@@ -66,21 +66,21 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         },
         Own<IReadOnlyList<TaskView>>("tasks", "/tasks", "The caller's recent tasks on this node"),
         Own<TaskView>("task", "/tasks/{name}", "One task", "wait"),
-        new("keep", "POST", "/tasks/{name}/keep", Read, typeof(TaskView), "Keeps a change that is on trial")
+        new("keep", "POST", "/tasks/{name}/keep", Read, typeof(TaskView), "Confirms a change that waits for confirmation")
             { IsChange = true },
         new("takeBack", "POST", "/tasks/{name}/take-back", Read, typeof(TaskView),
-            "Takes back a change that is on trial")
+            "Rolls back a change that waits for confirmation")
             { IsChange = true },
         new("tokens", "GET", "/tokens", Access, typeof(IReadOnlyList<TokenView>), "All tokens") { IsChange = false },
-        new("addToken", "POST", "/tokens", Access, typeof(SharedChange), "Makes a token")
+        new("addToken", "POST", "/tokens", Access, typeof(SharedChange), "Creates a token")
             { IsChange = true, Body = typeof(TokenRequest) },
-        new("removeToken", "DELETE", "/tokens/{name}", Access, typeof(SharedChange), "Withdraws a token")
+        new("removeToken", "DELETE", "/tokens/{name}", Access, typeof(SharedChange), "Revokes a token")
             { IsChange = true },
-        new("roles", "GET", "/roles", Access, typeof(IReadOnlyList<RoleView>), "The roles that were given")
+        new("roles", "GET", "/roles", Access, typeof(IReadOnlyList<RoleView>), "The assigned roles")
             { IsChange = false },
-        new("setRole", "POST", "/roles", Access, typeof(SharedChange), "Gives a role")
+        new("setRole", "POST", "/roles", Access, typeof(SharedChange), "Assigns a role")
             { IsChange = true, Body = typeof(RoleView) },
-        new("removeRole", "DELETE", "/roles/{name}", Access, typeof(SharedChange), "Takes a role away")
+        new("removeRole", "DELETE", "/roles/{name}", Access, typeof(SharedChange), "Removes a role assignment")
             { IsChange = true },
         new("audit", "GET", "/audit", Access, typeof(IReadOnlyList<AuditEntry>),
             "The newest entries of all nodes that answer")
@@ -88,7 +88,7 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         Own<IReadOnlyList<ClusterSummary>>("clusters", "/clusters", "This cluster and the others that were added"),
         new("addCluster", "POST", "/clusters", Access, typeof(SharedChange), "Adds a cluster")
             { IsChange = true, Body = typeof(ClusterLink) },
-        new("removeCluster", "DELETE", "/clusters/{name}", Access, typeof(SharedChange), "Forgets a cluster")
+        new("removeCluster", "DELETE", "/clusters/{name}", Access, typeof(SharedChange), "Removes a cluster from the list")
             { IsChange = true },
         Get<ConfigurationExport>("export", "/configuration/export", "The configuration as a file for 'mainstay apply'"),
         .. DefinitionOperations.All,

@@ -6,7 +6,7 @@ namespace Mainstay.Api;
 /// <summary>The OpenAPI 3.1 document, made of the table of operations and the types that are really sent.</summary>
 public static class OpenApiText
 {
-    private const string Moment = "A moment: milliseconds since 1970, an ISO 8601 time, or the 'moment' of a fencing";
+    private const string Moment = "A point in time: milliseconds since 1970, an ISO 8601 time, or the 'moment' of a fencing";
 
     /// <summary>The document.</summary>
     public static string Make(string version)
@@ -103,7 +103,7 @@ public static class OpenApiText
             "at" or "from" or "to" => Moment,
             "limit" => "The most entries to return; by default 20",
             "wait" => "Seconds to wait for a running task, up to 300",
-            "rule" => "An expression in the words of pcs",
+            "rule" => "An expression in the syntax of pcs",
             WriteOptions.DryRun => "Reports the difference and the moves, and changes nothing",
             WriteOptions.Force => "Goes on in spite of reports with canForce",
             WriteOptions.KeepMembers => "Keeps the members that leave, as resources of their own",

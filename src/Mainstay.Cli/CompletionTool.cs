@@ -90,7 +90,7 @@ internal sealed class CompletionTool : ITool
         var command = group.Where(candidate => candidate.Matches(words)).MaxBy(candidate => candidate.Pattern.Length);
         var common = words.Count == 0 || group is [PcsCommand, ..] ? CommonOptions.Everywhere : [];
         return common.Concat(command?.Options ?? [])
-            .Select(option => option.Dashed)
+            .SelectMany(option => option.Spellings)
             .Append("--help")
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal);

@@ -62,7 +62,7 @@ internal static class ManualFiles
         pages["README.md"] = ReferencePage.Notice
             + "# Command reference\n"
             + ReferencePage.Prose(Introduction)
-            + ReferencePage.Prose("The page on [the API](../api.md#who-may-do-what) explains the scopes.")
+            + ReferencePage.Prose("The page on [the API](../api.md) explains the scopes.")
             + ReferencePage.Prose("The [syntax of older versions of pcs](../old-pcs-syntax.md) works too.")
             + ReferencePage.Prose("All commands that `mainstay` shares with `pcs` accept these options:")
             + ReferencePage.OptionTable(CommonOptions.Everywhere)
@@ -122,6 +122,12 @@ internal static class ManualFiles
     private static IEnumerable<ManualEntry> CrmEntries(string levels, CrmCommand command)
     {
         var words = levels + command.Name;
+        if (IsRepeatedLevel(levels, command))
+        {
+            var summary = $"Run a command of the level `crm {command.Name}` without leaving this level";
+            return [new ManualEntry(words, $"crm {words} {command.Usage}", summary, []) { IsBrief = true }];
+        }
+
         if (command.Commands is { } inner)
         {
             return inner.Value.OrderBy(next => next.Name, StringComparer.Ordinal)
@@ -139,9 +145,16 @@ internal static class ManualFiles
         description.Add(new Paragraph(HelpText.EffectText(command.Effect)));
         var entry = new ManualEntry(words, $"crm {words} {command.Usage}".TrimEnd(), lines[0].TrimEnd('.'), description)
         {
+            Options = command.Options,
             Examples = [$"crm {levels}{command.Example}"],
             IsBrief = true,
         };
         return [entry];
     }
+
+    // The level 'configure' also offers some levels of the top, which the manual describes only once.
+    private static bool IsRepeatedLevel(string levels, CrmCommand command) =>
+        levels.Length > 0
+        && command.Commands is not null
+        && RootLevel.Entry.Commands!.Value.Any(top => top.Name == command.Name && top.Help == command.Help);
 }

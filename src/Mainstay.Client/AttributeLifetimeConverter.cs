@@ -27,7 +27,7 @@ internal sealed class AttributeLifetimeConverter : JsonConverter<AttributeLifeti
             if (string.Equals(Name(lifetime), text, StringComparison.OrdinalIgnoreCase)) return lifetime;
         }
 
-        throw new JsonException($"'{text}' is no lifetime of an attribute");
+        throw new JsonException($"'{text}' is not a valid attribute lifetime");
     }
 
     /// <inheritdoc/>

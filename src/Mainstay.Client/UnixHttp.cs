@@ -89,7 +89,7 @@ internal sealed class UnixHttp(string socketPath, string headers)
             "manager-socket-absent",
             "mainstay-manager is not running on this node; 'mainstay cluster start' starts it"),
         SocketError.WouldBlock or SocketError.TryAgain =>
-            Message.Of("manager-socket-full", "it takes no connections: it hangs or is overloaded"),
+            Message.Of("manager-socket-full", "it does not accept connections: it hangs or is overloaded"),
         null => Message.Of("manager-socket-path-long", "the path is too long for a socket"),
         _ => Message.Verbatim(exception.Message),
     };

@@ -44,7 +44,7 @@ public sealed class AgentClient : IDisposable
         if (Uri.CheckHostName(_host.Address) == UriHostNameType.Unknown)
         {
             throw new HostException(Message.Of(
-                "host-address-invalid", $"'{_host.Address:address}' is no name or address"), HostLayer.Name);
+                "host-address-invalid", $"'{_host.Address:address}' is not a name or address"), HostLayer.Name);
         }
 
         var place = new UriBuilder("https", _host.Address, _host.Port, call.Name.StartsWith('/') ? call.Name : "/remote/" + call.Name);
@@ -72,8 +72,8 @@ public sealed class AgentClient : IDisposable
         {
             throw new HostException(Message.Of(
                 "host-call-timed-out",
-                $"no answer to '{call.Name:call}' in {limit.TotalSeconds.ToString("0"):seconds} "
-                + $"s; --request-timeout gives it longer"), HostLayer.Route);
+                $"no answer to '{call.Name:call}' in {limit.TotalSeconds.ToString("0"):seconds} s; "
+                + $"raise the limit with --request-timeout"), HostLayer.Route);
         }
         catch (HttpRequestException error)
         {
@@ -160,9 +160,9 @@ public sealed class AgentClient : IDisposable
             _ when _stranger is not null => new(
                 Message.Of(
                     "host-certificate-unexpected",
-                    $"its certificate is {_stranger:found}, not the expected {Fingerprint:expected}. If 'mainstay "
-                    + $"host fingerprint' there shows the new one, run 'host auth {_host.Name:host} --force'; if "
-                    + $"not, somebody else answers"),
+                    $"its certificate is {_stranger:found}, not the expected {Fingerprint:expected}. If 'mainstay host fingerprint' there "
+                    + $"shows the new one, run 'host auth {_host.Name:host} --force'; if not, "
+                    + $"another machine is answering at this address"),
                 HostLayer.Tls),
             SocketException { SocketErrorCode: SocketError.HostNotFound or SocketError.TryAgain or SocketError.NoData } =>
                 new(Message.Of(
@@ -183,8 +183,7 @@ public sealed class AgentClient : IDisposable
             var cause when error.HttpRequestError == HttpRequestError.SecureConnectionError =>
                 new(Message.Of(
                     "host-tls-failed",
-                    $"no TLS with {place:endpoint} ({cause.Message:reason}): another program may "
-                    + $"have the port"), HostLayer.Tls),
+                    $"no TLS with {place:endpoint} ({cause.Message:reason}): another program may be using the port"), HostLayer.Tls),
             var cause =>
                 new(Message.Of(
                     "host-connection-failed",

@@ -8,7 +8,7 @@ public sealed class AgentSettings(HostPaths paths, Func<string, string?> environ
     /// <summary>The port.</summary>
     public int Port => this["PCSD_PORT"] is not { } text ? KnownHost.UsualPort
         : ushort.TryParse(text, out var port) ? port : throw new HostException(Message.Of(
-            "agent-port-invalid", $"PCSD_PORT is '{text:value}', which is no port number"));
+            "agent-port-invalid", $"PCSD_PORT is '{text:value}', which is not a valid port number"));
 
     /// <summary>The addresses to listen on; none for all.</summary>
     public IReadOnlyList<string> Addresses =>

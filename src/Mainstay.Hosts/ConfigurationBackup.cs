@@ -79,7 +79,7 @@ public static class ConfigurationBackup
         {
             throw new HostException(Message.Of(
                 "backup-damaged",
-                $"this is no archive of 'config backup' (tar in bzip2), or a damaged one: {error.Message:reason}"));
+                $"this is not an archive made by 'config backup' (tar in bzip2), or it is damaged: {error.Message:reason}"));
         }
 
         return Encoding.UTF8.GetString(Complete(files, "the archive")["version.txt"]).Trim() is not "1" and var version

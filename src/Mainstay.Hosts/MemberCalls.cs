@@ -21,7 +21,7 @@ internal static class MemberCalls
         try
         {
             var known = new KnownHosts(paths.AgentDir);
-            if (known.Find(name) is not { } member) return (name, null, "this host may not talk to it: run 'mainstay cluster auth'");
+            if (known.Find(name) is not { } member) return (name, null, "this host is not authorized there: run 'mainstay cluster auth'");
             using var client = new AgentClient(member, new HostCertificate(paths));
             var answer = JsonReading.Parse(client.Call(call, s_limit), "response");
             known.Pin(name, client.Fingerprint);

@@ -141,7 +141,7 @@ public sealed record NssDatabase(string Folder, string Nickname)
         if (Directory.Exists(Folder)) return;
         throw new HostException(Message.Of(
             "nss-database-missing",
-            $"there are no certificates in {Folder:folder}: 'qdevice setup model net' makes an arbiter's, 'quorum "
-            + $"device add' a node's"));
+            $"there are no certificates in {Folder:folder}: 'qdevice setup model net' creates them on an arbiter, "
+            + $"and 'quorum device add' on a node"));
     }
 }

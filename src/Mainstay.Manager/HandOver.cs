@@ -21,7 +21,7 @@ internal static class HandOver
     {
         var client = new ManagerClient(arguments.SocketPath);
         using var limit = new CancellationTokenSource(IdleWait + AgeMax);
-        var problem = $"the cluster is still at work after {IdleWait.TotalMinutes} min";
+        var problem = $"the cluster is still running actions after {IdleWait.TotalMinutes} min";
         try
         {
             if ((await client.WaitIdleAsync(IdleWait, limit.Token).ConfigureAwait(false)).Idle)

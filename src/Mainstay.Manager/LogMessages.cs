@@ -17,14 +17,15 @@ internal static partial class LogMessages
     [LoggerMessage(3017, LogLevel.Error, "{Kind}: {Text}")]
     public static partial void Broken(this ILogger logger, string kind, string text);
 
-    [LoggerMessage(3003, LogLevel.Warning, "The ring daemon cannot be reached, and the manager keeps trying: {Reason}")]
+    [LoggerMessage(3003, LogLevel.Warning, "Cannot reach the ring daemon; retrying: {Reason}")]
     public static partial void RingUnreachable(this ILogger logger, string reason);
 
     [LoggerMessage(3004, LogLevel.Information, "Connected to the ring daemon at {Socket}, joined the group {Group}")]
     public static partial void RingJoined(this ILogger logger, string socket, string group);
 
     [LoggerMessage(
-        3005, LogLevel.Error, "The configuration revision {File} is damaged ({Reason}); it is kept as {Aside} and the one before is used")]
+        3005, LogLevel.Error,
+        "The configuration revision {File} is damaged ({Reason}); it is kept as {Aside} and the previous revision is used")]
     public static partial void RevisionDamaged(this ILogger logger, string file, string reason, string aside);
 
     [LoggerMessage(3006, LogLevel.Error, "The configuration cannot be stored: {Reason}")]
@@ -40,22 +41,23 @@ internal static partial class LogMessages
         + "without stopping any resource. Start the cluster here again, or stop the services by hand")]
     public static partial void EndingOutsideCluster(this ILogger logger, double seconds);
 
-    [LoggerMessage(3009, LogLevel.Warning, "An API connection is refused ({Untold} more since the last such line): {Reason}")]
+    [LoggerMessage(3009, LogLevel.Warning, "Refused an API connection ({Untold} more since the last such message): {Reason}")]
     public static partial void ConnectionRefused(this ILogger logger, string reason, int untold);
 
     [LoggerMessage(
-        3050, LogLevel.Warning, "The flight recorder cannot write to {Directory}: {Reason}. The cluster is not concerned; trying again")]
+        3050, LogLevel.Warning, "The flight recorder cannot write to {Directory}: {Reason}. This does not affect the cluster. Retrying")]
     public static partial void NotRecording(this ILogger logger, string directory, string reason);
 
     [LoggerMessage(3051, LogLevel.Information, "The flight recorder writes to {Directory} again")]
     public static partial void Recording(this ILogger logger, string directory);
 
-    [LoggerMessage(3060, LogLevel.Information, "The watchdog {Device} is open: it resets this host {Seconds} s after it was fed last")]
+    [LoggerMessage(3060, LogLevel.Information, "The watchdog {Device} is open: it resets this host {Seconds} s after it was last fed")]
     public static partial void WatchdogOpened(this ILogger logger, string device, int seconds);
 
     [LoggerMessage(
         3061, LogLevel.Warning,
-        "The watchdog {Device} is open, but does not tell its time: {Seconds} s are taken. If it is longer, set SBD_WATCHDOG_TIMEOUT")]
+        "The watchdog {Device} is open, but does not report its timeout. Assuming {Seconds} s; if the timeout is longer, "
+        + "set SBD_WATCHDOG_TIMEOUT")]
     public static partial void WatchdogOpenedBlindly(this ILogger logger, string device, int seconds);
 
     [LoggerMessage(3062, LogLevel.Information, "The watchdog {Device} is closed")]
@@ -67,8 +69,8 @@ internal static partial class LogMessages
     [LoggerMessage(
         3064,
         LogLevel.Warning,
-        "The watchdog {Device} is left to sbd, which does not notice when this manager hangs: others will not take this node to be down "
-        + "by itself. Without sbd (systemctl disable --now sbd) the manager feeds it")]
+        "The watchdog {Device} is left to sbd, which does not notice when this manager hangs. The other nodes will therefore not count on "
+        + "this node to reset itself. Disable sbd (systemctl disable --now sbd) to let the manager feed the watchdog")]
     public static partial void WatchdogLeftToSbd(this ILogger logger, string device);
 
     [LoggerMessage(
@@ -89,31 +91,31 @@ internal static partial class LogMessages
 
     [LoggerMessage(
         3069, LogLevel.Warning,
-        "{File} cannot be read: {Reason}. No node counts as fenced by its watchdog until it has been heard again")]
+        "{File} cannot be read: {Reason}. No node counts as fenced by its watchdog until it has reported its watchdog again")]
     public static partial void PromisesUnreadable(this ILogger logger, string file, string reason);
 
     [LoggerMessage(3070, LogLevel.Warning, "{File} cannot be written, so it is removed: {Reason}")]
     public static partial void PromisesNotStored(this ILogger logger, string file, string reason);
 
-    [LoggerMessage(3010, LogLevel.Critical, "The manager fails: {Problem}")]
+    [LoggerMessage(3010, LogLevel.Critical, "The manager has failed: {Problem}")]
     public static partial void Failing(this ILogger logger, string problem);
 
     [LoggerMessage(3011, LogLevel.Warning, "Alert {Alert} was not delivered: {Problem}")]
     public static partial void AlertFailed(this ILogger logger, string alert, string problem);
 
-    [LoggerMessage(3012, LogLevel.Warning, "Alert {Alert} is behind with its events; the oldest that waits is dropped")]
+    [LoggerMessage(3012, LogLevel.Warning, "Alert {Alert} cannot keep up with the events; dropping the oldest queued event")]
     public static partial void AlertDropped(this ILogger logger, string alert);
 
-    [LoggerMessage(3013, LogLevel.Warning, "Alert agents still run; they are not waited for any longer")]
+    [LoggerMessage(3013, LogLevel.Warning, "Alert agents are still running; the manager stops waiting for them")]
     public static partial void AlertsLeft(this ILogger logger);
 
-    [LoggerMessage(3014, LogLevel.Warning, "CIB secrets cannot be kept equal on this node: {Problem}")]
+    [LoggerMessage(3014, LogLevel.Warning, "CIB secrets cannot be synchronized on this node: {Problem}")]
     public static partial void SecretsFailed(this ILogger logger, string problem);
 
-    [LoggerMessage(3015, LogLevel.Information, "CIB secret {Secret} is {Verb}, as node {Sender} has it")]
+    [LoggerMessage(3015, LogLevel.Information, "CIB secret {Secret} is {Verb} to match node {Sender}")]
     public static partial void SecretTaken(this ILogger logger, string secret, string verb, uint sender);
 
-    [LoggerMessage(3016, LogLevel.Warning, "The CIB secrets of the other nodes are not here yet; joining the cluster without them")]
+    [LoggerMessage(3016, LogLevel.Warning, "The CIB secrets of the other nodes have not arrived yet; joining the cluster without them")]
     public static partial void SecretsLate(this ILogger logger);
 
     [LoggerMessage(3018, LogLevel.Warning, "{Name}={Value} has no effect: {Advice}")]

@@ -11,19 +11,19 @@ internal sealed record ManagerArguments
         usage: mainstay-manager [--config FILE] [--state-dir DIR] [--run-dir DIR] [--ring KIND] [--node NAME] [--import FILE]
                                 [--recording MB] [--watchdog DEVICE] [--foreground] [--hand-over] [--watchdog-task TASK]
 
-          --config FILE     corosync.conf of the ring; accepted for symmetry, the ring daemon has read it
+          --config FILE     corosync.conf of the ring; ignored, because the ring daemon reads it
           --state-dir DIR   where the configuration is kept (default /var/lib/mainstay)
           --run-dir DIR     where the socket manager.sock and the lock are made, and ring.sock is found (default /run/mainstay)
           --ring KIND       mainstay (the default): the ring daemon of mainstay-ring; corosync: a Corosync 3 that runs on this host,
                             through its libraries (libcpg4, libquorum5, libvotequorum8, libcmap4)
           --node NAME       the node's name, checked against the ring's
-          --import FILE     take this cib.xml as configuration if none is stored yet
-          --recording MB    how much of what the manager was told last is kept in STATE/flight for 'mainstay replay', in
-                            megabytes (default 64; 0: nothing)
+          --import FILE     use this cib.xml as the configuration if none is stored yet
+          --recording MB    size of the flight recording that is kept in STATE/flight for 'mainstay replay', in
+                            megabytes (default 64; 0 switches it off)
           --watchdog DEVICE resets this host when the manager does not feed it; used where the cluster option
                             stonith-watchdog-timeout is set (default: SBD_WATCHDOG_DEV, else /dev/watchdog)
-          --foreground      accepted for symmetry; the daemon never forks
-          --hand-over       start nothing: wait until the running manager is idle, and note its node attributes for a successor
+          --foreground      ignored; the daemon never forks
+          --hand-over       start nothing: wait until the running manager is idle, and save its node attributes for a successor
                             that starts within 10 s, as in an upgrade
           --watchdog-task TASK
                             start no manager, but act for 'mainstay stonith watchdog' and print the watchdog's
@@ -124,9 +124,9 @@ internal sealed record ManagerArguments
             {
                 problem = name switch
                 {
-                    "--ring" => $"--ring is mainstay or corosync, not '{value}'",
-                    "--recording" => $"--recording is a number of megabytes from 0 to {RecordingMax}, not '{value}'",
-                    "--watchdog-task" => $"--watchdog-task is status, trust, forget or test, not '{value}'",
+                    "--ring" => $"--ring must be mainstay or corosync, not '{value}'",
+                    "--recording" => $"--recording must be a number of megabytes from 0 to {RecordingMax}, not '{value}'",
+                    "--watchdog-task" => $"--watchdog-task must be status, trust, forget or test, not '{value}'",
                     _ => $"unknown option: {name}",
                 };
                 return null;
@@ -136,7 +136,7 @@ internal sealed record ManagerArguments
         }
 
         if (System.Text.Encoding.UTF8.GetByteCount(result.SocketPath) <= SocketPathSizeMax) return result;
-        problem = $"--run-dir is too long: {result.SocketPath} may have {SocketPathSizeMax} bytes at most, as the path of a socket";
+        problem = $"--run-dir is too long: the socket path {result.SocketPath} must not exceed {SocketPathSizeMax} bytes";
         return null;
     }
 

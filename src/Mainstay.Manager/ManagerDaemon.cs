@@ -158,7 +158,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         if (isImpatient)
         {
             _hurrying.Cancel();
-            _end.TrySetResult(new EndProcess(0, "told twice to end: leaving with resources running"));
+            _end.TrySetResult(new EndProcess(0, "received a second signal to end: exiting with resources still running"));
             return;
         }
 

@@ -20,7 +20,7 @@ internal sealed class MetricsEndpoint(LocalHost host, Gate gate, TimeProvider cl
         if (gate.Refuse(Route, caller, $"{NodeRoutes.Source(context)}", Route.Name) is not null)
         {
             context.Response.Headers.WWWAuthenticate = "Bearer";
-            return (401, "Metrics take the token that 'mainstay metrics enable FOLDER' makes on a node\n");
+            return (401, "Metrics require the token that 'mainstay metrics enable FOLDER' creates on a node\n");
         }
 
         var text = await Background.RunAsync(() => host.Tool("metrics").OrFail("Reading the metrics"));

@@ -63,7 +63,7 @@ internal sealed unsafe partial class SystemAccounts : IAccounts
         if (Array.Exists(s_serviceFolders, folder => File.Exists($"{folder}/{PamTransaction.Service}"))) return null;
         return Message.Of(
             "pam-service-missing",
-            $"there is no /etc/pam.d/{PamTransaction.Service:service}, so PAM's rules for 'other' have decided");
+            $"there is no /etc/pam.d/{PamTransaction.Service:service}, so PAM's rules for 'other' were applied");
     }
 
     // 'usermod -L' and 'passwd -l' put a '!' before the hash, which PAM's account check ignores. An account that never

@@ -49,7 +49,7 @@ internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identi
         var (only4, only6) = (arguments["4"] is not null || !Socket.OSSupportsIPv6, arguments["6"] is not null);
         var address = (arguments["l"] is { } name ? HostAddresses.Resolve(name) : [IPAddress.IPv6Any, IPAddress.Any])
             .FirstOrDefault(one => one.AddressFamily == AddressFamily.InterNetwork ? !only6 : !only4)
-            ?? throw new HostException($"-l: '{arguments["l"]}' has no address of the wanted family");
+            ?? throw new HostException($"-l: '{arguments["l"]}' has no address of the requested IP version");
         var listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
@@ -61,7 +61,7 @@ internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identi
         catch (SocketException error)
         {
             listener.Dispose();
-            throw new HostException($"cannot listen on {address} port {port}: {error.Message}. Does corosync-qnetd run?");
+            throw new HostException($"cannot listen on {address} port {port}: {error.Message}. Check whether corosync-qnetd is running.");
         }
     }
 

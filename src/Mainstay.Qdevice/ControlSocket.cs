@@ -8,7 +8,7 @@ namespace Mainstay.Qdevice;
 internal sealed class ControlSocket(string path, CancellationTokenSource ending) : IDisposable
 {
     private readonly IDisposable _alone = HostFile.TryLock(Path.GetFullPath(path))
-        ?? throw new HostException($"another one runs, with the socket {path}");
+        ?? throw new HostException($"another instance is running with the socket {path}");
     private readonly Socket _listener = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private Func<List<string>, string?> _answer = _ => null;
 

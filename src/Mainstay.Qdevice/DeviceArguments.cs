@@ -17,7 +17,7 @@ internal sealed class DeviceArguments
     private const string VoterUsage = """
         usage: mainstay-qdevice [-dfhv] [-S NAME=VALUE[,...]]
 
-        The quorum device of this node, as quorum.device in corosync.conf says. It stays in the foreground.
+        The quorum device of this node, configured by quorum.device in corosync.conf. It stays in the foreground.
         """;
 
     private readonly GivenOptions _given;
@@ -37,7 +37,7 @@ internal sealed class DeviceArguments
         foreach (var pair in _given.All("S").SelectMany(list => list.Split(',')).Select(word => word.Split('=', 2)))
         {
             if (pair.Length == 2 && SettingNames.Contains(pair[0])) _settings[pair[0]] = pair[1];
-            else Console.Error.WriteLine($"-S {pair[0]} has no effect; --help lists the settings that have");
+            else Console.Error.WriteLine($"-S {pair[0]} has no effect; --help lists the supported settings");
         }
     }
 

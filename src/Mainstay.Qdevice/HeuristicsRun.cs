@@ -25,7 +25,7 @@ internal static class HeuristicsRun
             await process.WaitForExitAsync(end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (process.HasExited) return process.ExitCode == 0 ? null : $"exit code {process.ExitCode}";
             process.Kill(entireProcessTree: true);
-            return "not done in time, and killed";
+            return "timed out and was killed";
         }
         catch (Exception error) when (error is Win32Exception or AggregateException)
         {

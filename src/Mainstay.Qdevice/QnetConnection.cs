@@ -86,7 +86,7 @@ internal sealed class QnetConnection(Socket socket) : IDisposable
     {
         const int ForeignSize = 16 << 20;
         var size = QnetMessage.SizeIn(_header);
-        if (size > ForeignSize) throw new IOException("what comes is not the protocol of a quorum device");
+        if (size > ForeignSize) throw new IOException("the peer does not speak the quorum device protocol");
         var message = new byte[Math.Min(size, QnetMessage.SizeMax)];
         _header.CopyTo(message, 0);
         var body = message.AsMemory(_header.Length);

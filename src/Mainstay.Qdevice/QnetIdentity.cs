@@ -69,7 +69,7 @@ internal sealed class QnetIdentity(X509Certificate2 authority, X509Certificate2?
     // The reference's certificates have no extensions, so the common name is all there is.
     private static string Verify(X509Certificate? certificate, X509Chain? chain, X509ChainStatusFlags tolerated)
     {
-        if (certificate is not X509Certificate2 shown || chain is null) throw new AuthenticationException("it has shown no certificate");
+        if (certificate is not X509Certificate2 shown || chain is null) throw new AuthenticationException("it presented no certificate");
         return (chain.ChainStatus.Aggregate(X509ChainStatusFlags.NoError, (all, one) => all | one.Status) & ~tolerated) switch
         {
             X509ChainStatusFlags.NoError => shown.GetNameInfo(X509NameType.SimpleName, forIssuer: false),
@@ -77,7 +77,7 @@ internal sealed class QnetIdentity(X509Certificate2 authority, X509Certificate2?
                 throw new AuthenticationException(
                     $"its certificate has expired or is not yet valid ({shown.NotBefore:s} to {shown.NotAfter:s})"),
             var flags => throw new AuthenticationException(
-                $"its certificate is not of the authority known here ({flags}): remove and add the quorum device"),
+                $"its certificate is not signed by the trusted authority ({flags}): remove and add the quorum device"),
         };
     }
 

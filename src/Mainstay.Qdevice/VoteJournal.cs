@@ -65,7 +65,7 @@ internal sealed class VoteJournal(string path, TextWriter log)
         catch (HostException error)
         {
             // A full disk here must not cost a cluster its quorum.
-            log.WriteLine($"{error.Message}; votes are given all the same, and a restart of the arbiter will not know of them");
+            log.WriteLine($"{error.Message}; the arbiter still gives votes, but will not remember them after a restart");
         }
     }
 }

@@ -34,11 +34,11 @@ public readonly record struct RingHeldOut(uint NodeId, long MillisecondsLeft, Ri
     /// <summary>A cause in words that follow "it disturbed the ring again and again"; empty where it is not known.</summary>
     public static string Describe(RingHoldOutCause cause) => cause switch
     {
-        RingHoldOutCause.Lost => ", at last it was lost or did not answer",
-        RingHoldOutCause.Stalled => ", at last the ring had to wait for it",
-        RingHoldOutCause.Restless => ", at last it wanted a new ring without need",
-        RingHoldOutCause.Returned => ", at last its process ended and was back before it was missed",
-        RingHoldOutCause.Obstructing => ", at last no ring could be formed with it: it loses too many packets",
+        RingHoldOutCause.Lost => ", most recently because it was lost or did not answer",
+        RingHoldOutCause.Stalled => ", most recently because the ring had to wait for it",
+        RingHoldOutCause.Restless => ", most recently because it requested a new ring needlessly",
+        RingHoldOutCause.Returned => ", most recently because its process restarted before its loss was detected",
+        RingHoldOutCause.Obstructing => ", most recently because it lost too many packets to form a ring",
         _ => string.Empty,
     };
 }

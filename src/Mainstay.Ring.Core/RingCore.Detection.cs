@@ -46,7 +46,7 @@ public sealed partial class RingCore
     public void HandleIsolated(Instant now, RingOutbox outbox)
     {
         if (_left || !IsUniform) return;
-        outbox.Log(LogPriority.Warning, "no interface of this host can carry the ring's packets: all other nodes are given up");
+        outbox.Log(LogPriority.Warning, "no interface of this host can carry the ring's packets: all other nodes are considered lost");
         foreach (var member in _totem.Membership.Where(m => m != Self)) _totem.HandlePeerGone(now, member, outbox.Network);
         Drain(now, outbox);
     }
@@ -90,7 +90,7 @@ public sealed partial class RingCore
         while (_formation.TryTakeProbe(out var node)) outbox.Add(new RingOutput { Kind = RingOutputKind.ProbePeer, Number = node.Value });
         if (lossy != NodeId.None && _totem.HandlePeerStalled(now, lossy, outbox.Network))
         {
-            outbox.Log(LogPriority.Notice, $"node {lossy} is given up: no ring can be formed with it, it loses too many packets");
+            outbox.Log(LogPriority.Notice, $"node {lossy} is considered lost: it loses too many packets to form a ring");
         }
     }
 
@@ -100,8 +100,8 @@ public sealed partial class RingCore
         {
             if (!_totem.HandlePeerGone(now, gone.Node, outbox.Network)) continue;
             outbox.Log(LogPriority.Notice, gone.Cause == PeerGoneCause.Refused
-                ? $"node {gone.Node} is given up: its host is there, but no ring process"
-                : $"node {gone.Node} is given up: it answered no probe for {_options.PeerPatience.TotalMilliseconds:0} ms");
+                ? $"node {gone.Node} is considered lost: its host is up, but its ring daemon is not running"
+                : $"node {gone.Node} is considered lost: it has not answered probes for {_options.PeerPatience.TotalMilliseconds:0} ms");
         }
     }
 

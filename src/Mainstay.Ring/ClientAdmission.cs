@@ -38,7 +38,8 @@ internal sealed class ClientAdmission
         if (Places == PlacesMax) return;
         warn(string.Create(
             CultureInfo.InvariantCulture,
-            $"{Places} clients may connect, not {PlacesMax}: the limit of open files is {descriptorsMax} (LimitNOFILE, ulimit -n)"));
+            $"only {Places} clients may connect instead of {PlacesMax}: the limit of open files is {descriptorsMax} (LimitNOFILE, "
+            + $"ulimit -n)"));
     }
 
     /// <summary>Clients that may be connected at once.</summary>
@@ -63,7 +64,8 @@ internal sealed class ClientAdmission
             return;
         }
 
-        _warn(_untold == 0 ? text : string.Create(CultureInfo.InvariantCulture, $"{text}; and {_untold} times before"));
+        _warn(_untold == 0 ? text : string.Create(CultureInfo.InvariantCulture,
+            $"{text} (and {_untold} more times since the last such message)"));
         _silentUntil = now + Silence;
         _untold = 0;
     }

@@ -36,7 +36,7 @@ internal sealed unsafe partial class ClientServer
 
         while (map.TryTakeOverrun(out var number))
         {
-            if (Find(number) is { } client) client.CloseReason ??= "more of the keys it tracks changed at once than can be told";
+            if (Find(number) is { } client) client.CloseReason ??= "too many of the keys that it tracks changed at once";
         }
     }
 
@@ -221,7 +221,7 @@ internal sealed unsafe partial class ClientServer
             case FrameKind.KillNode:
                 if (!_node.AcceptsRequests) return false;
                 var isMember = _node.TryKill(now, reader.UInt32(), reader.Text(), _outbox);
-                Reply(client, request, isMember ? RingError.None : RingError.NotFound, "the node is no member of the ring");
+                Reply(client, request, isMember ? RingError.None : RingError.NotFound, "the node is not a member of the ring");
                 return true;
             case FrameKind.WatchShutdown:
                 _node.WatchShutdown(client.Number);
@@ -275,7 +275,7 @@ internal sealed unsafe partial class ClientServer
             VoteResult.UnknownNode => (RingError.UnknownNode, "votequorum does not know the node"),
             VoteResult.Exists => (RingError.Exists, "a quorum device of another name is registered"),
             VoteResult.WrongRing => (RingError.WrongRing, "the membership has changed since"),
-            _ => (RingError.InvalidParameter, "the votes make no sense, or there is no such quorum device"),
+            _ => (RingError.InvalidParameter, "the number of votes is invalid, or there is no such quorum device"),
         };
         Reply(client, request, error, text);
         return true;
@@ -286,9 +286,10 @@ internal sealed unsafe partial class ClientServer
         var (error, text) = result switch
         {
             MapResult.Done => (RingError.None, string.Empty),
-            MapResult.BadName => (RingError.BadName, $"\"{key}\" cannot be a key: 3 to 255 of a-z A-Z 0-9 . _ - / :"),
+            MapResult.BadName => (RingError.BadName,
+                $"\"{key}\" is not a valid key name: use 3 to 255 characters of a-z A-Z 0-9 . _ - / :"),
             MapResult.ReadOnly => (RingError.Access, $"{key} is read-only"),
-            MapResult.Full => (RingError.NoResources, $"the map is full; {key} has no room"),
+            MapResult.Full => (RingError.NoResources, $"the map is full; {key} cannot be added"),
             _ => (RingError.NotFound, $"there is no {key}"),
         };
         Reply(client, request, error, text);

@@ -138,7 +138,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
             if (!isKnown || !_daemon.Admits(credentials[1], credentials[2]))
             {
                 const string WhoMay = "only root, the ring daemon's user and the users and groups of uidgid in corosync.conf may connect";
-                _admission.TurnAway(now, $"a client (pid {credentials[0]}, uid {credentials[1]}) was turned away: {WhoMay}");
+                _admission.TurnAway(now, $"a client (pid {credentials[0]}, uid {credentials[1]}) was rejected: {WhoMay}");
                 TurnAway(descriptor, RingError.Access, WhoMay);
                 continue;
             }
@@ -146,8 +146,8 @@ internal sealed unsafe partial class ClientServer : IDisposable
             if (_clients.Count >= _admission.Places)
             {
                 var full = $"{_admission.Places} are connected";
-                _admission.TurnAway(now, $"a client (pid {credentials[0]}) was turned away: {full}");
-                TurnAway(descriptor, RingError.NoResources, $"there is no place for another client: {full}");
+                _admission.TurnAway(now, $"a client (pid {credentials[0]}) was rejected: {full}");
+                TurnAway(descriptor, RingError.NoResources, $"the limit of clients is reached: {full}");
                 continue;
             }
 
@@ -207,7 +207,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
             if (reason.Length > 0)
             {
                 Dropped++;
-                _log.Warning($"the client with pid {client.ProcessId} is dropped: {reason}");
+                _log.Warning($"the client with pid {client.ProcessId} was disconnected: {reason}");
                 SayGoodbye(client, reason);
             }
 
@@ -304,8 +304,8 @@ internal sealed unsafe partial class ClientServer : IDisposable
                 continue;
             }
 
-            var reason = $"it said no hello within {ClientAdmission.Patience.TotalSeconds} s";
-            _admission.TurnAway(now, $"a client (pid {client.ProcessId}) is dropped: {reason}");
+            var reason = $"it did not complete the handshake within {ClientAdmission.Patience.TotalSeconds} s";
+            _admission.TurnAway(now, $"a client (pid {client.ProcessId}) was disconnected: {reason}");
             Dropped++;
             SayGoodbye(client, reason);
         }
@@ -359,7 +359,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
     {
         if (!client.IsGreeted && kind != FrameKind.Hello)
         {
-            client.CloseReason = "it did not say hello";
+            client.CloseReason = "it did not begin with a handshake";
             return true;
         }
 

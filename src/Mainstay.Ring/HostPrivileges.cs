@@ -40,7 +40,7 @@ internal unsafe class HostPrivileges
         // Only the true root has no type. A container's gives no real time, and the move would take the daemon out of its unit for nothing.
         return File.Exists("/sys/fs/cgroup/cgroup.procs") && !File.Exists("/sys/fs/cgroup/cgroup.type")
             ? Write("/sys/fs/cgroup/cgroup.procs", self)
-            : "the root control group is out of reach";
+            : "the root control group is not accessible";
     }
 
     private static string? Write(string file, string text)

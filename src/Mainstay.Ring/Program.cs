@@ -79,7 +79,7 @@ static int Start(RingArguments arguments, RingConfiguration configuration, RingL
         }
 
         using var store = RingStore.Open(arguments.StateDirectory, configuration.LocalNode.NodeId);
-        if (store.WasTorn) log.Warning($"the ring id file in {arguments.StateDirectory} was too short and is taken as new");
+        if (store.WasTorn) log.Warning($"the ring id file in {arguments.StateDirectory} was too short and is treated as new");
         if (OptionProblems.TryCreate(configuration, store.Sequence, store.ExpectedVotes, out var refused) is not { } options)
         {
             foreach (var problem in refused) log.Error(problem.ToString());

@@ -30,8 +30,8 @@ internal static class RealTime
 
         if (host.SpareFromMemoryKiller() is { } unspared)
         {
-            warn($"the host may kill this process where memory runs out ({unspared})"
-                + " (allow it with CAP_SYS_RESOURCE or OOMScoreAdjust=-1000)");
+            warn($"the kernel may kill this process when memory runs out ({unspared}); "
+                + $"prevent that with CAP_SYS_RESOURCE or OOMScoreAdjust=-1000");
         }
     }
 }

@@ -16,12 +16,12 @@ internal sealed record RingArguments
           --config FILE     configuration (default /etc/corosync/corosync.conf)
           --state-dir DIR   where ring ids are kept (default /var/lib/mainstay/ring)
           --run-dir DIR     where the socket ring.sock and the lock are made (default /run/mainstay)
-          --node NAME       the local node, where its addresses do not tell (several nodes on one host)
-          --nodeid N        likewise, by id
-          --foreground      accepted for symmetry; the daemon never forks
+          --node NAME       the local node, if the addresses do not identify it (several nodes on one host)
+          --nodeid N        the same, by node id
+          --foreground      ignored; the daemon never forks
           --check           read and check the configuration, print what is wrong, start nothing
           --supervised      under a service manager: waits for names, addresses and a disk that are not ready instead of ending,
-                            and ends with 100 instead of 15 where the cluster wants this node to stay down
+                            and ends with 100 instead of 15 if the cluster wants this node to stay down
           --version         print the version
         signals: TERM and INT leave the ring and end; HUP reads the configuration again
         exit status: 0 ended on request; 7, 8, 20 refused configuration; 1 bad usage; 18 already running; 15 failed later
@@ -100,7 +100,7 @@ internal sealed record RingArguments
 
         var size = Encoding.UTF8.GetByteCount(result.SocketPath);
         if (size <= SocketPathSizeMax) return result;
-        problem = $"--run-dir is too long: {result.SocketPath} has {size} bytes, and the path of a socket {SocketPathSizeMax} at most";
+        problem = $"--run-dir is too long: {result.SocketPath} has {size} bytes, and a socket path may have at most {SocketPathSizeMax}";
         return null;
     }
 }

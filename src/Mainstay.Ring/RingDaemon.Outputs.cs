@@ -127,7 +127,7 @@ internal sealed partial class RingDaemon
         }
         catch (IOException problem)
         {
-            _log.Error($"{problem.Message}; this node takes part in no ring until it can");
+            _log.Error($"{problem.Message}; this node stays out of the ring until that is fixed");
             Stop("the ring id cannot be stored", FailedExitCode, saysGoodbye: false);
             return false;
         }
@@ -205,7 +205,7 @@ internal sealed partial class RingDaemon
             _log.Add(problem.Severity == ProblemSeverity.Error ? LogPriority.Error : LogPriority.Warning, problem.ToString());
         }
 
-        if (problems.Count > ToldMax) _log.Error($"{_arguments.ConfigFile} has {problems.Count - ToldMax} problems more");
+        if (problems.Count > ToldMax) _log.Error($"{_arguments.ConfigFile} has {problems.Count - ToldMax} more problems");
         if (loaded is null)
         {
             _log.Error($"{_arguments.ConfigFile} was refused; the running configuration stays");

@@ -36,7 +36,7 @@ internal sealed partial class RingDaemon
     public void ReopenLogs()
     {
         _log.Reopen();
-        _log.Notice("log files were opened anew by request");
+        _log.Notice("log files were reopened on request");
     }
 
     /// <inheritdoc/>
@@ -53,13 +53,13 @@ internal sealed partial class RingDaemon
         switch (key)
         {
             case "quorum.cancel_wait_for_all" when value.Type != CmapValueType.Text && value.Number > 0:
-                _log.Notice("waiting for all nodes is cancelled by request");
+                _log.Notice("waiting for all nodes is cancelled on request");
                 _node.CancelWaitForAll(now, _outbox);
                 break;
             case "runtime.force_gather":
                 _node.Map.Publish(key, MapValue.Of("no"));
                 if (value.Type == CmapValueType.None || value == MapValue.Of("no")) break;
-                _log.Notice("the ring is formed anew by request");
+                _log.Notice("a new ring is formed on request");
                 _node.ForceGather(now, _outbox);
                 break;
             default:

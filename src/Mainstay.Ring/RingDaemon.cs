@@ -191,7 +191,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         ServeTrackers(now);
         _clients.Flush(now);
         CarryOut();
-        WarnIfLong(_meter.NoteTurn(woke, Now()), "busy for {0} ms (token timeout {1} ms): what came meanwhile had to wait");
+        WarnIfLong(_meter.NoteTurn(woke, Now()), "busy for {0} ms (token timeout {1} ms): incoming messages had to wait");
     }
 
     private unsafe void Wait(Instant deadline)

@@ -162,7 +162,7 @@ internal sealed class RingLog : IDisposable
         catch (IOException problem)
         {
             Interlocked.Increment(ref _dropped);
-            var text = $"the log file {path} cannot be written: {problem.Message}; what belongs there is lost until it can";
+            var text = $"the log file {path} cannot be written: {problem.Message}; its messages are lost until that is fixed";
             if (text == _fileProblem) return;
             _fileProblem = text;
             WriteOthers(new Line(LogPriority.Error, line.Time, text), settings);

@@ -21,14 +21,15 @@ internal static class TraceText
             LogPriority.Warning, $"not scheduled for {trace.First} ms: membership messages of that time are dropped"),
         TraceKind.NodeLeaving => (LogPriority.Notice, $"node {trace.Node} leaves"),
         TraceKind.ContinuousGather => (
-            LogPriority.Warning, $"no membership after {trace.First} attempts: is a firewall in the way, or a network interface down?"),
+            LogPriority.Warning, $"no membership after {trace.First} attempts: check the firewall and the network interfaces"),
         TraceKind.ConsensusTimeout => (LogPriority.Notice, $"{trace.First} node(s) did not answer in time, first of them {trace.Node}"),
         TraceKind.RecoveryPlan => (LogPriority.Debug, $"recovery: {trace.First} messages sent again for {trace.Second} members"),
-        TraceKind.MessagesLost => (LogPriority.Notice, $"{trace.First} messages of the old ring were held by no survivor"),
+        TraceKind.MessagesLost => (LogPriority.Notice,
+            $"{trace.First} messages of the old ring are lost, because no remaining member has them"),
         TraceKind.HeldOut => (
             LogPriority.Warning,
-            $"node {trace.Node} is held out for {trace.First} ms: it disturbed the ring again and again"
-                + $"{RingHeldOut.Describe((RingHoldOutCause)trace.Second)}; see to its host and network"),
+            $"node {trace.Node} is held out for {trace.First} ms: "
+                + $"it disrupted the ring repeatedly{RingHeldOut.Describe((RingHoldOutCause)trace.Second)}; check its host and network"),
         _ => null,
     };
 
@@ -49,8 +50,8 @@ internal static class TraceText
         GatherReason.JoinInCommit or GatherReason.JoinInRecovery => "a node asks to join while the ring forms",
         GatherReason.InterfaceChange => "start",
         GatherReason.PeerGone => "a member is gone",
-        GatherReason.PeerStalled => "a member disturbed the ring too often",
-        GatherReason.PeerReturned => "a member left without good-bye and is back once too often",
+        GatherReason.PeerStalled => "a member disrupted the ring too often",
+        GatherReason.PeerReturned => "a member left without notice and has rejoined too often",
         _ => reason.ToString(),
     };
 }

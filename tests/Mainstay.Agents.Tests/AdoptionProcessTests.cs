@@ -91,7 +91,7 @@ public sealed class AdoptionProcessTests : IAsyncDisposable
         // The monitor that tells of the lost start.
         var result = await _shop.NextAsync();
         Assert.Equal(("start", 0), (result.Action.Name, result.ExitCode));
-        Assert.Contains(_shop.Log, l => l.Contains("has ended while no manager ran", StringComparison.Ordinal));
+        Assert.Contains(_shop.Log, l => l.Contains("ended while no manager was running", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -153,7 +153,7 @@ public sealed class AdoptionProcessTests : IAsyncDisposable
 
         Assert.Equal(ExecutionStatus.Done, (await _shop.RunAsync(agent, "start")).Status);
         Assert.Equal(ExecutionStatus.Done, (await _shop.RunAsync(agent, "stop")).Status);
-        Assert.Contains(_shop.Log, l => l.Contains("will not know that r1_start_0 runs", StringComparison.Ordinal));
+        Assert.Contains(_shop.Log, l => l.Contains("cannot record that r1_start_0 is running", StringComparison.Ordinal));
     }
 
     private static Dictionary<string, string> With(string ip) => new(StringComparer.Ordinal) { ["ip"] = ip };

@@ -68,12 +68,12 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
     {
         var page = await demo.SignInAsync();
         await page.PressAsync("Standby: node1");
-        await page.GetByLabel("Take it back").CheckAsync();
+        await page.GetByLabel("Roll back if an operation fails").CheckAsync();
         await page.PressAsync("Apply");
         await Expect(page.Locator("[data-task=on-trial]")).ToBeVisibleAsync();
         await page.ReloadAsync();
         await Expect(page.Locator("[data-node=node1]")).ToContainTextAsync("standby");
-        await page.PressAsync("Take back");
+        await page.PressAsync("Roll back");
         await Expect(page.Locator("[data-task=taken-back]")).ToBeVisibleAsync();
         await Expect(page.Locator("[data-node=node1]")).Not.ToContainTextAsync("standby");
     }
@@ -90,7 +90,7 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await page.Field("Agent *").FillAsync("stonith:fence_mainstay_process");
         await page.Field("directory *").FillAsync(folder + "/nowhere");
         await page.PressAsync("Preview");
-        await Expect(page.Modal().GetByRole(AriaRole.Alert).First).ToContainTextAsync("device 'second' says that node1 is off, but it runs");
+        await Expect(page.Modal().GetByRole(AriaRole.Alert).First).ToContainTextAsync("device 'second' reports that node1 is off, but it runs");
         await page.Field("directory *").FillAsync(folder);
         await page.PressAsync("Preview");
         await Expect(page.Locator("[data-output]")).ToContainTextAsync("node2: power is on");
@@ -108,14 +108,14 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         var page = await demo.SignInAsync();
         await page.VisitAsync("access");
         await page.Field("Name of the token *").FillAsync("fleet");
-        await page.PressAsync("Make a token");
+        await page.PressAsync("Create a token");
         var token = await page.Locator(".script pre").InnerTextAsync();
         await Expect(page.GetByRole(AriaRole.Table, new() { Name = "Audit log" })).ToContainTextAsync("POST /api/v1/tokens fleet: read");
 
         await page.VisitAsync("clusters");
         await page.Field("Name *").FillAsync("twin");
         await page.Field("Addresses of its nodes *").FillAsync(demo.AddressOf("node2").GetLeftPart(UriPartial.Authority));
-        await page.Field("Their fingerprints").FillAsync(await demo.FingerprintAsync("node2"));
+        await page.Field("Certificate fingerprints of its nodes").FillAsync(await demo.FingerprintAsync("node2"));
         await page.Field("Token *").FillAsync(token);
         await page.PressAsync("Add");
         await Expect(page.Locator("[data-cluster=twin]")).ToContainTextAsync("3 / 3 nodes online");

@@ -18,7 +18,7 @@ public sealed class AutomationTests(Demo demo) : IAsyncLifetime
         Assert.Equal(0, (await Demo.ToolAsync(["api", "run", "resource", "disable", "server", "--wait=60"], variables)).Code);
         Assert.Contains("\"state\": \"disabled\"", (await Demo.ToolAsync(["api", "get", "/resources/server"], variables)).Output);
         var (code, output) = await Demo.ToolAsync(["api", "run", "resource", "delete", "server"], variables);
-        Assert.Equal((1, true), (code, output.Contains("takes the scope 'configure'")));
+        Assert.Equal((1, true), (code, output.Contains("requires the scope 'configure'")));
 
         var entries = (await demo.Api().GetAsync<IReadOnlyList<AuditEntry>>("/audit")).Where(entry => entry.Caller == "night");
         Assert.Equal(["scope-missing", "succeeded", "running"], entries.Select(entry => entry.Outcome));
@@ -41,7 +41,7 @@ public sealed class AutomationTests(Demo demo) : IAsyncLifetime
         var file = Path.Combine(demo.Folder, "more.crm");
         await File.WriteAllTextAsync(file, "primitive more ocf:mainstay:Dummy\n");
         Assert.Equal(2, (await TypeAsync($"apply {file} --dry-run")).Code);
-        Assert.Contains("The change is taken back.", (await TypeAsync($"apply {file} --take-back-after 3600")).Output);
+        Assert.Contains("The change is rolled back.", (await TypeAsync($"apply {file} --take-back-after 3600")).Output);
         Assert.Equal(0, (await Demo.ToolAsync(["apply", file, "--take-back-after", "3600"], "keep\n", there)).Code);
         Assert.Equal((0, "No change\n"), await TypeAsync($"apply {file}"));
         await TypeAsync("resource delete more");

@@ -30,7 +30,7 @@ public sealed class ResilienceToolTests
         Assert.Equal(0, code);
         foreach (var node in new[] { "18node1", "18node2", "18node3", "lxc1   ", "lxc2   " }) Assert.Contains($"\n{node}  kept ", output,
             StringComparison.Ordinal);
-        Assert.EndsWith("5 losses played through, every service survives each of them.\n", output, StringComparison.Ordinal);
+        Assert.EndsWith("5 losses simulated, every service survives each of them.\n", output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -72,7 +72,7 @@ public sealed class ResilienceToolTests
     [Theory]
     [InlineData("unknown option '--pair' (did you mean '--pairs'?)", "resilience", "--pair")]
     [InlineData("--file needs a value", "resilience", "--file")]
-    [InlineData("'half' is no assumption about quorum: majority, kept or lost", "resilience", "--quorum", "half")]
+    [InlineData("'half' is not a quorum assumption: use majority, kept or lost", "resilience", "--quorum", "half")]
     [InlineData("say what to check: mainstay check resilience")]
     public void Wrong_arguments_are_told_and_end_with_64(string message, params string[] args)
     {
@@ -88,7 +88,7 @@ public sealed class ResilienceToolTests
         var (code, _, error) = Run("resilience", "--file", Case("whitebox-fail1"), "--lose", "18node-1");
 
         Assert.Equal(64, code);
-        Assert.Equal("Error: '18node-1' is no node that is online (did you mean '18node1'?)\n", error);
+        Assert.Equal("Error: '18node-1' is not an online node (did you mean '18node1'?)\n", error);
     }
 
     [Theory]

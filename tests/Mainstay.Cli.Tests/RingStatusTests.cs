@@ -42,9 +42,9 @@ public sealed class RingStatusTests
             },
         };
         var text = RingStatusText.Text(Identity, held);
-        Assert.Contains("node 2 (n2) for 2 s more: it disturbed the ring again and again\n", text, StringComparison.Ordinal);
+        Assert.Contains("node 2 (n2) for 2 s more: it disrupted the ring repeatedly\n", text, StringComparison.Ordinal);
         Assert.Contains(
-            "node 3 (n3) for 36 s more: it disturbed the ring again and again, at last the ring had to wait for it\n",
+            "node 3 (n3) for 36 s more: it disrupted the ring repeatedly, most recently because the ring had to wait for it\n",
             text,
             StringComparison.Ordinal);
         using var json = JsonDocument.Parse(RingStatusText.Json(Identity, held));

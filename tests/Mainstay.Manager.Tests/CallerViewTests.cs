@@ -51,7 +51,7 @@ public sealed class CallerViewTests
     public void What_fails_is_told_without_nodes_and_devices_that_are_denied()
     {
         Assert.Equal(
-            ["n1 reboot: open says no", "n1 off: the access control lists do not let you read why"],
+            ["n1 reboot: open says no", "n1 off: the access control lists do not let you read the reason"],
             Seen(isPrivileged: false, "n1").FencingTroubles.Select(trouble => $"{trouble.Target} {trouble.Action}: {trouble.Reason}"));
         Assert.NotNull(Seen(isPrivileged: false, "n1").PlanningTrouble);
         Assert.Null(Seen(isPrivileged: false, "n2").PlanningTrouble);

@@ -27,7 +27,7 @@ public sealed class UnusualRequestTests
         Assert.Equal("400 An attribute must have a name.", await PostAsync("attributes", """{"name":null,"value":"1"}"""));
         Assert.Equal(
             "400 An attribute must have a name.", await PostAsync("attributes", """{"name":"","value":"1","lifetime":"permanent"}"""));
-        Assert.Equal("400 '' and '' cannot be a resource and its parameter.", await PostAsync("secrets", "{}"));
+        Assert.Equal("400 '' and '' are not valid names of a resource and a parameter.", await PostAsync("secrets", "{}"));
 
         // A week, and more than there will ever be.
         Assert.Equal("409 There is no node 'nobody'.", await PostAsync("nodes/nobody/fence", """{"timeoutMs":604800000}"""));

@@ -113,6 +113,6 @@ public sealed class ApiEndpointTests : IAsyncLifetime
         using var reader = new StreamReader(new NetworkStream(socket));
         var answer = await reader.ReadToEndAsync(cancellation);
         Assert.StartsWith("HTTP/1.1 400", answer);
-        Assert.Contains("may have 16777216 bytes", answer);
+        Assert.Contains("may have at most 16777216 bytes", answer);
     }
 }

@@ -137,8 +137,8 @@ public sealed class NodeServerTests : IAsyncLifetime, IAccounts
     [InlineData("set_corosync_conf", "corosync_conf", "totem {", "not closed")]
     [InlineData("put_file", "data_json", "{", "not JSON")]
     [InlineData("put_file", "data_json", """{"a":1,"a":2}""", "not JSON")]
-    [InlineData("config_restore", "tarball", "BZh9junk", "no archive")]
-    [InlineData("booth_get_config", "name", "../corosync", "no name of a file")]
+    [InlineData("config_restore", "tarball", "BZh9junk", "not an archive")]
+    [InlineData("booth_get_config", "name", "../corosync", "not a valid file name")]
     [InlineData("set_certs", "ssl_cert", "x", "'ssl_key' is missing")]
     [InlineData("no_such_call", "a", "b", "404")]
     public void Bad_input_is_named_and_changes_nothing(string name, string field, string value, string expected)

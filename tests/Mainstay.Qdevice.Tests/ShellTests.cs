@@ -22,7 +22,7 @@ public sealed class ShellTests : IDisposable
 
     [Theory]
     [InlineData("c", 2001, true, "has expired")]
-    [InlineData("c", 2999, false, "not of the authority")]
+    [InlineData("c", 2999, false, "not signed by the trusted authority")]
     [InlineData("d", 2999, true, "is for 'd', not for its cluster 'c'")]
     [InlineData(null, 0, true, "no certificate")]
     public async Task A_wrong_certificate_is_refused_with_the_reason(string? name, int until, bool isOurs, string reason)
@@ -61,7 +61,7 @@ public sealed class ShellTests : IDisposable
         }
 
         connection.Send([.. "GET / HTTP/1.0\r\n\r\n"u8]);
-        Assert.Contains("not the protocol", await _log.First.Task);
+        Assert.Contains("does not speak", await _log.First.Task);
         Assert.Equal(QnetType.InitReply, await ApplyAsync(Certificate("c", s_authority)));
     }
 

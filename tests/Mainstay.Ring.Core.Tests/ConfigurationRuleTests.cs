@@ -45,9 +45,9 @@ public sealed class ConfigurationRuleTests
     [InlineData("interface {\n member {\n a {\n }\n }\n }", 5, "totem.interface.member: no sections are allowed inside")]
     [InlineData("transport: udp\n cluster_name: c\n interface {\n mcastport: 1\n }", 6, "transport udp sends from the port below")]
     [InlineData("transport: udp", 0, "No multicast address specified for interface 0")]
-    [InlineData("transport: udp\n interface {\n mcastaddr: 240.0.0.1\n }", 5, "mcastaddr 240.0.0.1 is no multicast address")]
-    [InlineData("transport: udp\n interface {\n mcastaddr: 223.255.0.1\n }", 5, "mcastaddr 223.255.0.1 is no multicast address")]
-    [InlineData("transport: udp\n interface {\n mcastaddr: ff15::1\n }", 5, "mcastaddr ff15::1 is of another address family")]
+    [InlineData("transport: udp\n interface {\n mcastaddr: 240.0.0.1\n }", 5, "mcastaddr 240.0.0.1 is not a multicast address")]
+    [InlineData("transport: udp\n interface {\n mcastaddr: 223.255.0.1\n }", 5, "mcastaddr 223.255.0.1 is not a multicast address")]
+    [InlineData("transport: udp\n interface {\n mcastaddr: ff15::1\n }", 5, "mcastaddr ff15::1 has a different IP version")]
     public void Section_totem(string lines, int line, string message) =>
         AssertRefused($"totem {{\n version: 2\n {lines}\n}}\n{Nodes(Two)}", line, message, ConfigurationProblem.FileExitStatus);
 
@@ -69,7 +69,7 @@ public sealed class ConfigurationRuleTests
     [InlineData("knet", "ring0_addr=10.0.0.1,nodeid=65536", 7, "Knet requires node ids below 65536, 65536 was given")]
     [InlineData("knet", "ring0_addr=10.0.0.1", 7, "Knet requires an explicit nodeid for every node")]
     [InlineData("udpu", "ring0_addr=fd00::1", 7, "a node with an IPv6 address or an unknown one needs a nodeid")]
-    [InlineData("udp", "ring0_addr=fd00::1,nodeid=1", 7, "the address fd00::1 is not of the family that ip_version ipv4 asks for")]
+    [InlineData("udp", "ring0_addr=fd00::1,nodeid=1", 7, "the address fd00::1 does not have the IP version that ip_version ipv4 asks for")]
     [InlineData("knet", "ring0_addr=nowhere,nodeid=1", 7, "the host name nowhere does not resolve")]
     [InlineData("knet", "ring0_addr=10.0.0.1,nodeid=1 ring1_addr=10.0.0.2,nodeid=2", 0, "node 2 has no ring0_addr as node 1 has")]
     [InlineData("knet", "ring0_addr=10.0.0.1,nodeid=1 ring0_addr=fd00::2,nodeid=2", 11, "the addresses of link 0 are of different")]
@@ -106,13 +106,13 @@ public sealed class ConfigurationRuleTests
 
     /// <summary>Lines of section quorum after the provider, which stands in line 2.</summary>
     [Theory]
-    [InlineData("two_node: 1\n device {\n model: net\n }", "one two", 3, "two_node and a quorum device do not go together")]
+    [InlineData("two_node: 1\n device {\n model: net\n }", "one two", 3, "two_node and a quorum device cannot be used together")]
     [InlineData("auto_tie_breaker: 1\n last_man_standing: 1", "one two three", 3, "auto_tie_breaker with last_man_standing and an odd")]
-    [InlineData("last_man_standing: 1\n device {\n model: net\n }", "one two", 3, "a quorum device does not go with last_man_standing")]
-    [InlineData("auto_tie_breaker: 1\n device {\n model: net\n }", "one two", 3, "a quorum device does not go with auto_tie_breaker")]
-    [InlineData("allow_downscale: 1\n device {\n model: net\n }", "one two", 3, "a quorum device does not go with allow_downscale")]
+    [InlineData("last_man_standing: 1\n device {\n model: net\n }", "one two", 3, "a quorum device cannot be used with last_man_standing")]
+    [InlineData("auto_tie_breaker: 1\n device {\n model: net\n }", "one two", 3, "a quorum device cannot be used with auto_tie_breaker")]
+    [InlineData("allow_downscale: 1\n device {\n model: net\n }", "one two", 3, "a quorum device cannot be used with allow_downscale")]
     [InlineData("expected_votes: 3\n device {\n model: net\n }", "one two", 3, "a quorum device with expected_votes needs device.votes")]
-    [InlineData("expected_votes: 3\n device {\n model: net\n votes: 2\n }", "one two", 3, "expected_votes less device.votes must leave")]
+    [InlineData("expected_votes: 3\n device {\n model: net\n votes: 2\n }", "one two", 3, "expected_votes minus device.votes must be")]
     [InlineData("two_node: 2x", "one two", 3, "Value of key \"quorum.two_node\"")]
     public void Section_quorum(string lines, string nodes, int line, string message) => AssertRefused(
         $"quorum {{\n provider: corosync_votequorum\n {lines}\n}}\ntotem {{\n version: 2\n}}\n{Nodes(nodes)}", line, message,
@@ -221,7 +221,7 @@ public sealed class ConfigurationRuleTests
         var host = Host() with { IdentityFiles = [new("d/a", "uidgid {\n uid: 7\n}\ntotem {\n token: 99\n}\n"u8.ToArray())] };
         var configuration = RingConfiguration.Load("f", Encoding.UTF8.GetBytes(text), host, out var problems);
         Assert.Equal(
-            "d/a:5: warning: key \"totem.token\" is ignored: only uidgid sections count in this folder",
+            "d/a:5: warning: key \"totem.token\" is ignored: only uidgid sections are read from this folder",
             Assert.Single(problems).ToString());
         Assert.Equal((3000u, true), (configuration!.Totem.Token, configuration.Keys.ContainsKey("uidgid.config.uid.7")));
         host = Host() with { IdentityFiles = [new("d/b", "uidgid {\n uid: x y\n"u8.ToArray())] };
@@ -261,7 +261,7 @@ public sealed class ConfigurationRuleTests
     {
         var text = "totem {\n version: 2\n transport: udpu\n}\n" + List("ring0_addr=10.0.0.1,nodeid=1 ring0_addr=fd00::2,nodeid=2");
         Assert.Null(RingConfiguration.Load("f", Encoding.UTF8.GetBytes(text), Host(), out var problems));
-        Assert.Contains(problems, problem => problem.ToString().Contains("different families", StringComparison.Ordinal));
+        Assert.Contains(problems, problem => problem.ToString().Contains("different IP versions", StringComparison.Ordinal));
     }
 
     private static void AssertRefused(string text, int line, string message, int exitStatus, ConfigurationEnvironment? host = null)

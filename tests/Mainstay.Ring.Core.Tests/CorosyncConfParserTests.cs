@@ -219,7 +219,7 @@ public sealed class CorosyncConfParserTests
     [InlineData(127, "f: error: The key file /etc/corosync/authkey has 127 bytes; 128 at least are needed")]
     [InlineData(128, null)]
     [InlineData(4096, null)]
-    [InlineData(4097, "f: warning: The key file /etc/corosync/authkey has more than 4096 bytes: those after them do not count")]
+    [InlineData(4097, "f: warning: The key file /etc/corosync/authkey has more than 4096 bytes: the extra bytes are ignored")]
     public void A_key_has_128_bytes_at_least_and_its_first_4096_count(int size, string? expected)
     {
         var key = Enumerable.Range(0, size).Select(i => (byte)i).ToArray();

@@ -29,7 +29,7 @@ public sealed class DetectionTests
         Assert.False(ring[1].IsUniform);
         ring.Crash(3);
         Assert.InRange(ring.RunUntil(() => IsFormed(ring, 1, 2), 2000), ByTimeouts, 2000);
-        Assert.DoesNotContain(ring.Log(1), line => line.Contains("given up", StringComparison.Ordinal));
+        Assert.DoesNotContain(ring.Log(1), line => line.Contains("considered lost", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -47,7 +47,7 @@ public sealed class DetectionTests
         Assert.InRange(ring.RunUntil(() => IsFormed(ring, survivors), 2000), 100, 250);
         Assert.Contains(
             survivors.SelectMany(ring.Log),
-            line => line == $"node {victim} is given up: its host is there, but no ring process");
+            line => line == $"node {victim} is considered lost: its host is up, but its ring daemon is not running");
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class DetectionTests
         ring.Run(500);
         ring.PowerOff(3);
         Assert.InRange(ring.RunUntil(() => IsFormed(ring, 1, 2), 2000), 300, 480);
-        Assert.Contains(ring.Log(1), line => line == "node 3 is given up: it answered no probe for 300 ms");
+        Assert.Contains(ring.Log(1), line => line == "node 3 is considered lost: it has not answered probes for 300 ms");
     }
 
     [Theory]

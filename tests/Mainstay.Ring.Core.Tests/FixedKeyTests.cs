@@ -57,7 +57,7 @@ public sealed class FixedKeyTests
         var running = Load($"{Head}{Rest}", null, out _);
         var loaded = Load($"{Head} cluster_name: one\n{Rest}", running, out var problems);
         Assert.Equal(
-            "f:3: warning: totem.cluster_name cannot be changed at run-time; what holds without it stays until a restart",
+            "f:3: warning: totem.cluster_name cannot be changed at run-time; the default stays until a restart",
             Assert.Single(problems).ToString());
         Assert.Equal(string.Empty, loaded.Totem.ClusterName);
     }

@@ -115,7 +115,7 @@ public sealed class FormationWatchTests
         ring.RunUntil(() => IsOperational(1) && IsOperational(2), 1500);
         Assert.Contains(
             new uint[] { 1, 2 }.SelectMany(ring.Log),
-            line => line == "node 3 is given up: no ring can be formed with it, it loses too many packets");
+            line => line == "node 3 is considered lost: it loses too many packets to form a ring");
 
         // Once its packets arrive it is taken in.
         ring.Obstructor = 0;

@@ -25,7 +25,7 @@ public sealed class ClientAdmissionTests
         var admission = new ClientAdmission(ulong.MaxValue, _said.Add);
         for (var i = 0; i < 1_000; i++) admission.TurnAway(Instant.FromMilliseconds(i), "no");
         admission.TurnAway(Instant.FromMilliseconds(60_000), "no");
-        Assert.Equal(["no", "no; and 999 times before"], _said);
+        Assert.Equal(["no", "no (and 999 more times since the last such message)"], _said);
     }
 
     [Fact]

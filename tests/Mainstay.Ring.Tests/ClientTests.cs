@@ -29,7 +29,7 @@ public sealed class ClientTests
         await DaemonCluster.UntilAsync<RingQuorumChange>(own, q => q.Members.Count == 1);
         using var client = RawClient.ConnectAs(cluster.SocketPath(1), Stranger, StrangersGroup);
         Assert.Equal(isAdmitted, await client.IsWelcomeAsync());
-        if (!isAdmitted) await cluster.UntilLoggedAsync(1, $"(pid {Environment.ProcessId}, uid {Stranger}) was turned away");
+        if (!isAdmitted) await cluster.UntilLoggedAsync(1, $"(pid {Environment.ProcessId}, uid {Stranger}) was rejected");
         Assert.Equal("Operational", (await own.GetStatusAsync(Cancellation)).State);
     }
 
@@ -42,7 +42,7 @@ public sealed class ClientTests
         {
             await DaemonCluster.UntilAsync<RingQuorumChange>(own, q => q.Members.Count == 1);
             var crowd = Enumerable.Range(0, 300).Select(_ => RawClient.Connect(cluster.SocketPath(1))).ToList();
-            await cluster.UntilLoggedAsync(1, $"was turned away: {ClientAdmission.PlacesMin} are connected");
+            await cluster.UntilLoggedAsync(1, $"was rejected: {ClientAdmission.PlacesMin} are connected");
             Assert.Equal("Operational", (await own.GetStatusAsync(Cancellation)).State);
             foreach (var client in crowd) client.Dispose();
         }
@@ -141,7 +141,7 @@ public sealed class ClientTests
         }
 
         Assert.InRange(count, UnsentMax / payload.Length, int.MaxValue);
-        await cluster.UntilLoggedAsync(1, $"the client with pid {Environment.ProcessId} is dropped: it does not read its events fast enough");
+        await cluster.UntilLoggedAsync(1, $"the client with pid {Environment.ProcessId} was disconnected: it does not read its events fast enough");
         await ring.MulticastAsync(Encoding.UTF8.GetBytes("others go on"), Cancellation);
         var message = await DaemonCluster.UntilAsync<RingMessage>(ring, _ => true);
         Assert.Equal("others go on", Encoding.UTF8.GetString(message.Payload.Span));

@@ -174,7 +174,7 @@ public sealed class DaemonTests
         File.AppendAllText(cluster.ConfigFile, string.Concat(Enumerable.Repeat("x: y\n", 5_000)));
         cluster.HangUpSignal(1);
         await cluster.UntilLoggedAsync(1, "the running configuration stays");
-        Assert.Contains("has 4900 problems more", cluster.Log(1), StringComparison.Ordinal);
+        Assert.Contains("has 4900 more problems", cluster.Log(1), StringComparison.Ordinal);
         Assert.Equal(100, cluster.Log(1).Split("Can't store key").Length - 1);
     }
 

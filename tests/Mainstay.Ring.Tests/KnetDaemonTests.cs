@@ -111,8 +111,8 @@ public sealed class KnetDaemonTests
         await cluster.UntilLoggedAsync(1, " starts on ");
         cluster.Configure($"    crypto_hash: sha256\n    keyfile: {cluster.WriteKey(2)}\n", transport: "knet");
         cluster.Start(2);
-        await cluster.UntilLoggedAsync(1, "are not authentic");
-        await cluster.UntilLoggedAsync(2, "are not authentic");
+        await cluster.UntilLoggedAsync(1, "fail authentication");
+        await cluster.UntilLoggedAsync(2, "fail authentication");
         await using var ring = await cluster.ConnectAsync(2);
         var formed = await DaemonCluster.UntilAsync<RingQuorumChange>(ring, q => q.Members.Count > 0);
         Assert.Equal([2u], formed.Members);

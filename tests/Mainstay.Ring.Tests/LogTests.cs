@@ -55,7 +55,7 @@ public sealed class LogTests : IDisposable
         await using var ring = await cluster.ConnectAsync(1);
         await DaemonCluster.UntilAsync<Client.RingQuorumChange>(ring, q => q.IsQuorate);
         await ring.Administration.ReopenLogsAsync(TestContext.Current.CancellationToken);
-        await cluster.UntilLoggedAsync(1, "log files were opened anew");
+        await cluster.UntilLoggedAsync(1, "log files were reopened");
         Assert.Equal(1, cluster.Log(1).Split($"error: the log file {file} cannot be written: {reason}").Length - 1);
         Assert.True((await ring.GetStatusAsync(TestContext.Current.CancellationToken)).Counters["log.lines_dropped"] > 0);
     }

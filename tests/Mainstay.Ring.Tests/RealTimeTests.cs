@@ -17,7 +17,7 @@ public sealed class RealTimeTests
     [InlineData("rr", "real-time priority is not permitted (because); running at nice -20", "LimitRTPRIO")]
     [InlineData("rr nice", "real-time priority is not permitted (because); running at normal priority", "CAP_SYS_NICE")]
     [InlineData("lock", "memory cannot be locked (because)", "LimitMEMLOCK")]
-    [InlineData("spare", "the host may kill this process where memory runs out (because)", "OOMScoreAdjust=-1000")]
+    [InlineData("spare", "the kernel may kill this process when memory runs out (because)", "OOMScoreAdjust=-1000")]
     public void What_is_refused_is_told_once_with_its_reason_and_the_remedy(string refused, string text, string remedy)
     {
         var warning = Assert.Single(Raise(new Host(refused.Split(' '))));

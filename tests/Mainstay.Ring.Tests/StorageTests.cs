@@ -93,7 +93,7 @@ public sealed partial class StorageTests
                 .WaitAsync(DaemonCluster.Patience, TestContext.Current.CancellationToken);
             Assert.True(failing.ExitCode == FailedExitCode, $"ended with {failing.ExitCode}: {cluster.Log(1)}");
             Assert.Contains($"error: the ring id cannot be stored in {file}: ", cluster.Log(1), StringComparison.Ordinal);
-            Assert.Contains("this node takes part in no ring until it can", cluster.Log(1), StringComparison.Ordinal);
+            Assert.Contains("this node stays out of the ring until that is fixed", cluster.Log(1), StringComparison.Ordinal);
             Assert.Equal(stored, File.ReadAllBytes(file));
             await DaemonCluster.UntilAsync<RingQuorumChange>(other, change =>
             {

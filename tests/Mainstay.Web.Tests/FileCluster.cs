@@ -4,6 +4,7 @@ using System.Text;
 using System.Web;
 using Mainstay.Cli;
 using Mainstay.Cli.Tools;
+using Mainstay.Operations.Local;
 
 namespace Mainstay.Web.Tests;
 
@@ -93,6 +94,7 @@ internal sealed class FileCluster : HttpMessageHandler
     {
         using var output = new StringWriter();
         var context = new ToolContext("mainstay", output, output, new StringReader(input), Variable, TerminalFacts.Plain);
+        context = context.With(Variable, new AgentsWithEveryUnit(InstalledAgents.Open(context)));
 
         // The real tool is a process of its own. Here it would wait for tasks that need the renderer's one thread.
         var renderer = SynchronizationContext.Current;

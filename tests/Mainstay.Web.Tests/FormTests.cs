@@ -16,7 +16,7 @@ public sealed class FormTests : IDisposable
     [InlineData("web", "address=192.0.2.10/24|server=nginx", "www-address www-server")]
     [InlineData("web", "address=192.0.2.10|configfile=/etc/x.conf", "www-address www-server")]
     [InlineData("filesystem", Disk, "data")]
-    [InlineData("nfs", Disk + "|address=192.0.2.10/24|clientspec=192.0.2.0/24", "nfs-disk nfs-server nfs-export nfs-address")]
+    [InlineData("nfs", Disk + "|address=192.0.2.10/24|clientspec=192.0.2.0/24", "nfs-disk nfs-server nfs-tracker nfs-export nfs-address")]
     [InlineData("database", "address=192.0.2.10/24", "db-server db-address")]
     [InlineData("fencing", "id=bmc|node=n1|parameter:ip=192.0.2.1|parameter:password=a b", "bmc")]
     [InlineData("fencing", "id=pdu|kind=fence_apc_snmp|targets=n1:3 n2|parameter:ip=192.0.2.1", "pdu")]
@@ -46,6 +46,30 @@ public sealed class FormTests : IDisposable
         var preview = await ApplyAsync(new[] { services.WebServer(), services.FileSystem(), services.Database() }.First(form => form.FileName == wizard + ".crm"), answers);
         var file = Path.Combine(Repository.Root, "tests", "Mainstay.Lab.Tests", "Hosts", "Scripts", $"wizard-{wizard}.crm");
         Assert.Equal(await File.ReadAllTextAsync(file), preview.File);
+    }
+
+    [Fact]
+    public void The_NFS_server_that_the_VM_fixture_starts_is_the_wizards()
+    {
+        var form = new ServiceForms(s_words, new ClusterView()).Nfs();
+        var values = Filled(form, "device=/dev/vdc|directory=/mnt/data|address=$VIP/24|clientspec=10.77.0.0/24");
+        var commands = form.Change(values).Steps!.Select(step => $"pcs {step.Command} {string.Join(' ', step.Arguments!)}");
+
+        var fixture = File.ReadLines(Path.Combine(Repository.Root, "lab", "fixtures", "vm-nfs.pcs"));
+        Assert.Equal(commands, fixture.Where(IsOfTheGroup).Select(line => line.Replace(" --force", "", StringComparison.Ordinal)));
+
+        static bool IsOfTheGroup(string line) =>
+            line.StartsWith("pcs ", StringComparison.Ordinal) && line.Contains(" nfs-", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("192.0.2.10/24", "192.0.2.10")]
+    [InlineData("2001:db8::10/64", "2001-db8--10")]
+    public void The_scope_of_an_NFS_server_is_its_address_as_a_host_name(string address, string scope)
+    {
+        var form = new ServiceForms(s_words, new ClusterView()).Nfs();
+        var steps = form.Change(Filled(form, $"{Disk}|address={address}|clientspec=*")).Steps!;
+        Assert.Contains("nfs_server_scope=" + scope, steps.SelectMany(step => step.Arguments!));
     }
 
     [Theory]

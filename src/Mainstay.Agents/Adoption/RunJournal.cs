@@ -44,7 +44,7 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             _free.Push(file);
-            warn($"a manager that is restarted now will not know that {begin.Action.Key} runs: {e.Message}");
+            warn($"cannot record that {begin.Action.Key} is running, so a restarted manager would not know it: {e.Message}");
             return null;
         }
     }
@@ -85,7 +85,7 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            warn($"a manager that is restarted now will ask again what became of an agent that has ended: {e.Message}");
+            warn($"cannot record that an agent has ended, so a restarted manager would check its result again: {e.Message}");
         }
 
         _free.Push(file);

@@ -94,7 +94,7 @@ public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser,
         }
         catch (IOException failure)
         {
-            problem = $"{path} is not run, as it is not known which user to run it as: {failure.Message}";
+            problem = $"cannot run {path}, because its user cannot be looked up: {failure.Message}";
             return false;
         }
 
@@ -102,7 +102,7 @@ public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser,
         var helper = Array.Find(["/usr/bin/setpriv", "/bin/setpriv"], File.Exists);
         if (helper is null)
         {
-            problem = $"{path} is not run: it takes setpriv (package util-linux) to run it as {user.Name}";
+            problem = $"cannot run {path} as {user.Name}: install setpriv (package util-linux)";
             return false;
         }
 

@@ -148,7 +148,7 @@ public sealed class LocalFencer
         {
             if (request.IsStillWanted is { } isStillWanted && !await isStillWanted())
             {
-                var reason = $"The {request.Action} of {request.Target} is not wanted any more";
+                var reason = $"The {request.Action} of {request.Target} is no longer needed";
                 _runtime.Log(AgentLogLevel.Information, device.Id, reason);
                 return new FenceResult { Status = ExecutionStatus.Cancelled, ExitStatus = 1, Reason = reason };
             }

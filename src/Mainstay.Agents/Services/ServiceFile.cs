@@ -41,7 +41,7 @@ internal sealed class ServiceFile(string path, Action<string> warn)
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            warn($"a manager that is restarted now will not notice at once that a service has died: {e.Message}");
+            warn($"cannot record the service processes, so a restarted manager would not notice at once that one has died: {e.Message}");
         }
     }
 }

@@ -37,7 +37,8 @@ internal sealed unsafe class ServiceWatch : IDisposable
         _ended = ended;
         if (ProcessTable.ChildrenOfMainThread() is null || prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0)
         {
-            warn("this kernel does not tell which processes agents leave behind: that a service has died is seen by its monitor only");
+            warn("this kernel does not report which processes an agent leaves running, "
+                + "so only a monitor can detect that a service has died");
         }
 
         _childSignal = PosixSignalRegistration.Create(PosixSignal.SIGCHLD, _ => Wake());

@@ -50,7 +50,7 @@ internal static class DoubtfulConstraints
         constraint,
         Message.Of(
             "constraint-needs-promotable",
-            $"the constraint needs '{id:resource}' to be promoted, but that is no promotable clone"),
+            $"the constraint needs '{id:resource}' to be promoted, but that is not a promotable clone"),
         Message.Of("advice-constraint-promotable", "make the resource promotable, or name another action or role"));
 
     private static IEnumerable<string?> PromotedIds(XElement constraint)

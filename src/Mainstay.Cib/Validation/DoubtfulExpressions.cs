@@ -51,7 +51,7 @@ internal static class DoubtfulExpressions
         if (IsPattern(pattern.StartsWith('!') ? pattern[1..] : pattern)) return null;
         return CibProblem.Warning(
             location,
-            Message.Of("planning-pattern", $"'{pattern:value}' is no regular expression; the constraint is ignored"),
+            Message.Of("planning-pattern", $"'{pattern:value}' is not a valid regular expression; the constraint is ignored"),
             Message.Of("planning-pattern-remedy", "correct rsc-pattern"));
     }
 
@@ -61,7 +61,7 @@ internal static class DoubtfulExpressions
         return CibProblem.Warning(
             level,
             Message.Of(
-                "level-pattern-invalid", $"'{pattern:value}' is no regular expression; the level applies to no node"),
+                "level-pattern-invalid", $"'{pattern:value}' is not a valid regular expression; the level applies to no node"),
             Message.Of("advice-correct-expression", "correct the expression"));
     }
 
@@ -77,7 +77,7 @@ internal static class DoubtfulExpressions
         {
             return CibProblem.Warning(
                 permission,
-                Message.Of("acl-xpath-invalid", $"'{xpath:value}' is no XPath expression"),
+                Message.Of("acl-xpath-invalid", $"'{xpath:value}' is not an XPath expression"),
                 Message.Of("advice-correct-expression", "correct the expression"));
         }
     }

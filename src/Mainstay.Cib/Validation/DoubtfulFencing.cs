@@ -53,7 +53,7 @@ internal static class DoubtfulFencing
         if (Suggestion.Nearest(value, s_actions) is not { } meant) return null;
         return CibProblem.Warning(
             pair,
-            Message.Of("fence-action-misspelt", $"'{value:value}' in {name:option} is no action of a fence agent"),
+            Message.Of("fence-action-misspelt", $"'{value:value}' in {name:option} is not an action of a fence agent"),
             Message.Of("advice-write-name", $"write '{meant:word}'"));
     }
 
@@ -92,7 +92,7 @@ internal static class DoubtfulFencing
             return CibProblem.Warning(
                 pair,
                 Message.Of(
-                    "fence-node-misspelt", $"{name:option} names '{node:node}', which is no node of the cluster"),
+                    "fence-node-misspelt", $"{name:option} names '{node:node}', which is not a node of the cluster"),
                 Message.Of("advice-write-name", $"write '{meant:word}'"));
         }
 

@@ -89,7 +89,7 @@ internal static class DoubtfulValues
     /// <summary>The warning about a value that every tool accepts, although it means nothing.</summary>
     public static CibProblem WithoutEffect(XElement pair, string name, string value, Message advice) =>
         CibProblem.Warning(
-            pair, Message.Of("value-without-effect", $"'{value:value}' is no valid value of {name:option}"), advice);
+            pair, Message.Of("value-without-effect", $"'{value:value}' is not a valid value of {name:option}"), advice);
 
     private static CibProblem? OfValue(XElement pair, string name, string value, ClusterOption option) =>
         option.IsValid(value) ? null : WithoutEffect(pair, name, value, MistypedSettings.Use(option));

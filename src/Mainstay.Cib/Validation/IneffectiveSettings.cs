@@ -119,7 +119,7 @@ public static class IneffectiveSettings
 
         return CibProblem.Error(
             place,
-            Message.Of("interval-origin-invalid", $"interval-origin '{value:value}' is no date and is ignored"),
+            Message.Of("interval-origin-invalid", $"interval-origin '{value:value}' is not a valid date and is ignored"),
             Message.Of("advice-origin-format", "use ISO 8601, as 02:00 or 2026-03-01 02:00"));
     }
 
@@ -129,8 +129,8 @@ public static class IneffectiveSettings
         if (option.Name != name) return MistypedSettings.Misspelt(place, name, option.Name);
         if (option.IsValid(value) || (option.Type == ClusterOptionType.Score && Score.TryParse(value, out _))) return null;
         var cause = place.Is("op")
-            ? Message.Of("operation-value-invalid", $"'{value:value}' is no valid value of {name:option}")
-            : Message.Of("setting-value-invalid", $"'{value:value}' is no valid value of {name:option}");
+            ? Message.Of("operation-value-invalid", $"'{value:value}' is not a valid value of {name:option}")
+            : Message.Of("setting-value-invalid", $"'{value:value}' is not a valid value of {name:option}");
         return CibProblem.Error(place, cause, MistypedSettings.Use(option));
     }
 
@@ -149,7 +149,7 @@ public static class IneffectiveSettings
                 op,
                 Message.Of(
                     "operation-cannot-recur",
-                    $"{name:operation} cannot recur: interval '{op.Value("interval"):interval}' voids it"),
+                    $"{name:operation} cannot recur: interval '{op.Value("interval"):interval}' disables it"),
                 Message.Of("advice-interval-zero", "use interval 0"));
         }
 

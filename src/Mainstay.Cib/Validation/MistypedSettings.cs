@@ -49,7 +49,7 @@ public static class MistypedSettings
         "advice-use-expected", $"use {option.Expectation:expected}");
 
     private static CibProblem Misspelt(XElement place, string name, Message advice) => CibProblem.Warning(
-        place, Message.Of("setting-misspelt", $"'{name:option}' means nothing to the cluster"), advice);
+        place, Message.Of("setting-misspelt", $"'{name:option}' is ignored by the cluster"), advice);
 
     private static CibProblem? OfClusterOption(XElement pair, string name)
     {
@@ -70,7 +70,7 @@ public static class MistypedSettings
     {
         if (name is not ("standby" or "maintenance")) return null;
         if (pair.Value("value") is not { Length: > 0 } value || s_nodeSwitch.IsValid(value)) return null;
-        var cause = Message.Of("node-attribute-value-invalid", $"'{value:value}' is no valid value of {name:option}");
+        var cause = Message.Of("node-attribute-value-invalid", $"'{value:value}' is not a valid value of {name:option}");
         return CibProblem.Warning(pair, cause, Use(s_nodeSwitch));
     }
 

@@ -43,7 +43,7 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
             {
                 var preview = await api.PreviewAsync(RemoteTools.Change(words[1..]));
                 ReportText.Print(context, preview.Reports);
-                context.Out.Write(preview.IsPredicted ? ReportText.Of(preview) : "What this does cannot be planned.\n");
+                context.Out.Write(preview.IsPredicted ? ReportText.Of(preview) : "The effect of this command cannot be predicted.\n");
                 return 0;
             }),
             var other => Explain(context, other is ["--help" or "-h" or "help"]),
@@ -84,7 +84,7 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
         var credentials = new Credentials(paths, context.Clock);
         if (paths.AreUsual && !Environment.IsPrivilegedProcess)
         {
-            throw CommandFailure.Of("api-administration-needs-root", "tokens and roles are root's business: use sudo");
+            throw CommandFailure.Of("api-administration-needs-root", "only root may manage tokens and roles: use sudo");
         }
 
         switch (words)

@@ -9,20 +9,23 @@ namespace Mainstay.Cli.Api;
 internal sealed class ApplyTool(Toolbox toolbox) : ITool
 {
     private const string Usage = """
-        Usage: mainstay apply FILE [--dry-run] [--prune] [--force] [--take-back-after SECONDS]
+        Usage: mainstay apply FILE [--dry-run] [--prune] [--force] [--confirm-within SECONDS]
 
-        Makes the cluster have the definitions of FILE (- is standard input), in the language of 'crm configure' or as a CIB. What it
-        names is made or replaced in one change, the rest stays, and a second run changes nothing. It prints the difference, and what
-        will start, stop or move. A line 'cluster NAME NODE...', with the operands of 'cluster setup', sets up and starts a cluster
-        where this host is in none.
+        Makes the cluster match FILE, which holds definitions in the language of 'crm configure', or a CIB.
+        '-' is standard input. The command prints the difference and what will start, stop or move. It then
+        creates or replaces all that the file names in one change. A second run changes nothing. A line
+        'cluster NAME NODE...', with the arguments of 'cluster setup', sets up and starts a cluster if this
+        host is in none.
 
-          --dry-run                  only print
-          --prune                    also remove what FILE does not name; nodes and their attributes stay
-          --force                    go on in spite of problems that can be overridden
-          --take-back-after SECONDS  undo the change then, or at the first failed operation, unless 'keep' is typed
+          --dry-run    Only print what would change.
+          --prune      Also remove what FILE does not name. Nodes and their attributes stay.
+          --force      Go on in spite of problems that can be overridden.
+          --confirm-within, --take-back-after SECONDS
+                       Roll the change back after this time, or at the first failed operation, unless you
+                       type 'keep'.
 
-        Exit status: 0 applied, or nothing to do; 1 refused, failed or taken back; 2 with --dry-run: something would change;
-        64 wrong arguments.
+        Exit status: 0 applied, or nothing to do; 1 refused, failed or rolled back; 2 with --dry-run, something
+        would change; 64 wrong arguments.
 
         """;
 
@@ -34,7 +37,7 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         Option[] options =
         [
             Option.Flag("dry-run"), Option.Flag("force"), Option.Flag("prune"), Option.Valued("take-back-after"),
-            new('h', "help"),
+            Option.Valued("take-back-after").Alias("confirm-within"), new('h', "help"),
         ];
         var given = OptionReader.Read(options, args);
         if (given.Has("help"))
@@ -63,7 +66,7 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         if (!given.Has("take-back-after")) return null;
         if (TrialSeconds(given) is null)
         {
-            return Report.Error("apply-trial-not-seconds", "--take-back-after takes seconds");
+            return Report.Error("apply-trial-not-seconds", "--confirm-within takes seconds");
         }
 
         return given.Rest[0] == InputFile.StandardInput
@@ -130,7 +133,7 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         if (setups.Count > 1)
         {
             throw CommandFailure.Of(
-                "apply-second-cluster", $"line {setups[1].Number:line}: a file is about one cluster");
+                "apply-second-cluster", $"line {setups[1].Number:line}: a file may describe only one cluster");
         }
 
         var rest = new StringBuilder();

@@ -54,7 +54,7 @@ internal static class CommandCatalog
         if (words.Concat(options.Values).Any(word => word is null || word.Contains('\0', StringComparison.Ordinal)))
         {
             throw new ApiException(
-                ApiCodes.InvalidRequest, Message.Of("step-has-nul", "arguments and options are texts without NUL"));
+                ApiCodes.InvalidRequest, Message.Of("step-has-nul", "arguments and options must be strings without NUL characters"));
         }
 
         // An old form that runs as it was typed gets its notice from the tool.

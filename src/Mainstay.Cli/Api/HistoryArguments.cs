@@ -39,6 +39,6 @@ internal sealed record HistoryArguments(string Word, int OperandsMax, Option[] O
 
         var format = given["output-format"];
         if (format is null or "text" or "json") return null;
-        return Report.Error("history-format-unknown", $"'{format:value}' is no output format: give text or json");
+        return Report.Error("history-format-unknown", $"'{format:value}' is not an output format: give text or json");
     }
 }

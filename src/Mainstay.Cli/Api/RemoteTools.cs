@@ -51,7 +51,7 @@ internal static class RemoteTools
     {
         var alternative = CommandCatalog.All.Any(offered => offered.Command == command)
             ? Message.Of(
-                "api-run-advice", $", or say 'mainstay api run {command:name} ...', whose files are that node's")
+                "api-run-advice", $", or run 'mainstay api run {command:name} ...', which uses the files of that node")
             : null;
         return CommandFailure.Of(
             "api-command-not-sent",
@@ -79,7 +79,7 @@ internal static class RemoteTools
         {
             throw CommandFailure.Of(
                 "api-and-cib-file",
-                $"{ApiClient.AddressVariable:variable} names a cluster, CIB_file or CIB_shadow a copy: unset one");
+                $"{ApiClient.AddressVariable:variable} selects a cluster, but CIB_file or CIB_shadow selects a copy: unset one of them");
         }
 
         if (!isPcs && !CommandCatalog.IsPlanner(words[0])) throw NotRemote(words[0]);

@@ -41,7 +41,7 @@ internal static class ReportText
     {
         context.Out.Write(task.Output);
         var code = Fail(context, task.Reports);
-        if (task.State == TaskStates.TakenBack) context.Error.WriteLine("The change is taken back.");
+        if (task.State == TaskStates.TakenBack) context.Error.WriteLine("The change is rolled back.");
         return task.State == TaskStates.Succeeded ? 0 : code;
     }
 

@@ -18,4 +18,7 @@ internal sealed record Option(
 
     /// <summary>The same with a value.</summary>
     public static Option Valued(string name, char letter = '\0') => new(letter, name, "VALUE");
+
+    /// <summary>Another long name of this option, which is recorded under this option's name.</summary>
+    public Option Alias(string name) => this with { Short = '\0', Long = name, AliasOf = Name };
 }

@@ -71,8 +71,8 @@ public static class AgentChecks
                 {
                     yield return Report.Error(
                         "clone-option-unsupported",
-                        $"Clone option '{option:option}' is not compatible with '{agent:agent}' resource agent "
-                        + $"of resource '{primitive.Id():resource}': it takes an 'ocf' agent");
+                        $"Clone option '{option:option}' is not compatible with '{agent:agent}' resource agent of resource "
+                        + $"'{primitive.Id():resource}': it requires an 'ocf' agent");
                 }
                 else if (option == "promotable" && cib.Host.Describe(agent) is { } metadata && !CanPromote(metadata))
                 {

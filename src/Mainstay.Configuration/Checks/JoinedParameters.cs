@@ -23,8 +23,8 @@ internal static class JoinedParameters
         if (inner is null) return null;
         return Report.Error(
             "parameter-inside-value",
-            $"{id:id}: the value of {name:option} contains '{inner:other}=', which is a parameter of the agent: give "
-            + $"each parameter as a word of its own");
+            $"{id:id}: the value of {name:option} contains '{inner:other}=', which is a parameter of the agent: "
+            + $"give each parameter as a separate argument");
     }
 
     private static bool IsPair(string word) => word.Contains('=', StringComparison.Ordinal);

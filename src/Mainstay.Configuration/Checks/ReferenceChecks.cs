@@ -86,8 +86,8 @@ internal static class ReferenceChecks
             var meant = word.StartsWith('-') ? "-inf" : "inf";
             yield return Report.Error(
                 "score-misspelt",
-                $"{constraint.Id():id}: '{word:value}' is no score and is taken as the name of a node attribute "
-                + $"(did you mean '{meant:word}'?)");
+                $"{constraint.Id():id}: '{word:value}' is not a valid score and is taken as the name of a node attribute (did you mean "
+                + $"'{meant:word}'?)");
         }
     }
 

@@ -64,8 +64,7 @@ internal static class WholeChecks
                 : null;
             yield return Report.Error(
                 "node-not-found",
-                $"the cluster has no node '{name:id}'{hint:hint}: it would take the new entry for a lost node, which "
-                + $"has to be fenced",
+                $"the cluster has no node '{name:id}'{hint:hint}: it would treat the new entry as a lost node, which has to be fenced",
                 ReportCategory.NotFound);
         }
     }

@@ -173,7 +173,7 @@ public static class BundleEdits
         bundle.Elements().FirstOrDefault(part => part.Name.LocalName is "docker" or "podman")
         ?? throw CommandFailure.Of(
             "bundle-runtime-unsupported",
-            $"Bundle '{bundle.Id():id}' has neither a docker nor a podman container: delete it and create it anew");
+            $"Bundle '{bundle.Id():id}' has neither a docker nor a podman container: delete it and create it again");
 
     private static XElement Child(XElement bundle, string name)
     {

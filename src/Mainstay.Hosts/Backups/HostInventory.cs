@@ -33,7 +33,7 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
     public HostImage Collect(IReadOnlyList<string> programs, IReadOnlyList<string> included)
     {
         var conf = _paths.ReadConf()
-            ?? throw new HostException(Message.Of("host-in-no-cluster", "it is in no cluster"));
+            ?? throw new HostException(Message.Of("host-in-no-cluster", "it is not a member of any cluster"));
         var found = List(programs.Select(path => Path.GetFullPath(path)).Where(CanBeProgram));
         var packaged = PackageOwners.Of([.. found.Select(file => file.Path).Where(File.Exists)]);
         var files = List([.. ClusterFiles(conf), .. included])

@@ -189,7 +189,7 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
         if (image.StateDir == _paths.StateDir && image.RingConfiguration.Path == _paths.CorosyncConf) return;
         throw new HostException(Message.Of(
             "host-image-other-layout",
-            $"the files belong into {image.StateDir:folder} and {image.RingConfiguration.Path:file}, which this host "
-            + $"does not use: check MAINSTAY_STATE_DIR and MAINSTAY_COROSYNC_CONF"));
+            $"the files belong in {image.StateDir:folder} and {image.RingConfiguration.Path:file}, which this host does not use: "
+            + $"check MAINSTAY_STATE_DIR and MAINSTAY_COROSYNC_CONF"));
     }
 }

@@ -57,7 +57,7 @@ internal sealed class FileCalls(LocalHost host, TimeProvider clock)
         "pcs_disaster_recovery_conf" => (_paths.OfAgent("disaster-recovery"), HostFile.Private),
         "booth_config" => (BoothFile(file.TextAt("name")), HostFile.Open),
         "booth_authfile" => (BoothFile(file.TextAt("name")), HostFile.Private),
-        var type => throw new HostException(Message.Of("host-file-type-unknown", $"'{type:type}' is no type of file")),
+        var type => throw new HostException(Message.Of("host-file-type-unknown", $"'{type:type}' is not a known file type")),
     };
 
     private void ReplaceCertificate(HostCall call) =>
@@ -67,7 +67,7 @@ internal sealed class FileCalls(LocalHost host, TimeProvider clock)
 
     private string BoothFile(string? name) => name is [not '.', ..] && !name.AsSpan().ContainsAny('/', '\0')
         ? _paths.InEtc("booth/" + name)
-        : throw new HostException(Message.Of("host-file-name-invalid", $"'{name:name}' is no name of a file"));
+        : throw new HostException(Message.Of("host-file-name-invalid", $"'{name:name}' is not a valid file name"));
 
     private string Put(JsonNode? file, HostRights rights)
     {
@@ -90,7 +90,7 @@ internal sealed class FileCalls(LocalHost host, TimeProvider clock)
     private string ReadConf(HostCall call)
     {
         var text = HostFile.ReadText(_paths.CorosyncConf) ?? throw new HostException(Message.Of(
-            "host-in-no-cluster", "it is in no cluster"));
+            "host-in-no-cluster", "it is not a member of any cluster"));
 
         // The superuser is given even a file that cannot be parsed.
         if (call.Caller == Principal.Superuser) return text;

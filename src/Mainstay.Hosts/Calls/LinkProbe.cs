@@ -45,7 +45,7 @@ internal static class LinkProbe
 
     private static IPEndPoint Parse(string text) =>
         IPEndPoint.TryParse(text, out var point) ? point : throw new HostException(Message.Of(
-            "probe-endpoint-invalid", $"'{text:endpoint}' is no address with a port"));
+            "probe-endpoint-invalid", $"'{text:endpoint}' is not an address with a port"));
 
     private static void Send(Socket socket, ReadOnlySpan<byte> datagram, EndPoint peer)
     {

@@ -96,7 +96,7 @@ internal sealed class ServiceCalls(LocalHost host)
             case ("enable" or "disable") and var verb: service.SetEnabled(verb == "enable"); break;
             default:
                 throw new HostException(Message.Of(
-                    "service-command-unknown", "the command is none of start, stop, enable, disable"));
+                    "service-command-unknown", "the command must be one of start, stop, enable, disable"));
         }
 
         return "success";

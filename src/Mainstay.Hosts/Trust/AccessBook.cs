@@ -43,7 +43,7 @@ public sealed class AccessBook(HostPaths paths, TimeProvider clock)
         {
             if (failure is null) Take(answer);
             else reports.Add(ApiReport.Of("warning", "node-not-told", Message.Of(
-                "node-not-told", $"{node:node} learns of it when it answers again: {failure:reason}")));
+                "node-not-told", $"{node:node} will receive the change when it answers again: {failure:reason}")));
         }
 
         return reports;

@@ -22,8 +22,7 @@ public static class AccessDecision
                 ApiCodes.NotSignedIn,
                 Message.Of(
                     "sign-in-needed",
-                    "sign in, or send 'Authorization: Bearer TOKEN'; 'mainstay api token create' on a node makes "
-                    + "one"));
+                    "sign in, or send 'Authorization: Bearer TOKEN'; 'mainstay api token create' on a node creates a token"));
         }
 
         if (!caller.Rights.HasFlag(needed.Rights))
@@ -34,7 +33,7 @@ public static class AccessDecision
                 PermissionDenied,
                 Message.Of(
                     "permission-needed",
-                    $"{action:action} takes the permission '{word:permission}' in {HostPermissions.FileName:file}"));
+                    $"{action:action} requires the permission '{word:permission}' in {HostPermissions.FileName:file}"));
         }
 
         if (needed.Scope is { } scope && !caller.Scopes.Contains(scope, StringComparer.Ordinal))
@@ -50,8 +49,7 @@ public static class AccessDecision
                 ApiCodes.AclDenied,
                 Message.Of(
                     "superuser-only-under-acls",
-                    $"while access control lists are on, {action:action} is for {HostPermissions.Superuser:user} "
-                    + $"only"));
+                    $"while access control lists are on, {action:action} is allowed for {HostPermissions.Superuser:user} only"));
         }
 
         return null;

@@ -36,7 +36,7 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
 
         throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
             "access-name-invalid",
-            $"'{name:name}' is no name: use up to {NameLengthMax:limit} letters, digits and - _ . @"));
+            $"'{name:name}' is not a valid name: use up to {NameLengthMax:limit} letters, digits and - _ . @"));
     }
 
     /// <summary>What a secret stands for; null for one that is unknown or has ended.</summary>
@@ -59,8 +59,7 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
                 ApiCodes.InvalidRequest,
                 Message.Of(
                     "scope-not-of-role",
-                    $"'{other:scope}' is no scope of the role {request.Role:role}: it has "
-                    + $"{string.Join(", ", allowed):scopes}"));
+                    $"'{other:scope}' is not a scope of the role {request.Role:role}: it has {string.Join(", ", allowed):scopes}"));
         }
 
         scopes.ForEach(scope => ApiScopes.Demand(held, scope, Message.Of(
@@ -68,13 +67,13 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
         if (request.LifetimeDays is < 1 or > LifetimeDaysMax)
         {
             throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                "token-lifetime-invalid", $"a token lives for 1 to {LifetimeDaysMax:limit} days, or without a limit"));
+                "token-lifetime-invalid", $"the lifetime of a token must be 1 to {LifetimeDaysMax:limit} days, or unlimited"));
         }
 
         if (Tokens.Any(token => token.Name == request.Name))
         {
             throw new ApiException(ApiCodes.AlreadyExists, Message.Of(
-                "token-exists", $"there is a token '{request.Name:id}': delete it first"));
+                "token-exists", $"the token '{request.Name:id}' already exists: delete it first"));
         }
 
         long? end = request.LifetimeDays is { } days ? clock.GetUtcNow().AddDays(days).ToUnixTimeMilliseconds() : null;

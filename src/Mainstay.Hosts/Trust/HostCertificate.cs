@@ -157,7 +157,7 @@ public sealed class HostCertificate(HostPaths paths)
         catch (Exception error) when (error is CryptographicException or ArgumentException)
         {
             throw new HostException(Message.Of(
-                "host-certificate-malformed", $"{what:_} are no pair in PEM: {error.Message:reason}"));
+                "host-certificate-malformed", $"{what:_} are not a matching pair in PEM format: {error.Message:reason}"));
         }
     }
 

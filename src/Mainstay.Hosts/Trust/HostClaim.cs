@@ -38,7 +38,7 @@ public sealed class HostClaim(HostPaths paths, TimeProvider clock)
 
         throw new HostException(Message.Of(
             "host-busy",
-            $"busy with '{claim.TextAt("purpose"):purpose}' from {holder:holder}: try again when that has ended "
-            + $"({Lease.TotalSeconds.ToString("0"):seconds} s after it was cut off)"));
+            $"busy with '{claim.TextAt("purpose"):purpose}' from {holder:holder}: try again when that command has ended. "
+            + $"The lock expires after {Lease.TotalSeconds.ToString("0"):seconds} s without contact"));
     }
 }

@@ -60,7 +60,7 @@ public static class HostPermissions
         {
             throw new HostException(Message.Of(
                 "full-access-needed",
-                "Permission denied: only who has full access can give or take it"), HostLayer.Permission);
+                "Permission denied: only a user with full access can grant or revoke full access"), HostLayer.Permission);
         }
 
         static HashSet<(string?, string?)> Holders(JsonNode? settings) =>

@@ -33,7 +33,7 @@ public sealed class FlightReader
         damage = reader.TryReadBlock(out var block);
         if (damage is null && block is null)
         {
-            var reason = Message.Of("replay-damage-no-header", "it ends before it says what it is of");
+            var reason = Message.Of("replay-damage-no-header", "it ends before its header");
             damage = new FlightDamage(stream.Position, reason, IsCut: true);
         }
 
@@ -41,13 +41,13 @@ public sealed class FlightReader
         try
         {
             reader.Start = JsonSerializer.Deserialize(block, FlightJson.Plain.FlightStart)
-                ?? throw new JsonException("it does not say what it is of");
+                ?? throw new JsonException("it has no header");
             return reader;
         }
         catch (Exception exception) when (exception is JsonException or NotSupportedException)
         {
             var reason = Message.Of(
-                "replay-damage-header-invalid", $"its beginning is not understood: {exception.Message:error}");
+                "replay-damage-header-invalid", $"its header cannot be read: {exception.Message:error}");
             damage = new FlightDamage(FlightFormat.Magic.Length, reason, IsCut: false);
             return null;
         }
@@ -78,7 +78,7 @@ public sealed class FlightReader
             ? Message.Of(
                 "replay-damage-later-format",
                 $"it has format {magic[^1]:format}, which only a later version of Mainstay reads")
-            : Message.Of("replay-damage-no-recording", "it is no recording");
+            : Message.Of("replay-damage-no-recording", "it is not a recording");
 
     private FlightDamage? TryReadBlock(out byte[]? block)
     {
@@ -140,7 +140,7 @@ public sealed class FlightReader
         {
             var reason = Message.Of(
                 "replay-damage-step-invalid",
-                $"a step of the block there is not understood: {exception.Message:error}");
+                $"a step in this block cannot be read: {exception.Message:error}");
             Damage = new FlightDamage(offset, reason, IsCut: false);
             return null;
         }

@@ -31,25 +31,25 @@ public sealed class InputText
             + $"{Number(quorum.ExpectedVotes)} votes",
             IsNews: true),
         NodeListInput list => new($"the configured nodes are {string.Join(", ", list.Nodes.Select(node => node.Name))}", IsNews: true),
-        DisconnectedInput gone => new($"the ring is gone: {gone.Reason}", IsNews: true),
+        DisconnectedInput gone => new($"the connection to the ring is lost: {gone.Reason}", IsNews: true),
         StoredInput { Error: null } => new("the configuration is on disk", IsNews: false),
-        StoredInput { Error: var error } => new($"the disk refuses the configuration: {error}", IsNews: true),
+        StoredInput { Error: var error } => new($"the configuration cannot be stored: {error}", IsNews: true),
         ActionResultInput { Outcome: var outcome } =>
             new($"an agent ended with {Number(outcome.ExitCode)}{Reason(outcome.ExitReason)}", IsNews: false),
         AdoptedInput adopted => new($"{Count(adopted.Actions.Count, "agent")} of the last manager taken over", adopted.Actions.Count > 0),
         FenceOffersInput found => new($"{Count(found.Offers.Count, "fence device")} here for {found.FenceId}", IsNews: false),
-        InheritedInput inherited => new($"{Number(inherited.Attributes.Count)} attributes of the manager before", IsNews: true),
+        InheritedInput inherited => new($"{Number(inherited.Attributes.Count)} attributes of the previous manager", IsNews: true),
         WatchdogInput { Facts: var facts } => new($"watchdog: {facts.State}, {Number(facts.TimeoutMs)} ms", IsNews: true),
         RingTimingsInput { Timings: var ring } =>
             new($"the ring's timeouts: token {Number(ring.TokenMs)} ms, consensus {Number(ring.ConsensusMs)} ms", IsNews: true),
         PromisesLoadedInput loaded => new($"{Count(loaded.Promises.Nodes.Count, "watchdog promise")} on disk", IsNews: false),
         PromisesStoredInput { Error: null } => new("the watchdog promises are on disk", IsNews: false),
-        PromisesStoredInput { Error: var error } => new($"the disk refuses the watchdog promises: {error}", IsNews: true),
+        PromisesStoredInput { Error: var error } => new($"the watchdog promises cannot be stored: {error}", IsNews: true),
         FenceResultInput { Outcome: var outcome } =>
             new(outcome.IsSuccess ? "the fence device succeeded" : $"the fence device failed{Reason(outcome.Reason)}", IsNews: true),
         RequestInput { Request: var request } => new($"request {Number(request.Id)}: {Describe(request)}", request is not WaitIdle),
-        TimeoutInput => new("a deadline has come", IsNews: false),
-        SettleInput => new("nothing more for now", IsNews: false),
+        TimeoutInput => new("a timer expired", IsNews: false),
+        SettleInput => new("no more inputs are waiting", IsNews: false),
         _ => new(input.GetType().Name, IsNews: false),
     };
 
@@ -88,14 +88,14 @@ public sealed class InputText
 
     private InputWords Describe(Command command) => command switch
     {
-        SyncStartCommand => new("let us exchange states", IsNews: false),
-        HelloCommand { IsLive: true } hello => new($"I hold the state at position {Number(hello.Position)}", IsNews: false),
-        HelloCommand hello => new($"I start with configuration {hello.AdminEpoch}.{hello.Epoch} of my disk", IsNews: false),
+        SyncStartCommand => new("requests a state exchange", IsNews: false),
+        HelloCommand { IsLive: true } hello => new($"holds the state at position {Number(hello.Position)}", IsNews: false),
+        HelloCommand hello => new($"starts with the stored configuration {hello.AdminEpoch}.{hello.Epoch}", IsNews: false),
         SnapshotCommand snapshot => new($"the cluster's state at position {Number(snapshot.State.Position)}", IsNews: false),
         QuorumCommand quorum => new($"{(quorum.IsQuorate ? "quorum" : "no quorum")} with {List(quorum.RingMembers)}", IsNews: true),
         ConfigureCommand configure => new($"change the configuration: {Describe(configure.Changes)}", IsNews: true),
-        StoredCommand { Error: null } stored => new($"revision {Number(stored.Goal)} is on my disk", IsNews: false),
-        StoredCommand stored => new($"I cannot store revision {Number(stored.Goal)}: {stored.Error}", IsNews: true),
+        StoredCommand { Error: null } stored => new($"has stored revision {Number(stored.Goal)}", IsNews: false),
+        StoredCommand stored => new($"cannot store revision {Number(stored.Goal)}: {stored.Error}", IsNews: true),
         TransitionCommand { IsRunning: true } transition => new(
             $"transition {Number(transition.Id)} with {Count(transition.ActionCount, "action")}", IsNews: true),
         TransitionCommand transition => new($"transition {Number(transition.Id)} is over", IsNews: true),
@@ -108,18 +108,18 @@ public sealed class InputText
         ClearFailureCommand clear => new($"forget failures of {clear.Resource} on {Name(clear.NodeId)}", IsNews: true),
         PermitShutdownCommand permit => new($"{Name(permit.NodeId)} may shut down", IsNews: true),
         FenceStartCommand start => new($"fence {start.Target} ({start.Action})", IsNews: true),
-        FenceOffersCommand offers => new($"I have {Count(offers.Offers.Count, "fence device")} for {offers.Id}", IsNews: false),
-        FenceQueryOverCommand => new("enough waited for fence devices", IsNews: true),
+        FenceOffersCommand offers => new($"has {Count(offers.Offers.Count, "fence device")} for {offers.Id}", IsNews: false),
+        FenceQueryOverCommand => new("stops waiting for fence devices", IsNews: true),
         FenceRunCommand { Attempt: var attempt } => new(
             $"{Name(attempt.NodeId)} fences with {attempt.Device}, attempt {Number(attempt.Number)}", IsNews: true),
         FenceDoneCommand done => new(
             done.IsSuccess ? "the fence device succeeded" : $"the fence device failed{Reason(done.Reason)}", IsNews: true),
         FenceEndCommand end => new(end.IsSuccess ? "fencing succeeded" : $"fencing failed{Reason(end.Reason)}", IsNews: true),
-        PulseCommand pulse => new($"I am here (pulse {Number(pulse.Number)})", IsNews: false),
+        PulseCommand pulse => new($"sends pulse {Number(pulse.Number)}", IsNews: false),
         ForgetFencingCommand forget => new($"forget the fencing history of {forget.Target ?? "all nodes"}", IsNews: true),
-        FenceConfirmCommand confirm => new($"{confirm.Target} is down, says a person", IsNews: true),
-        DigestCommand => new("let us compare states", IsNews: false),
-        DigestReportCommand => new("the digest of my state", IsNews: false),
+        FenceConfirmCommand confirm => new($"an administrator confirms that {confirm.Target} is down", IsNews: true),
+        DigestCommand => new("requests a state comparison", IsNews: false),
+        DigestReportCommand => new("sends the digest of its state", IsNews: false),
         _ => new(command.GetType().Name, IsNews: true),
     };
 

@@ -47,7 +47,7 @@ internal sealed class ApiAdmission(PeerAccess access, ILogger logger) : IDisposa
             catch (IOException failure)
             {
                 reason = Message.Of(
-                    "caller-lookup-failed", $"it is not known who user {user:user} is: {failure.Message:reason}");
+                    "caller-lookup-failed", $"user {user:user} cannot be looked up: {failure.Message:reason}");
             }
             catch (OperationCanceledException)
             {

@@ -30,7 +30,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
         catch (JsonException exception)
         {
             var error = ManagerError.Of(AnswerCodes.Usage, Message.Of(
-                "manager-request-malformed", $"The request is not understood: {exception.Message:reason}"));
+                "manager-request-malformed", $"The request cannot be parsed: {exception.Message:reason}"));
             await RefuseAsync(context, 400, error).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)

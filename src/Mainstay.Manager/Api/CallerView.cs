@@ -13,7 +13,7 @@ namespace Mainstay.Manager.Api;
 internal sealed class CallerView
 {
     private static readonly Message s_hiddenReason =
-        Message.Of("fence-reason-hidden", "the access control lists do not let you read why");
+        Message.Of("fence-reason-hidden", "the access control lists do not let you read the reason");
 
     private readonly CibDocument _whole;
     private readonly CibUser? _limited;

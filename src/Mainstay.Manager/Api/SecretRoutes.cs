@@ -45,8 +45,7 @@ internal sealed class SecretRoutes(ManagerDaemon daemon)
         {
             throw new RequestRefusedException(400, AnswerCodes.Usage, Message.Of(
                 "manager-secret-name-invalid",
-                $"'{update.Resource:resource}' and '{update.Parameter:parameter}' "
-                + $"cannot be a resource and its parameter."));
+                $"'{update.Resource:resource}' and '{update.Parameter:parameter}' are not valid names of a resource and a parameter."));
         }
 
         if (update.Value is { Length: > SecretExchange.ValueSizeMax })
@@ -95,7 +94,7 @@ internal sealed class SecretRoutes(ManagerDaemon daemon)
         if (problems.Count > 0)
         {
             var message = Message.Of(
-                "manager-secret-not-stored", $"Not every node could store it: {string.Join("; ", problems):reason}");
+                "manager-secret-not-stored", $"Not every node could store the secret: {string.Join("; ", problems):reason}");
             throw new RequestRefusedException(500, AnswerCodes.InputOutput, message);
         }
 

@@ -43,7 +43,7 @@ internal sealed class ConfigurationStore
             }
 
             var aside = PathOf(number) + ".damaged";
-            _logger.RevisionDamaged(PathOf(number), reason.Length > 0 ? reason : "it is no CIB", aside);
+            _logger.RevisionDamaged(PathOf(number), reason.Length > 0 ? reason : "it is not a CIB", aside);
             File.Move(PathOf(number), aside, overwrite: true);
         }
 
@@ -57,7 +57,7 @@ internal sealed class ConfigurationStore
         var parsed = CibDocument.Parse(File.ReadAllBytes(path), path);
         if (parsed.Document is not { } document)
         {
-            throw new InvalidDataException(parsed.Problems.Count > 0 ? parsed.Problems[0].ToString() : $"{path} is no CIB");
+            throw new InvalidDataException(parsed.Problems.Count > 0 ? parsed.Problems[0].ToString() : $"{path} is not a CIB");
         }
 
         var signature = path + ".sig";

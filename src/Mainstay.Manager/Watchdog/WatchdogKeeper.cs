@@ -242,7 +242,7 @@ internal sealed partial class WatchdogKeeper(
         {
             var file = files.FeederLock(_view.Description);
             Fail(Message.Of(
-                "watchdog-kept-by-feeder", $"the feeder whose process id is in {file:file} does not give it back"));
+                "watchdog-kept-by-feeder", $"the feeder whose process id is in {file:file} does not release the watchdog"));
         }
 
         return false;

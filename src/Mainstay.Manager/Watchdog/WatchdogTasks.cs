@@ -38,7 +38,7 @@ internal sealed partial class WatchdogTasks
     private static readonly Message s_testRuns =
         Message.Of("watchdog-test-runs", "a test of the watchdog is under way");
 
-    private static readonly Message s_feederRuns = Message.Of("watchdog-feeder-runs", "another feeder runs");
+    private static readonly Message s_feederRuns = Message.Of("watchdog-feeder-runs", "another process is feeding the watchdog");
 
     private readonly WatchdogFiles _files;
     private readonly LinuxWatchdogHost _host;
@@ -201,7 +201,7 @@ internal sealed partial class WatchdogTasks
         if (File.Exists(_files.Permit))
         {
             throw WatchdogErrors.Refusal(Message.Of(
-                "watchdog-still-armed", "a manager has armed the watchdog; stop the cluster on this node in order"));
+                "watchdog-still-armed", "a manager has armed the watchdog; stop the cluster cleanly on this node"));
         }
     }
 

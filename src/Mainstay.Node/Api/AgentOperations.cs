@@ -62,7 +62,7 @@ internal sealed class AgentOperations(
         if (!request.Caller.Credential.IsSession)
         {
             throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                "sign-out-with-token", "a token is no session: delete it at /tokens"));
+                "sign-out-with-token", "a token is not a session: delete the token at /tokens"));
         }
 
         _credentials.Remove(request.Caller.Credential);

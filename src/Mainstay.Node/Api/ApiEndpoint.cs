@@ -56,7 +56,7 @@ internal sealed class ApiEndpoint(
         BadHttpRequestException or InvalidDataException =>
             new(ApiCodes.InvalidRequest, Message.Verbatim(error.Message)),
         HostException failure => new(ApiCodes.Internal, failure.Detail),
-        _ => new(ApiCodes.Internal, Message.Of("api-agent-failed", "the node agent has failed: its log says why")),
+        _ => new(ApiCodes.Internal, Message.Of("api-agent-failed", "the node agent has failed: see its log")),
     };
 
     private static IHttpMaxRequestBodySizeFeature BodyLimit(HttpContext context) =>
@@ -64,7 +64,7 @@ internal sealed class ApiEndpoint(
 
     private static ApiException TooLarge(HttpContext context) => new(ApiCodes.InvalidRequest, Message.Of(
         "api-request-too-large",
-        $"the body of this request may have {BodyLimit(context).MaxRequestBodySize:limit} bytes: send less at a time"));
+        $"the body of this request may have at most {BodyLimit(context).MaxRequestBodySize:limit} bytes: send less at a time"));
 
     private static ApiOperation Find(HttpRequest request)
     {

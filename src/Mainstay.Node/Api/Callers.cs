@@ -155,7 +155,7 @@ internal sealed class Callers(
                 return (null, AccountVerdict.WrongPassword);
             default:
                 throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                    "sign-in-method-unknown", $"'{request.Method:method}' is no method: use password or token"));
+                    "sign-in-method-unknown", $"'{request.Method:method}' is not a sign-in method: use password or token"));
         }
     }
 

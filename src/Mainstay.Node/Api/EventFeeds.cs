@@ -94,7 +94,7 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
                     ApiCodes.TooMany,
                     Message.Of(
                         "event-listeners-too-many",
-                        $"{ListenersMax:count} listeners are connected to this node: use another"));
+                        $"{ListenersMax:count} listeners are connected to this node: use another node"));
             }
 
             if (!_feeds.TryGetValue(order.User, out var feed))

@@ -55,7 +55,7 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
     }
 
     private static ApiException NotOnTrial(TaskView view) =>
-        new("not-on-trial", Message.Of("task-not-on-trial", $"the task is not on trial: it is {view.State:state}"));
+        new("not-on-trial", Message.Of("task-not-on-trial", $"the task is not waiting for confirmation: it is {view.State:state}"));
 
     private async Task<TaskView> WaitAsync(Entry entry, string state, TimeSpan timeout, CancellationToken cancellation)
     {
@@ -82,7 +82,7 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
             return _entries.Find(entry => entry.View.Id == id && entry.IsOf(caller)) ?? throw new ApiException(
                 ApiCodes.NotFound, Message.Of(
                     "task-not-found",
-                    $"{paths.Name:node} knows no task '{id:id}' of yours: ask the node that has begun it"));
+                    $"you have no task '{id:id}' on {paths.Name:node}: ask the node on which the task was started"));
         }
     }
 
@@ -94,7 +94,7 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
             if (Interlocked.Increment(ref _open) > OpenMax)
             {
                 throw new ApiException(ApiCodes.TooMany, Message.Of(
-                    "too-many-tasks", $"{OpenMax:limit} tasks are under way: wait for one"));
+                    "too-many-tasks", $"{OpenMax:limit} tasks are running: wait until one has ended"));
             }
 
             using var worker = workers.Start(order with { WantsProgress = true });

@@ -90,7 +90,7 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
         {
             throw new ApiException(ApiCodes.Unreachable, Message.Of(
                 "api-worker-timeout",
-                $"no answer in {timeout.TotalMinutes:minutes} minutes: 'mainstay doctor' may tell why"));
+                $"no answer in {timeout.TotalMinutes:minutes} minutes: 'mainstay doctor' may show why"));
         }
     }
 

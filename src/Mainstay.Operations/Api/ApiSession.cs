@@ -87,7 +87,7 @@ public sealed class ApiSession
         if (!IsUnderAcls) return;
         throw new ApiException(ApiCodes.AclDenied, Message.Of(
             "api-superuser-only-under-acls",
-            $"while access control lists are on, {what:what} is for {HostPermissions.Superuser:user} only"));
+            $"while access control lists are on, {what:what} is allowed for {HostPermissions.Superuser:user} only"));
     }
 
     /// <summary>The CIB at a moment, or the present CIB if the moment is null.</summary>

@@ -36,7 +36,7 @@ public sealed class RecordedPast(ApiSession session)
         if (found is not null) return found;
         var problem = Message.Of(
             "history-not-recorded",
-            $"{session.Paths.Name:node} has no recording of that moment: ask a node that ran then");
+            $"{session.Paths.Name:node} has no recording of that time: ask a node that ran then");
         throw new ApiException([ApiReport.Of("error", ApiCodes.NotFound, problem).WithParameter("id", moment)]);
     }
 
@@ -79,7 +79,7 @@ public sealed class RecordedPast(ApiSession session)
             ApiCodes.InvalidRequest,
             Message.Of(
                 "history-time-invalid",
-                $"'{moment:value}' is no moment: give milliseconds since 1970 or an ISO 8601 time"));
+                $"'{moment:value}' is not a valid time: give milliseconds since 1970 or an ISO 8601 time"));
     }
 
     private static IEnumerable<(IManagerViews Views, ReplayedStep Step)> Play(Segment segment, long end)

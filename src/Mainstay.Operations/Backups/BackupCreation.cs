@@ -84,7 +84,7 @@ public sealed class BackupCreation(OperationContext context, HostSession session
         {
             throw CommandFailure.Of(
                 "backup-during-trial",
-                "a change is on trial, so no backup was made: try again when it has been kept or rolled back");
+                "a change is waiting for confirmation, so no backup was made: try again when it has been confirmed or rolled back");
         }
 
         var cib = new XDocument(present);

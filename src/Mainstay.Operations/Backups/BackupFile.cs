@@ -103,7 +103,7 @@ public sealed class BackupFile
     {
         if (!Path.Exists(path)) return;
         if (new FileInfo(path).LinkTarget is null && HostProgram.Run("test", ["-f", path]).Code == 0) return;
-        throw CommandFailure.Of("backup-target-special", $"'{path:file}' is no plain file: choose another name");
+        throw CommandFailure.Of("backup-target-special", $"'{path:file}' is not a regular file: choose another name");
     }
 
     private Span<byte> Part(Range range) => _bytes.AsSpan(range);
@@ -138,8 +138,8 @@ public sealed class BackupFile
         {
             throw CommandFailure.Of(
                 "backup-foreign",
-                $"'{_path:file}' is no file of 'mainstay backup create'. For an archive of 'pcs config backup', use "
-                + $"'pcs config restore'");
+                $"'{_path:file}' was not made by 'mainstay backup create'. For an archive of 'pcs config backup', "
+                + $"use 'pcs config restore'");
         }
 
         if (_bytes.Length < HeaderSize || Number(s_format) == Format) return;

@@ -26,7 +26,7 @@ public sealed class ClusterRestore(OperationContext context, HostSession session
         if (nodes.Count > 1)
         {
             steps.Take(
-                Message.Of("restore-step-introduce", "Introducing the hosts to each other"),
+                Message.Of("restore-step-introduce", "Authorizing the hosts with each other"),
                 () => session.Peers.Introduce(nodes, nodes));
         }
 
@@ -49,7 +49,7 @@ public sealed class ClusterRestore(OperationContext context, HostSession session
         {
             session.Emit(Report.Warning(
                 "restore-revives-tokens",
-                "API tokens and roles that you withdrew after the backup may be valid again: check them"));
+                "API tokens and roles that you revoked after the backup may be valid again: check them"));
         }
     }
 
@@ -72,8 +72,7 @@ public sealed class ClusterRestore(OperationContext context, HostSession session
         {
             throw CommandFailure.Of(
                 "restore-on-stranger",
-                $"the backup is of the nodes {OptionNames.Quoted(nodes):nodes}: run the command on a host that has "
-                + $"one of these names");
+                $"the backup contains the nodes {OptionNames.Quoted(nodes):nodes}: run the command on a host that has one of these names");
         }
 
         session.Emit(Report.Info("restore-checking", $"Checking {Message.Join(ListStyle.And, nodes):nodes}"));

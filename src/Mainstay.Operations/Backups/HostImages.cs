@@ -20,7 +20,7 @@ internal sealed class HostImages(HostSession session)
         if (paths.Except(saved, StringComparer.Ordinal).FirstOrDefault() is { } missing)
         {
             throw CommandFailure.Of(
-                "backup-include-missing", $"'{missing:path}' is no file or folder: correct the value of 'include'");
+                "backup-include-missing", $"'{missing:path}' is not a file or folder: correct the value of 'include'");
         }
 
         return images;
@@ -65,7 +65,7 @@ internal sealed class HostImages(HostSession session)
         {
             session.Emit(Report.Info(
                 "restore-agent-settings",
-                $"{image.Node:node}: the settings of the node agent count after 'systemctl restart mainstay-node'"));
+                $"{image.Node:node}: the settings of the node agent take effect after 'systemctl restart mainstay-node'"));
         }
     }
 
@@ -99,7 +99,7 @@ internal sealed class HostImages(HostSession session)
 
         throw CommandFailure.Of(
             "backup-include-invalid",
-            $"'{path:path}' cannot be included: give an absolute path apart from {OptionNames.Quoted(own):folders}");
+            $"'{path:path}' cannot be included: give an absolute path outside {OptionNames.Quoted(own):folders}");
     }
 
     private List<string> Send(IReadOnlyList<HostImage> images, Func<HostImage, HostCall> makeCall)

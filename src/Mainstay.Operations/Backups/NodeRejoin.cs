@@ -48,7 +48,7 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         checkup.StopIfAny();
 
         TryRemoveProof();
-        _steps.Take(Message.Of("restore-step-introduce", "Introducing the hosts to each other"), Introduce);
+        _steps.Take(Message.Of("restore-step-introduce", "Authorizing the hosts with each other"), Introduce);
         if (host!.HasState)
         {
             session.Emit(Report.Info(

@@ -176,8 +176,8 @@ public sealed class ClusterCreation(HostSession session, SetupChoices choices)
     {
         session.Emit(Report.Warning(
             "setup-on-this-host-only",
-            "the files are written on this host only, because it knows none of the others. Introduce them "
-            + "('mainstay host invite') and repeat this command, or copy the files before you start them:"));
+            "the files were written on this host only, because it is not authorized on the others. "
+            + "Authorize it ('mainstay host invite') and repeat this command, or copy the files before you start the other hosts:"));
         foreach (var node in others)
         {
             session.Emit(Report.Info(

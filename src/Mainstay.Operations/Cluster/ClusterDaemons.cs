@@ -101,8 +101,8 @@ public sealed class ClusterDaemons(HostSession session)
         {
             session.Emit(Report.Warning(
                 "boot-without-systemd",
-                "no systemd runs the cluster here: it starts with mainstay-node, which the host's own start-up "
-                + "has to run"));
+                "systemd does not manage the cluster on this host: the cluster starts with mainstay-node, "
+                + "so start that from the host's boot scripts"));
         }
 
         Peers.Require(Do(

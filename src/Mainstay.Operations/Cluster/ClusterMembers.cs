@@ -40,7 +40,7 @@ public sealed class ClusterMembers(HostSession session)
     {
         if (session.Peers.IsLocal(old))
         {
-            throw CommandFailure.Of("replaced-node-is-local", "run the command on a node that stays");
+            throw CommandFailure.Of("replaced-node-is-local", "run the command on a node that stays in the cluster");
         }
 
         var change = RingChange.OfCluster(session);
@@ -59,8 +59,7 @@ public sealed class ClusterMembers(HostSession session)
         Remove([old], isReplaced: true);
         session.Emit(Report.Info(
             "replaced-node-removed",
-            $"{old:node} has been removed. If what follows fails, go on with 'cluster node rename-cib' and "
-            + $"'cluster node add'"));
+            $"{old:node} has been removed. If the next steps fail, continue with 'cluster node rename-cib' and 'cluster node add'"));
         if (old != node.Name) renameInCib();
         session.Emit(Report.Warning(
             "replaced-node-fence-devices",
@@ -74,7 +73,7 @@ public sealed class ClusterMembers(HostSession session)
         if (session.Peers.IsLocal(old))
         {
             throw CommandFailure.Of(
-                "renamed-node-is-local", "run the command on another node: this one has to stop for it");
+                "renamed-node-is-local", "run the command on another node: the command has to stop this node");
         }
 
         var change = Renamed(old, name);
@@ -191,8 +190,7 @@ public sealed class ClusterMembers(HostSession session)
         {
             throw CommandFailure.Of(
                 "node-name-in-ring",
-                $"Node name '{name:node}' is already used; for a host installed anew: 'cluster node rejoin "
-                + $"{name:_}'");
+                $"Node name '{name:node}' is already used; for a reinstalled host, use 'cluster node rejoin {name:_}'");
         }
 
         var addresses = newNode.Addresses.DefaultIfEmpty(session.Peers.Known.Find(name)?.Address ?? name).ToList();

@@ -152,7 +152,7 @@ public sealed class SetupPlan
         {
             if (name == name.Trim() && !name.StartsWith('-')) continue;
             problems.Add(Report.Error(
-                "setup-name-unusable", $"The name '{name:name}' must not begin with a dash, nor begin or end with a blank"));
+                "setup-name-unusable", $"The name '{name:name}' must not begin with a dash, nor begin or end with a space"));
         }
 
         if (Nodes.Count == 0)

@@ -42,9 +42,8 @@ public sealed class ObjectSyntax(Func<IReadOnlyList<string>> nodes, Func<string,
             "xml" => ReadXml(string.Join(' ', all.Skip(1))),
             _ => throw CommandFailure.Of(
                 "crm-definition-unknown",
-                $"syntax: Unknown command near <{all[0]:word}>"
-                + $"{Suggestion.For(all[0], CrmObject.Kinds.Select(kind => kind.Word)):hint}: a file of a "
-                + $"configuration has only definitions, and a line that goes on ends in '\\'"),
+                $"syntax: Unknown command near <{all[0]:word}>{Suggestion.For(all[0], CrmObject.Kinds.Select(kind => kind.Word)):hint}: "
+                + $"a configuration file may contain only definitions, and a continued line must end in '\\'"),
         };
     }
 
@@ -95,7 +94,7 @@ public sealed class ObjectSyntax(Func<IReadOnlyList<string>> nodes, Func<string,
         var hint = Suggestion.For(element.Name.LocalName, CrmObject.Kinds.Select(kind => kind.Element));
         throw CommandFailure.Of(
             "crm-xml-no-object",
-            $"xml: <{element.Name:element}> is no object of a configuration, or has no id{hint:hint}");
+            $"xml: <{element.Name:element}> is not an object of a configuration, or has no id{hint:hint}");
     }
 
     private static string[] XmlLines(XElement element, TextStyle style)

@@ -44,5 +44,5 @@ public sealed class RepeatedValues
     private static Report Warning(string name, string first, string second) => Report.Warning(
         "option-given-twice",
         $"duplicate option '{name:option}' with different values '{SecretMask.Hide(name, first):first}' and "
-        + $"'{SecretMask.Hide(name, second):second}': only one of them counts");
+        + $"'{SecretMask.Hide(name, second):second}': only one of them takes effect");
 }

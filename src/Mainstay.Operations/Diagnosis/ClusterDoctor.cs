@@ -29,7 +29,7 @@ public sealed class ClusterDoctor(HostSession session)
     /// <summary>Examines nodes for which <see cref="AreMembers"/> holds. An empty list means all nodes.</summary>
     public DoctorFindings ExamineMembers(IReadOnlyList<string> nodes)
     {
-        var conf = _own ?? throw new InvalidOperationException("This host is in no cluster.");
+        var conf = _own ?? throw new InvalidOperationException("This host is not a member of any cluster.");
         var checkup = CheckHosts(conf, nodes.Count > 0 ? nodes : conf.NodeNames);
         new MemberComparison(session, checkup, conf).Run();
 

@@ -29,13 +29,13 @@ public sealed class ClusterReport(HostSession session)
         if (scope.KeepsSecrets)
         {
             return Report.Info(
-                "report-has-secrets", $"{file:file} has the whole configuration, passwords included: treat it so.");
+                "report-has-secrets", $"{file:file} contains the whole configuration, including passwords: keep it confidential.");
         }
 
         return Report.Info(
             "report-written",
-            $"{file:file} is written, without keys and values that are named like secrets. Agents may have "
-            + $"logged anything: read the logs before you hand it on.");
+            $"{file:file} is written, without keys and without values whose names suggest a secret. Agents may have logged secrets: "
+            + $"read the logs before you share the file.");
     }
 
     /// <summary>Writes the archive. The folder of a host that does not answer holds a file with the reason.</summary>

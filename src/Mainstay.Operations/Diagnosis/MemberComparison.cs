@@ -17,7 +17,7 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
 
     private void CompareFiles()
     {
-        var remedy = Message.Of("checkup-remedy-sync", "run 'cluster sync' on the node that has the right one");
+        var remedy = Message.Of("checkup-remedy-sync", "run 'cluster sync' on the node that has the right files");
         var key = HostFile.Read(session.Paths.RingKey);
         var keyDigest = key is null ? null : Convert.ToHexStringLower(SHA256.HashData(key));
         foreach (var host in checkup.Reports)
@@ -34,13 +34,13 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
             {
                 checkup.Add(host.Name, "configuration", Message.Of(
                     "checkup-configuration-differs",
-                    $"its corosync.conf is missing or not this host's: {remedy:remedy}"));
+                    $"its corosync.conf is missing or differs from this host's: {remedy:remedy}"));
             }
 
             if (host.RunsMainstay && host.Facts.TextAt("key") != keyDigest)
             {
                 checkup.Add(host.Name, "key", Message.Of(
-                    "checkup-key-differs", $"its key is not this host's: {remedy:remedy}"));
+                    "checkup-key-differs", $"its key differs from this host's: {remedy:remedy}"));
             }
         }
     }
@@ -65,8 +65,8 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
         {
             checkup.Add(ring.Name, "firewall", Message.Of(
                 "checkup-ring-apart",
-                $"its ring is without {OptionNames.Quoted(missing):nodes}, though running: open UDP 5405 and "
-                + $"up; 'mainstay ring status' there shows the links"));
+                $"its ring lacks {OptionNames.Quoted(missing):nodes}, although the cluster runs there: open UDP 5405 and up; "
+                + $"'mainstay ring status' there shows the links"));
         }
 
         if (LacksDeviceVote(votes) || HasLostArbiter(ring.Name))

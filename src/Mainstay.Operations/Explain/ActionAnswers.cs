@@ -20,8 +20,7 @@ public sealed class ActionAnswers(PlannedCluster cluster)
             var hint = Suggestion.For(question, all.Select(a => a.Key));
             var unknown = Message.Of(
                 "explain-action-not-found",
-                $"no action is known as '{question:action}'{hint:hint}: nothing of the kind is planned or was "
-                + $"considered");
+                $"no action is known as '{question:action}'{hint:hint}: the scheduler has neither planned nor considered such an action");
             throw new CommandFailure(new Report(ReportSeverity.Error, unknown), NativeExit.NoSuchObject);
         }
 
@@ -86,7 +85,7 @@ public sealed class ActionAnswers(PlannedCluster cluster)
         var inputs = all.Where(input => action.Inputs.Contains(input.Id)).ToList();
         var shown = Message.Join(ListStyle.Commas, inputs.Take(InputsMax).Select(Name));
         if (inputs.Count > InputsMax) shown = PrimitiveAnswers.AndMore(shown, inputs.Count - InputsMax);
-        answer.WhyDetail.Add(Message.Of("why-action-inputs", $"Before it come: {shown:actions}."));
+        answer.WhyDetail.Add(Message.Of("why-action-inputs", $"It waits for: {shown:actions}."));
     }
 
     private static Message Name(ActionExplanation action) => action.Node is { } node
@@ -97,7 +96,7 @@ public sealed class ActionAnswers(PlannedCluster cluster)
     {
         { IsInGraph: true, IsPseudo: true } => Message.Of(
             "why-action-pseudo",
-            $"{Name(action):action} is part of the transition (a point in the order, nothing is executed)."),
+            $"{Name(action):action} is part of the transition (a pseudo-action: it only orders other actions)."),
         { IsInGraph: true } =>
             Message.Of("why-action-executed", $"{Name(action):action} is part of the transition (executed)."),
         { IsRequired: true } =>

@@ -105,8 +105,7 @@ public sealed class PrimitiveAnswers(PlannedCluster cluster)
 
     private static Message NoSimpleChange(ClusterResource resource) => Message.Of(
         "why-no-change-helps",
-        $"None of the changes that were tried (constraints, options, node states, failures) would make "
-        + $"{resource:resource} run.");
+        $"None of the simulated changes (constraints, options, node states, failures) would make {resource:resource} run.");
 
     private static IEnumerable<Reason> Contributions(PlacementTrace? trace, ClusterNode? runsOn) => trace is null ? []
         : trace.Changes.Where(c => c.Amount != 0 && (runsOn is null || c.Node == runsOn || c.Amount < 0)).Select(c => c.Reason);
@@ -128,7 +127,7 @@ public sealed class PrimitiveAnswers(PlannedCluster cluster)
             return;
         }
 
-        answer.WhyDetail.Add(Message.Of("why-no-node-for", $"No node is possible for {resource:resource}."));
+        answer.WhyDetail.Add(Message.Of("why-no-node-for", $"No node can run {resource:resource}."));
         AddObstacles(trace!, answer, [.. trace!.Nodes.Select(n => n.Node)]);
         AddDeeper(found, answer, reasons);
     }
@@ -235,8 +234,8 @@ public sealed class PrimitiveAnswers(PlannedCluster cluster)
             case ReasonKind.Preferred:
                 answer.WhyDetail.Add(Message.Of(
                     "why-looked-at-first",
-                    $"{node:node} was looked at first (it runs there, or its partners do); no node has more than "
-                    + $"{score:score}."));
+                    $"{node:node} was considered first (the resource or its colocated resources run there); "
+                    + $"no node has more than {score:score}."));
                 break;
             default:
                 answer.WhyDetail.Add(SameScore(node, why.Node, score, Tie(trace, node, why)));
@@ -333,7 +332,7 @@ public sealed class PrimitiveAnswers(PlannedCluster cluster)
 
         if (answer.ChangesDetail.Count > 0) return;
         answer.ChangesDetail.Add(Message.Of(
-            "why-no-change-moves", $"No change that was tried would bring {resource:resource} to {node:node}."));
+            "why-no-change-moves", $"None of the simulated changes would bring {resource:resource} to {node:node}."));
     }
 
     private void AddFurtherBans(PlacementTrace trace, ClusterNode node, Reason first, Answer answer, List<Reason> reasons)
@@ -367,8 +366,7 @@ public sealed class PrimitiveAnswers(PlannedCluster cluster)
         {
             answer.WhyDetail.Add(Message.Of(
                 "why-later-in-order",
-                $"{node:node} has the score of {chosen:chosen}, {ReasonText.Score(own):score}, but comes after it "
-                + $"in order."));
+                $"{node:node} has the same score as {chosen:chosen}, {ReasonText.Score(own):score}, but comes after it in order."));
         }
 
         return best >= 1_000_000 ? -1 : best - own;
@@ -399,7 +397,7 @@ public sealed class PrimitiveAnswers(PlannedCluster cluster)
 
         return Message.Of(
             "why-promotion-limit",
-            $"It is not promoted: its promotion score on {node:node} is {score:score}, and as many are promoted as "
-            + $"may be.");
+            $"It is not promoted: its promotion score on {node:node} is {score:score}, "
+            + $"and the maximum number of instances is already promoted.");
     }
 }

@@ -20,8 +20,7 @@ public sealed partial class ReasonText
             + $"which rules it out there"),
         ReasonKind.MultipleActive => Message.Of(
             "why-multiple-active",
-            $"{reason.Resource:resource} is active on more nodes than one "
-            + $"(multiple-active={reason.Value ?? "stop_start":policy})"),
+            $"{reason.Resource:resource} is active on more than one node (multiple-active={reason.Value ?? "stop_start":policy})"),
         ReasonKind.Unmanaged => Message.Of("why-unmanaged", $"{reason.Resource:resource} is not managed"),
         ReasonKind.Removed =>
             Message.Of("why-removed", $"{reason.Resource:resource} is no longer in the configuration"),
@@ -56,21 +55,21 @@ public sealed partial class ReasonText
 
     private static Message? ChoiceFact(Reason reason) => reason.Kind switch
     {
-        ReasonKind.NoNode => Message.Of("why-no-node", "no node is possible"),
+        ReasonKind.NoNode => Message.Of("why-no-node", "no node can run it"),
         ReasonKind.HighestScore =>
             Message.Of("why-higher-score", $"the score is higher than that of {reason.Node:node}"),
         ReasonKind.TieCurrentNode =>
-            Message.Of("why-equal-current", $"the score is that of {reason.Node:node}, and it runs there already"),
+            Message.Of("why-equal-current", $"the score equals that of {reason.Node:node}, and it runs there already"),
         ReasonKind.TieCapacity =>
-            Message.Of("why-equal-capacity", $"the score is that of {reason.Node:node}, which has less capacity left"),
+            Message.Of("why-equal-capacity", $"the score equals that of {reason.Node:node}, which has less capacity left"),
         ReasonKind.TieFewerResources =>
-            Message.Of("why-equal-resources", $"the score is that of {reason.Node:node}, which has more resources"),
+            Message.Of("why-equal-resources", $"the score equals that of {reason.Node:node}, which has more resources"),
         ReasonKind.TieName =>
-            Message.Of("why-equal-name", $"the score is that of {reason.Node:node}, whose name comes later"),
-        ReasonKind.OnlyNode => Message.Of("why-no-other-node", "no other node is possible"),
+            Message.Of("why-equal-name", $"the score equals that of {reason.Node:node}, whose name comes later"),
+        ReasonKind.OnlyNode => Message.Of("why-no-other-node", "no other node can run it"),
         ReasonKind.Preferred => Message.Of(
             "why-preferred",
-            $"the score is not less than that of {reason.Node:node}, and the node was looked at first"),
+            $"the score is not less than that of {reason.Node:node}, and the node was considered first"),
         _ => null,
     };
 
@@ -93,10 +92,10 @@ public sealed partial class ReasonText
         ReasonKind.Unfencing =>
             Message.Of("why-unfencing", $"{reason.Node:node} has to be unfenced first: {reason.Cause:reason}"),
         ReasonKind.MaintenanceNotice =>
-            Message.Of("why-maintenance-notice", $"{reason.Node:node} has to be told whether it is in maintenance"),
+            Message.Of("why-maintenance-notice", $"{reason.Node:node} has to be informed whether it is in maintenance"),
         ReasonKind.LoadOrder => Message.Of(
             "why-load-order",
-            $"what leaves {reason.Node:node} has to stop before more starts there (placement-strategy)"),
+            $"resources that leave {reason.Node:node} have to stop before others start there (placement-strategy)"),
         _ => null,
     };
 

@@ -70,16 +70,14 @@ public sealed partial class ReasonText
         {
             return Message.Of(
                 "why-not-apart",
-                $"{constraint:constraint} forbids {resource:resource} to be with {primary:primary}, which is "
-                + $"{On(reason.Node ?? node):where}");
+                $"{constraint:constraint} keeps {resource:resource} away from {primary:primary}, which is {On(reason.Node ?? node):where}");
         }
 
         if (reason.Node is { } elsewhere && elsewhere != node)
         {
             return Message.Of(
                 "why-not-primary-elsewhere",
-                $"{constraint:constraint} wants {resource:resource} with {primary:primary}, which is "
-                + $"{On(elsewhere):where}");
+                $"{constraint:constraint} requires {resource:resource} to run with {primary:primary}, which is {On(elsewhere):where}");
         }
 
         bool runs = reason.Resource is { } other
@@ -87,8 +85,7 @@ public sealed partial class ReasonText
         var place = runs ? On(node) : Message.Of("why-anywhere", "anywhere");
         return Message.Of(
             "why-not-primary-absent",
-            $"{constraint:constraint} wants {resource:resource} with {primary:primary}, which will not run "
-            + $"{place:where}");
+            $"{constraint:constraint} requires {resource:resource} to run with {primary:primary}, which will not run {place:where}");
     }
 
     private Message? ActionFact(Reason reason)
@@ -128,7 +125,7 @@ public sealed partial class ReasonText
             "why-order-requires", $"{reason.Operation:action}{At(reason):where} requires it: {Order(reason):order}"),
         ReasonKind.OrderBlocks when reason.Attribute == "interleave" => Message.Of(
             "why-no-interleaved-instance",
-            $"there is no instance of {resource:resource} for it to go with on a node (interleave{In(reason):source})"),
+            $"there is no instance of {resource:resource} on the same node (interleave{In(reason):source})"),
         ReasonKind.OrderBlocks => Message.Of(
             "why-order-blocks",
             $"{reason.Operation:action}{At(reason):where} has to come first and cannot be done: {Order(reason):order}"),
@@ -156,14 +153,14 @@ public sealed partial class ReasonText
             $"the recurring operation is not wanted {On(reason.Node):where}{Because(reason):reason}"),
         ReasonKind.Notify => Message.Of(
             "why-notify",
-            $"instances of {resource:resource} are told about each {OperationName.Of(reason.Operation ?? ""):task} "
+            $"instances of {resource:resource} are notified of each {OperationName.Of(reason.Operation ?? ""):task} "
             + $"(notify=true{In(reason):source})"),
         ReasonKind.FailCountObsolete => Message.Of(
             "why-fail-count-obsolete",
             $"the fail count of {resource:resource} {On(reason.Node):where} is obsolete{Because(reason):reason}"),
         ReasonKind.HistoryObsolete => Message.Of(
             "why-history-obsolete",
-            $"the history of {resource:resource} {On(reason.Node):where} is of no use any more"),
+            $"the history of {resource:resource} {On(reason.Node):where} is no longer needed"),
         _ => null,
     };
 

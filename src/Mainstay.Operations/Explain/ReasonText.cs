@@ -157,7 +157,7 @@ public sealed partial class ReasonText(bool showsLines, ClusterNode? there = nul
             "why-instance-limit",
             $"no more than {limit:limit} instances ({reason.Attribute:attribute}){In(reason):source}"),
         ReasonKind.InstanceLimit =>
-            Message.Of("why-surplus-instance", $"the instance is one too many ({reason.Attribute:attribute})"),
+            Message.Of("why-surplus-instance", $"the instance exceeds the limit ({reason.Attribute:attribute})"),
         ReasonKind.InstanceLimitOnNode => Message.Of(
             "why-node-instance-limit",
             $"no more than {reason.Limit:limit} per node ({reason.Attribute:attribute}){In(reason):source}"),

@@ -141,8 +141,8 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
 
         // A device that takes a running node for off would report success without touching the node.
         var problem = status.ExitStatus == PoweredOff
-            ? Message.Of("device-claims-node-off", $"says that {node:node} is off, but it runs")
-            : Message.Of("device-cannot-tell-power", $"cannot tell the power of {node:node}: {Cause(status):reason}");
+            ? Message.Of("device-claims-node-off", $"reports that {node:node} is off, but it runs")
+            : Message.Of("device-cannot-tell-power", $"cannot report the power state of {node:node}: {Cause(status):reason}");
         _failures.Add(Report.Error(
             "device-power-check-failed",
             $"device '{device.Id:device}' {problem:problem}; check the node's plug or name in pcmk_host_map"));

@@ -21,7 +21,7 @@ public static class FenceRegistration
         {
             throw CommandFailure.Of(
                 "native-device-name-taken",
-                $"'{id:id}' is a resource, and no fence device: choose another name",
+                $"'{id:id}' is a resource, not a fence device: choose another name",
                 exitCode: NativeExit.Usage);
         }
 

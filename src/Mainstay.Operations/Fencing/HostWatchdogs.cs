@@ -49,8 +49,8 @@ public static class HostWatchdogs
     {
         WatchdogStanding.Unverified => Message.Of(
             "watchdog-advice-test",
-            $"Test it with 'mainstay stonith watchdog test {host:host}', which resets the host, or vouch for it "
-            + $"with 'mainstay stonith watchdog trust {host:_}'."),
+            $"Test it with 'mainstay stonith watchdog test {host:host}', which resets the host, "
+            + $"or declare it trusted with 'mainstay stonith watchdog trust {host:_}'."),
         WatchdogStanding.FailedTest => Message.Of(
             "watchdog-advice-repair", $"Repair or replace it, then run 'mainstay stonith watchdog test {host:host}'."),
         _ => null,
@@ -82,7 +82,8 @@ public static class HostWatchdogs
                 [
                     Message.Of(
                         "self-fencing-off-two-nodes",
-                        "Self-fencing is off, because each of two nodes goes on alone and cannot count on a reset."),
+                        "Self-fencing is off: in a two-node cluster each node keeps running without the other, "
+                        + "so neither can count on a watchdog reset."),
                     Message.Of(
                         "self-fencing-advice-two-nodes",
                         $"Create fence devices, or add a quorum device and run {SwitchOn:command}."),

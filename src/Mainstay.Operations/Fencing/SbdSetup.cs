@@ -129,14 +129,14 @@ public sealed class SbdSetup(HostSession session)
         if (settings.Any(pair => (pair.Key + pair.Value).AsSpan().ContainsAny("\"\\$`\n")))
         {
             throw new HostException(Message.Of(
-                "sbd-setting-characters", "quotes, '$' and line breaks cannot stand in sbd's settings"));
+                "sbd-setting-characters", "quotes, '$' and line breaks are not allowed in sbd's settings"));
         }
 
         var asked = hardware.ChecksWatchdog ? settings["SBD_WATCHDOG_DEV"] : "";
         var call = HostCall.Of("check_sbd", ("watchdog", asked), ("device_list", disks.ToJson().ToJsonString()));
         var answer = session.Peers.Ask(node, call);
         List<Message> problems = [.. answer.ItemsAt("device_list").Where(disk => !disk.IsTrueAt("block_device"))
-            .Select(disk => Message.Of("sbd-no-block-device", $"'{disk.TextAt("path"):device}' is no block device"))];
+            .Select(disk => Message.Of("sbd-no-block-device", $"'{disk.TextAt("path"):device}' is not a block device"))];
         if (usesDaemon && !answer.IsTrueAt("sbd", "installed"))
         {
             problems.Add(Message.Of("sbd-not-installed", "sbd is not installed"));

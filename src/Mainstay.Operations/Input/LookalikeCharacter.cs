@@ -37,7 +37,7 @@ public sealed record LookalikeCharacter(char Character, LookalikeKind Kind, Mess
     public Message Remedy => Kind switch
     {
         LookalikeKind.Invisible => Message.Of("pasted-delete-it", "delete it"),
-        LookalikeKind.Space => Message.Of("pasted-type-blank", "type a plain blank in its place"),
+        LookalikeKind.Space => Message.Of("pasted-type-blank", "type a plain space in its place"),
         _ => Message.Of("pasted-type-plain", $"type {Plain:plain} in its place"),
     };
 

@@ -20,8 +20,7 @@ public static class MomentText
             ? moment
             : throw CommandFailure.Of(
                 "moment-invalid",
-                $"'{text:value}' is no time: give 'YYYY-MM-DD hh:mm', hh:mm for today, or 30M, 12H, 3d for so long "
-                + $"ago");
+                $"'{text:value}' is not a valid time: give 'YYYY-MM-DD hh:mm', hh:mm for today, or 30M, 12H, 3d for that long ago");
     }
 
     /// <summary>A form that every tool reads back.</summary>

@@ -160,7 +160,7 @@ public sealed class TextEncoding
 
             if (!text.Contains('\0', StringComparison.Ordinal)) return text;
             throw CommandFailure.Of(
-                "input-is-no-text", $"{place.Source ?? "the input":file} is no text: save it as UTF-8");
+                "input-is-no-text", $"{place.Source ?? "the input":file} is not text: save it as UTF-8");
         }
         catch (DecoderFallbackException error)
         {
@@ -173,12 +173,12 @@ public sealed class TextEncoding
     private static CommandFailure NoCharacter(string bytes, string encoding, TextPlace place) => place.Line is null
         ? CommandFailure.Of(
             "argument-not-in-encoding",
-            $"0x{bytes:bytes} is no character in the encoding {encoding:encoding}: switch the terminal or the script "
-            + $"to UTF-8, or name its encoding as in {Variable:variable}=GBK")
+            $"0x{bytes:bytes} is not a character in the encoding {encoding:encoding}: switch the terminal or the script to UTF-8, "
+            + $"or name its encoding as in {Variable:variable}=GBK")
         : CommandFailure.Of(
             "input-not-in-encoding",
-            $"0x{bytes:bytes} is no character in the encoding {encoding:encoding}: save it as UTF-8, or name its "
-            + $"encoding as in {Variable:variable}=GBK");
+            $"0x{bytes:bytes} is not a character in the encoding {encoding:encoding}: save it as UTF-8, "
+            + $"or name its encoding as in {Variable:variable}=GBK");
 
     private void RequireKnownVariable(string name, TextPlace place)
     {
@@ -192,8 +192,7 @@ public sealed class TextEncoding
         var warning = IsNamedByVariable
             ? Report.Warning(
                 "input-encoding-overridden",
-                $"the text is read as {name:encoding}, as {Variable:variable} says, but it is also valid UTF-8: "
-                + $"check the result")
+                $"the text is read as {name:encoding}, as set by {Variable:variable}, but it is also valid UTF-8: check the result")
             : Report.Warning(
                 "input-encoding-ambiguous",
                 $"the text is read as {name:encoding}, as the locale says, but it is also valid UTF-8: "

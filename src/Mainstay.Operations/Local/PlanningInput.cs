@@ -91,5 +91,5 @@ public sealed record PlanningInput(CibDocument Document, PlannerOptions Options)
 
     /// <summary>The error about a text that is no date.</summary>
     public static Report NoDate(string date) => Report.Error(
-        "planning-date-invalid", $"'{date:value}' is no date: give YYYY-MM-DD hh:mm:ss or another ISO 8601 form");
+        "planning-date-invalid", $"'{date:value}' is not a valid date: give YYYY-MM-DD hh:mm:ss or another ISO 8601 form");
 }

@@ -51,7 +51,7 @@ public static class ReportArchive
         {
             throw CommandFailure.Of(
                 "report-archive-damaged",
-                $"{source:file} is no archive of 'mainstay report', or a damaged one: {error.Message:reason}",
+                $"{source:file} is not an archive made by 'mainstay report', or it is damaged: {error.Message:reason}",
                 exitCode: NativeExit.Data);
         }
 

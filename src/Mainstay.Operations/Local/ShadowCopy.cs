@@ -16,7 +16,7 @@ public sealed class ShadowCopy
         {
             throw CommandFailure.Of(
                 "native-shadow-name-invalid",
-                $"'{name:name}' is no name for a shadow: it becomes part of a file name, so no '/'",
+                $"'{name:name}' is not a valid name for a shadow: it becomes part of a file name, so it must not contain '/'",
                 exitCode: NativeExit.Usage);
         }
 

@@ -32,11 +32,11 @@ public static class AgentRelay
         if (Environment.IsPrivilegedProcess)
         {
             throw CommandFailure.Of(
-                "local-login-as-root", "root needs no login at this host: the command is for other users");
+                "local-login-as-root", "root does not need to log in on this host: the command is for other users");
         }
 
         var logins = LoginsOfCaller(context)
-            ?? throw CommandFailure.Of("home-variable-missing", "HOME is not set: the token would have no place");
+            ?? throw CommandFailure.Of("home-variable-missing", "HOME is not set: there is no directory in which to store the token");
         var agent = new KnownHost(LocalAgent, LocalAgent, port);
         logins.Change([new HostLogins(session).Exchange(agent, askCredentials().ToCall())]);
     }

@@ -142,7 +142,7 @@ public sealed class HostLogins(HostSession session)
         }
 
         throw new HostException(Message.Of(
-            "invitation-ended", "the invitation is used up or has ended: run 'mainstay host invite' there again"));
+            "invitation-ended", "the invitation has already been used or has expired: run 'mainstay host invite' there again"));
     }
 
     private void LogInAtEach(IReadOnlyList<KnownHost> hosts, HostCredentials credentials)

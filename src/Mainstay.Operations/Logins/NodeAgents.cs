@@ -24,7 +24,7 @@ public sealed class NodeAgents(HostSession session)
         own.Replace(Read(certificateFile), Read(keyFile), session.Now);
         session.Emit(Report.Info(
             "host-certificate-installed",
-            $"The certificate is {own.Fingerprint():fingerprint} from now on. The other nodes follow by themselves"));
+            $"The certificate is {own.Fingerprint():fingerprint} from now on. The other nodes will accept it automatically"));
     }
 
     /// <summary>Gives all members this host's certificate and key.</summary>
@@ -42,7 +42,7 @@ public sealed class NodeAgents(HostSession session)
         var issued = session.Peers.Tokens;
         if (tokens.Any(token => issued.UserOf(token) is null))
         {
-            throw CommandFailure.Of("token-not-issued-here", "a token is not one of this host's: none was removed");
+            throw CommandFailure.Of("token-not-issued-here", "one of the tokens does not belong to this host: no token was removed");
         }
 
         issued.Revoke(tokens);

@@ -39,7 +39,7 @@ public sealed record AttributeTarget
         {
             throw CommandFailure.Of(
                 "pattern-invalid",
-                $"'{pattern:pattern}' is no regular expression: {error.Message:reason}",
+                $"'{pattern:pattern}' is not a valid regular expression: {error.Message:reason}",
                 exitCode: NativeExit.Usage);
         }
     }

@@ -51,10 +51,10 @@ public sealed class Checkup
             : Message.Of("checkup-named-cluster", $"the cluster '{CorosyncConf.Parse(host.Conf).ClusterName:cluster}'");
         var problem = host.IsRunning
             ? Message.Of(
-                "checkup-runs-other-cluster", $"it runs {cluster:cluster}; 'cluster destroy' there removes that in order")
+                "checkup-runs-other-cluster", $"it runs {cluster:cluster}; 'cluster destroy' there removes it cleanly")
             : Message.Of(
                 "checkup-has-other-cluster",
-                $"it has the files of {cluster:cluster}; 'cluster destroy' there removes that in order");
+                $"it has the files of {cluster:cluster}; 'cluster destroy' there removes it cleanly");
         Add(host.Name, "left-over cluster", problem, isOverridable);
     }
 
@@ -123,9 +123,8 @@ public sealed class Checkup
         var problem = areStacksMixed
             ? Message.Of(
                 "checkup-stacks-differ",
-                $"{found:versions}. Pacemaker and Mainstay's manager would fence each other: install one of them "
-                + $"on all")
-            : Message.Of("checkup-versions-differ", $"{found:versions}. Install the same on all");
+                $"{found:versions}. Pacemaker and Mainstay's manager would fence each other: install the same stack on all hosts")
+            : Message.Of("checkup-versions-differ", $"{found:versions}. Install the same software on all hosts");
         Add("all", "version", problem);
     }
 
@@ -143,13 +142,13 @@ public sealed class Checkup
             Add(host.Name, "clock",
                 Message.Of(
                     "checkup-clock",
-                    $"it differs from this host's by {host.Skew:seconds} s, and so would rules and logs: run "
-                    + $"chrony or systemd-timesyncd on all"));
+                    $"it differs from this host's by {host.Skew:seconds} s, which affects time-based rules and logs: "
+                    + $"run chrony or systemd-timesyncd on all hosts"));
         }
 
         if (host.Facts.TextAt("disk") is { } problem)
         {
-            var text = Message.Of("checkup-disk-full", $"{problem:problem}; make room there");
+            var text = Message.Of("checkup-disk-full", $"{problem:problem}; free some disk space there");
             Add(host.Name, "disk", text, isOverridable: false);
         }
     }
@@ -220,9 +219,8 @@ public sealed class Checkup
             Add(answer.Name, "firewall",
                 Message.Of(
                     "checkup-firewall",
-                    $"nothing comes from {OptionNames.Quoted(silent):hosts} to UDP {ends[answer.Name]:endpoint}: "
-                    + $"open UDP {port:port} on both sides (firewalld: the service high-availability), and check "
-                    + $"the route"));
+                    $"no packets arrive from {OptionNames.Quoted(silent):hosts} to UDP {ends[answer.Name]:endpoint}: "
+                    + $"open UDP {port:port} on both sides (firewalld: the service high-availability), and check the route"));
         }
     }
 }

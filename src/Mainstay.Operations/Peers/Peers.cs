@@ -102,8 +102,8 @@ public sealed class Peers : IDisposable
     /// <summary>How a host is reached.</summary>
     public KnownHost Entry(string name) => Known.Find(name) ?? throw new HostException(Message.Of(
         "host-not-introduced",
-        $"the host is not known here: run 'mainstay host invite' there and its line here, or "
-        + $"'pcs host auth {name:host}'"), HostLayer.Login);
+        $"the host is not known here: run 'mainstay host invite' there and type the line that it prints here, "
+        + $"or 'pcs host auth {name:host}'"), HostLayer.Login);
 
     /// <summary>One call to one host.</summary>
     public string Call(string name, HostCall call)
@@ -223,10 +223,10 @@ public sealed class Peers : IDisposable
             var left = failures.Select(answer => answer.Name).ToList();
             var causes = error is CommandFailure failure ? failure.Reports : [((HostException)error).ToReport()];
             var outcome = left.Count == 0
-                ? Report.Error("change-rolled-back", $"The change was taken back on {OptionNames.Quoted(names):hosts}")
+                ? Report.Error("change-rolled-back", $"The change was rolled back on {OptionNames.Quoted(names):hosts}")
                 : Report.Error(
                     "change-partly-rolled-back",
-                    $"The change was taken back, except on {OptionNames.Quoted(left):hosts}: {remedy:remedy}");
+                    $"The change was rolled back, except on {OptionNames.Quoted(left):hosts}: {remedy:remedy}");
             throw new CommandFailure([.. causes, outcome]);
         }
     }

@@ -39,8 +39,8 @@ public sealed class QuorumDeviceSetup(HostSession session)
             {
                 session.Overridable(Report.Error(
                     "quorum-device-cannot-start",
-                    "no quorum device answers on this host, and this command cannot start one on the nodes "
-                    + "('cluster auth' introduces them): the cluster would expect votes that never come"));
+                    "no quorum device answers on this host, and this command cannot start one on the nodes ('cluster auth' authorizes this "
+                    + "host there): the cluster would expect votes that never come"));
             }
 
             change.Commit();
@@ -167,7 +167,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
         {
             session.Overridable(Report.Error(
                 "quorum-rests-on-device",
-                "the quorum rests on the device now, which has to stop for this: start the missing nodes first"));
+                "the quorum now depends on the device, which this change has to stop: start the missing nodes first"));
         }
     }
 

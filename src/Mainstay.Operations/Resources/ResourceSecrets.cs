@@ -24,7 +24,7 @@ public sealed class ResourceSecrets(OperationContext context, bool skipsCib = fa
         {
             throw CommandFailure.Of(
                 "secret-value-is-marker",
-                $"{value:value} stands for a secret and cannot be one",
+                $"{value:value} is the placeholder for a secret and cannot be its value",
                 exitCode: NativeExit.Usage);
         }
 
@@ -71,7 +71,7 @@ public sealed class ResourceSecrets(OperationContext context, bool skipsCib = fa
         {
             throw CommandFailure.Of(
                 "secret-is-plain",
-                $"parameter '{name:name}' of {resource:resource} is no secret: its value is in the CIB");
+                $"parameter '{name:name}' of {resource:resource} is not a secret: its value is in the CIB");
         }
 
         parameter.Write(Get(resource, name));
@@ -86,7 +86,7 @@ public sealed class ResourceSecrets(OperationContext context, bool skipsCib = fa
         {
             throw CommandFailure.Of(
                 "secret-is-plain",
-                $"parameter '{name:name}' of {resource:resource} is no secret: delete it with crm_resource or pcs");
+                $"parameter '{name:name}' of {resource:resource} is not a secret: delete it with crm_resource or pcs");
         }
 
         parameter?.Delete();

@@ -74,7 +74,7 @@ public static class ResourceValues
         if (CibElements.IsName(name)) return name;
         throw CommandFailure.Of(
             "native-xml-attribute-invalid",
-            $"'{name:name}' is no name of an XML attribute",
+            $"'{name:name}' is not a valid name for an XML attribute",
             exitCode: NativeExit.Usage);
     }
 

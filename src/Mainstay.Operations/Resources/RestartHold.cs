@@ -73,8 +73,7 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
         var command = IsBan ? $"mainstay constraint delete {BanId}" : $"mainstay resource enable {Resource.Id()}";
         return Report.Error(
             "restart-not-released",
-            $"the restart could not take back its stop, so '{selection.Id:resource}' may stay stopped: "
-            + $"run '{command:command}'");
+            $"the restart could not undo its stop, so '{selection.Id:resource}' may stay stopped: run '{command:command}'");
     }
 
     private static IEnumerable<NvPair> Roles(XElement resource) =>

@@ -124,8 +124,7 @@ public sealed class LinkChanges(HostSession session)
         {
             session.Overridable(Report.Error(
                 "link-removal-splits-ring",
-                $"no other link is up to {OptionNames.Quoted(lost):nodes}: the ring would fall apart ('mainstay "
-                + $"ring status' shows the links)"));
+                $"no other link is up to {OptionNames.Quoted(lost):nodes}: the ring would split ('mainstay ring status' shows the links)"));
         }
 
         foreach (var link in links)

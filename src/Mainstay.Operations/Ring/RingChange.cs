@@ -221,8 +221,7 @@ public sealed class RingChange
         {
             _session.Overridable(Report.Error(
                 "node-agent-silent",
-                $"{name:node} is in the ring, and only its node agent does not answer: start that, or stop the "
-                + $"cluster there"));
+                $"{name:node} is in the ring, and only its node agent does not answer: start the node agent, or stop the cluster there"));
         }
 
         // This host may have been off during the last change, or another administrator quicker.
@@ -232,8 +231,8 @@ public sealed class RingChange
         {
             _session.Overridable(Report.Error(
                 "ring-configuration-differs",
-                $"corosync.conf on {OptionNames.Quoted(differing):nodes} is not the one read here: run 'cluster "
-                + $"sync' on the node that has the right one"));
+                $"corosync.conf on {OptionNames.Quoted(differing):nodes} differs from this host's: "
+                + $"run 'cluster sync' on the node that has the right one"));
         }
 
         return members;

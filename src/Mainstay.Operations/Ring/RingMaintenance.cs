@@ -75,8 +75,8 @@ public sealed class RingMaintenance(HostSession session)
         change.Commit();
         session.Emit(Report.Warning(
             "rename-needs-attribute",
-            $"status and rules know the old name until, after the start, 'crm_attribute -n cluster-name -v "
-            + $"{ShellScript.Quote(name):name}' is run"));
+            $"the status and rules still use the old name: after you start the cluster, "
+            + $"run 'crm_attribute -n cluster-name -v {ShellScript.Quote(name):name}'"));
     }
 
     /// <summary>Returns the text of a node's corosync.conf.</summary>

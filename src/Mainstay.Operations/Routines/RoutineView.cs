@@ -30,8 +30,7 @@ public sealed record RoutineView(IReadOnlyList<RoutineNode> Nodes, IReadOnlyList
     internal RoutineNode Node(string name) => Nodes.FirstOrDefault(node => node.Name == name)
         ?? throw CommandFailure.Of(
             "routine-node-unknown",
-            $"'{name:id}' is no cluster node; the nodes are "
-            + $"{Message.Join(ListStyle.And, Nodes.Select(node => node.Name)):nodes}",
+            $"'{name:id}' is not a cluster node; the nodes are {Message.Join(ListStyle.And, Nodes.Select(node => node.Name)):nodes}",
             ReportCategory.NotFound);
 
     private static RoutineNode NodeOf(ClusterNode node)

@@ -91,7 +91,7 @@ public static class RuleWriter
         {
             throw CommandFailure.Of(
                 "rule-expression-misplaced",
-                $"'{kind:kind}' expressions cannot be used in this rule: they belong into {where:places}");
+                $"'{kind:kind}' expressions cannot be used in this rule: they belong in {where:places}");
         }
     }
 

@@ -28,7 +28,7 @@ public sealed class BoothInstance
         {
             throw CommandFailure.Of(
                 "booth-name-invalid",
-                $"'{Instance:instance}' is no name of a booth instance: use letters, digits, '-' and '_'");
+                $"'{Instance:instance}' is not a valid name for a booth instance: use letters, digits, '-' and '_'");
         }
 
         Conf = confFile ?? session.Paths.InEtc($"booth/{Instance}.conf");
@@ -76,7 +76,7 @@ public sealed class BoothInstance
 
         foreach (var wrong in all.Where(address => Uri.CheckHostName(address) == UriHostNameType.Unknown))
         {
-            findings.Add(Report.Error("booth-address-invalid", $"'{wrong:address}' is no address"));
+            findings.Add(Report.Error("booth-address-invalid", $"'{wrong:address}' is not a valid address"));
         }
 
         if (HostFile.Read(Conf) is { Length: > 0 })
@@ -102,7 +102,7 @@ public sealed class BoothInstance
         {
             findings.Add(Report.Error(
                 "booth-ticket-name-invalid",
-                $"'{ticket:ticket}' is no name of a ticket: use up to 63 letters, digits, '-' and '_'"));
+                $"'{ticket:ticket}' is not a valid name for a ticket: use up to 63 letters, digits, '-' and '_'"));
         }
 
         if (Values("ticket").Contains(ticket, StringComparer.Ordinal))

@@ -114,7 +114,7 @@ internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool 
         {
             var content = InputFile.Read(file);
             if (content.AsSpan().StartsWith("!<arch>"u8)) return content;
-            throw CommandFailure.Of("takeover-no-package", $"{file:file} is no Debian package: check --package");
+            throw CommandFailure.Of("takeover-no-package", $"{file:file} is not a Debian package: check --package");
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -140,7 +140,7 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
 
     private void Fetch()
     {
-        context.Emit(Report.Info("takeover-fetch", "Bringing the packages to the nodes"));
+        context.Emit(Report.Info("takeover-fetch", "Copying the packages to the nodes"));
         foreach (var node in hosts.Nodes.Where(node => !hosts.IsInstalled(node, request.Target)))
         {
             hosts.Fetch(node, request.Target);

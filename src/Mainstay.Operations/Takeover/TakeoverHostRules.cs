@@ -108,7 +108,7 @@ internal sealed class TakeoverHostRules(NodeShell shell, DebianPackages packages
         if (target == ClusterStack.Mainstay && conf.Find("nozzle") is not null)
         {
             yield return Problem(Message.Of(
-                "takeover-nozzle", "corosync.conf has a nozzle device, which Mainstay does not create: do without it"));
+                "takeover-nozzle", "corosync.conf has a nozzle device, which Mainstay does not create: remove it"));
         }
 
         if (!shell.Holds(node, "df --output=avail -m /usr /var/lib | awk 'NR > 1 && $1 < 500 { exit 1 }'"))

@@ -66,7 +66,7 @@ public sealed class Arbiter(ArbiterOptions options)
         _now = now;
         foreach (var client in _clients.Values.Where(IsSilent).ToList())
         {
-            Drop(client, $"nothing heard for {(now - client.HeardAt) / 1000} s");
+            Drop(client, $"no message received for {(now - client.HeardAt) / 1000} s");
         }
 
         foreach (var cluster in _clusters.Values.Where(cluster => cluster.HasLostVotes).ToList()) Settle(cluster);

@@ -61,7 +61,7 @@ public sealed partial class Voter
     {
         _now = now;
         var hint = _phase == Phase.Applying && IsSecure
-            ? $"; it may not take this node's certificate for the cluster '{settings.Cluster}'"
+            ? $"; it may not accept this node's certificate for the cluster '{settings.Cluster}'"
             : "";
         if (_phase != Phase.Idle) Fail(reason + hint);
     }
@@ -74,7 +74,7 @@ public sealed partial class Voter
         switch (_phase, message)
         {
             case (Phase.Idle, _): break;
-            case (_, null): Fail("what comes is not the protocol of an arbiter"); break;
+            case (_, null): Fail("the peer does not speak the arbiter's protocol"); break;
             case (_, { Error: not QnetError.None }): Fail("it refuses: " + QnetWords.Of(message.Error)); break;
             case (Phase.Greeting, { Type: QnetType.PreinitReply }) when message[QnetField.Tls] is { } tls: Negotiate((QnetTls)tls); break;
             case (Phase.Applying, { Type: QnetType.InitReply }) when message.Sequence == _sequence: Enter(message); break;

@@ -31,10 +31,11 @@ public static class QnetWords
     public static string Of(QnetError error) => error switch
     {
         QnetError.TieBreakerDiffers =>
-            "other nodes of the cluster use another tie breaker: give all one corosync.conf, and restart their devices",
+            "other nodes of the cluster use another tie breaker: give all nodes the same corosync.conf, and restart their devices",
         QnetError.AlgorithmDiffers =>
-            "other nodes of the cluster use another algorithm: give all one corosync.conf, and restart their devices",
-        QnetError.DuplicateNodeId => "the node id is connected already: an old connection has yet to end, or two clusters have one name",
+            "other nodes of the cluster use another algorithm: give all nodes the same corosync.conf, and restart their devices",
+        QnetError.DuplicateNodeId =>
+            "the node id is connected already: an old connection is still open, or two clusters have the same name",
         QnetError.InvalidHeartbeat => "the heartbeat (0.8 of quorum.device.timeout) is outside of the arbiter's limits",
         QnetError.UnsupportedAlgorithm => "the algorithm is unknown, or is 2nodelms without exactly two nodes",
         _ => $"error {(int)error} ({error})",

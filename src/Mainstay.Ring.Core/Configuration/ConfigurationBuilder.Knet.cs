@@ -67,7 +67,7 @@ internal sealed partial class ConfigurationBuilder
                 }
                 else if (LinkAddress.Of(other.Address).IsIpv6 != LinkAddress.Of(link.Address).IsIpv6)
                 {
-                    Refuse($"the addresses of link {link.Link} are of different families (IPv4 and IPv6)", line);
+                    Refuse($"the addresses of link {link.Link} are of different IP versions (IPv4 and IPv6)", line);
                 }
             }
         }
@@ -171,7 +171,7 @@ internal sealed partial class ConfigurationBuilder
         }
 
         if (key.Length <= KnetLimits.KeySizeMax) return key;
-        var rest = $"The key file {file} has more than 4096 bytes: those after them do not count";
+        var rest = $"The key file {file} has more than 4096 bytes: the extra bytes are ignored";
         Add(ProblemSeverity.Warning, rest, LineOf("totem.keyfile"), ConfigurationProblem.FileExitStatus);
         return key[..KnetLimits.KeySizeMax];
     }

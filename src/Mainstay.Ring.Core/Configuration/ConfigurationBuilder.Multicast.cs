@@ -36,12 +36,12 @@ internal sealed partial class ConfigurationBuilder
 
         if (!IPAddress.TryParse(text, out var group) || !IsMulticast(group))
         {
-            Refuse($"mcastaddr {text} is no multicast address (224.0.0.0 to 239.255.255.255, or ff00::/8)", LineOf(GroupKey));
+            Refuse($"mcastaddr {text} is not a multicast address (224.0.0.0 to 239.255.255.255, or ff00::/8)", LineOf(GroupKey));
             return null;
         }
 
         if (IsIpv6(group) == IsIpv6(local.ResolvedAddress)) return new MulticastSection(group, timeToLive);
-        Refuse($"mcastaddr {text} is of another address family than the nodes ({local.ResolvedAddress})", LineOf(GroupKey));
+        Refuse($"mcastaddr {text} has a different IP version than the nodes ({local.ResolvedAddress})", LineOf(GroupKey));
         return null;
     }
 

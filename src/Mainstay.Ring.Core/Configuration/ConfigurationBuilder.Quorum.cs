@@ -14,7 +14,7 @@ internal sealed partial class ConfigurationBuilder
 
         if (provider.Text != "corosync_votequorum")
         {
-            RefuseService($"the quorum provider {provider.Text} is unknown; corosync_votequorum is the one there is", "quorum.provider");
+            RefuseService($"the quorum provider {provider.Text} is unknown; use corosync_votequorum", "quorum.provider");
             return QuorumSettings.Disabled;
         }
 
@@ -25,7 +25,7 @@ internal sealed partial class ConfigurationBuilder
         var downscale = Flag("quorum.allow_downscale");
         var tieBreakerConfigured = Flag("quorum.auto_tie_breaker");
         var tieBreaker = tieBreakerConfigured ? ReadTieBreaker(out var list) : NoTieBreaker(out list);
-        if (twoNode && hasDevice) RefuseService("two_node and a quorum device do not go together", "quorum.two_node");
+        if (twoNode && hasDevice) RefuseService("two_node and a quorum device cannot be used together", "quorum.two_node");
         var waitForAll = _keys.ContainsKey("quorum.wait_for_all") ? Flag("quorum.wait_for_all") : twoNode;
         if (twoNode && tieBreakerConfigured)
         {
@@ -107,9 +107,9 @@ internal sealed partial class ConfigurationBuilder
     private (uint DeviceVotes, uint Expected) ReadDeviceVotes(
         List<ConfiguredNode> nodes, uint sum, bool lastManStanding, bool tieBreaker, bool downscale)
     {
-        if (lastManStanding) RefuseService("a quorum device does not go with last_man_standing", "quorum.last_man_standing");
-        if (tieBreaker) RefuseService("a quorum device does not go with auto_tie_breaker", "quorum.auto_tie_breaker");
-        if (downscale) RefuseService("a quorum device does not go with allow_downscale", "quorum.allow_downscale");
+        if (lastManStanding) RefuseService("a quorum device cannot be used with last_man_standing", "quorum.last_man_standing");
+        if (tieBreaker) RefuseService("a quorum device cannot be used with auto_tie_breaker", "quorum.auto_tie_breaker");
+        if (downscale) RefuseService("a quorum device cannot be used with allow_downscale", "quorum.allow_downscale");
         var explicitExpected = Number("quorum.expected_votes", 0);
         var votes = Number("quorum.device.votes", 0);
         if (!_keys.ContainsKey("quorum.device.votes"))
@@ -126,7 +126,7 @@ internal sealed partial class ConfigurationBuilder
 
         if (explicitExpected > 0 && votes > 0 && explicitExpected < votes + 2)
         {
-            RefuseService("expected_votes less device.votes must leave at least 2", "quorum.expected_votes");
+            RefuseService("expected_votes minus device.votes must be at least 2", "quorum.expected_votes");
         }
 
         return (votes, explicitExpected > 0 ? explicitExpected : sum);

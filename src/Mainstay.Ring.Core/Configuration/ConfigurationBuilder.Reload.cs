@@ -17,7 +17,7 @@ internal sealed partial class ConfigurationBuilder
             var isRunning = running.Keys.TryGetValue(key, out var before);
             var isGiven = _keys.TryGetValue(key, out var given);
             if (isRunning == isGiven && before.Text == given.Text) continue;
-            var stays = isRunning ? before.Text : "what holds without it";
+            var stays = isRunning ? before.Text : "the default";
             Add(
                 ProblemSeverity.Warning,
                 $"{key} cannot be changed at run-time; {stays} stays until a restart",

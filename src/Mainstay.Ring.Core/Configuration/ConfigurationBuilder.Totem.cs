@@ -56,7 +56,7 @@ internal sealed partial class ConfigurationBuilder
     {
         var given = NonZero("netmtu", transport == RingTransport.Knet ? NetMtuMax : 1500u);
         var used = Math.Clamp(given, NetMtuMin, NetMtuMax);
-        if (used != given) Warn($"netmtu {given} is no possible size of packets; {used} is used", "totem.netmtu");
+        if (used != given) Warn($"netmtu {given} is not a valid packet size; {used} is used", "totem.netmtu");
         return used;
     }
 
@@ -99,7 +99,7 @@ internal sealed partial class ConfigurationBuilder
         }
 
         if (_keys.ContainsKey("totem.nodeid")) Warn("totem.nodeid is obsolete and ignored; use the nodelist", "totem.nodeid");
-        if (_keys.ContainsKey("totem.rrp_mode")) Warn("totem.rrp_mode belongs to the previous generation and is ignored", "totem.rrp_mode");
+        if (_keys.ContainsKey("totem.rrp_mode")) Warn("totem.rrp_mode belongs to Corosync 2 and is ignored", "totem.rrp_mode");
     }
 
     private void CheckTimer(string key, uint value, uint minimum, string name)

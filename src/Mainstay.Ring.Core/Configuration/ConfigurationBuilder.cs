@@ -42,7 +42,7 @@ internal sealed partial class ConfigurationBuilder
                 ProblemSeverity.Warning,
                 file,
                 value.Line,
-                $"key \"{key}\" is ignored: only uidgid sections count in this folder",
+                $"key \"{key}\" is ignored: only uidgid sections are read from this folder",
                 ConfigurationProblem.FileExitStatus));
         }
     }
@@ -237,7 +237,7 @@ internal sealed partial class ConfigurationBuilder
         if (IPAddress.TryParse(text, out var literal))
         {
             if (IsWanted(literal, version, only: true)) return literal;
-            Refuse($"the address {text} is not of the family that ip_version {version} asks for", line);
+            Refuse($"the address {text} does not have the IP version that ip_version {version} asks for", line);
             return null;
         }
 

@@ -79,7 +79,7 @@ public static class CorosyncConfSyntax
             _ => (null, ""),
         };
         if (encoding is null) return content;
-        lines.Add(new(1, ConfLineKind.Warning, $"the file {what}: {NotForCorosync}; save it as UTF-8 without byte-order mark"));
+        lines.Add(new(1, ConfLineKind.Warning, $"the file {what}: {NotForCorosync}; save it as UTF-8 without a byte-order mark"));
         return Encoding.UTF8.GetBytes(encoding.GetString(content).TrimStart('\ufeff'));
     }
 
@@ -92,7 +92,7 @@ public static class CorosyncConfSyntax
         if (isUtf8 && raw.FirstOrDefault(c => !char.IsAscii(c) && Blanks.Contains(c)) is not '\0' and var odd)
         {
             var name = odd == '\u00a0' ? "a no-break space" : $"the invisible character U+{(int)odd:X4}";
-            Add(ConfLineKind.Warning, $"the line \"{line}\" has {name}: {NotForCorosync}; replace it by a blank");
+            Add(ConfLineKind.Warning, $"the line \"{line}\" has {name}: {NotForCorosync}; replace it with a space");
         }
 
         if (!isUtf8 && line.Any(c => !char.IsAscii(c) && !Blanks.Contains(c)))

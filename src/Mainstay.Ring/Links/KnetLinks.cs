@@ -87,7 +87,7 @@ internal sealed class KnetLinks : IRingLink
         {
             _finishesCrypto = Instant.Never;
             _transport.FinishCrypto();
-            _log.Notice("the old crypto settings are forgotten");
+            _log.Notice("the old crypto settings are unloaded");
         }
 
         _transport.HandleTimeout(now, _sent);

@@ -56,7 +56,7 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     /// <summary>Any object as its text, for what no form has a field for.</summary>
     public static ChangeForm OfText(Words words, string title, string text) => new ChangeForm(
         title,
-        _ => [new("text", words.T("Definition"), true, words.T("In the language of crm configure. ****** keeps a secret as it is."),
+        _ => [new("text", words.T("Definition"), true, words.T("Use the syntax of crm configure. ****** keeps a secret unchanged."),
             FieldKind.Lines)],
         values => new ChangeRequest { Text = values["text"] }).With(("text", text));
 

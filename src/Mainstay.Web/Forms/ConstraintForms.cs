@@ -60,7 +60,8 @@ public sealed class ConstraintForms(Words words, ClusterView state) : FormKit(wo
     private IEnumerable<FormField> Fields(string type)
     {
         var resource = Resource("rsc", T("Resource"));
-        var score = new FormField("score", T("Score"), true, T("INFINITY is must, -INFINITY is never, a number is a preference."));
+        var score = new FormField("score", T("Score"), true, T(
+            "INFINITY means must, -INFINITY means never, and a number is a preference."));
         FormField Role(string name, string label) => Choice(name, label, "", "Promoted", "Unpromoted");
         FormField Action(string name, string label) => Choice(name, label, "", "start", "stop", "promote", "demote");
         return type switch
@@ -70,7 +71,7 @@ public sealed class ConstraintForms(Words words, ClusterView state) : FormKit(wo
                 Role("role", T("Role"))],
             "colocation" =>
                 [resource, Role("rsc-role", T("Role")), Resource("with-rsc", T("Runs with")),
-                    Role("with-rsc-role", T("Role of the other")), score],
+                    Role("with-rsc-role", T("Role of the other resource")), score],
             "order" =>
             [
                 Resource("first", T("First")), Action("first-action", T("First action")), Resource("then", T("Then")),
@@ -78,7 +79,7 @@ public sealed class ConstraintForms(Words words, ClusterView state) : FormKit(wo
                 Choice("symmetrical", T("Stops in reverse order"), "", "true", "false"),
             ],
             _ => [resource, new("ticket", T("Ticket"), true),
-                Choice("loss-policy", T("When it is lost"), "", "stop", "demote", "fence", "freeze")],
+                Choice("loss-policy", T("When the ticket is lost"), "", "stop", "demote", "fence", "freeze")],
         };
     }
 }

@@ -21,7 +21,7 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
     {
         string Agent(FormValues values) => values["kind"] == Other ? values.Word("device") : "stonith:" + values["kind"];
         var agent = new FormField("device", T("Agent"), IsRequired: true, Kind: FieldKind.Agent);
-        var owner = Node() with { Help = T("A board switches only its own machine: make a device for each node.") };
+        var owner = Node() with { Help = T("A management board controls only its own machine: create one device for each node.") };
         var targets = new FormField(
             "targets", T("Nodes that it fences"), true, T("node1 node2, or with their plugs or names at the device: node1:3 node2:4"));
         return new ChangeForm(
@@ -44,7 +44,7 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
                     [values.Word("id"), Agent(values).Split(':')[^1], Coverage(Targets(values)), .. values.GivenParameters]),
                 ChangeStep.Of("property set", "stonith-enabled=true")))
         {
-            Introduction = T("The preview logs in to the device and asks for the power of each node. It switches nothing."),
+            Introduction = T("The preview logs in to the device and asks for the power state of each node. It does not switch any node."),
             Agent = Agent,
             Test = values => ChangeStep.Of("stonith test", [values.Word("id"), .. Targets(values).Select(one => one.Split(':')[0])]),
             FileName = "fencing.crm",
@@ -55,8 +55,8 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
         T("Add a level"),
         _ =>
         [
-            Node(), new("level", T("Level"), true, T("1 is tried first.")),
-            new("devices", T("Devices"), true, T("All of them have to succeed."))
+            Node(), new("level", T("Level"), true, T("Level 1 is tried first.")),
+            new("devices", T("Devices"), true, T("All devices of a level must succeed."))
             {
                 Suggestions = State.Resources.Where(one => one.Kind == "fence-device").Select(one => one.Id),
             },

@@ -22,5 +22,5 @@ public abstract class FormKit(Words words, ClusterView state)
         new(field, label) { Choices = choices, Named = choice => T(choice) };
 
     protected FormField PairLines(string field, string label) =>
-        new(field, label, Help: T("One name=value on a line."), Kind: FieldKind.Lines);
+        new(field, label, Help: T("Enter one name=value per line."), Kind: FieldKind.Lines);
 }

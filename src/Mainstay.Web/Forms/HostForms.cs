@@ -5,14 +5,14 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
 {
     private FormField Password => new(
         "password", T("Password of hacluster there"),
-        Help: T("Leave it empty where the hosts know each other already."), Kind: FieldKind.Secret);
+        Help: T("Leave it empty if the hosts are already authorized with each other."), Kind: FieldKind.Secret);
 
     public ChangeForm Setup() => new ChangeForm(
         T("Set up a cluster"),
         _ =>
         [
             Name(),
-            new("nodes", T("Nodes"), true, T("One on a line: its name, then an address for each link if the name is not enough."),
+            new("nodes", T("Nodes"), true, T("Enter one node per line: its name, optionally followed by one address for each link."),
                 FieldKind.Lines),
             Password,
         ],

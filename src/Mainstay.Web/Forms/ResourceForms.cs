@@ -29,7 +29,8 @@ public sealed class ResourceForms(Words words, ClusterView state) : FormKit(word
 
     public ChangeForm Ban(ResourceView resource) => new ChangeForm(
         $"{T("Ban")}: {resource.Id}",
-        _ => [Node(), new("lifetime", T("For how long"), Help: T("PT30M is half an hour; empty is until it is cleared."))],
+        _ => [Node(), new("lifetime", T("For how long"), Help: T(
+            "PT30M means 30 minutes. If you leave it empty, the constraint stays until you clear it."))],
         values => ChangeForm.Step("resource ban", [resource.Id, values["node"], .. values.Pairs("lifetime")]))
         .With(("node", resource.Nodes.ElementAtOrDefault(0)));
 

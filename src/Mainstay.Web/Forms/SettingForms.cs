@@ -7,7 +7,7 @@ public sealed class SettingForms(Words words, ClusterView state) : FormKit(words
         $"{T("Edit")}: {option.Name}",
         _ =>
         [
-            new("value", option.Name, Help: $"{T(option.Help)} {T("Empty is the default.")}")
+            new("value", option.Name, Help: $"{T(option.Help)} {T("Leave it empty to use the default.")}")
             {
                 Choices = option.Type == "boolean" ? ["", "true", "false"] : option.Choices.Count > 0 ? option.Choices.Prepend("") : null,
             },
@@ -18,7 +18,7 @@ public sealed class SettingForms(Words words, ClusterView state) : FormKit(words
         T("Add an alert"),
         _ =>
         [
-            Name(), new("path", T("Program"), true, T("It has to be on all nodes.")),
+            Name(), new("path", T("Program"), true, T("The program must be installed on all nodes.")),
             new("value", T("Recipient")), PairLines("options", T("Parameters")),
         ],
         values => ChangeForm.Steps(

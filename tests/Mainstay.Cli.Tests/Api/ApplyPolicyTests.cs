@@ -27,7 +27,7 @@ public sealed class ApplyPolicyTests : IDisposable
     [InlineData("primitive x Dummy utilization memory=8589934592", "between -2147483648 and 2147483647")]
     [InlineData("primitive x Dummy utilization memory=4G", "must be integer")]
     [InlineData("primitive x Dummy op monitor interval=60s op monitor interval=1min", "neither of them runs")]
-    [InlineData("primitive x Dummy op stop timeout=long", "no valid value")]
+    [InlineData("primitive x Dummy op stop timeout=long", "not a valid value")]
     [InlineData("primitive x lsb:x\nclone c x meta globally-unique=true", "not compatible")]
     public void What_the_cluster_misreads_needs_force(string text, string problem)
     {

@@ -40,7 +40,7 @@ public sealed class ApplyTests : IDisposable
     [InlineData(Definitions + "order late Mandatroy: g vip\n", "line 5: .*Mandatory")]
     [InlineData(Definitions + "order late Mandatory: g nothing\n", "nothing")]
     [InlineData("# nothing\n", "has no definitions")]
-    [InlineData("cluster c n1\ncluster d n1\n", "line 2: a file is about one cluster")]
+    [InlineData("cluster c n1\ncluster d n1\n", "line 2: a file may describe only one cluster")]
     [InlineData("<constraints>", "line 1")]
     public void A_file_with_a_mistake_changes_nothing(string text, string message)
     {

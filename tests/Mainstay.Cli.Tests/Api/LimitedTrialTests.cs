@@ -26,7 +26,7 @@ public sealed class LimitedTrialTests
         var exitCode = ToolRegistry.Run(context, ["apply", file, "--take-back-after", "3600"]);
 
         Assert.True(exitCode == 0, output.ToString());
-        Assert.Contains("no other node can roll this trial back", output.ToString());
+        Assert.Contains("no other node can roll this change back", output.ToString());
         var write = manager.Requests.Last(request => request.StartsWith("POST", StringComparison.Ordinal));
         Assert.Contains("elsewhere", write);
         Assert.DoesNotContain("\"dryRun\":true", write);

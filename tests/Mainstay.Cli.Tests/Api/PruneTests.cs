@@ -158,7 +158,7 @@ public sealed class PruneTests : IDisposable
     public void The_removal_of_a_resource_cannot_be_on_trial()
     {
         Assert.Equal(1, Prune(OnlyA, "--take-back-after", "60"));
-        Assert.Contains("no deletion of a resource", _api.Error);
+        Assert.Contains("edits that delete no resource", _api.Error);
         Assert.Contains("primitive b", _api.Text);
     }
 

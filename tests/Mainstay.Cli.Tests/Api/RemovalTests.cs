@@ -38,7 +38,7 @@ public sealed class RemovalTests : IDisposable
         _api.Do("cibadmin", "--create", "--scope", "resources", "--xml-text", "<bundle id='box'><podman image='i'/></bundle>");
         _api.Settle();
         Assert.Equal(1, Prune(text, "--take-back-after", "60"));
-        Assert.Contains("no deletion of a resource", _api.Error);
+        Assert.Contains("edits that delete no resource", _api.Error);
 
         _api.Cluster = new BusyCluster(_api) { IsStuck = true };
         Assert.Equal(1, Prune(text));

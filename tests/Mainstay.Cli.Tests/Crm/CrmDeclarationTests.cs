@@ -26,6 +26,13 @@ public sealed class CrmDeclarationTests
     // These commands need a file of the user, an editor or a real agent.
     private static readonly string[] s_needMore = ["load", "save", "edit", "validate-all"];
 
+    /// <summary>The examples that need more than a CIB file, without those of repeated levels.</summary>
+    internal static IEnumerable<string> ExamplesForHosts =>
+        from entry in All
+        where !IsRepeated(entry.Levels) && entry.Command.Name != "user"
+        where !(s_fileLevels.Contains(entry.Levels) && RunsOnFile(entry.Command))
+        select $"crm {entry.Levels}{entry.Command.Example}";
+
     private static IEnumerable<(string Levels, CrmCommand Command)> All =>
         Below("", RootLevel.Entry).Concat(Interpreter.Everywhere.Select(command => ("", command)));
 
@@ -45,7 +52,7 @@ public sealed class CrmDeclarationTests
             var line = $"crm {levels}{command.Example}";
             var help = crm.Do($"crm help {levels}{command.Name}");
             Assert.EndsWith($"{HelpText.EffectText(command.Effect)}\n\nExample:\n  {line}\n", help);
-            Assert.Contains($"Example: `{line}`", reference);
+            if (!IsRepeated(levels)) Assert.Contains($"Example: `{line}`", reference);
         });
     }
 
@@ -68,6 +75,10 @@ public sealed class CrmDeclarationTests
             if (!mayEdit) Assert.Equal(before, File.ReadAllText(file));
         });
     }
+
+    // The manual describes these levels only once, at the top.
+    private static bool IsRepeated(string levels) =>
+        levels.Split(' ') is ["configure", "cib" or "cibstatus" or "history" or "ra", ""];
 
     private static bool RunsOnFile(CrmCommand command) => command.Name != "user"
         && !s_needMore.Contains(command.Name)

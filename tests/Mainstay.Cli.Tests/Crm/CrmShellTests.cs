@@ -125,6 +125,6 @@ public sealed class CrmShellTests : IDisposable
     {
         var file = _crm.Write("r.tar.gz", ReportArchive.Pack([new(name, Encoding.UTF8.GetBytes("x"))], isBzip2: false));
         Assert.Equal(1, _crm.Run($"crm -H {file} history info"));
-        Assert.Contains("is no archive", _crm.Error);
+        Assert.Contains("is not an archive", _crm.Error);
     }
 }

@@ -52,9 +52,9 @@ public sealed class DeclarationTests
     public void The_parser_reads_every_declared_option_with_its_value()
     {
         var options = Declared.Pcs.SelectMany(command => command.Options).Concat(CommonOptions.Everywhere);
-        foreach (var option in options)
+        foreach (var (option, spelling) in options.SelectMany(option => option.Spellings, (one, name) => (one, name)))
         {
-            var line = PcsOptions.Parse([option.Dashed, "word"]);
+            var line = PcsOptions.Parse([spelling, "word"]);
             var takesNextWord = option is { Argument: not null, IsValueOptional: false };
             Assert.True(line[option.Name] == (takesNextWord ? "word" : ""), option.Synopsis);
         }
@@ -63,7 +63,7 @@ public sealed class DeclarationTests
     [Fact]
     public void A_synopsis_names_only_options_that_the_command_takes() => Declared.AssertNone(
         from command in Declared.All
-        let known = command.Options.Concat(CommonOptions.Everywhere).Select(option => option.Dashed)
+        let known = command.Options.Concat(CommonOptions.Everywhere).SelectMany(option => option.Spellings)
         from option in Declared.OptionsIn(command.Usage).Except(known)
         select $"{command.Name}: {option}");
 
@@ -82,7 +82,7 @@ public sealed class DeclarationTests
             var context = Declared.Context("mainstay", usage);
             ToolRegistry.FindWord(word)!.Run(context, word == "check" ? ["resilience", "--help"] : ["--help"]);
 
-            var declared = group.SelectMany(command => command.Options).Select(option => option.Dashed);
+            var declared = group.SelectMany(command => command.Options).SelectMany(option => option.Spellings);
             Assert.Equal(
                 Declared.OptionsIn(usage.ToString()).Except(["--help"]),
                 declared.Distinct().Order(StringComparer.Ordinal));
@@ -158,5 +158,5 @@ public sealed class DeclarationTests
 
     private static string OptionsText(CommandDeclaration command) => command is NativeCommand { HelpOption: { } help }
         ? Declared.Run(command.Name, [help]).Text
-        : string.Join(' ', command.Options.Select(option => option.Dashed));
+        : string.Join(' ', command.Options.SelectMany(option => option.Spellings));
 }

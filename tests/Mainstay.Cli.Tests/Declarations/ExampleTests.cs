@@ -54,6 +54,16 @@ public sealed class ExampleTests : IDisposable
 
     private readonly ScratchFolder _folder = new();
 
+    /// <summary>The commands whose examples these tests run on a CIB file.</summary>
+    internal static IEnumerable<PcsCommand> OnCibFile => Declared.Pcs
+        .Where(command => command.IsEdit || command.Permission == CommandPermission.Configure)
+        .Where(command => !s_notOnFile.Any(start => command.Name.StartsWith(start, StringComparison.Ordinal)));
+
+    /// <summary>The commands whose examples these tests run on a corosync.conf.</summary>
+    internal static IEnumerable<PcsCommand> OnRingFile => Declared.Pcs
+        .Where(command => command.Name != "cluster setup")
+        .Where(command => command.Options.Any(option => option.Name == "corosync_conf"));
+
     private string Cib => Path.Combine(_folder.Path, "cib.xml");
 
     [Fact]
@@ -67,10 +77,7 @@ public sealed class ExampleTests : IDisposable
         }
 
         var shop = File.ReadAllText(Cib);
-        var commands = Declared.Pcs
-            .Where(command => command.IsEdit || command.Permission == CommandPermission.Configure)
-            .Where(command => !s_notOnFile.Any(start => command.Name.StartsWith(start, StringComparison.Ordinal)))
-            .ToList();
+        var commands = OnCibFile.ToList();
         Assert.True(commands.Count > 140);
         Declared.AssertNone(
             from command in commands
@@ -90,10 +97,7 @@ public sealed class ExampleTests : IDisposable
             Assert.True(code == 0, $"{line}: {text}");
         }
 
-        var commands = Declared.Pcs
-            .Where(command => command.Name != "cluster setup")
-            .Where(command => command.Options.Any(option => option.Name == "corosync_conf"))
-            .ToList();
+        var commands = OnRingFile.ToList();
         Assert.True(commands.Count > 10);
         foreach (var command in commands)
         {

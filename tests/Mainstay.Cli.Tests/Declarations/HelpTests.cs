@@ -24,6 +24,25 @@ public sealed class HelpTests
             text);
     }
 
+    [Theory]
+    [InlineData("mainstay", "stonith confirm, stonith fence, stonith watchdog test, stonith watchdog trust, stonith sbd device setup")]
+    [InlineData("mainstay", "stonith sbd device message, stonith sbd watchdog test, drill, drill failover, drill schedule trigger")]
+    [InlineData("mainstay", "quorum unblock, quorum expected-votes, ring expected, cluster kill, cluster node delete, backup restore")]
+    [InlineData("mainstay", "resource debug-start, resource debug-promote, resource clone, constraint ticket delete, property set")]
+    [InlineData("crm", "node clearstate, node fence, cluster init, site ticket, maintenance action, configure clone, configure property")]
+    public void Help_warns_where_a_command_can_destroy_data(string program, string commands) => Declared.AssertNone(
+        from command in commands.Split(", ")
+        where !Declared.Run(program, [.. command.Split(' '), "--help"]).Text.Contains("data", StringComparison.OrdinalIgnoreCase)
+        select command);
+
+    [Theory]
+    [InlineData("stonith_admin")]
+    [InlineData("crm_resource")]
+    [InlineData("crm_ticket")]
+    [InlineData("corosync-quorumtool")]
+    public void The_man_page_of_a_tool_warns_where_it_can_destroy_data(string tool) =>
+        Assert.Matches(@"(destroy|corrupt) \w+\s+data", ProgramTable.All.Single(command => command.Name == tool).Description.Replace('\n', ' '));
+
     [Fact]
     public void Every_command_explains_itself() => Declared.AssertNone(
         from command in Declared.All

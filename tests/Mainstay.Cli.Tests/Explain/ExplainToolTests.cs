@@ -106,10 +106,10 @@ public sealed class ExplainToolTests : IDisposable
     }
 
     [Theory]
-    [InlineData(64, "say what to explain")]
+    [InlineData(64, "name what to explain")]
     [InlineData(64, "there is no option '--nonsense'", "web", "--nonsense")]
     [InlineData(64, "'web at beta' is not", "web", "at", "beta")]
-    [InlineData(64, "'tomorrow' is no date", "web", "--set-datetime", "tomorrow")]
+    [InlineData(64, "'tomorrow' is not a valid date", "web", "--set-datetime", "tomorrow")]
     [InlineData(105, "there is no resource 'wed' (did you mean 'web'?)", "wed")]
     [InlineData(105, "there is no node 'betta' (did you mean 'beta'?)", "web", "on", "betta")]
     [InlineData(105, "no action is known as 'web_stopp_0'", "action", "web_stopp_0")]

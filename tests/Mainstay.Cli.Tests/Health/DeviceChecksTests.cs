@@ -60,7 +60,7 @@ public sealed class DeviceChecksTests : IDisposable
     public void A_device_that_takes_a_running_node_for_off_fails_and_is_tried_again_after_an_hour()
     {
         File.WriteAllText(PathOf("off"), "");
-        Assert.Contains("says that n2 is off, but it runs", Assert.Single(RunAt(hours: 0)).Problem?.Text);
+        Assert.Contains("reports that n2 is off, but it runs", Assert.Single(RunAt(hours: 0)).Problem?.Text);
 
         File.Delete(PathOf("off"));
         Assert.NotNull(Assert.Single(RunAt(hours: 0.9)).Problem);

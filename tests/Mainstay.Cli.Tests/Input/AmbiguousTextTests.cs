@@ -97,7 +97,7 @@ public sealed class AmbiguousTextTests : IDisposable
         _console.Do("crm configure primitive a Dummy");
         var file = _console.Plain.Write("output", ByteConsole.Bytes("primitive a Dummy state=caf\u00e9\n"));
         Assert.Equal(1, _console.Run($"crm configure filter 'cat {file}' a"));
-        Assert.Contains("0xE9 is no character", _console.Error);
+        Assert.Contains("0xE9 is not a character", _console.Error);
     }
 
     [Theory]

@@ -20,7 +20,7 @@ public sealed class AnswerTests : IDisposable
     }
 
     [Theory]
-    [InlineData('\u00e9', 1, "is no character in the encoding UTF-8")]
+    [InlineData('\u00e9', 1, "is not a character in the encoding UTF-8")]
     [InlineData('x', InputFile.LineLengthMax + 3, "longer than the limit")]
     public void A_password_from_a_pipe_is_never_altered(char letter, int count, string expected)
     {

@@ -11,7 +11,7 @@ public sealed class PastedCharacterTests : IDisposable
 
     [Theory]
     [InlineData("ip=”192.0.2.10”", "the value of 'ip' has a curly quote (U+201D): type \" in its place")]
-    [InlineData("ip=192.0.2.11\u3000cidr_netmask=24", "'ip' has a full-width space (U+3000): type a plain blank")]
+    [InlineData("ip=192.0.2.11\u3000cidr_netmask=24", "'ip' has a full-width space (U+3000): type a plain space")]
     [InlineData("pcmk_host_list=node1，node2", "'pcmk_host_list' has a full-width comma (U+FF0C): type ,")]
     [InlineData("pcmk_host_map=n1：1", "(U+FF1A): type :")]
     [InlineData("ip＝192.0.2.10", "begins with 'ip' has a full-width equals sign (U+FF1D): type =")]

@@ -53,8 +53,8 @@ public sealed class UserInputTests : IDisposable
     }
 
     [Theory]
-    [InlineData("", "argument 2: 0xCA is no character in the encoding UTF-8")]
-    [InlineData("LANG=zh_CN.GBK LC_ALL=C", "argument 2: 0xCA is no character in the encoding UTF-8")]
+    [InlineData("", "argument 2: 0xCA is not a character in the encoding UTF-8")]
+    [InlineData("LANG=zh_CN.GBK LC_ALL=C", "argument 2: 0xCA is not a character in the encoding UTF-8")]
     [InlineData("MAINSTAY_ENCODING=GKB", "the encoding 'GKB' is not known")]
     public void An_argument_in_an_unknown_encoding_is_refused(string variables, string expected)
     {
@@ -71,7 +71,7 @@ public sealed class UserInputTests : IDisposable
     public void A_script_in_an_unknown_encoding_changes_nothing(string line)
     {
         Assert.Equal(1, RunCrm(line, "", Bytes(Script)));
-        Assert.Matches("line 2: 0xCA is no character in the encoding UTF-8: save it as UTF-8", _error.ToString());
+        Assert.Matches("line 2: 0xCA is not a character in the encoding UTF-8: save it as UTF-8", _error.ToString());
         Assert.Empty(_console.Resources);
     }
 

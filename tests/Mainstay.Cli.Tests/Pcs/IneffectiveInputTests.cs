@@ -33,12 +33,12 @@ public sealed class IneffectiveInputTests : IDisposable
     }
 
     [Theory]
-    [InlineData("resource meta d target-role=Off", "'Off' is no valid value of target-role")]
+    [InlineData("resource meta d target-role=Off", "'Off' is not a valid value of target-role")]
     [InlineData("resource meta d target-role=Promoted", "only promotable clones")]
-    [InlineData("resource meta d requires=power", "'power' is no valid value of requires")]
+    [InlineData("resource meta d requires=power", "'power' is not a valid value of requires")]
     [InlineData("resource defaults update resource_stickiness=100", "write 'resource-stickiness'")]
-    [InlineData("resource op defaults update timeout=long", "'long' is no valid value of timeout")]
-    [InlineData("resource op add d monitor interval=1h interval-origin=night --force", "'night' is no date")]
+    [InlineData("resource op defaults update timeout=long", "'long' is not a valid value of timeout")]
+    [InlineData("resource op add d monitor interval=1h interval-origin=night --force", "'night' is not a valid date")]
     [InlineData("resource update d op start interval=5s", "start cannot recur")]
     public void What_will_be_ignored_is_told_once_and_found_again(string command, string reason)
     {

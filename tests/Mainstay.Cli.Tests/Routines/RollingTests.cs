@@ -239,8 +239,8 @@ public sealed class RollingTests
     }
 
     [Theory]
-    [InlineData(Restart + " n9", "'n9' is no cluster node")]
-    [InlineData("cluster rolling run apt upgrade", "'upgrade' is no cluster node")]
+    [InlineData(Restart + " n9", "'n9' is not a cluster node")]
+    [InlineData("cluster rolling run apt upgrade", "'upgrade' is not a cluster node")]
     [InlineData("cluster rolling run", "COMMAND")]
     [InlineData(Restart + " --wait=soon", "'soon'")]
     [InlineData(Resume, "is unfinished")]
@@ -285,7 +285,7 @@ public sealed class RollingTests
         _cluster.Expect(1, "cluster rolling run upgrade n2");
         EditRecord("n2", "n9");
 
-        _cluster.Expect(1, Resume, "'n9' is no cluster node");
+        _cluster.Expect(1, Resume, "'n9' is not a cluster node");
         _cluster.Expect(0, Abort);
     }
 

@@ -71,7 +71,7 @@ public sealed class LiveToolTests
         Fails("pcs resource restart d", "has not stopped");
         Fails("pcs resource disable d --wait", "still running");
         Fails("pcs quorum device add model net host=n3 algorithm=lms", "no quorum device answers");
-        Assert.Contains("'Off' is no valid value of target-role", lab.Shell("n1", "crm_resource -r d --meta -p target-role -v Off 2>&1"));
+        Assert.Contains("'Off' is not a valid value of target-role", lab.Shell("n1", "crm_resource -r d --meta -p target-role -v Off 2>&1"));
 
         void Fails(string command, string reason)
         {

@@ -1,3 +1,5 @@
+using Mainstay.Cli.Tools.Declarations;
+
 namespace Mainstay.Cli.Commands.Crm;
 
 /// <summary>A word of a level: a command, or the way into another level.</summary>
@@ -21,6 +23,9 @@ internal sealed record CrmCommand(
 {
     /// <summary>Former names, with blanks between them.</summary>
     public string Aliases { get; init; } = "";
+
+    /// <summary>The options that its help lists.</summary>
+    public IReadOnlyList<CommandOption> Options { get; init; } = [];
 
     /// <summary>The commands of a level; null for a command.</summary>
     public Lazy<CrmCommand[]>? Commands { get; private init; }

@@ -21,7 +21,7 @@ internal sealed class CrmTool : ITool
         new('H', "history", "ARCHIVE", "Let 'history' read a report"),
         new('\0', "strict", Help: "End a script at its first error, and commit nothing more"),
         new('\0', "show-as", "pcs|crm", "Print the configuration as the commands of either grammar"),
-        new('h', "help", Help: "This text"), new('\0', "version", Help: "The version"),
+        new('h', "help", Help: "Show this help"), new('\0', "version", Help: "Show the version"),
         new('n', "no"), new('d', "debug"), new('R', "regression-tests"),
     ];
 

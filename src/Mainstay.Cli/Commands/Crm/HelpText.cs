@@ -1,4 +1,5 @@
 using System.Text;
+using Mainstay.Cli.Text.Manual;
 
 namespace Mainstay.Cli.Commands.Crm;
 
@@ -23,6 +24,7 @@ internal static class HelpText
         text.Append(Wrapped($"Usage: {string.Join(' ', path)} {subject.Usage}", "    "));
         if (subject.Commands is null)
         {
+            if (subject.Options.Count > 0) text.Append("\nOptions:\n").Append(HelpPage.OptionTable(subject.Options));
             text.Append($"\n{EffectText(subject.Effect)}\n");
             text.Append($"\nExample:\n  {string.Join(' ', ExamplePath(subject, path))} {subject.Example}\n");
             return text.ToString();
@@ -53,8 +55,8 @@ internal static class HelpText
         CrmEffect.LeavesLevel => "The command can commit pending changes when it leaves configure.",
         CrmEffect.ChangesPreferences => "The command changes your preferences.",
         CrmEffect.ChangesShadow => "The command changes a shadow copy, not the cluster.",
-        CrmEffect.EditsDraft => "The command can edit the configuration, which changes at the commit.",
-        CrmEffect.EditsConfiguration => "The command can edit the configuration at once.",
+        CrmEffect.EditsDraft => "The change takes effect at the next commit.",
+        CrmEffect.EditsConfiguration => "A change takes effect at once, without a commit.",
         CrmEffect.ChangesSecrets => "The command can edit the configuration and files of hosts.",
         CrmEffect.ActsOnCluster => "The command can act on the running cluster.",
         CrmEffect.ChangesHosts => "The command can change files or services of hosts.",

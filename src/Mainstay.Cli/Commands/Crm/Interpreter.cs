@@ -15,11 +15,11 @@ internal sealed class Interpreter(CrmShell shell)
             CrmEffect.Reads, Example: "help resource move", Nothing) { Aliases = "?" },
         new("ls", "", "List the commands of this level",
             CrmEffect.Reads, Example: "ls", Nothing, 0, 0),
-        new("cd", "[..|LEVEL]", "Go to a level",
+        new("cd", "[..|LEVEL]", "Change to another level",
             CrmEffect.LeavesLevel, Example: "cd configure", Nothing, 0, 1),
         new("up", "", "Leave this level",
             CrmEffect.LeavesLevel, Example: "up", Nothing, 0, 0) { Aliases = "end back" },
-        new("quit", "", "End",
+        new("quit", "", "Leave crm",
             CrmEffect.LeavesLevel, Example: "quit", Nothing, 0, 0) { Aliases = "bye exit" },
     ];
 
@@ -239,7 +239,7 @@ internal sealed class Interpreter(CrmShell shell)
             case ("cd", [] or ["/"]): LeaveTo(1); break;
             case ("cd", [var word]):
                 _levels.Add(Resolve(word) is { Commands: not null } level ? level : throw new UsageMistake(
-                    Message.Of("crm-level-unknown", $"{word:word} is no level")));
+                    Message.Of("crm-level-unknown", $"{word:word} is not a level")));
                 break;
             default:
                 LeaveTo(1);
@@ -281,7 +281,7 @@ internal sealed class Interpreter(CrmShell shell)
         if (shell.IsSpoilt || (shell.IsStrict && shell.Reporter.HasFailed && !IsPrompting))
         {
             throw CommandFailure.Of(
-                "crm-script-dropped", "the script had errors: what it has not committed itself is dropped");
+                "crm-script-dropped", "the script had errors: its uncommitted changes are discarded");
         }
 
         if (!IsPrompting || shell.Confirm(

@@ -71,7 +71,8 @@ internal sealed class DemoCluster : IAsyncDisposable
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             throw new DemoFailedException(
-                $"waited {limit.TotalSeconds:0} s in vain for {what}; {node.Name} says: {last}. Its logs are in {node.Place.Folder}");
+                $"timed out after {limit.TotalSeconds:0} s waiting for {what}; {node.Name} reports: {last}. "
+                + $"Its logs are in {node.Place.Folder}");
         }
     }
 

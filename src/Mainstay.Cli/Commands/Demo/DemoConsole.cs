@@ -8,9 +8,9 @@ internal sealed class DemoConsole(ToolContext context, DemoLayout layout, DemoCl
     private const string Help = """
         off NODE      cut the node's power (SIGKILL to all its processes)
         on NODE       power it on again
-        daemon NODE   kill the manager of a node only: the node is alive but out of control
-        service       kill the web server where it runs: its monitor has to find out
-        status        what the cluster thinks
+        daemon NODE   kill only the manager: the node stays up, but the cluster cannot control it
+        service       kill the web server where it runs: its monitor must detect the failure
+        status        show the state of the cluster
         quit          end the demo
         """;
 
@@ -112,7 +112,7 @@ internal sealed class DemoConsole(ToolContext context, DemoLayout layout, DemoCl
                 {
                     if (item.Kind is "node" or "quorum" or "coordinator" or "resource" or "fencing")
                     {
-                        timeline.Say($"{node.Name} says: {item.Text}");
+                        timeline.Say($"{node.Name} reports: {item.Text}");
                     }
                 }
             }

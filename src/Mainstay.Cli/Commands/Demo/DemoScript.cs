@@ -105,7 +105,7 @@ internal sealed class DemoScript(DemoCluster cluster, DemoLayout layout, Timelin
         {
             throw new DemoFailedException(string.Create(
                 CultureInfo.InvariantCulture,
-                    $"waited {Patience.TotalSeconds:0} s in vain for {what}; the nodes' logs are below {layout.Root}"));
+                    $"timed out after {Patience.TotalSeconds:0} s waiting for {what}; the nodes' logs are in {layout.Root}"));
         }
     }
 

@@ -79,7 +79,7 @@ internal sealed class DemoTool : ITool
         timeline.Heading("The web interface, on every node");
         foreach (var node in layout.Nodes) timeline.Say($"{node.Name}: {layout.InterfaceOf(node)}");
         timeline.Say("the browser will warn of the demo's own certificate"
-            + (options.Interactive || options.Keep ? "" : "; with --interactive or --keep there is time to look"));
+            + (options.Interactive || options.Keep ? "" : "; with --interactive or --keep you have time to open it"));
         FailoverTimes? times = null;
         TimeSpan? rejoin = null;
         if (options.Interactive)
@@ -119,11 +119,11 @@ internal sealed class DemoTool : ITool
 
         timeline.Say($"requests                    {probe.Sent} sent, {probe.Answered} answered, {probe.Sent - probe.Answered} lost; "
             + $"longest gap {Seconds(probe.LongestGap)}");
-        timeline.Say($"web servers at once         never more than {probe.ServersMax} (looked {probe.Counts} times)");
+        timeline.Say($"web servers at once         never more than {probe.ServersMax} (checked {probe.Counts} times)");
         var isGood = probe is { ServersMax: 1, CurrentNode: not null, Answered: > 0 };
         if (isGood)
         {
-            timeline.Good("the service survived, and at no moment were there two of it");
+            timeline.Good("the service survived and never ran on two nodes at once");
         }
         else
         {

@@ -12,6 +12,7 @@ internal sealed record ExplainOptions(ExplainRequest Request)
         Option.Valued("set-datetime", 't'),
         Option.Valued("output-format"),
         Option.Flag("no-changes"),
+        Option.Flag("no-changes").Alias("no-suggestions"),
     ];
 
     /// <summary>The CIB file that the arguments name.</summary>
@@ -63,7 +64,7 @@ internal sealed record ExplainOptions(ExplainRequest Request)
     };
 
     private static Message SubjectProblem(List<string> words) => words.Count == 0
-        ? Message.Of("explain-subject-missing", "say what to explain: a resource, 'action ACTION' or 'node NODE'")
+        ? Message.Of("explain-subject-missing", "name what to explain: a resource, 'action ACTION' or 'node NODE'")
         : Message.Of(
             "explain-subject-invalid",
             $"'{string.Join(' ', words):words}' is not 'RESOURCE', 'RESOURCE on NODE', 'action ACTION' or "

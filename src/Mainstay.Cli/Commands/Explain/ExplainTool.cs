@@ -20,7 +20,8 @@ internal sealed class ExplainTool : ITool
 
           -f, --file FILE           a CIB file instead of the running cluster (so does CIB_file)
           -t, --set-datetime DATE   take DATE as the present time
-              --no-changes          do not try what would have to change (faster on large clusters)
+              --no-suggestions, --no-changes
+                                    do not work out what would have to change (faster on large clusters)
               --output-format text|json
 
         Exit status: 0 answered, 64 wrong arguments, 65 not well-formed, 66 no such file, 78 the configuration is not valid,

@@ -21,7 +21,7 @@ internal sealed class AttrdUpdaterTool : ClusterTool
     [
         new('n', "name", "NAME", "The attribute"),
         new('P', "pattern", "PATTERN", "With an update or delete: all whose names match this regular expression"),
-        new('U', "update", "VALUE", "Set the value; value++ and value+=N count"),
+        new('U', "update", "VALUE", "Set the value; value++ and value+=N add to it"),
         new('v', "update-old", "VALUE", string.Empty, "update"),
         new('B', "update-both", "VALUE", "Set the value and the dampening"),
         new('Y', "update-delay", null, "Set the dampening only"),
@@ -29,13 +29,13 @@ internal sealed class AttrdUpdaterTool : ClusterTool
         new('D', "delete", null, "Delete the attribute"),
         new('R', "refresh", null, "Write all values to the CIB now, whatever their dampening"),
         new('d', "delay", "SECONDS", "Dampening: how long the CIB waits for further changes; with -U for a new attribute only"),
-        new('s', "set", "SET", "Accepted"),
+        new('s', "set", "SET", "Accepted for compatibility; has no effect"),
         new('N', "node", "NODE", "The node (default: this one)"),
         new('A', "all", null, "With a query: all nodes"),
-        new('l', "lifetime", "LIFETIME", "reboot"),
+        new('l', "lifetime", "LIFETIME", "Only reboot is allowed: the attribute lasts until the node leaves"),
         new('S', "section", "LIFETIME", string.Empty, "lifetime"),
         new('p', "private", null, "The attribute is never written to the CIB"),
-        new('W', "wait", "UNTIL", "no, local or cluster: accepted, updates are always complete on this node"),
+        new('W', "wait", "UNTIL", "Has no effect: an update is always complete on this node"),
         new('z', "utilization", null, "A new attribute is a capacity of the node"),
         new('q', "quiet", null, string.Empty),
         new('h', "help-short", null, string.Empty, "help"),
@@ -91,7 +91,7 @@ internal sealed class AttrdUpdaterTool : ClusterTool
                 return output.Usage(
                     Report.Error(
                         "native-delay-invalid",
-                        $"'{delay:value}' is no time: give seconds, or a number with a unit such as 500ms or 2min"));
+                        $"'{delay:value}' is not a valid time: give seconds, or a number with a unit such as 500ms or 2min"));
             }
 
             dampening = milliseconds;

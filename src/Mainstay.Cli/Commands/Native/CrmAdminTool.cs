@@ -26,9 +26,9 @@ internal sealed class CrmAdminTool : ClusterTool
         new('P', "pacemakerd", null, "Show the state of the manager of this node"),
         new('N', "nodes", "TYPE", "Show the nodes: all, or of these types (cluster, guest, remote; separated by commas)", IsOptional: true),
         new('B', "bash-export", null, "Show nodes as shell commands of the form 'export NAME=ID'"),
-        new('t', "timeout", "TIME", "Accepted"),
-        new('i', "ipc-name", "NAME", "Accepted"),
-        new('q', "quiet", null, "Show only the essential"),
+        new('t', "timeout", "TIME", "Accepted for compatibility; has no effect"),
+        new('i', "ipc-name", "NAME", "Accepted for compatibility; has no effect"),
+        new('q', "quiet", null, "Print only the value"),
         new('h', "help-short", null, string.Empty, "help"),
     ];
 

@@ -33,7 +33,7 @@ internal sealed class CrmAttributeTool : ClusterTool
         new('L', "list-options", "TYPE", "Describe the options of a type: cluster"),
         new('a', "all", null, "With --list-options: advanced ones too"),
         new('W', "wait", "UNTIL",
-            "no, local or cluster: a value is always in the cluster's order when the command ends"),
+            "no, local or cluster; the command always waits until the cluster has the value"),
         new('h', "help-short", null, string.Empty, "help"),
         new('Q', "quiet-old", null, string.Empty, "quiet"),
         new('\0', "score", null, string.Empty),

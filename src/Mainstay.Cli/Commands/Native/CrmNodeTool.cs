@@ -108,7 +108,7 @@ internal sealed class CrmNodeTool : ClusterTool
     {
         if (!uint.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
-            return output.Usage(Report.Error("native-node-id-invalid", $"'{id:value}' is no node id: give a number"));
+            return output.Usage(Report.Error("native-node-id-invalid", $"'{id:value}' is not a node id: give a number"));
         }
 
         return status.Nodes.FirstOrDefault(node => node.Id == number) is { } found

@@ -69,7 +69,7 @@ internal sealed class CrmReportTool : ClusterTool
         var code = isFolder ? CollectIntoFolder(context, options, result) : Collect(context, options, result);
         if (code != NativeExit.Ok) return code;
         output.Line($"Collected results are available in {result}");
-        output.Line("Keys and values that are named like secrets are left out. Read the logs before you pass them on.");
+        output.Line("Keys and values whose names suggest a secret are left out. Read the logs before you share them.");
         return output.Finish(NativeExit.Ok);
     }
 

@@ -46,11 +46,11 @@ internal sealed class StonithAdminTool : ClusterTool
         new('t', "timeout", "SECONDS", "Time limit per device (default 120)"),
         new('y', "delay", "SECONDS", "Wait before the first device; -1 switches all delays off"),
         new('\0', "tolerance", "SECONDS", "Do nothing if the same was done within this time"),
-        new('T', "tag", "TAG", "Who asks, for logs and history"),
+        new('T', "tag", "TAG", "Name the caller in logs and in the history"),
         new('n', "as-node-id", null, "The host is given by its id"),
-        new('b', "broadcast", null, "With --history: accepted, every node knows the whole history"),
-        new('c', "cleanup", null, "With --history: forget it, on all nodes"),
-        new('q', "quiet", null, "Be less descriptive in results"),
+        new('b', "broadcast", null, "With --history: has no effect, because every node has the whole history"),
+        new('c', "cleanup", null, "With --history: clear the history on all nodes"),
+        new('q', "quiet", null, "Print less"),
         new('R', "register", "DEVICE", "Add a device with --agent and --option to the configuration"),
         new('D', "deregister", "DEVICE", "Remove a device from the configuration"),
         new('r', "register-level", "TARGET",
@@ -255,7 +255,7 @@ internal sealed class StonithAdminTool : ClusterTool
         if (Interval.TryParse(text, out var milliseconds)) return milliseconds;
         throw CommandFailure.Of(
             "native-time-invalid",
-            $"'{text:value}' is no time for --{name:option}: give seconds, or a number with a unit such as 2min",
+            $"'{text:value}' is not a valid time for --{name:option}: give seconds, or a number with a unit such as 2min",
             exitCode: NativeExit.Usage);
     }
 }

@@ -38,7 +38,7 @@ internal sealed class PcsOptions
         .. s_withValue.Select(name => Option.Valued(name)), .. s_flags.Select(name => Option.Flag(name)),
         .. s_oldWithValue.Select(name => Option.Valued(name)), .. s_oldFlags.Select(name => Option.Flag(name)),
         Option.Valued("wait") with { IsOptional = true }, Option.Valued("", 'f'), Option.Valued("", 'u'), Option.Valued("", 'p'),
-        new('h', "", AliasOf: "help"), new('V', "", AliasOf: "full"),
+        new('h', "", AliasOf: "help"), new('V', "", AliasOf: "full"), Option.Flag("return").Alias("failback"),
     ];
 
     // Understood by every command; a command's own options are listed with it.

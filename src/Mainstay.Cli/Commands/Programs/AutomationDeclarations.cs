@@ -33,7 +33,8 @@ internal static class AutomationDeclarations
             Valued(
                 "take-back-after",
                 "SECONDS",
-                "Roll the change back after this time, or at the first failed operation, unless you type `keep`."),
+                "Roll the change back after this time, or at the first failed operation, unless you type `keep`.")
+                with { UsualName = "confirm-within" },
         ],
         Examples =
         [

@@ -23,7 +23,8 @@ internal static class PlanningDeclarations
         [
             Valued("file", "FILE", "Use this CIB file instead of the running cluster.") with { Letter = 'f' },
             Valued("set-datetime", "DATE", "Take DATE as the present time.") with { Letter = 't' },
-            Flag("no-changes", "Do not work out what would have to change. This is faster in a large cluster."),
+            Flag("no-changes", "Do not work out what would have to change. This is faster in a large cluster.")
+                with { UsualName = "no-suggestions" },
             Valued("output-format", "text|json", "Print text for people or JSON for programs."),
         ],
         Examples = [new("explain web on node2"), new("explain action \"stop web on node1\"")],

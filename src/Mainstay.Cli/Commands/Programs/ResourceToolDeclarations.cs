@@ -25,7 +25,7 @@ internal static class ResourceToolDeclarations
         Description = """
             Shows, moves, restarts and cleans up resources, and changes their parameters. The options that begin with
             `--force-` run an agent on this host outside the cluster's control, which can start a second copy of a
-            service.
+            service and corrupt its data.
             """,
         Examples = [new("crm_resource --locate --resource web")],
     };
@@ -60,7 +60,8 @@ internal static class ResourceToolDeclarations
         Effect = CommandEffect.ActsOnCluster,
         Description = """
             Grants, revokes or suspends a ticket in this cluster only. Nothing checks other sites: if two sites have a
-            ticket, both run its resources. Where booth manages the ticket, use `pcs booth ticket` instead.
+            ticket, both run its resources, which can corrupt their data. Where booth manages the ticket, use `pcs booth
+            ticket` instead.
             """,
         Examples = [new("crm_ticket --info")],
     };

@@ -13,7 +13,7 @@ internal static class RingToolDeclarations
         HelpOption = "-h",
         Description = """
             Shows the members and the quorum. It can also change the expected votes; if the missing nodes still run,
-            both sides of a split can then have quorum.
+            both sides of a split can then have quorum and corrupt shared data.
             """,
         Examples = [new("corosync-quorumtool -s")],
     };
@@ -62,8 +62,8 @@ internal static class RingToolDeclarations
         Permission = CommandPermission.LocalOnly,
         Effect = CommandEffect.ChangesHosts,
         Description = """
-            Writes a new key on this host only, by default to `/etc/corosync/authkey`. A node whose key differs from the
-            others cannot join them. `pcs cluster authkey corosync` changes the key on all nodes.
+            Writes a new key on this host only, by default to `/etc/corosync/authkey`. The old key is lost. A node whose
+            key differs from the others cannot join them. `pcs cluster authkey corosync` changes the key on all nodes.
             """,
         Examples = [new("corosync-keygen")],
     };
@@ -88,7 +88,7 @@ internal static class RingToolDeclarations
         HelpOption = "-h",
         Description = """
             `-s` shows the status, and `-v` adds detail. `-H` ends the client, so that this node loses the device's
-            vote.
+            vote. `-p` names the client's socket.
             """,
         Examples = [new("corosync-qdevice-tool -s")],
     };
@@ -101,7 +101,7 @@ internal static class RingToolDeclarations
         HelpOption = "-h",
         Description = """
             `-s` shows the status, `-l` lists the clients, and `-v` adds detail. `-H` ends the arbiter, so that its
-            clusters lose its vote.
+            clusters lose its vote. `-c` limits the list to one cluster, and `-p` names the arbiter's socket.
             """,
         Examples = [new("corosync-qnetd-tool -l")],
     };

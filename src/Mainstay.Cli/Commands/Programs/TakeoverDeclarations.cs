@@ -15,10 +15,10 @@ internal static class TakeoverDeclarations
     private static CommandOption[] Direction =>
     [
         Valued("package", "FILE", "Take Mainstay's package from this file. The other nodes get a copy."),
-        Flag("back", "Go from Mainstay to Pacemaker."),
+        Flag("back", "Go from Mainstay to Pacemaker.") with { UsualName = "to-pacemaker" },
     ];
 
-    private static OwnCommand Change => new("takeover", "[--package FILE | --back]")
+    private static OwnCommand Change => new("takeover", "[--package FILE | --to-pacemaker]")
     {
         Summary = "Replace Pacemaker with Mainstay while the services keep running",
         Permission = CommandPermission.LocalOnly,
@@ -28,7 +28,7 @@ internal static class TakeoverDeclarations
             transient attributes, tickets and the quorum device are carried over. Until the command has finished, the
             cluster recovers no service. Run it as root on one node, with ssh access to the others.
 
-            The command stops at the first surprise. Run it again on any node to resume, or ask for the other
+            The command stops at the first unexpected result. Run it again on any node to resume, or ask for the other
             direction to reverse what it has done.
             """,
         Options =
@@ -36,13 +36,14 @@ internal static class TakeoverDeclarations
             .. Direction,
             Flag("yes", "Do not ask."),
             Flag("accept-changes", "Finish a stopped takeover although services would move or the arbiter is lost."),
-            Valued("without", "NODE", "Finish a stopped takeover without this node, which you have powered off."),
+            Valued("without", "NODE", "Finish a stopped takeover without this node, which you have powered off.")
+                with { UsualName = "exclude-node" },
             .. Transport,
         ],
-        Examples = [new("takeover --package mainstay.deb"), new("takeover --back")],
+        Examples = [new("takeover --package mainstay.deb"), new("takeover --to-pacemaker")],
     };
 
-    private static OwnCommand Check => new("takeover check", "[--package FILE | --back] [--xml-file FILE]")
+    private static OwnCommand Check => new("takeover check", "[--package FILE | --to-pacemaker] [--xml-file FILE]")
     {
         Summary = "List all that would not work after a takeover",
         Permission = CommandPermission.LocalOnly,

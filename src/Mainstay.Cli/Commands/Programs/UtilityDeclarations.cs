@@ -54,7 +54,7 @@ internal static class UtilityDeclarations
         Effect = CommandEffect.ActsOnCluster,
         Description = """
             Works like `quorum expected-votes`. Make sure that the missing nodes are off, or both sides of a split can
-            have quorum.
+            have quorum and corrupt shared data.
             """,
         Options = [s_socket],
         Examples = [new("ring expected 1")],
@@ -101,7 +101,8 @@ internal static class UtilityDeclarations
         Effect = CommandEffect.ChangesHosts,
         Description = """
             Runs the agent with these parameters, without a cluster. The action is real, so do not start a service that
-            a cluster runs elsewhere. The exit status is the agent's: 0 means success, and 7 not running.
+            a cluster runs elsewhere: two copies can corrupt their data. The exit status is the agent's: 0 means
+            success, and 7 not running.
             """,
         Options =
         [

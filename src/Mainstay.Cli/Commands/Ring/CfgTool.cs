@@ -21,7 +21,7 @@ internal sealed class CfgTool : CorosyncTool
           -L          reopen the log files of this node
           -k NODE     end the ring daemon of a node
           -H          shut this node's ring daemon down; a process that watches for it may refuse
-          --force     with -H: whatever they answer
+          --force     with -H: shut down even if a process refuses
           -h          this help
 
         """;

@@ -46,7 +46,7 @@ internal sealed class DeviceCertificateTool(bool isArbiter) : ITool
         switch (step)
         {
             case "i" when database.Exists:
-                throw new HostException($"Certificate database ({database.Folder}) already exists: remove it to begin anew");
+                throw new HostException($"Certificate database ({database.Folder}) already exists: remove it to start again");
             case "i":
                 if (isArbiter) database.CreateArbiter();
                 else database.CreateClient(Input());

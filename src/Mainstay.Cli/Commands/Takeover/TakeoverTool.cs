@@ -9,20 +9,25 @@ namespace Mainstay.Cli.Commands.Takeover;
 internal sealed class TakeoverTool : ITool
 {
     private const string Usage = """
-        Usage: mainstay takeover [--package FILE | --back] [--yes] [--accept-changes] [--without NODE]...
-               mainstay takeover check [--package FILE | --back] [--xml-file FILE]
+        Usage: mainstay takeover [--package FILE | --to-pacemaker] [--yes] [--accept-changes] [--exclude-node NODE]...
+               mainstay takeover check [--package FILE | --to-pacemaker] [--xml-file FILE]
                mainstay takeover status
         All three also take --remote-shell COMMAND and --timeout SECONDS.
+        The older names --back and --without mean --to-pacemaker and --exclude-node.
         """;
 
     private const int ExitUnknown = 3;
     private const int TimeoutMaxSeconds = 86400;
 
     private static readonly Option[] s_statusOptions = [Option.Valued("remote-shell"), Option.Valued("timeout")];
-    private static readonly Option[] s_options = [.. s_statusOptions, Option.Valued("package"), Option.Flag("back")];
+    private static readonly Option s_back = Option.Flag("back");
+    private static readonly Option s_without = Option.Valued("without");
+
+    private static readonly Option[] s_options =
+        [.. s_statusOptions, Option.Valued("package"), s_back, s_back.Alias("to-pacemaker")];
 
     private static readonly Option[] s_changeOptions =
-        [.. s_options, Option.Flag("yes"), Option.Flag("accept-changes"), Option.Valued("without")];
+        [.. s_options, Option.Flag("yes"), Option.Flag("accept-changes"), s_without, s_without.Alias("exclude-node")];
 
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)

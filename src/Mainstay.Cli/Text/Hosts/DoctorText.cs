@@ -19,6 +19,6 @@ internal static class DoctorText
     private static string State(HostReport host)
     {
         if (host.IsRunning) return "running";
-        return host.IsFree ? "in no cluster" : "stopped";
+        return host.IsFree ? "not in a cluster" : "stopped";
     }
 }

@@ -64,7 +64,7 @@ internal sealed class StatusListings
         var state = _snapshot.State;
         var facts = Listing.OfFacts(null);
         facts.Add("Cluster", new Cell(clusterName.Length > 0 ? clusterName : "(no name)", Tone.Strong));
-        facts.Add("Quorum", state.HasQuorum ? new Cell("yes", Tone.Good) : new Cell("NO: services are held back", Tone.Alarm));
+        facts.Add("Quorum", state.HasQuorum ? new Cell("yes", Tone.Good) : new Cell("NO: services are blocked", Tone.Alarm));
         facts.Add(
             "Coordinator",
             state.Dc is { } dc ? $"{dc.Name} (version {state.Options.Text("dc-version", "unknown")})" : new Cell("none", Tone.Bad));

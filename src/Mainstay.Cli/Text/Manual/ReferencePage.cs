@@ -51,6 +51,7 @@ internal static class ReferencePage
         var sentences = entry.Description.Select(paragraph => paragraph.Text).Prepend(entry.Summary + ".");
         var prose = string.Join(' ', sentences).Replace("*", "\\*", StringComparison.Ordinal);
         var lines = Paragraph.Wrap(prose, Width - 2).Concat(entry.Examples.Select(example => $"Example: `{example}`"));
+        lines = lines.Concat(entry.Options.Select(option => $"* `{option.Synopsis}`: {option.Description}"));
         return $"\n* `{entry.Synopsis}`\\\n{string.Concat(lines.Select(line => $"  {line}\n"))}";
     }
 

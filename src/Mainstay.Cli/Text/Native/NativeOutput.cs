@@ -43,11 +43,11 @@ internal sealed class NativeOutput
         new('h', "help", null, ""),
         new('\0', "help-all", null, "Show this help and exit"),
         new('$', "version", null, "Display software version and exit"),
-        new('V', "verbose", null, "Increase output"),
+        new('V', "verbose", null, "Print more detail"),
         new('\0', "output-as", "FORMAT", "Output format: text (default) or xml"),
         new('\0', "output-to", "DEST", "Output file name, or '-' for standard output"),
         new('\0', "text-fancy", null, ""), // lists have their bullets anyway
-        new('Q', "quiet", null, "Be less descriptive in results"),
+        new('Q', "quiet", null, "Print less"),
     ];
 
     /// <summary>The command line, which XML output repeats.</summary>

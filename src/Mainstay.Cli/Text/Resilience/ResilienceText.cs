@@ -30,18 +30,18 @@ internal static class ResilienceText
     {
         if (check.Unsettled.Count > 0)
         {
-            text.Append("Warning: the cluster does not come to rest even without a loss; planned again and again: ");
+            text.Append("Warning: the cluster does not reach a stable state even without a loss; planned repeatedly: ");
             text.AppendJoin(", ", check.Unsettled).Append('\n');
         }
 
         if (!check.IsFencingEnabled)
         {
-            text.Append("Warning: fencing is disabled (fencing-enabled): a node that is only cut off goes on running ");
+            text.Append("Warning: fencing is disabled (fencing-enabled): a node that is only cut off keeps running ");
             text.Append("its services while others start them; data can be corrupted\n");
         }
 
         WriteNames("Left out, not running now", check.StoppedBefore, text);
-        WriteNames("Not played through, nodes of bundles", check.OtherNodes, text);
+        WriteNames("Not simulated, nodes of bundles", check.OtherNodes, text);
         WriteNames("Assumed to cover every node, because a file does not say which", check.AssumedDevices, text);
         var presentProblems = check.OverflowsBefore.Select(Overflow).Concat(check.FencingGapsBefore.Select(Gap));
         foreach (var problem in presentProblems) text.Append("Already now: ").Append(problem).Append('\n');
@@ -91,7 +91,7 @@ internal static class ResilienceText
 
         if (outcome.Unsettled.Count > 0)
         {
-            yield return $"does not come to rest; planned again and again: {string.Join(", ", outcome.Unsettled)}";
+            yield return $"does not reach a stable state; planned repeatedly: {string.Join(", ", outcome.Unsettled)}";
         }
 
         foreach (var alike in outcome.Services.GroupBy(service => (Effect: Effect(service), service.Reason)))
@@ -116,7 +116,7 @@ internal static class ResilienceText
         var findings = new List<string>();
         if (harmful > 0) findings.Add($"{Number(harmful)} of them with consequences");
         if (unknown > 0) findings.Add($"{Number(unknown)} of them with an unknown outcome");
-        text.Append(CultureInfo.InvariantCulture, $"\n{outcomes.Count} losses played through, ");
+        text.Append(CultureInfo.InvariantCulture, $"\n{outcomes.Count} losses simulated, ");
         text.AppendJoin(", ", findings.DefaultIfEmpty("every service survives each of them")).Append(".\n");
     }
 
@@ -129,7 +129,7 @@ internal static class ResilienceText
 
     private static string Overflow(NodeOverflow overflow) => string.Create(
         CultureInfo.InvariantCulture,
-        $"node {overflow.Node} carries too much: {overflow.Used} of {overflow.Capacity} {overflow.Attribute}");
+        $"node {overflow.Node} is over capacity: {overflow.Used} of {overflow.Capacity} {overflow.Attribute}");
 
     private static string Gap(FencingGap gap) => gap.Device is { } device
         ? $"fence device {device} cannot be used: {gap.Reason}"

@@ -39,7 +39,7 @@ internal static class RingStatusText
         {
             text.AppendLine(
                 $"Held out:  node {held.NodeId} ({NameOf(identity, held.NodeId)}) for {(held.MillisecondsLeft + 999) / 1000} s more: "
-                    + $"it disturbed the ring again and again{held.Reason}");
+                    + $"it disrupted the ring repeatedly{held.Reason}");
         }
 
         text.AppendLine("Counters:");

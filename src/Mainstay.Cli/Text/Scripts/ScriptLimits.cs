@@ -15,8 +15,8 @@ internal static class ScriptLimits
             var id = part.AncestorsAndSelf().Select(owner => owner.Id()).FirstOrDefault(found => found.Length > 0);
             context.Emit(Report.Warning(
                 "printed-commands-incomplete",
-                $"No command can make the {part.Name.LocalName:element} at '{id:id}' as it is, so the printed commands "
-                + $"give another configuration; use 'cluster cib' for an exact copy"));
+                $"No command can create the {part.Name.LocalName:element} at '{id:id}' as it is, "
+                + $"so the printed commands give another configuration; use 'cluster cib' for an exact copy"));
         }
     }
 

@@ -18,12 +18,22 @@ internal sealed record CommandOption(string Name, string? Argument, string Descr
     /// <summary>The name as it is typed.</summary>
     public string Dashed => Name.Length == 1 ? "-" + Name : "--" + Name;
 
+    /// <summary>
+    /// The usual name of an option that was released under an odd one. Help shows it first. <see cref="Name"/> stays
+    /// the name in the API and between nodes, because earlier releases know only that.
+    /// </summary>
+    public string? UsualName { get; init; }
+
+    /// <summary>The names as they are typed, with the usual one first.</summary>
+    public IReadOnlyList<string> Spellings => UsualName is null ? [Dashed] : ["--" + UsualName, Dashed];
+
     /// <summary>All spellings with the value, such as <c>-f, --file FILE</c>.</summary>
     public string Synopsis
     {
         get
         {
-            var names = Letter is { } letter ? $"-{letter}, {Dashed}" : Dashed;
+            var names = string.Join(", ", Spellings);
+            if (Letter is { } letter) names = $"-{letter}, {names}";
             if (Argument is null) return names;
             return IsValueOptional ? $"{names}[={Argument}]" : $"{names} {Argument}";
         }

@@ -36,7 +36,7 @@ internal static class AssumedEvents
                     break;
                 case not ("time-is" or "quorum-lost"):
                     throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                        "assumption-unknown", $"'{kind:kind}' is no kind of assumption: docs/reference/api.md lists them"));
+                        "assumption-unknown", $"'{kind:kind}' is not a known kind of assumption: docs/reference/api.md lists them"));
             }
         }
 

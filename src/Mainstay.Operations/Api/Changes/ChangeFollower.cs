@@ -68,7 +68,7 @@ internal sealed class ChangeFollower
             // A node that has stopped itself has done what was asked, and cannot see the cluster any more.
             var unseen = Message.Of(
                 "change-actions-unseen",
-                $"the steps are done, but what has become of the resources is unknown: {failure.Reason:reason}");
+                $"the steps are done, but the state of the resources is unknown: {failure.Reason:reason}");
             return [ApiReport.Of("warning", "outcome-unknown", unseen)];
         }
         catch (CommandFailure failure)

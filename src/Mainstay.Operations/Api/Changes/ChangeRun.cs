@@ -80,18 +80,18 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
     {
         if (_script.Steps.Count == 0 && !_script.HasDefinitions)
         {
-            throw Invalid(Message.Of("change-empty", "a change has steps or a text"));
+            throw Invalid(Message.Of("change-empty", "a change needs steps or a text"));
         }
 
         if (request.Assumptions?.Count > 0)
         {
-            throw Invalid(Message.Of("change-with-assumptions", "assumptions are for previews"));
+            throw Invalid(Message.Of("change-with-assumptions", "assumptions are allowed only in a preview"));
         }
 
         if (request.TakeBackAfter is < 1 or > TrialSecondsMax)
         {
             throw Invalid(Message.Of(
-                "trial-time-invalid", $"a change is taken back after 1 to {TrialSecondsMax:limit} seconds"));
+                "trial-time-invalid", $"the time to confirm a change must be 1 to {TrialSecondsMax:limit} seconds"));
         }
 
         if (request.TakeBackAfter is not null && !_script.IsOneEdit) throw CannotTakeBack();
@@ -99,12 +99,12 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         {
             throw new ApiException(ApiCodes.VersionMissing, Message.Of(
                 "change-version-missing",
-                "name the version that the change was made on, as /state tells it, or '*' for any"));
+                "name the version that the change was made on, as /state reports it, or '*' for any"));
         }
     }
 
     private static ApiException CannotTakeBack() => Invalid(Message.Of(
-        "trial-not-possible", "only edits of the configuration can be taken back, and no deletion of a resource"));
+        "trial-not-possible", "only configuration edits that delete no resource can be rolled back"));
 
     // What is not an edit cannot be undone: the first failure ends the task, and the reports say how far it came.
     private void RunInTurn(OperationContext process)

@@ -23,7 +23,7 @@ internal sealed class ChangeScript
         {
             throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
                 "change-too-many-steps",
-                $"a change has up to {StepsMax:limit} steps, each an object; more go into its text"));
+                $"a change may have up to {StepsMax:limit} steps, and each must be an object; put a larger change into its text"));
         }
 
         var steps = (request.Steps ?? []).Select(session.Commands.Resolve);
@@ -32,13 +32,13 @@ internal sealed class ChangeScript
         if (request.Undo is not null && (Text is not null || Steps.Count > 0))
         {
             throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                "undo-with-other-edits", "a change that undoes a revision has no steps and no text"));
+                "undo-with-other-edits", "a change that undoes a revision cannot have steps or a text"));
         }
 
         if (request.Prune && (Text is null || Steps.Count > 0))
         {
             throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                "prune-needs-text", "a change that prunes has a text with all definitions, and no steps"));
+                "prune-needs-text", "a change that prunes needs a text with all definitions, and no steps"));
         }
     }
 
@@ -95,8 +95,8 @@ internal sealed class ChangeScript
         if (_request.Version is null or "*" || _request.Version == present) return;
         throw new ApiException(ApiCodes.VersionConflict, Message.Of(
             "change-version-conflict",
-            $"the change was made on version {_request.Version:version} of the configuration, which is "
-            + $"{present:present} now: look at it again"));
+            $"the change is based on version {_request.Version:version} of the configuration, "
+            + $"but the current version is {present:present}: review the change again"));
     }
 
     /// <summary>

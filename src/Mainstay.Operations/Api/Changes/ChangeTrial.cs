@@ -33,7 +33,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
         {
             if (session.Now >= deadline)
             {
-                return NotKept(Message.Of("trial-expired", "nobody has kept the change in time"));
+                return NotKept(Message.Of("trial-expired", "the change was not confirmed in time"));
             }
 
             try
@@ -48,7 +48,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
 
         return line.IsCompletedSuccessfully && line.Result == WorkOrder.Keep
             ? null
-            : NotKept(Message.Of("trial-not-kept", "the change was not kept"));
+            : NotKept(Message.Of("trial-not-kept", "the change was not confirmed"));
     }
 
     /// <summary>Undoes the edit, and leaves what others have changed since.</summary>
@@ -71,7 +71,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
             {
                 throw GiveUp(Message.Of(
                     "take-back-resource-runs",
-                    $"{left.Id:id} did not stop: the change is still there, with it disabled"));
+                    $"{left.Id:id} did not stop: the change was not rolled back, and the resource is disabled"));
             }
         }
 
@@ -129,7 +129,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
             ? Message.Of("take-back-hidden-part", "a part of it")
             : Message.Join(ListStyle.Commas, reversal.Conflicts);
         throw GiveUp(Message.Of(
-            "take-back-conflict", $"the change is still there, because {changed:objects} was changed again meanwhile"));
+            "take-back-conflict", $"the change was not rolled back, because {changed:objects} was changed again meanwhile"));
     }
 
     private void Write(Func<XDocument, XDocument> change)
@@ -146,7 +146,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
         catch (CommandFailure failure)
         {
             var cause = Message.Join(ListStyle.Clauses, failure.Reports.Select(report => report.Message));
-            var reason = Message.Of("take-back-refused", $"the change is still there: {cause:cause}");
+            var reason = Message.Of("take-back-refused", $"the change was not rolled back: {cause:cause}");
             if (failure.ExitCode == NativeExit.Configuration) throw GiveUp(reason);
 
             // The record stays, so a partition with quorum rolls the change back after the deadline.

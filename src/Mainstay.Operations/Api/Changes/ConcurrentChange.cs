@@ -32,7 +32,7 @@ internal static class ConcurrentChange
 
         throw new ApiException(ApiCodes.TooMany, Message.Of(
             "change-overtaken",
-            $"others have changed the configuration first, {TriesMax:tries} times: try again later"));
+            $"other changes to the configuration interfered {TriesMax:tries} times: try again later"));
     }
 
     private static bool IsConflict(Exception error) =>

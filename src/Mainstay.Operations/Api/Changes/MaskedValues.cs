@@ -22,7 +22,7 @@ internal static class MaskedValues
             var name = attribute.Parent!.Text("name") ?? attribute.Name.LocalName;
             attribute.Value = restored ?? throw new ApiException("value-invalid", Message.Of(
                 "mask-without-secret",
-                $"'{name:option}' has {SecretMask.Mask:mask}, and there is no value to keep: write it out"));
+                $"'{name:option}' has {SecretMask.Mask:mask}, and there is no value to keep: give the real value"));
         }
     }
 

@@ -26,7 +26,8 @@ public static class OverdueTrials
                 var failure = ToolReports.Of(error);
                 var cause = failure.Problem.Reports[0].Detail ?? Message.Verbatim(failure.Message);
                 reports.Add(ApiReport.Of("error", "take-back-failed", Message.Of(
-                    "trial-rollback-failed", $"trial {record.Revision:trial} was not rolled back: {cause:cause}")));
+                    "trial-rollback-failed",
+                    $"the unconfirmed change after revision {record.Revision:trial} was not rolled back: {cause:cause}")));
             }
         }
 
@@ -62,7 +63,7 @@ public static class OverdueTrials
 
         new ChangeTrial(session, before, after) { Record = record }.TakeBack();
         return Message.Of(
-            "trial-rolled-back", $"revision {change.Name:revision} is rolled back, because nobody has kept it in time");
+            "trial-rolled-back", $"revision {change.Name:revision} is rolled back, because it was not confirmed in time");
     }
 
     private static bool IsMarked(XDocument cib, TrialRecord record) =>
@@ -79,5 +80,5 @@ public static class OverdueTrials
     });
 
     private static Message NothingToDo(TrialRecord record) =>
-        Message.Of("trial-left-nothing", $"trial {record.Revision:trial} has left nothing to roll back");
+        Message.Of("trial-left-nothing", $"the unconfirmed change after revision {record.Revision:trial} has left nothing to roll back");
 }

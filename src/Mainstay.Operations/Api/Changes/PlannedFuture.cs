@@ -32,7 +32,7 @@ internal sealed class PlannedFuture
         _assumed = [.. assumptions];
         if (_assumed.Exists(assumption => assumption is null))
         {
-            var malformed = Message.Of("assumption-malformed", "an assumption is an object");
+            var malformed = Message.Of("assumption-malformed", "an assumption must be an object");
             throw new ApiException(ApiCodes.InvalidRequest, malformed);
         }
 

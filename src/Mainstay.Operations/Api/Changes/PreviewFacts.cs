@@ -54,7 +54,7 @@ public sealed class PreviewFacts(ClusterFacts present, Func<IReadOnlyList<AgentI
 
     private static Message Unknown(Prerequisite needed, InspectedHost host)
     {
-        var reason = host.Problem ?? Message.Of("preview-need-not-inspected", "the node has not looked for it");
+        var reason = host.Problem ?? Message.Of("preview-need-not-inspected", "the node has not checked for it");
         return Message.Of(
             "preview-need-unknown", $"it is unknown whether {host.Node:node} has {needed.Key:need}: {reason:reason}");
     }

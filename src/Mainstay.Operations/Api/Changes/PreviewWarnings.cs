@@ -44,7 +44,7 @@ internal sealed class PreviewWarnings(List<ApiReport> reports)
         if (forecast.RemainingActions is not [var action, ..]) return;
         Doubt(Message.Of(
             "preview-unsettled",
-            $"the cluster would plan {action.Key:action} on {action.NodeName:node} again and again"));
+            $"the cluster would plan {action.Key:action} on {action.NodeName:node} in an endless loop"));
     }
 
     /// <summary>Reports a node that may have to run a new resource, and could not.</summary>

@@ -76,7 +76,7 @@ internal sealed class Pruning(IEnumerable<XElement> named, bool isForced)
             var lost = Message.Join(ListStyle.Commas, _accessControl.Order(StringComparer.Ordinal));
             var message = Message.Of(
                 "prune-removes-access-control",
-                $"the file does not name {lost:names}, so pruning changes who may do what");
+                $"the file does not name {lost:names}, so pruning changes the access rights");
             reports.Add(StrictChecks.Overridable(message, isForced));
         }
 

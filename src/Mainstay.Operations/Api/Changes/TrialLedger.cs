@@ -10,7 +10,7 @@ internal sealed class TrialLedger(ApiSession session)
 {
     /// <summary>Says that the record is gone or has changed.</summary>
     public static Message EndedElsewhere { get; } = Message.Of(
-        "trial-ended-elsewhere", "another node or another command has ended the trial: 'mainstay history' shows how");
+        "trial-ended-elsewhere", "another node or command has already confirmed or rolled back the change: see 'mainstay history'");
 
     // A user who may change one resource need not have the right to write properties.
     private CibSource Unlimited => session.Unlimited.Source;
@@ -35,7 +35,7 @@ internal sealed class TrialLedger(ApiSession session)
             live.Write(before, after);
             warnings.Add(ApiReport.Of("warning", "remark", Message.Of(
                 "trial-not-recorded",
-                "you may not write cluster properties, so no other node can roll this trial back")));
+                "you may not write cluster properties, so no other node can roll this change back")));
             return null;
         }
 
@@ -65,7 +65,7 @@ internal sealed class TrialLedger(ApiSession session)
         {
             throw new ApiException("not-kept", Message.Of(
                 "trial-keep-refused",
-                $"the cluster has not confirmed the keep, so expect a rollback: {failure.Reason:cause}"));
+                $"the cluster has not recorded the confirmation, so expect a rollback: {failure.Reason:cause}"));
         }
     }
 
@@ -115,7 +115,7 @@ internal sealed class TrialLedger(ApiSession session)
         {
             throw CommandFailure.Of(
                 "trial-overtaken",
-                "somebody changed the configuration just as the trial began: look at it again",
+                "somebody changed the configuration at the same time: review the change again",
                 exitCode: ConcurrentChange.ExitCode);
         }
 

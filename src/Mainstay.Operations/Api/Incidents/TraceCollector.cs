@@ -55,6 +55,6 @@ public sealed class TraceCollector
 
     private CommandFailure NotTaken(string reason) => CommandFailure.Of(
         "otlp-not-taken",
-        $"{_address.AbsoluteUri:address} has not taken all traces ({reason:reason}): check that it receives OTLP over "
-        + $"HTTP, and send them again");
+        $"{_address.AbsoluteUri:address} has not accepted all traces ({reason:reason}): check that it receives OTLP over HTTP, "
+        + $"and send them again");
 }

@@ -43,7 +43,7 @@ internal sealed class FenceDeviceMapping : ObjectMapping<FenceDeviceDefinition>
         if (IsDevice(element)) return;
         throw CommandFailure.Of(
             "definition-template-not-fence",
-            $"'{definition.Template:value}' is no {"template":option} of a fence device",
+            $"'{definition.Template:value}' is not a {"template":option} of a fence device",
             ReportCategory.ValueInvalid);
     }
 

@@ -72,8 +72,7 @@ internal sealed class ResourceMapping : ObjectMapping<ResourceDefinition>
         {
             throw CommandFailure.Of(
                 "definition-agent-invalid",
-                $"'{name:value}' is no full name of an {"agent":option}: write it like ocf:heartbeat:IPaddr2 or "
-                + $"systemd:nginx",
+                $"'{name:value}' is not the full name of an {"agent":option}: write it like ocf:heartbeat:IPaddr2 or systemd:nginx",
                 ReportCategory.ValueInvalid);
         }
 

@@ -133,7 +133,7 @@ internal static class RuleMapping
             {
                 throw CommandFailure.Of(
                     "definition-date-unit-unknown",
-                    $"'{name:option}' is no unit of time: use names like hours, weekdays and months",
+                    $"'{name:option}' is not a unit of time: use names like hours, weekdays and months",
                     ReportCategory.RuleInvalid);
             }
 

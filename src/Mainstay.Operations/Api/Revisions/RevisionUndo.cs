@@ -71,8 +71,8 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         if (revision.IsSingleChange) return;
         throw new ApiException(ApiCodes.UndoImpossible, Message.Of(
             "undo-previous-missing",
-            $"{session.Paths.Name:node} lacks the revision just before {name:revision}, so it cannot tell what that "
-            + $"change was: try a node that was online then"));
+            $"{session.Paths.Name:node} lacks the revision just before {name:revision}, so it cannot determine what that change was: "
+            + $"try a node that was online then"));
     }
 
     private void CheckSameNodes(XDocument before, XDocument after)
@@ -135,7 +135,7 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         if (PresentSituation.CheckDrbdFences(before, after, isForced).Count == 0) yield break;
         var problem = Message.Of(
             "undo-removes-drbd-fence",
-            $"revision {name:revision} is the work of DRBD's fence handler: without it, outdated data can be promoted");
+            $"revision {name:revision} was made by DRBD's fence handler: without it, outdated data can be promoted");
         yield return StrictChecks.Overridable(problem, isForced);
     }
 }

@@ -69,7 +69,7 @@ public static class RevisionViews
         if (limit is null) return DefaultLimit;
         if (int.TryParse(limit, CultureInfo.InvariantCulture, out var count) && count > 0) return count;
         throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-            "revision-limit-invalid", $"'{limit:value}' is no limit: give a whole number above 0"));
+            "revision-limit-invalid", $"'{limit:value}' is not a valid limit: give a whole number above 0"));
     }
 
     private static RevisionView Describe(StoredRevision revision, XDocument? before, XDocument after)

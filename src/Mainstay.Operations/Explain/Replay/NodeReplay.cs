@@ -98,9 +98,9 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayRequest request,
 
     private static string? DescribeStart(FlightStart start)
     {
-        var lost = start.Lost > 0 ? $" ({start.Lost} inputs before are not recorded)" : "";
+        var lost = start.Lost > 0 ? $" ({start.Lost} earlier inputs are not recorded)" : "";
         if (start.Position == 0) return $"the manager starts, Mainstay {start.Version}{lost}";
-        return start.Lost > 0 ? $"the recording goes on{lost}" : null;
+        return start.Lost > 0 ? $"the recording continues{lost}" : null;
     }
 
     // The recorder keeps only the digest of a multicast. Its content is in the message that came back later.
@@ -125,7 +125,7 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayRequest request,
             if (number > sentAtStep + ReturnStepsMax) break;
         }
 
-        return "sends a message that never came back";
+        return "sends a message that was never delivered";
     }
 
     private static string DescribePresent(FlightDifference difference, FlightStart start)

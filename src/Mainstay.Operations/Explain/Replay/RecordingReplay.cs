@@ -121,7 +121,7 @@ public sealed class RecordingReplay : IDisposable
         if (_reasons is { IsKnown: false })
         {
             yield return Report.Warning(
-                "replay-resource-unknown", $"no plan of this time knows a resource '{_reasons.Resource:resource}'");
+                "replay-resource-unknown", $"no plan in this period contains the resource '{_reasons.Resource:resource}'");
         }
     }
 }

@@ -46,7 +46,7 @@ public static class ClusterResilience
             if (check.Nodes.Contains(node, StringComparer.OrdinalIgnoreCase)) continue;
             throw CommandFailure.Of(
                 "resilience-node-not-online",
-                $"'{node:node}' is no node that is online{Suggestion.ForNode(node, check.Nodes):hint}",
+                $"'{node:node}' is not an online node{Suggestion.ForNode(node, check.Nodes):hint}",
                 exitCode: NativeExit.Usage);
         }
     }

@@ -68,6 +68,6 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
             ("agents", string.Join('\n', FurtherAgents)));
         return HealthJson.TryRead<HostInspection>(session.Peers.CallIfKnown(node, call))
             ?? throw new HostException(Message.Of(
-                "health-agent-too-old", "its node agent is of another release, and cannot inspect the host"));
+                "health-agent-too-old", "its node agent runs a different release, and cannot inspect the host"));
     }
 }

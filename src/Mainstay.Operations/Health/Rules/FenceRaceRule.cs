@@ -23,7 +23,7 @@ internal static class FenceRaceRule
             "health-fence-race", $"If the network splits, {nodes:nodes} can fence each other at the same time.");
         var evidence = Message.Of(
             "health-fence-race-delay",
-            $"Each side goes on without the other, and each waits {racing.Key.TotalSeconds:seconds} s before it fences.");
+            $"Each side keeps running without the other, and each waits {racing.Key.TotalSeconds:seconds} s before it fences.");
         var first = racing.First();
         var longer = (int)racing.Key.TotalSeconds + 10;
         yield return new HealthFinding("fence-race", HealthSeverity.Warning, HealthArea.Fencing, summary)

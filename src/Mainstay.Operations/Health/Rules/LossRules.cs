@@ -60,7 +60,7 @@ internal static class LossRules
         {
             var summary = outcome.Overflows.Count > 0
                 ? Message.Of("health-loss-overloads", $"The loss of {node:node} would overload another node.")
-                : Message.Of("health-loss-unsettled", $"The cluster would not come to rest after the loss of {node:node}.");
+                : Message.Of("health-loss-unsettled", $"The cluster would not reach a stable state after the loss of {node:node}.");
             return Finding("loss-weakens", Warning, summary, []);
         }
 

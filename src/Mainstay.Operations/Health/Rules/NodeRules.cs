@@ -23,7 +23,7 @@ internal static class NodeRules
         { Maintenance: true } => Finding(node, "node-maintenance", Warning, "mainstay node unmaintenance", Message.Of(
             "health-node-maintenance", $"{node:node} is in maintenance, so its services are not recovered.")),
         { Standby: true } => Finding(node, "node-standby", Notice, "mainstay node unstandby", Message.Of(
-            "health-node-standby", $"{node:node} is in standby, so it takes no services.")),
+            "health-node-standby", $"{node:node} is in standby, so it runs no services.")),
         _ => null,
     };
 

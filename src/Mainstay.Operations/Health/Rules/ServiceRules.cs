@@ -56,7 +56,7 @@ internal sealed class ServiceRules(ClusterFacts cluster)
     {
         var resource = constraint.Text("rsc") ?? "";
         var summary = Message.Of(
-            "problem-move-constraint", $"A move or ban still holds {resource:resource}: {constraint.Id():constraint}");
+            "problem-move-constraint", $"A move or ban still constrains {resource:resource}: {constraint.Id():constraint}");
         var finding = Finding(resource, "move-constraint", Warning, "mainstay resource clear", summary);
         return finding with { Subject = constraint.Id() };
     }

@@ -8,36 +8,47 @@ namespace Mainstay.Cli.Commands.Crm.Cluster;
 /// </summary>
 internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
 {
-    private static readonly Option s_yes = new('y', "yes", Help: "Ask nothing, and take the defaults");
-    private static readonly Option s_interface = new('i', "interface", "INTERFACE", "The interface or address of a link; once for each");
-    private static readonly Option s_member = new('c', "cluster-node", "NODE", "A node of the cluster");
+    private static readonly Option s_yes = new('y', "yes", Help: "Do not ask; use the defaults");
+    private static readonly Option s_interface =
+        new('i', "interface", "INTERFACE", "Use this interface or address for a link. Repeat it for each link");
+    private static readonly Option s_member = new('c', "cluster-node", "NODE", "Contact this member of the cluster");
     private static readonly Option[] s_common = [s_yes, new('q', "quiet"), new('F', "force"), new('\0', "use-ssh-agent")];
 
     /// <summary>The options of <c>init</c>.</summary>
     public static readonly Option[] InitOptions =
     [
-        .. s_common, new('n', "name", "NAME", "Of the cluster; the default is hacluster"),
-        new('N', "node", "NODE", "Another node; once for each"),
-        new('\0', "nodes", "NODE", AliasOf: "node"), s_interface, new('t', "transport", "knet|udpu|udp", "The default is knet"),
-        new('u', "unicast"), new('U', "multicast"), new('M', "multi-heartbeats", Help: "Two links"),
-        new('I', "ipv6", Help: "Addresses of IPv6"),
-        new('A', "admin-ip", "ADDRESS", "An address that follows the cluster"),
-        new('s', "sbd-device", "DEVICE", "A shared disk for fencing; up to three"),
-        new('S', "enable-sbd", Help: "Fencing by watchdogs alone"), new('w', "watchdog", "DEVICE", "The watchdog"),
-        new('\0', "qnetd-hostname", "HOST", "The arbiter of a quorum device"), new('\0', "qdevice-port", "PORT", "Its port"),
-        new('\0', "qdevice-algo", "ffsplit|lms", "Its algorithm"),
+        .. s_common,
+        new('n', "name", "NAME", "The name of the cluster. The default is hacluster"),
+        new('N', "node", "NODE", "Add this node too. You can repeat the option"),
+        new('\0', "nodes", "NODE", AliasOf: "node"),
+        s_interface,
+        new('t', "transport", "knet|udpu|udp", "The transport of the ring. The default is knet"),
+        new('u', "unicast"),
+        new('U', "multicast"),
+        new('M', "multi-heartbeats", Help: "Use two links"),
+        new('I', "ipv6", Help: "Use IPv6 addresses"),
+        new('A', "admin-ip", "ADDRESS", "Create a floating address for administration"),
+        new('s', "sbd-device", "DEVICE", "Format this shared disk for sbd. You can name up to three"),
+        new('S', "enable-sbd", Help: "Fence by watchdogs, without a shared disk"),
+        new('w', "watchdog", "DEVICE", "Use this watchdog device"),
+        new('\0', "qnetd-hostname", "HOST", "Add a quorum device whose arbiter is this host"),
+        new('\0', "qdevice-port", "PORT", "The TCP port of the arbiter"),
+        new('\0', "qdevice-algo", "ffsplit|lms", "The algorithm by which the arbiter decides"),
         new('\0', "qdevice-tie-breaker", "lowest|highest|ID", "The side that wins a tie"),
-        new('\0', "qdevice-tls", "on|off|required", "Whether it uses TLS"),
-        new('\0', "qdevice-heuristics", "COMMAND", "Checks, with ; between them"),
-        new('\0', "qdevice-heuristics-mode", "on|sync|off", "When they run"), new('\0', "no-overwrite-sshkey"),
+        new('\0', "qdevice-tls", "on|off|required", "Whether the quorum device uses TLS"),
+        new('\0', "qdevice-heuristics", "COMMAND", "Commands that check a node's health, separated by semicolons"),
+        new('\0', "qdevice-heuristics-mode", "on|sync|off", "When the heuristics run"),
+        new('\0', "no-overwrite-sshkey"),
         new('x', "skip-csync2-sync"),
     ];
 
     /// <summary>The options of <c>join</c>.</summary>
-    public static readonly Option[] JoinOptions = [.. s_common, s_member, s_interface, new('w', "watchdog", "DEVICE", "The watchdog")];
+    public static readonly Option[] JoinOptions =
+        [.. s_common, s_member, s_interface, new('w', "watchdog", "DEVICE", "Use this watchdog device")];
 
     /// <summary>The options of <c>remove</c>.</summary>
-    public static readonly Option[] RemoveOptions = [.. s_common, s_member, new('\0', "qdevice", Help: "Remove the quorum device")];
+    public static readonly Option[] RemoveOptions =
+        [.. s_common, s_member, new('\0', "qdevice", Help: "Remove the quorum device")];
 
     private readonly Questions _questions = new(shell, given.Has("yes"));
     private readonly HostLinks _links = new(shell.Paths, given.Has("ipv6"));
@@ -127,7 +138,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
     public void Remove()
     {
         var conf = shell.Paths.ReadConf() ?? throw CommandFailure.Of(
-            "crm-host-in-no-cluster", "this host is in no cluster");
+            "crm-host-in-no-cluster", "this host is not a member of any cluster");
         var isForced = given.Has("force") || shell.IsForced;
         using var hosts = shell.OpenHosts("cluster remove", isForced);
         if (given.Has("qdevice"))
@@ -246,7 +257,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         {
             throw CommandFailure.Of(
                 "crm-admin-address-invalid",
-                $"'{address:address}' is no IP address: 'cluster init admin -A ADDRESS' tries again");
+                $"'{address:address}' is not an IP address: 'cluster init admin -A ADDRESS' tries again");
         }
 
         shell.Reporter.Info(
@@ -267,7 +278,7 @@ internal sealed class Bootstrap(CrmShell shell, GivenOptions given)
         if (!_links.TryStartArbiter(arbiter))
         {
             shell.Reporter.Info(Report.Info(
-                "crm-arbiter-runs-pcsd", $"{arbiter:host} runs pcsd: its corosync-qnetd is taken as it is"));
+                "crm-arbiter-runs-pcsd", $"{arbiter:host} runs pcsd: its corosync-qnetd is used unchanged"));
         }
 
         var checks = (given["qdevice-heuristics"] ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

@@ -1,5 +1,6 @@
 using Mainstay.Cli.Text.Hosts;
 using Mainstay.Cli.Text.Resilience;
+using Mainstay.Cli.Tools.Declarations;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 
@@ -13,36 +14,51 @@ internal static class ClusterLevel
     /// <summary>The commands of the level.</summary>
     public static CrmCommand[] All() =>
     [
-        WithOptions("init", "[corosync|sbd|admin|qdevice]", "Set up a cluster, or add one part to it",
+        WithOptions("init", "[corosync|sbd|admin|qdevice]",
+            "Set up a cluster, or run one stage of the setup"
+            + "\nWithout sbd, the command switches fencing off. Set up fencing before the cluster holds data. "
+            + "--sbd-device formats the disk, which destroys the data on it.",
             CrmEffect.ChangesHosts, example: "init --name shop --node node2 --yes", Bootstrap.InitOptions,
             (shell, given) => new Bootstrap(shell, given).Init()),
-        WithOptions("join", "", "Make this host a node of a cluster",
+        WithOptions("join", "",
+            "Add this host to an existing cluster"
+            + "\nYou need an invitation from 'mainstay host invite', or the password of hacluster.",
             CrmEffect.ChangesHosts, example: "join --cluster-node node1 --yes", Bootstrap.JoinOptions,
             (shell, given) => new Bootstrap(shell, given).Join()),
-        WithOptions("remove", "[NODE...]", "Take nodes, or the quorum device, out",
+        WithOptions("remove", "[NODE...]",
+            "Remove nodes or the quorum device from the cluster"
+            + "\nThe command stops the cluster on the nodes, and deletes the cluster's files there.",
             CrmEffect.ChangesHosts, example: "remove node3", Bootstrap.RemoveOptions,
             (shell, given) => new Bootstrap(shell, given).Remove()),
-        WithOptions("geo_init", "", "Make this cluster the first site of several",
+        WithOptions("geo_init", "",
+            "Make this cluster the first site of a geo cluster"
+            + "\nThe sites share tickets through booth, which must be installed.",
             CrmEffect.ChangesHosts,
             example: "geo_init -s 'east=192.0.2.50 west=198.51.100.50' -a 203.0.113.5 -t site-a", GeoSites.Options,
             GeoSites.Init)
             with { Aliases = "geo-init" },
-        WithOptions("geo_join", "", "Make it a further site",
+        WithOptions("geo_join", "", "Add this cluster to a geo cluster as a further site",
             CrmEffect.ChangesHosts, example: "geo_join -c east1 -s 'east=192.0.2.50 west=198.51.100.50'",
             GeoSites.Options, GeoSites.Join) with { Aliases = "geo-join" },
-        WithOptions("geo_init_arbitrator", "", "Make this host their arbitrator",
+        WithOptions("geo_init_arbitrator", "", "Make this host the booth arbitrator of a geo cluster",
             CrmEffect.ChangesHosts, example: "geo_init_arbitrator --cluster-node east1", GeoSites.Options,
             GeoSites.Arbitrate)
             with { Aliases = "geo-init-arbitrator" },
-        new("start", Nodes, "Start the cluster on this node, or on others",
+        new("start", Nodes, "Start the cluster on this node, on the named nodes, or on all",
             CrmEffect.ChangesHosts, Example: "start --all", ServiceCommands.Start),
-        new("stop", Nodes, "Stop it",
+        new("stop", Nodes,
+            "Stop the cluster on this node, on the named nodes, or on all"
+            + "\nThe resources of a node stop first, and move to the nodes that stay. With --all, every service "
+            + "stops.",
             CrmEffect.ChangesHosts, Example: "stop node2", ServiceCommands.Stop),
-        new("restart", Nodes, "Stop it and start it",
+        new("restart", Nodes,
+            "Stop the cluster on nodes and start it again"
+            + "\nThe services of these nodes are interrupted. 'mainstay cluster rolling restart' restarts one node at "
+            + "a time.",
             CrmEffect.ChangesHosts, Example: "restart node2", ServiceCommands.Restart),
-        new("enable", Nodes, "Start it at boot",
+        new("enable", Nodes, "Start the cluster when nodes boot",
             CrmEffect.ChangesHosts, Example: "enable --all", ServiceCommands.Enable),
-        new("disable", Nodes, "Do not start it at boot",
+        new("disable", Nodes, "Do not start the cluster when nodes boot",
             CrmEffect.ChangesHosts, Example: "disable node2", ServiceCommands.Disable),
         new("status", "", "Show the services and links of this node",
             CrmEffect.Reads, Example: "status", ServiceCommands.Status, 0, 0),
@@ -50,17 +66,21 @@ internal static class ClusterLevel
             "Check hosts and network, and what the loss of a node would stop"
             + "\nhawk2 checks only the hosts, and sles16 whether the configuration is valid for Pacemaker 3.",
             CrmEffect.Reads, Example: "health", Health, 0, 3),
-        new("run", "COMMAND [NODE...]", "Run a shell command on all nodes",
+        new("run", "COMMAND [NODE...]", "Run a shell command as root on the named nodes, or on all",
             CrmEffect.ChangesHosts, Example: "run uptime", (shell, args) => FileCommands.Run(shell, args[0], args[1..]),
             1),
-        new("copy", "FILE [NODE...]", "Copy a file to the other nodes",
+        new("copy", "FILE [NODE...]",
+            "Copy a file to the named nodes, or to all others"
+            + "\nThe command overwrites the file at the same path there.",
             CrmEffect.ChangesHosts, Example: "copy /etc/exports",
             (shell, args) => FileCommands.Copy(shell, args[0], args[1..], new HostOptions()), 1),
-        new("diff", "FILE [--checksum] [NODE...]", "Compare a file among the nodes",
+        new("diff", "FILE [--checksum] [NODE...]", "Compare a file between the nodes",
             CrmEffect.Reads, Example: "diff /etc/exports", FileCommands.Compare, 1),
-        new("rename", "NAME", "Rename the stopped cluster",
+        new("rename", "NAME",
+            "Change the name of the cluster"
+            + "\nThe cluster must be stopped on all nodes.",
             CrmEffect.ChangesHosts, Example: "rename shop", Rename, 1, 1),
-        new("wait_for_startup", "[SECONDS]", "Wait until this node has joined",
+        new("wait_for_startup", "[SECONDS]", "Wait until this node has joined the cluster",
             CrmEffect.Reads, Example: "wait_for_startup 60", ServiceCommands.WaitForStartup, 0, 1),
     ];
 
@@ -105,13 +125,13 @@ internal static class ClusterLevel
             "Collect recordings, configurations, logs and status of all nodes into one archive",
             CrmEffect.Reads, example: "report --from 2H outage",
             [
-                new('f', "from", "TIME", "Beginning; the default is 12H, twelve hours ago"),
-                new('t', "to", "TIME", "End"),
-                new('n', "nodes", "NODE", "Only these nodes"),
-                new('S', "single", Help: "Only this node"),
-                new('Z', "overwrite", Help: "Replace the archive"),
+                new('f', "from", "TIME", "Begin at this time, or this long ago. The default is 12H"),
+                new('t', "to", "TIME", "End at this time. The default is now"),
+                new('n', "nodes", "NODE", "Collect only from these nodes"),
+                new('S', "single", Help: "Collect only from this node"),
+                new('Z', "overwrite", Help: "Replace the archive if it exists"),
                 new('\0', "show-secrets",
-                    Help: "Keep passwords, and with them the recordings that can be played again"),
+                    Help: "Keep the passwords, and include the complete flight recordings"),
                 new('s', "sanitize"),
                 new('Q', "quick"),
                 new('v', "verbose"),
@@ -149,20 +169,19 @@ internal static class ClusterLevel
     {
         var shown = Array.FindAll(options, option => option.Help.Length > 0);
         var usage = string.Concat(shown.Select(Synopsis)) + operands;
-        return new(name, usage, help + string.Concat(shown.Select(HelpLine)), effect, example, (shell, args) =>
+        return new(name, usage, help, effect, example, ReadAndRun) { Options = [.. shown.Select(Declaration)] };
+
+        void ReadAndRun(CrmShell shell, string[] args)
         {
             var given = OptionReader.Read(options, args);
             if (given.Mistake is { } mistake) throw new UsageMistake(mistake.Message);
             run(shell, given);
-        });
+        }
     }
 
     private static string Synopsis(Option option) =>
         option.Argument is null ? $"[--{option.Long}] " : $"[--{option.Long} {option.Argument}] ";
 
-    private static string HelpLine(Option option)
-    {
-        var letter = option.Short == '\0' ? "" : $"-{option.Short}, ";
-        return $"\n{letter}--{option.Long}: {option.Help}";
-    }
+    private static CommandOption Declaration(Option option) =>
+        new(option.Long, option.Argument, option.Help + ".") { Letter = option.Short == '\0' ? null : option.Short };
 }

@@ -12,31 +12,38 @@ internal static class CorosyncLevel
     /// <summary>The commands of the level.</summary>
     public static CrmCommand[] All() =>
     [
-        new("show", "", "Print corosync.conf",
+        new("show", "", "Print this host's corosync.conf",
             CrmEffect.Reads, Example: "show", Show, 0, 0),
-        new("get", "PATH", "Print a value, such as totem.token",
+        new("get", "PATH", "Print a value of corosync.conf, such as totem.token",
             CrmEffect.Reads, Example: "get totem.token", Get, 1, 1),
-        new("set", "PATH VALUE [INDEX]", "Set a value in this host's file",
+        new("set", "PATH VALUE [INDEX]",
+            "Set a value in this host's corosync.conf"
+            + "\nRun 'corosync push' and 'corosync reload' afterwards, so that all nodes use the value.",
             CrmEffect.ChangesHosts, Example: "set totem.token 5000", Set, 2, 3),
-        new("edit", "", "Change this host's file in an editor",
+        new("edit", "",
+            "Open this host's corosync.conf in an editor"
+            + "\nRun 'corosync push' and 'corosync reload' afterwards, so that all nodes use the file.",
             CrmEffect.ChangesHosts, Example: "edit",
             (shell, _) => Write(shell, OutsidePrograms.Edit(shell, Content(shell), "conf")), 0, 0),
-        new("diff", "[--checksum] [NODE...]", "Compare the nodes' files",
+        new("diff", "[--checksum] [NODE...]", "Compare corosync.conf between the nodes",
             CrmEffect.Reads, Example: "diff",
             (shell, args) => FileCommands.Compare(shell, [shell.Paths.CorosyncConf, .. args])),
-        new("push", "[NODE...]", "Give this host's file to the others",
+        new("push", "[NODE...]",
+            "Copy this host's corosync.conf to the other nodes"
+            + "\nThe command overwrites their files.",
             CrmEffect.ChangesHosts, Example: "push", Push),
-        new("pull", "NODE", "Take another node's file",
+        new("pull", "NODE", "Overwrite this host's corosync.conf with that of another node",
             CrmEffect.ChangesHosts, Example: "pull node1", Pull, 1, 1),
-        new("reload", "", "Have all nodes read their files",
+        new("reload", "", "Make all nodes read their corosync.conf again",
             CrmEffect.ActsOnCluster, Example: "reload",
             (shell, _) => CrmShell.Require(RingToolOutput.Reload(shell.Context) == 0), 0, 0),
-        new("status", "[ring|quorum|qdevice|qnetd|cpg]", "Show links, votes or process groups",
+        new("status", "[ring|quorum|qdevice|qnetd|cpg]",
+            "Show the state of the links, the quorum, the quorum device or the process groups",
             CrmEffect.Reads, Example: "status quorum", Status, 0, 1),
         new("log", "", "Show the ring's log",
             CrmEffect.Reads, Example: "log",
             (shell, _) => shell.Screen.Page(new LocalHost(shell.Paths).Ring.Log(20_000)), 0, 0),
-        CrmCommand.Level("link", "The links of the ring", LinkLevel.All),
+        CrmCommand.Level("link", "Show and change the network links of the ring", LinkLevel.All),
     ];
 
     private static void Show(CrmShell shell, string[] args) =>

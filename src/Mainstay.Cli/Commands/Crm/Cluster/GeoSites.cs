@@ -6,10 +6,12 @@ internal static class GeoSites
     /// <summary>The options of all three.</summary>
     public static readonly Option[] Options =
     [
-        new('s', "clusters", "'NAME=ADDRESS...'", "The sites, by the names of their clusters"),
-        new('t', "tickets", "'TICKET...'", "The tickets"),
-        new('a', "arbitrator", "ADDRESS", "The arbitrator"), new('c', "cluster-node", "NODE", "A host that has booth's files"),
-        new('y', "yes"), new('q', "quiet"),
+        new('s', "clusters", "'NAME=ADDRESS...'", "The cluster name and the address of each site"),
+        new('t', "tickets", "'TICKET...'", "The tickets that the sites share"),
+        new('a', "arbitrator", "ADDRESS", "The address of the arbitrator"),
+        new('c', "cluster-node", "NODE", "Fetch booth's files from this host"),
+        new('y', "yes"),
+        new('q', "quiet"),
     ];
 
     /// <summary><c>geo_init</c>.</summary>

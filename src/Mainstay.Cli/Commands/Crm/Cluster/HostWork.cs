@@ -78,8 +78,7 @@ internal static class HostWork
         if (unknown.Count == 0) return;
         shell.Reporter.Info(Report.Info(
             "crm-logging-in",
-            $"Logging in as hacluster at {string.Join(", ", unknown):hosts}; 'mainstay host invite' there "
-            + $"does without a password"));
+            $"Logging in as hacluster at {string.Join(", ", unknown):hosts}; 'mainstay host invite' there avoids the password"));
         var context = shell.Context;
         shell.OnHosts("host auth", hosts =>
         {

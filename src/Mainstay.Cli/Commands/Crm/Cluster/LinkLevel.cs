@@ -10,11 +10,15 @@ internal static class LinkLevel
     [
         new("show", "", "Show nodes, links and their options",
             CrmEffect.Reads, Example: "show", Show, 0, 0),
-        new("add", "NODE=ADDRESS... [options NAME=VALUE...]", "Add a link",
+        new("add", "NODE=ADDRESS... [options NAME=VALUE...]",
+            "Add a network link to the ring"
+            + "\nGive one address for each node.",
             CrmEffect.ChangesHosts, Example: "add node1=198.51.100.1 node2=198.51.100.2", Add, 1),
-        new("update", "NUMBER [NODE=ADDRESS...] [options NAME=VALUE...]", "Change one",
+        new("update", "NUMBER [NODE=ADDRESS...] [options NAME=VALUE...]", "Change the addresses or options of a link",
             CrmEffect.ChangesHosts, Example: "update 1 node2=198.51.100.12", Update, 2),
-        new("remove", "NUMBER", "Remove one",
+        new("remove", "NUMBER",
+            "Remove a link from the ring"
+            + "\nAt least one link must stay.",
             CrmEffect.ChangesHosts, Example: "remove 1", Remove, 1, 1),
     ];
 

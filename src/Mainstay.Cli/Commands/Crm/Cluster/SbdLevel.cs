@@ -9,11 +9,15 @@ internal static class SbdLevel
     /// <summary>The commands of the level.</summary>
     public static CrmCommand[] All() =>
     [
-        new("status", "", "Show it for each node",
+        new("status", "", "Show whether sbd is installed, enabled and running on each node",
             CrmEffect.Reads, Example: "status", Status, 0, 0),
-        new("configure", "show", "Print the settings; 'cluster init sbd' makes them",
+        new("configure", "show",
+            "Print the settings of sbd"
+            + "\nUse 'cluster init sbd' to create them.",
             CrmEffect.Reads, Example: "configure show", ShowSettings, 1),
-        new("purge", "", "Switch it off",
+        new("purge", "",
+            "Switch off fencing by watchdogs and sbd"
+            + "\nThe cluster then needs another fence device to recover from the loss of a node.",
             CrmEffect.ChangesHosts, Example: "purge", Purge, 0, 0),
     ];
 

@@ -78,7 +78,7 @@ internal static class ServiceCommands
     public static void WaitForStartup(CrmShell shell, string[] args)
     {
         var limitMs = DurationText.Milliseconds(args.FirstOrDefault("10"))
-            ?? throw new UsageMistake(Message.Of("crm-time-invalid", $"'{args[0]:value}' is no time"));
+            ?? throw new UsageMistake(Message.Of("crm-time-invalid", $"'{args[0]:value}' is not a valid time"));
         var host = new LocalHost(shell.Paths);
         if (Waiting.Until(TimeSpan.FromMilliseconds(limitMs), () => host.Status()?.Coordinator is not null)) return;
         throw CommandFailure.Of(

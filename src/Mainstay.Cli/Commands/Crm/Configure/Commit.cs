@@ -110,8 +110,8 @@ internal static class Commit
         {
             throw CommandFailure.Of(
                 "commit-conflict",
-                $"CIB changed in the meantime, in {string.Join(", ", merge.Conflicts):objects}: nothing was "
-                + $"committed. 'refresh' drops your changes, 'commit force' lets them win");
+                $"CIB changed in the meantime, in {string.Join(", ", merge.Conflicts):objects}: nothing was committed. "
+                + $"'refresh' drops your changes, 'commit force' overwrites the other changes");
         }
 
         var schema = draft.Cib.Root!.Text("validate-with");

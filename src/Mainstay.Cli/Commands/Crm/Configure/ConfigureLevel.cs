@@ -18,7 +18,8 @@ internal static class ConfigureLevel
         "\nAn EXPRESSION joins tests by 'and' or by 'or': "
         + "ATTRIBUTE [string:|number:|version:]lt|gt|lte|gte|eq|ne VALUE, defined ATTRIBUTE, not_defined ATTRIBUTE, "
         + "date lt|gt DATE, date in start=DATE end=DATE, date spec hours=9-16 ...";
-    private const string BracketHelp = "\nResources in ( ) do not depend on each other; of those in [ ] one is enough.";
+    private const string BracketHelp =
+        "\nResources in ( ) do not depend on each other. Of the resources in [ ], one is enough.";
     private const string SelectionHelp =
         "\nA SELECTION is ids, patterns with *, type:KIND, tag:TAG, related:ID or changed; 'and' narrows it.";
 
@@ -27,21 +28,32 @@ internal static class ConfigureLevel
 
     private static CrmCommand[] ResourceDefinitions() =>
     [
-        Definition("primitive", $"ID {Agent}|@TEMPLATE {Parts}", "Define a resource",
+        Definition("primitive", $"ID {Agent}|@TEMPLATE {Parts}",
+            "Define a resource"
+            + "\nA resource is a service that the cluster starts, monitors and moves by means of an agent. 'params' "
+            + "sets the agent's parameters, which 'ra info' lists. 'meta' sets options of the cluster for the "
+            + "resource, and 'op' defines an operation, such as a monitor.",
             example: "primitive mail-ip IPaddr2 params ip=192.0.2.25 op monitor interval=10s")
             with { Aliases = "resource" },
-        Definition("rsc_template", $"ID {Agent} {Parts}", "Define what several resources have in common",
+        Definition("rsc_template", $"ID {Agent} {Parts}",
+            "Define a template with the settings that several resources share"
+            + "\nA primitive uses the template if it names @ID instead of an agent.",
             example: "rsc_template address IPaddr2 params cidr_netmask=24"),
-        Definition("group", $"ID RESOURCE... {Sets}", "Run resources together, one after the other",
+        Definition("group", $"ID RESOURCE... {Sets}",
+            "Define a group of resources that run on one node"
+            + "\nThe members start in their order and stop in the reverse order.",
             example: "group web vip server"),
         Definition("clone", $"ID RESOURCE {Sets}",
-            "Run a resource on several nodes; with promotable=true, in two roles",
+            "Run a resource or a group on several nodes"
+            + "\nWith promotable=true, the cluster promotes one instance. Clone only a service that is safe to run "
+            + "several times: an ordinary file system that is mounted twice corrupts its data.",
             example: "clone server-clone server meta clone-max=2"),
-        Definition("ms", $"ID RESOURCE {Sets}", "The old form of a promotable clone",
+        Definition("ms", $"ID RESOURCE {Sets}", "Define a promotable clone in the older syntax",
             example: "ms cache-clone cache meta notify=true") with { Aliases = "master" },
         Definition("bundle",
             "ID docker|podman NAME=VALUE... [network NAME=VALUE... [port-mapping ...]...] "
-            + "[storage [storage-mapping ...]...] [primitive RESOURCE] [meta ...]", "Run copies of a container",
+            + "[storage [storage-mapping ...]...] [primitive RESOURCE] [meta ...]",
+                "Define a bundle, which runs replicas of a container",
             example: "bundle shop podman image=localhost/shop replicas=2"),
     ];
 
@@ -50,45 +62,63 @@ internal static class ConfigureLevel
         Definition("location",
             "ID RESOURCE|/PATTERN/|{ RESOURCE... } [role=ROLE] [resource-discovery=always|never|exclusive] "
             + "(SCORE: NODE | rule [$role=ROLE] SCORE: EXPRESSION ...)",
-            "Draw a resource to nodes, or keep it off them" + RuleHelp,
+            "Say on which nodes a resource should run"
+            + "\nA positive score makes the resource prefer the node. The score -inf forbids the node." + RuleHelp,
             example: "location server-home server 100: node1"),
         Definition("colocation", "ID SCORE: RESOURCE[:ROLE]... [node-attribute=NAME]",
-            "Place the first of two resources with the second; in a longer list each with the one before"
+            "Keep a resource with another, or away from it"
+            + "\nOf two resources, the first follows the second. In a longer list, each follows the one before it. "
+            + "The score inf makes this mandatory, and -inf keeps the resources apart."
             + BracketHelp,
             example: "colocation server-with-vip inf: server vip") with { Aliases = "collocation" },
         Definition("order", "ID [Mandatory:|Optional:|Serialize:] RESOURCE[:ACTION]... [symmetrical=false]",
-            "Start resources in an order" + BracketHelp,
+            "Start resources one after another"
+            + "\nThey stop in the reverse order, unless you set symmetrical=false. An order does not put the "
+            + "resources on the same node." + BracketHelp,
             example: "order vip-first Mandatory: vip server"),
         Definition("rsc_ticket", "ID TICKET: RESOURCE[:ROLE]... [loss-policy=stop|demote|fence|freeze]",
-            "Run resources only where a ticket is",
+            "Let resources run only while this site has a ticket"
+            + "\nloss-policy says what happens when the ticket is revoked.",
             example: "rsc_ticket server-site site-a: server loss-policy=stop"),
-        Definition("property", Options, "Set options of the cluster" + RuleHelp,
+        Definition("property", Options,
+            "Set cluster properties"
+            + "\nTwo settings put data at risk. With stonith-enabled=false, the cluster recovers the services of a "
+            + "lost node without making sure that it is off. With no-quorum-policy=ignore, both halves of a split "
+            + "cluster go on." + RuleHelp,
             example: "property no-quorum-policy=freeze"),
-        Definition("rsc_defaults", Options, "Set meta attributes for all resources",
+        Definition("rsc_defaults", Options, "Set default meta attributes for all resources",
             example: "rsc_defaults resource-stickiness=100"),
-        Definition("op_defaults", Options, "Set options for all operations",
+        Definition("op_defaults", Options, "Set default options for all operations",
             example: "op_defaults timeout=60s"),
         Definition("fencing_topology", "([NODE:|attr:NAME=VALUE|pattern:REGEX] DEVICE[,DEVICE...]...)...",
-            "Say which fence devices are tried in turn; those joined by commas all have to succeed",
+            "Define the fencing levels"
+            + "\nThe cluster tries the levels of a node in order, until one succeeds. Devices that are joined by "
+            + "commas form one level, and all of them must succeed.",
             example: "fencing_topology node1: power"),
         Definition("node", "[ID:] NODE[:TYPE] [attributes NAME=VALUE...] [utilization NAME=VALUE...]",
             "Set a node's attributes and capacities",
             example: "node node1 attributes rack=2"),
-        Definition("tag", "ID OBJECT...", "Give several objects one name",
+        Definition("tag", "ID OBJECT...",
+            "Give a name to a set of resources"
+            + "\nYou can use the tag in constraints and commands.",
             example: "tag frontend vip server"),
         Definition("role",
             "ID (read|write|deny xpath:PATH|ref:ID|type:ELEMENT|meta:RESOURCE[:NAME]|params:RESOURCE[:NAME]"
-            + "|property|node|status|cib)...", "Define a set of permissions",
+            + "|property|node|status|cib)...", "Define a role of the access control lists",
             example: "role auditor read cib"),
-        Definition("acl_target", "USER ROLE...", "Give a user roles",
+        Definition("acl_target", "USER ROLE...",
+            "Give a user roles of the access control lists"
+            + "\nThe roles apply while the property enable-acl is true.",
             example: "acl_target ann observer"),
         Definition("alert",
             "ID PATH [attributes ...] [meta ...] [select nodes|fencing|resources|attributes { NAME... }] "
-            + "[to RECIPIENT [attributes ...]]...", "Have a program told of events",
+            + "[to RECIPIENT [attributes ...]]...",
+                "Run a program on cluster events"
+                + "\nInstall the program at PATH on every node. The cluster runs it once for each recipient.",
             example: "alert notify /usr/local/bin/notify to admin@example.org"),
         Definition("xml", "ELEMENT", "Define an object in XML",
             example: "xml '<rsc_order id=\"vip-first\" first=\"vip\" then=\"server\"/>'"),
-        new("user", "USER role:ROLE...", "Gone: acl_target has taken its place",
+        new("user", "USER role:ROLE...", "No longer supported; use acl_target instead",
             CrmEffect.Reads, Example: "acl_target ann observer",
             (_, _) => throw CommandFailure.Of(
             "acl-user-obsolete", "user not supported by the schema: use 'acl_target USER ROLE...'")),
@@ -98,28 +128,41 @@ internal static class ConfigureLevel
     [
         new("monitor", "RESOURCE[:ROLE] INTERVAL[:TIMEOUT]", "Add a monitor to a resource",
             CrmEffect.EditsDraft, Example: "monitor server 30s:60s", EditCommands.Monitor, 2, 2),
-        new("default-timeouts", "RESOURCE...", "Give operations the timeouts that the agent advises",
+        new("default-timeouts", "RESOURCE...",
+            "Set the timeouts of a resource's operations to those that its agent advises",
             CrmEffect.EditsDraft, Example: "default-timeouts vip", EditCommands.DefaultTimeouts, 1),
         new("modgroup", "GROUP add|remove RESOURCE [before|after RESOURCE]", "Change the members of a group",
             CrmEffect.EditsDraft, Example: "modgroup storage add server", EditCommands.ModifyGroup, 3, 5),
-        new("set", "OBJECT.[OPERATION.[INTERVAL.]]NAME VALUE", "Change a value that is there",
+        new("set", "OBJECT.[OPERATION.[INTERVAL.]]NAME VALUE",
+            "Change an existing parameter of a resource, or an option of an operation",
             CrmEffect.EditsDraft, Example: "set vip.ip 192.0.2.11", EditCommands.Set, 2, 2),
-        new("delete", "[--force] OBJECT...", "Delete objects, and the constraints on them",
+        new("delete", "[--force] OBJECT...",
+            "Delete objects, and the constraints that name them"
+            + "\nStop a resource before you delete it. With --force, the command also deletes a running resource, "
+            + "which the cluster then stops.",
             CrmEffect.EditsDraft, Example: "delete server", EditCommands.Delete) { Aliases = "rm" },
-        new("erase", "[nodes]", "Delete all objects but the nodes, or only the nodes",
+        new("erase", "[nodes]",
+            "Delete the whole configuration except the nodes"
+            + "\nWith 'nodes', the command deletes only the nodes. You cannot get the definitions back without a "
+            + "backup or an earlier revision, so run 'configure save' first.",
             CrmEffect.EditsDraft, Example: "erase", EditCommands.Erase, 0, 1),
         new("rename", "OBJECT NEW", "Give an object another id",
             CrmEffect.EditsDraft, Example: "rename server httpd", EditCommands.Rename, 2, 2),
-        new("show", "[xml] [obscure:PATTERN] [SELECTION...] | --show-as pcs", "Print definitions" + SelectionHelp,
+        new("show", "[xml] [obscure:PATTERN] [SELECTION...] | --show-as pcs",
+            "Print the definitions of objects" + SelectionHelp,
             CrmEffect.Reads, Example: "show server", TextCommands.Show),
-        new("save", "[xml] [SELECTION...] FILE|-", "Write definitions, passwords included" + SelectionHelp,
+        new("save", "[xml] [SELECTION...] FILE|-",
+            "Write the definitions of objects to a file, with their passwords" + SelectionHelp,
             CrmEffect.Reads, Example: "save cluster.crm", TextCommands.Save, 1),
         new("load", "[xml] update|push|replace FILE|URL|-",
-            "Take definitions from a file\nupdate keeps the other objects; push and replace delete them.",
+            "Load definitions from a file"
+            + "\n'update' keeps the objects that the file does not name. 'push' and 'replace' delete them, so an "
+            + "incomplete file takes services down.",
             CrmEffect.EditsDraft, Example: "load update cluster.crm", TextCommands.Load, 1, 3),
         new("edit", "[xml] [SELECTION...]", "Change definitions in an editor" + SelectionHelp,
             CrmEffect.EditsDraft, Example: "edit server", TextCommands.Edit),
-        new("filter", "PROGRAM [xml] [SELECTION...]", "Pass definitions through a program, one a line" + SelectionHelp,
+        new("filter", "PROGRAM [xml] [SELECTION...]",
+            "Change definitions by piping them through a program, one definition on each line" + SelectionHelp,
             CrmEffect.EditsDraft, Example: "filter 'sed s/192.0.2.10/192.0.2.11/' vip", TextCommands.Filter, 1),
     ];
 
@@ -130,24 +173,30 @@ internal static class ConfigureLevel
         new("verify", "", "Check the configuration as a commit would",
             CrmEffect.Reads, Example: "verify",
             (shell, _) => CrmShell.Require(DraftChecks.Verify(shell, allObjects: true)), 0, 0),
-        new("validate-all", "RESOURCE", "Ask a resource's agent whether its parameters will do",
+        new("validate-all", "RESOURCE", "Let a resource's agent check the configured parameters",
             CrmEffect.Reads, Example: "validate-all vip", Validate, 1, 1) { Aliases = "validate_all" },
         new("commit", "[force] [replace]",
-            "Give the changes to the cluster\nWhat others have changed meanwhile stays, unless 'replace'.",
+            "Apply the pending changes to the cluster"
+            + "\nThe commit keeps what other users have changed meanwhile. With 'replace', their changes are lost. "
+            + "'force' commits in spite of failed checks.",
             CrmEffect.EditsConfiguration, Example: "commit", Commit.Run, 0, 2),
-        new("refresh", "", "Drop the changes, and read the configuration again",
+        new("refresh", "", "Discard the pending changes, and read the configuration again",
             CrmEffect.ChangesSession, Example: "refresh", (shell, _) => shell.DropDraft(), 0, 0) { Aliases = "reset" },
         new("ptest", "[scores] [actions] [utilization]", "Show what the cluster would do after a commit",
             CrmEffect.Reads, Example: "ptest scores", StatusSimulation.Predict) { Aliases = "simulate" },
-        new("schema", "[NAME]", "Print or change the schema",
+        new("schema", "[NAME]", "Print or change the version of the CIB's schema",
             CrmEffect.EditsDraft, Example: "schema", Schema, 0, 1),
-        new("upgrade", "[force]", "Take the configuration to the newest schema",
+        new("upgrade", "[force]",
+            "Convert the configuration to the newest schema"
+            + "\nOlder versions of Pacemaker may not read the result.",
             CrmEffect.EditsConfiguration, Example: "upgrade force", Upgrade, 0, 1),
         CrmCommand.Level("assist", "Rewrite parts of the configuration", () =>
         [
-            new("template", "RESOURCE...", "Make a template of the agent that resources have in common",
+            new("template", "RESOURCE...", "Move the agent that several resources share into a template",
                 CrmEffect.EditsDraft, Example: "template server backup", EditCommands.MakeTemplate, 1),
-            new("weak-bond", "RESOURCE...", "Keep resources on one node; if one fails, the others stay",
+            new("weak-bond", "RESOURCE...",
+                "Keep resources on one node without making them depend on each other"
+                + "\nIf one of the resources fails, the others keep running.",
                 CrmEffect.EditsDraft, Example: "weak-bond server backup", WeakBond.Create, 2),
         ]),
         CibLevel.Entry,

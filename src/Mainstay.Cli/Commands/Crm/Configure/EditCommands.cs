@@ -34,8 +34,7 @@ internal static class EditCommands
         {
             shell.Reporter.Remark(Report.Warning(
                 "levels-for-present-nodes",
-                "the levels are for today's nodes: one that joins later has none, unless the target is "
-                + "'pattern:.*'"));
+                "the levels apply to the current nodes: a node that joins later has none, unless the target is 'pattern:.*'"));
         }
     }
 

@@ -142,7 +142,7 @@ internal static class TextCommands
         }
 
         if (mistakes.Count == 0) return read;
-        throw new CommandFailure([.. mistakes, Report.Error("nothing-taken", "nothing of it was taken")]);
+        throw new CommandFailure([.. mistakes, Report.Error("nothing-taken", "none of it was applied")]);
     }
 
     /// <summary>Puts definitions into the draft, or after a mistake none.</summary>

@@ -8,9 +8,9 @@ namespace Mainstay.Cli.Commands.Crm.Levels;
 internal static class AgentLevel
 {
     /// <summary>The level.</summary>
-    public static CrmCommand Entry => CrmCommand.Level("ra", "Resource and fence agents", () =>
+    public static CrmCommand Entry => CrmCommand.Level("ra", "List and describe resource agents and fence agents", () =>
     [
-        new("classes", "", "List the classes, and the providers of OCF agents",
+        new("classes", "", "List the classes of agents, and the providers of OCF agents",
             CrmEffect.Reads, Example: "classes", (shell, _) => ListClasses(shell), 0, 0),
         new("list", "CLASS [PROVIDER]", "List the agents of a class",
             CrmEffect.Reads, Example: "list ocf heartbeat", ListAgents, 1, 2),
@@ -18,7 +18,8 @@ internal static class AgentLevel
             CrmEffect.Reads, Example: "providers IPaddr2", ListProviders, 1, 2),
         new("info", "[CLASS:[PROVIDER:]]TYPE|cluster", "Describe an agent, or the properties of the cluster",
             CrmEffect.Reads, Example: "info ocf:heartbeat:IPaddr2", Describe, 1, 3) { Aliases = "meta" },
-        new("validate", "[CLASS:[PROVIDER:]]TYPE [NAME=VALUE...]", "Ask an agent whether parameters will do",
+        new("validate", "[CLASS:[PROVIDER:]]TYPE [NAME=VALUE...]",
+            "Let an agent on this host check a set of parameters",
             CrmEffect.Reads, Example: "validate IPaddr2 ip=192.0.2.10", Validate, 1),
     ]);
 

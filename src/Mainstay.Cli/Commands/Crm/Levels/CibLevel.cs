@@ -11,25 +11,39 @@ internal static class CibLevel
     private static readonly NativeWording s_wording = new("crm_shadow");
 
     /// <summary>The level.</summary>
-    public static CrmCommand Entry => CrmCommand.Level("cib", "Shadow copies of the configuration", () =>
+    public static CrmCommand Entry => CrmCommand.Level("cib",
+        "Prepare changes in a shadow copy of the configuration", () =>
     [
-        new("new", "NAME [withstatus] [empty] [--force]", "Make a copy, and work on it",
+        new("new", "NAME [withstatus] [empty] [--force]",
+            "Create a shadow copy of the configuration, and work on it"
+            + "\nLater commands change the copy instead of the cluster, until you run 'cib use live'. 'withstatus' "
+            + "also copies the status, 'empty' starts with an empty configuration, and --force replaces a copy of "
+            + "that name.",
             CrmEffect.ChangesShadow, Example: "new trial", New, 1, 4),
-        new("use", "[SHADOW|live]", "Work on a copy, or on the cluster",
+        new("use", "[SHADOW|live]",
+            "Choose the shadow copy that later commands change"
+            + "\nWith 'live', later commands change the running cluster again.",
             CrmEffect.ChangesSession, Example: "use trial", (shell, args) => Use(shell, args.FirstOrDefault(Live)), 0,
             2),
-        new("list", "", "List the copies",
+        new("list", "", "List the shadow copies on this host",
             CrmEffect.Reads, Example: "list", (shell, _) => shell.Screen.Columns(ShadowCopies.Names(shell.Context)), 0,
             0),
-        new("diff", "", "Show how the copy in use differs from the cluster",
+        new("diff", "", "Show how the current shadow copy differs from the cluster",
             CrmEffect.Reads, Example: "diff", (shell, _) => ShowDifference(shell), 0, 0),
-        new("commit", "[SHADOW]", "Give a copy's configuration to the cluster",
+        new("commit", "[SHADOW]",
+            "Replace the cluster's configuration with a shadow copy"
+            + "\nChanges that others have made since the copy was created are lost. The cluster stops the resources "
+            + "that the copy does not have.",
             CrmEffect.EditsConfiguration, Example: "commit trial", CommitCopy, 0, 1),
-        new("reset", "SHADOW", "Make a copy equal to the cluster again",
+        new("reset", "SHADOW",
+            "Overwrite a shadow copy with the cluster's configuration"
+            + "\nThe changes in the copy are lost.",
             CrmEffect.ChangesShadow, Example: "reset trial", Reset, 1, 1),
-        new("delete", "SHADOW", "Delete a copy",
+        new("delete", "SHADOW",
+            "Delete a shadow copy"
+            + "\nChanges that you have not committed are lost.",
             CrmEffect.ChangesShadow, Example: "delete trial", Delete, 1, 1),
-        new("import", "FILE [NAME]", "Make a copy from a file, and work on it",
+        new("import", "FILE [NAME]", "Create a shadow copy from a CIB file, and work on it",
             CrmEffect.ChangesShadow, Example: "import saved.xml trial", Import, 1, 2),
     ]);
 

@@ -26,7 +26,7 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
 
     /// <summary>The level.</summary>
     public static CrmCommand Entry =>
-        CrmCommand.Level("history", "What has happened, in the cluster or in a report", Commands);
+        CrmCommand.Level("history", "Show past events, from the cluster or from a report", Commands);
 
     /// <summary>Removes the extracted report.</summary>
     public void Dispose()
@@ -37,38 +37,50 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
 
     private static CrmCommand[] Commands() =>
     [
-        new("source", "ARCHIVE|live", "Read a report, or the cluster",
+        new("source", "ARCHIVE|live", "Choose the source of the history: a report archive, or the running cluster",
             CrmEffect.ChangesSession, Example: "source report.tar.gz", (shell, args) => shell.History.Open(args[0]), 1,
             1),
-        new("refresh", "", "Ask the nodes again",
+        new("refresh", "", "Fetch the history from the nodes again",
             CrmEffect.ChangesSession, Example: "refresh", (shell, _) => shell.History.Dispose(), 0, 1),
-        new("limit", "[FROM [TO]]", "Look only at a time, such as 10:15, '2026-03-01 22:00' or 2H",
+        new("limit", "[FROM [TO]]",
+            "Limit later commands to a period"
+            + "\nA time is written as 10:15, as '2026-03-01 22:00', or as 2H for two hours ago.",
             CrmEffect.ChangesSession, Example: "limit 10:15 10:45", (shell, args) => shell.History.Limit(args), 0,
             2) { Aliases = "timeframe" },
-        new("exclude", "[REGEX|clear]", "Leave lines out",
+        new("exclude", "[REGEX|clear]",
+            "Hide the lines that match a regular expression"
+            + "\n'clear' shows all lines again.",
             CrmEffect.ChangesSession, Example: "exclude monitor", (shell, args) => shell.History.Exclude(args), 0, 1),
-        new("info", "", "Say what the source holds",
+        new("info", "", "Summarize what the source of the history contains",
             CrmEffect.Reads, Example: "info", (shell, _) => shell.History.ShowInfo(), 0, 0),
-        new("events", "", "Show what the nodes were told and did",
+        new("events", "", "Show the events that the nodes have recorded",
             CrmEffect.Reads, Example: "events", (shell, _) => shell.History.ShowEvents(), 0, 0),
-        new("resource", "RESOURCE...", "The events of resources; * and ? match as in file names",
+        new("resource", "RESOURCE...",
+            "Show the events of resources"
+            + "\nIn a name, * and ? match as in file names.",
             CrmEffect.Reads, Example: "resource server", (shell, args) => shell.History.ShowEventsOf(args), 1),
-        new("node", "NODE...", "The events that concern nodes",
+        new("node", "NODE...", "Show the events that concern nodes",
             CrmEffect.Reads, Example: "node node1", (shell, args) => shell.History.ShowEventsOf(args), 1),
-        new("log", "[NODE...]", "The logs of the daemons, in the order of time",
+        new("log", "[NODE...]", "Show the logs of the daemons, sorted by time",
             CrmEffect.Reads, Example: "log node1", (shell, args) => shell.History.ShowLog(args)),
-        new("transitions", "", "List the plans that had actions",
+        new("transitions", "",
+            "List the transitions that had actions"
+            + "\nA transition is one plan of the scheduler, with the actions that carry it out.",
             CrmEffect.Reads, Example: "transitions",
             (shell, _) => shell.History.ListTransitions()) { Aliases = "peinputs" },
-        new("transition", "[NUMBER]", "The events of a plan; of the last one without a number",
+        new("transition", "[NUMBER]",
+            "Show the events of one transition"
+            + "\nWithout NUMBER, the command shows the latest transition.",
             CrmEffect.Reads, Example: "transition 12", (shell, args) => shell.History.ShowTransition(args), 0, 2),
-        new("latest", "", "The events of the last plan",
+        new("latest", "", "Show the events of the latest transition",
             CrmEffect.Reads, Example: "latest", (shell, args) => shell.History.ShowTransition(args), 0, 0),
-        new("revisions", "", "List the configurations",
+        new("revisions", "", "List the recorded revisions of the configuration",
             CrmEffect.Reads, Example: "revisions", (shell, _) => shell.History.ListRevisions(), 0, 0),
-        new("show", "REVISION|live [status]", "Print a configuration, or the status when the report was made",
+        new("show", "REVISION|live [status]",
+            "Print a revision of the configuration"
+            + "\nWith 'status', the command prints the status at the time of the report.",
             CrmEffect.Reads, Example: "show 7", (shell, args) => shell.History.ShowRevision(args), 1, 2),
-        new("diff", "REVISION|live REVISION|live", "Compare two configurations",
+        new("diff", "REVISION|live REVISION|live", "Compare two revisions of the configuration",
             CrmEffect.Reads, Example: "diff 7 live", (shell, args) => shell.History.ShowDifference(args[0], args[1]), 2,
             2),
     ];
@@ -147,7 +159,7 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
         {
             throw CommandFailure.Of(
                 "pattern-invalid",
-                $"'{pattern:pattern}' is no regular expression that can be used: {error.Message:reason}");
+                $"'{pattern:pattern}' is not a regular expression that can be used: {error.Message:reason}");
         }
     }
 
@@ -211,7 +223,7 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
         if (first < 0)
         {
             throw CommandFailure.Of(
-                "crm-transition-unknown", "there is no such transition in this time: 'transitions' lists them");
+                "crm-transition-unknown", "there is no such transition in this period: 'transitions' lists them");
         }
 
         var following = events.Skip(first + 1).TakeWhile(happened => happened.Transition is null);

@@ -24,28 +24,45 @@ internal static class NodeLevel
             CrmEffect.Reads, Example: "show node1", Show, 0, 1) { Aliases = "list" },
         new("server", "[NODE...]", "List the addresses or names by which nodes are reached",
             CrmEffect.Reads, Example: "server", ListServers),
-        new("standby", $"{NodesUsage} [reboot|forever]", "Move all resources off nodes",
+        new("standby", $"{NodesUsage} [reboot|forever]",
+            "Move all resources off nodes"
+            + "\nThe node stays a member and keeps its vote. The standby lasts until 'node online'; with 'reboot', it "
+            + "ends when the node restarts. The default is this node.",
             CrmEffect.EditsConfiguration, Example: "standby node1", BeginStandby),
-        new("online", NodesUsage, "End the standby",
+        new("online", NodesUsage, "End the standby of nodes, so that they can run resources again",
             CrmEffect.EditsConfiguration, Example: "online node1", EndStandby),
-        new("maintenance", NodesUsage, "Let the cluster neither touch nor watch a node's resources",
+        new("maintenance", NodesUsage,
+            "Stop managing the resources on nodes"
+            + "\nThe resources keep running, but the cluster does not start, stop, monitor or recover them there.",
             CrmEffect.EditsConfiguration, Example: "maintenance node1",
             (shell, args) => SetMaintenance(shell, args, isOn: true)),
-        new("ready", NodesUsage, "End the maintenance",
+        new("ready", NodesUsage, "End the maintenance of nodes, so that the cluster manages their resources again",
             CrmEffect.EditsConfiguration, Example: "ready node1",
             (shell, args) => SetMaintenance(shell, args, isOn: false)),
-        new("attribute", ValueUsage, "An attribute",
+        new("attribute", ValueUsage,
+            "Show, set or delete a permanent attribute of a node"
+            + "\nRules can use node attributes to place resources.",
             CrmEffect.EditsConfiguration, Example: "attribute node1 set rack 2", NodeValueCommands.Attribute, 3),
-        new("utilization", ValueUsage, "A capacity",
+        new("utilization", ValueUsage,
+            "Show, set or delete a capacity of a node"
+            + "\nThe value counts only if the property placement-strategy is not 'default'.",
             CrmEffect.EditsConfiguration, Example: "utilization node1 set cpu 8", NodeValueCommands.Utilization, 3),
-        new("status-attr", ValueUsage, "An attribute that lasts until the node restarts",
+        new("status-attr", ValueUsage, "Show, set or delete a node attribute that lasts until the node restarts",
             CrmEffect.ActsOnCluster, Example: "status-attr node1 set uplink 1", NodeValueCommands.TransientAttribute,
             3),
-        new("fence", "NODE", "Have a node fenced",
+        new("fence", "NODE",
+            "Fence a node now"
+            + "\nThe command asks for confirmation, and then resets the node without a shutdown. Data that the node "
+            + "has not written is lost. To take a node out in order, use 'node standby'.",
             CrmEffect.ActsOnCluster, Example: "fence node2", Fence, 1, 1),
-        new("clearstate", "NODE", "Say that a lost node is off, so that its resources are recovered",
+        new("clearstate", "NODE",
+            "Confirm that a lost node is off, so that the cluster recovers its resources"
+            + "\nNothing checks that the node is off. If it still runs or can reach shared storage, its services run "
+            + "twice and can destroy their data. Check the node's power first.",
             CrmEffect.ActsOnCluster, Example: "clearstate node2", ClearState, 1, 1),
-        new("delete", "NODE", "Forget a node that has left",
+        new("delete", "NODE",
+            "Remove a former node from the configuration"
+            + "\nThe command refuses a node that is still in corosync.conf. Use 'cluster remove' for such a node.",
             CrmEffect.ActsOnCluster, Example: "delete node3", Delete, 1, 1),
     ];
 

@@ -9,14 +9,20 @@ internal static class PreferenceLevel
     /// <summary>The commands of the level. Each preference also has a command of its own.</summary>
     public static CrmCommand[] All() =>
     [
-        new("show", "[all|OPTION]", "Print the options that are set, all, or one",
+        new("show", "[all|OPTION]",
+            "Print your preferences"
+            + "\nWithout arguments, the command prints those that you have set. 'all' includes the defaults.",
             CrmEffect.Reads, Example: "show all", Show, 0, 1),
-        new("set", "OPTION VALUE", "Set an option, such as core.editor",
+        new("set", "OPTION VALUE",
+            "Set a preference, such as core.editor"
+            + "\ncrm stores your preferences in ~/.config/crm/crm.conf.",
             CrmEffect.ChangesPreferences, Example: "set core.editor nano",
             (shell, args) => shell.Settings.Set(args[0], args[1]), 2, 2),
-        new("reset", "", "Forget this user's options",
+        new("reset", "",
+            "Reset your preferences to their defaults"
+            + "\nThe command deletes your crm.conf.",
             CrmEffect.ChangesPreferences, Example: "reset", Reset, 0, 0),
-        new("save", "", "Nothing to do: an option is saved when it is set",
+        new("save", "", "Do nothing, because crm saves each preference when you set it",
             CrmEffect.Reads, Example: "save", (_, _) => { }, 0, 0),
         .. Setters(),
     ];
@@ -30,13 +36,32 @@ internal static class PreferenceLevel
             var word = isStyle ? "output" : setting.Name.Replace('_', '-');
             var choices = string.Join('|', setting.Choices.DefaultIfEmpty("VALUE"));
             var usage = isStyle ? "plain|color|color-always" : choices;
-            var help = $"Set {path}; the default is {ScriptText.Word(setting.Default)}";
+            var help = $"{SummaryOf(setting.Name)}\n"
+                + $"The command sets {path}. The default is {ScriptText.Word(setting.Default)}.";
             var value = setting.Default.Contains('*') ? $"'{setting.Default}'" : setting.Default;
             yield return new CrmCommand(
                 word, usage, help, CrmEffect.ChangesPreferences, Example: $"{word} {value}",
                 (shell, args) => shell.Settings.Set(path, args[0]), 1, 1);
         }
     }
+
+    private static string SummaryOf(string preference) => preference switch
+    {
+        "style" => "Choose whether the output has colours",
+        "add_quotes" or "skill_level" => "Store a preference of crmsh that has no effect in Mainstay",
+        "check_frequency" => "Choose when crm checks the configuration; with 'never', a commit only warns",
+        "check_mode" => "Choose whether a failed check stops a commit; with 'relaxed', it does not",
+        "editor" => "Choose the editor",
+        "force" => "Act as if every command had the option --force",
+        "ignore_missing_metadata" => "Choose whether crm accepts an agent whose description it cannot read",
+        "manage_children" => "Choose whether crm removes conflicting meta attributes from members of a group or clone",
+        "obscure_pattern" => "Choose the names of the parameters whose values 'configure show' hides",
+        "pager" => "Choose the program that shows long output",
+        "sort_elements" => "Choose whether 'configure show' sorts the objects",
+        "strict" => "Choose whether a script ends at its first error",
+        "wait" => "Act as if every command had the option --wait",
+        _ => throw new ArgumentOutOfRangeException(nameof(preference)),
+    };
 
     private static void Show(CrmShell shell, string[] args)
     {

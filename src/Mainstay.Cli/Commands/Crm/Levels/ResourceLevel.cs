@@ -17,61 +17,98 @@ internal static class ResourceLevel
     /// <summary>The commands of the level.</summary>
     public static CrmCommand[] All() =>
     [
-        new("status", "[RESOURCE...]", "Show all resources, or where some run",
+        new("status", "[RESOURCE...]", "Show the state of all resources, or where the named ones run",
             CrmEffect.Reads, Example: "status", Status) { Aliases = "show list" },
         new("locate", "RESOURCE...", "Show where resources run",
             CrmEffect.Reads, Example: "locate server", Status, 1),
-        new("start", "RESOURCE...", "Let resources run",
+        new("start", "RESOURCE...",
+            "Let resources start"
+            + "\nThe command sets target-role=Started. Constraints or failures can still keep a resource stopped; "
+            + "'mainstay explain' says why.",
             CrmEffect.EditsConfiguration, Example: "start server", ResourceSwitches.Start, 1),
-        new("stop", "RESOURCE...", "Keep resources stopped",
+        new("stop", "RESOURCE...",
+            "Stop resources and keep them stopped"
+            + "\nThe command sets target-role=Stopped. Resources that depend on these stop too.",
             CrmEffect.EditsConfiguration, Example: "stop server", ResourceSwitches.Stop, 1),
-        new("restart", "RESOURCE...", "Stop resources, wait for that, and start them",
+        new("restart", "RESOURCE...",
+            "Stop resources and start them again"
+            + "\nResources that depend on these restart too.",
             CrmEffect.EditsConfiguration, Example: "restart server", ResourceSwitches.Restart, 1),
-        new("promote", "RESOURCE", "Let a promotable clone be promoted",
+        new("promote", "RESOURCE", "Let the cluster promote an instance of a promotable clone",
             CrmEffect.EditsConfiguration, Example: "promote db-clone", ResourceSwitches.Promote, 1, 1),
-        new("demote", "RESOURCE", "Keep all its copies unpromoted",
+        new("demote", "RESOURCE", "Demote all instances of a promotable clone, and keep them unpromoted",
             CrmEffect.EditsConfiguration, Example: "demote db-clone", ResourceSwitches.Demote, 1, 1),
-        new("manage", "RESOURCE", "Let the cluster start and stop it",
+        new("manage", "RESOURCE", "Let the cluster start and stop a resource again",
             CrmEffect.EditsConfiguration, Example: "manage server", ResourceSwitches.Manage, 1, 1),
-        new("unmanage", "RESOURCE", "Let the cluster only watch it",
+        new("unmanage", "RESOURCE",
+            "Stop the cluster from starting and stopping a resource"
+            + "\nThe resource stays as it is. The cluster still monitors it, but does not recover it.",
             CrmEffect.EditsConfiguration, Example: "unmanage server", ResourceSwitches.Unmanage, 1, 1),
-        new("maintenance", "RESOURCE [on|off]", "Let the cluster neither touch nor watch it",
+        new("maintenance", "RESOURCE [on|off]",
+            "Switch maintenance mode on or off for a resource"
+            + "\nIn maintenance mode, the cluster does not start, stop, monitor or recover the resource.",
             CrmEffect.EditsConfiguration, Example: "maintenance server on", ResourceSwitches.Maintain, 1, 2),
-        new("move", MoveUsage, "Move it to a node; with 'force', keep it off its present one",
+        new("move", MoveUsage,
+            "Move a resource to another node"
+            + "\nThe command creates a location constraint, which stays until 'resource clear' or until LIFETIME has "
+            + "passed. LIFETIME is an ISO 8601 duration, such as PT30M. With 'force' instead of NODE, the command "
+            + "bans the resource from its present node.",
             CrmEffect.EditsConfiguration, Example: "move server node2 PT30M",
             (shell, args) => Move(shell, args, isBan: false), 1, 4) { Aliases = "migrate" },
-        new("ban", MoveUsage, "Keep it off a node",
+        new("ban", MoveUsage,
+            "Keep a resource off a node"
+            + "\nThe resource will not run there even if no other node is left. The ban stays until 'resource clear' "
+            + "or until LIFETIME has passed. LIFETIME is an ISO 8601 duration, such as PT30M.",
             CrmEffect.EditsConfiguration, Example: "ban server node1", (shell, args) => Move(shell, args, isBan: true),
             1, 4),
-        new("clear", "RESOURCE", "Remove the constraints of move and ban",
+        new("clear", "RESOURCE",
+            "Remove the constraints that 'move' and 'ban' have created"
+            + "\nThe resource may then move back.",
             CrmEffect.EditsConfiguration, Example: "clear server", Clear, 1, 1) { Aliases = "unmove unmigrate unban" },
-        new("cleanup", CleanupUsage, "Forget failures",
+        new("cleanup", CleanupUsage,
+            "Clear the failures of one resource, or of all"
+            + "\nThe command resets the fail counts. The cluster may then start the resources or move them back, so "
+            + "fix the cause first.",
             CrmEffect.ActsOnCluster, Example: "cleanup server node1",
             (shell, args) => CleanUp(shell, args, isRefresh: false), 0, 3),
-        new("refresh", CleanupUsage, "Forget the history, and look again",
+        new("refresh", CleanupUsage,
+            "Make the cluster detect the state of resources again"
+            + "\nUse the command after you have started or stopped a service by hand.",
             CrmEffect.ActsOnCluster, Example: "refresh server", (shell, args) => CleanUp(shell, args, isRefresh: true),
             0, 3) { Aliases = "reprobe" },
-        new("failcount", "RESOURCE set|show|delete NODE [NUMBER]", "Its failures on a node",
+        new("failcount", "RESOURCE set|show|delete NODE [NUMBER]",
+            "Show, set or reset the fail count of a resource on a node"
+            + "\nThe resource leaves the node when the count reaches its migration-threshold.",
             CrmEffect.ActsOnCluster, Example: "failcount server show node1", ResourceValueCommands.FailCount, 3, 4),
-        new("param", ValueUsage, "A parameter",
+        new("param", ValueUsage,
+            "Show, set or delete a parameter of a resource"
+            + "\nA change restarts the resource, unless its agent can reload the parameter.",
             CrmEffect.EditsConfiguration, Example: "param vip set ip 192.0.2.11", ResourceValueCommands.Parameter, 3,
             4),
-        new("meta", ValueUsage, "A meta attribute",
+        new("meta", ValueUsage,
+            "Show, set or delete a meta attribute of a resource"
+            + "\nMeta attributes, such as resource-stickiness, control how the cluster treats the resource.",
             CrmEffect.EditsConfiguration, Example: "meta server set resource-stickiness 100",
             ResourceValueCommands.Meta, 3, 4),
-        new("utilization", ValueUsage, "What it needs of a node",
+        new("utilization", ValueUsage,
+            "Show, set or delete a capacity that a resource needs"
+            + "\nThe value counts only if the property placement-strategy is not 'default'.",
             CrmEffect.EditsConfiguration, Example: "utilization server set cpu 2", ResourceValueCommands.Utilization, 3,
             4),
         new("secret", "RESOURCE set|stash|unstash|delete|show|check NAME [VALUE]",
-            "A parameter that is kept out of the configuration",
+            "Manage a parameter whose value is stored outside the configuration"
+            + "\nThe value is kept in a file on each node, which only root can read. 'stash' moves a value there from "
+            + "the configuration, and 'unstash' moves it back.",
             CrmEffect.ChangesSecrets, Example: "secret db stash password", ResourceValueCommands.Secret, 3, 4),
-        new("trace", "RESOURCE [OPERATION [INTERVAL]] [DIRECTORY]", "Have the agent write down what it does",
+        new("trace", "RESOURCE [OPERATION [INTERVAL]] [DIRECTORY]",
+            "Make a resource's agent write a trace of its actions"
+            + "\nThe traces go to /var/lib/heartbeat/trace_ra, or to DIRECTORY. They can contain passwords.",
             CrmEffect.EditsConfiguration, Example: "trace server start", Tracing.Begin, 1, 4),
-        new("untrace", "RESOURCE [OPERATION [INTERVAL]]", "End that",
+        new("untrace", "RESOURCE [OPERATION [INTERVAL]]", "Stop tracing a resource's agent",
             CrmEffect.EditsConfiguration, Example: "untrace server", Tracing.End, 1, 3),
-        new("constraints", "RESOURCE", "Show its locations and colocations",
+        new("constraints", "RESOURCE", "Show the location and colocation constraints of a resource",
             CrmEffect.Reads, Example: "constraints server", ShowConstraints, 1, 1),
-        new("operations", "[RESOURCE] [NODE]", "Show the operations that have run",
+        new("operations", "[RESOURCE] [NODE]", "Show the recorded operations of resources, with their results",
             CrmEffect.Reads, Example: "operations server", ShowOperations, 0, 2),
         new("scores", "", "Show the scores of all resources on all nodes",
             CrmEffect.Reads, Example: "scores", ShowScores, 0, 0),
@@ -160,7 +197,7 @@ internal static class ResourceLevel
         {
             throw CommandFailure.Of(
                 "crm-lifetime-invalid",
-                $"'{surplus:value}' is no lifetime: write an ISO 8601 duration, such as PT5M for five minutes");
+                $"'{surplus:value}' is not a valid lifetime: write an ISO 8601 duration, such as PT5M for five minutes");
         }
 
         return (others.FirstOrDefault(), lifetime);

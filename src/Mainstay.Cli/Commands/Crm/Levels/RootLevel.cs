@@ -8,7 +8,7 @@ internal static class RootLevel
 {
     /// <summary>The root.</summary>
     public static CrmCommand Entry { get; } =
-        CrmCommand.Level("crm", "Configure and run the cluster in the words of crmsh", Commands);
+        CrmCommand.Level("crm", "Configure and run the cluster with the commands of crmsh", Commands);
 
     private static CrmCommand[] Commands() =>
     [
@@ -18,14 +18,15 @@ internal static class RootLevel
         ClusterLevel.ReportCommand,
         CrmCommand.Level("configure", "Define resources, constraints and options", ConfigureLevel.All),
         CrmCommand.Level("resource", "Start, stop and move resources", ResourceLevel.All),
-        CrmCommand.Level("node", "Put nodes into standby or maintenance; their attributes", NodeLevel.All),
+        CrmCommand.Level("node",
+            "Put nodes into standby or maintenance, fence them, and set their attributes", NodeLevel.All),
         CrmCommand.Level("cluster", "Set up, start and stop the cluster", ClusterLevel.All),
-        CrmCommand.Level("corosync", "The ring and its configuration", CorosyncLevel.All),
-        CrmCommand.Level("sbd", "Fencing by watchdogs and shared disks", SbdLevel.All),
-        CrmCommand.Level("script", "Ready-made configurations of common services", ScriptLevel.All),
-        CrmCommand.Level("maintenance", "Keep the cluster's hands off", MaintenanceCommands),
-        CrmCommand.Level("site", "Tickets of this site", SiteLevel.All),
-        CrmCommand.Level("options", "Preferences of this user", PreferenceLevel.All),
+        CrmCommand.Level("corosync", "Show and change corosync.conf and the links of the ring", CorosyncLevel.All),
+        CrmCommand.Level("sbd", "Show or switch off fencing by watchdogs and sbd", SbdLevel.All),
+        CrmCommand.Level("script", "Configure common services from built-in scripts", ScriptLevel.All),
+        CrmCommand.Level("maintenance", "Switch maintenance mode on and off", MaintenanceCommands),
+        CrmCommand.Level("site", "Manage the tickets of this site", SiteLevel.All),
+        CrmCommand.Level("options", "Show and set your preferences", PreferenceLevel.All),
         CibLevel.Entry,
         StatusSimulation.Entry,
         AgentLevel.Entry,
@@ -41,13 +42,20 @@ internal static class RootLevel
 
     private static CrmCommand[] MaintenanceCommands() =>
     [
-        new("on", "[RESOURCE]", "Begin maintenance of the cluster or of a resource",
+        new("on", "[RESOURCE]",
+            "Switch maintenance mode on, for the cluster or for one resource"
+            + "\nThe resources keep running, but the cluster does not start, stop, monitor or recover them.",
             CrmEffect.EditsConfiguration, Example: "on server", (shell, args) => SetMaintenance(shell, args, "true"), 0,
             1),
-        new("off", "[RESOURCE]", "End it",
+        new("off", "[RESOURCE]",
+            "Switch maintenance mode off, for the cluster or for one resource"
+            + "\nThe cluster then starts, stops or moves the resources to match the configuration.",
             CrmEffect.EditsConfiguration, Example: "off server", (shell, args) => SetMaintenance(shell, args, "false"),
             0, 1),
-        new("action", "RESOURCE ACTION", "Run an action of a resource's agent on this node",
+        new("action", "RESOURCE ACTION",
+            "Run an action of a resource's agent on this node, outside the cluster's control"
+            + "\nThe action ignores all constraints. If you start or promote a service that runs elsewhere, the two "
+            + "copies can corrupt their data.",
             CrmEffect.ActsOnCluster, Example: "action server monitor",
             (shell, args) => CrmOperations.RunAgentAction(shell, args[0], args[1]), 2, 2),
     ];

@@ -59,14 +59,16 @@ internal static partial class ScriptLevel
     /// <summary>The commands of the level.</summary>
     public static CrmCommand[] All() =>
     [
-        new("list", "[names]", "List the scripts",
+        new("list", "[names]", "List the built-in scripts",
             CrmEffect.Reads, Example: "list", ListScripts, 0, 2),
         new("show", NameUsage, "Describe a script and its parameters",
             CrmEffect.Reads, Example: "show virtual-ip", Show, 1, 2) { Aliases = "info describe" },
-        new("verify", NameUsage + " [NAME=VALUE...]", "Print and check what it would configure",
+        new("verify", NameUsage + " [NAME=VALUE...]", "Print and check the configuration that a script would create",
             CrmEffect.Reads, Example: "verify virtual-ip id=mail-ip ip=192.0.2.25",
             (shell, args) => Run(shell, args, commits: false), 1),
-        new("run", NameUsage + " [NAME=VALUE...]", "Configure it",
+        new("run", NameUsage + " [NAME=VALUE...]",
+            "Create the resources and constraints of a script"
+            + "\nThe cluster starts the new resources at once. Use 'script verify' to see them first.",
             CrmEffect.EditsConfiguration, Example: "run virtual-ip id=mail-ip ip=192.0.2.25",
             (shell, args) => Run(shell, args, commits: true), 1),
     ];

@@ -11,7 +11,11 @@ internal static class SiteLevel
     /// <summary>The commands of the level.</summary>
     public static CrmCommand[] All() =>
     [
-        new("ticket", "grant|revoke|standby|activate|show|time|delete TICKET", "Change or show a ticket",
+        new("ticket", "grant|revoke|standby|activate|show|time|delete TICKET",
+            "Grant, revoke or show a ticket in this cluster"
+            + "\nNothing checks the other sites. If two sites have the ticket, both run its resources, which can "
+            + "corrupt their data. Revoking a ticket stops its resources or fences their nodes, as the loss-policy "
+            + "says. Where booth manages the ticket, use 'pcs booth ticket' instead.",
             CrmEffect.ActsOnCluster, Example: "ticket grant site-a", Ticket, 2, 2),
     ];
 

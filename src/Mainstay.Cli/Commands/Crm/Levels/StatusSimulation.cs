@@ -26,7 +26,7 @@ internal sealed class StatusSimulation
 
     /// <summary>The level.</summary>
     public static CrmCommand Entry =>
-        CrmCommand.Level("cibstatus", "Pretend events, and see what the cluster would do", Commands);
+        CrmCommand.Level("cibstatus", "Simulate events, and see what the cluster would do", Commands);
 
     /// <summary>Shows what the cluster would do with the draft after the events.</summary>
     public static void Predict(CrmShell shell, string[] args)
@@ -52,27 +52,37 @@ internal sealed class StatusSimulation
 
     private static CrmCommand[] Commands() =>
     [
-        new("node", "NODE online|offline|unclean", "Pretend a node's state",
+        new("node", "NODE online|offline|unclean",
+            "Set the state of a node in the simulation"
+            + "\nAn unclean node is lost and not yet fenced. 'run' shows what the cluster would do.",
             CrmEffect.ChangesSession, Example: "node node1 unclean", PretendNode, 2, 2),
-        new("op", "OPERATION RESOURCE CODE [NODE]", "Pretend the result of an operation, such as monitor:10s",
+        new("op", "OPERATION RESOURCE CODE [NODE]",
+            "Set the result of an operation in the simulation"
+            + "\nOPERATION is an action with its interval, such as monitor:10s. CODE is the agent's result, such as "
+            + "not_running.",
             CrmEffect.ChangesSession, Example: "op monitor:10s server not_running node1", PretendOperation, 3, 5),
-        new("quorum", "true|false", "Pretend that there is quorum, or none",
+        new("quorum", "true|false", "Set whether the cluster has quorum in the simulation",
             CrmEffect.ChangesSession, Example: "quorum false", PretendQuorum, 1, 1),
-        new("ticket", "TICKET grant|revoke|activate|standby", "Pretend a ticket's state",
+        new("ticket", "TICKET grant|revoke|activate|standby", "Set the state of a ticket in the simulation",
             CrmEffect.ChangesSession, Example: "ticket site-a grant", PretendTicket, 2, 2),
-        new("load", "FILE|shadow:SHADOW|live", "Begin with another status",
+        new("load", "FILE|shadow:SHADOW|live",
+            "Load the status for the simulation from a file, a shadow copy or the cluster",
             CrmEffect.ChangesSession, Example: "load saved.xml", Load, 1, 1),
-        new("origin", "", "Print where the status is from",
+        new("origin", "", "Print the source of the simulation's status",
             CrmEffect.Reads, Example: "origin", (shell, _) => shell.Context.Out.WriteLine(shell.Simulation._origin), 0,
             0),
-        new("show", "[changed]", "Print the status, or the events",
+        new("show", "[changed]",
+            "Print the simulation's status"
+            + "\nWith 'changed', the command prints only the events that you have added.",
             CrmEffect.Reads, Example: "show changed", Show, 0, 1),
-        new("save", "FILE", "Write a CIB with this status",
+        new("save", "FILE", "Write the configuration and the simulation's status to a CIB file",
             CrmEffect.Reads, Example: "save pretended.xml",
             (shell, args) => WholeFile.Write(args[0], CibXml.Print(CibAfterEvents(shell))), 1, 1),
-        new("run", "[scores] [utilization]", "Show what the cluster would do",
+        new("run", "[scores] [utilization]",
+            "Show what the cluster would do after the simulated events"
+            + "\n'scores' adds the placement scores, and 'utilization' adds the capacities of the nodes.",
             CrmEffect.Reads, Example: "run scores", Predict),
-        new("simulate", "[scores] [utilization]", "The same",
+        new("simulate", "[scores] [utilization]", "Run the simulation; this is another name of 'run'",
             CrmEffect.Reads, Example: "simulate utilization", Predict),
     ];
 

@@ -26,7 +26,9 @@ internal static class StatusViews
 
     /// <summary>The command.</summary>
     public static CrmCommand Entry =>
-        new("status", $"[{string.Join('|', Words)}]... | simple", "Show what runs where",
+        new("status", $"[{string.Join('|', Words)}]... | simple",
+            "Show the state of the nodes and resources"
+            + "\nThe words add sections or choose a format. 'simple' prints one line, which judges only the nodes.",
             CrmEffect.Reads, Example: "status full", Show);
 
     private static IEnumerable<string> Words => s_views.Select(view => view.Word);

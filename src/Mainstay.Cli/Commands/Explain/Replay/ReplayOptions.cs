@@ -55,8 +55,8 @@ internal sealed record ReplayOptions(ReplayRequest Request)
     private static Message? OperandProblem(IReadOnlyList<string> operands) => operands switch
     {
         [] or [""] => Message.Of(
-            "replay-directory-required", "say where the recording is: a manager's state directory, or any above"),
-        [_, var second, ..] => Message.Of("replay-directory-extra", $"'{second:value}' is one directory too many"),
+            "replay-directory-required", "give the directory of the recording: a manager's state directory, or a directory above it"),
+        [_, var second, ..] => Message.Of("replay-directory-extra", $"unexpected argument '{second:value}': give only one directory"),
         _ => null,
     };
 
@@ -74,7 +74,7 @@ internal sealed record ReplayOptions(ReplayRequest Request)
 
         problem = Message.Of(
             "replay-time-invalid",
-            $"'{text:value}' is no time: give hh:mm:ss (today), YYYY-MM-DD hh:mm:ss or another ISO 8601 form");
+            $"'{text:value}' is not a valid time: give hh:mm:ss (today), YYYY-MM-DD hh:mm:ss or another ISO 8601 form");
         return null;
     }
 }

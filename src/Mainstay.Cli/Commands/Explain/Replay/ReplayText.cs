@@ -34,7 +34,7 @@ internal static class ReplayText
     /// <summary>Returns the last line, with its line feed.</summary>
     public static string Summary(ReplayResult result, bool isFromReport)
     {
-        if (isFromReport) return $"{result.Inputs} steps, as the nodes have replayed them for the report\n";
+        if (isFromReport) return $"{result.Inputs} steps, as the nodes replayed them for the report\n";
         var verdict = result.Differences == 0 ? "all equal" : $"{result.Differences} steps differ";
         return $"{result.Inputs} inputs, {result.Outputs} outputs, {verdict}\n";
     }

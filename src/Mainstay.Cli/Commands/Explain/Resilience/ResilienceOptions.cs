@@ -67,10 +67,10 @@ internal sealed class ResilienceOptions
     private static Message? ValueProblem(GivenOption option) => option.Name switch
     {
         "output-format" when option.Value is not ("text" or "json") =>
-            Message.Of("resilience-format-invalid", $"'{option.Value:value}' is no output format: text or json"),
+            Message.Of("resilience-format-invalid", $"'{option.Value:value}' is not an output format: use text or json"),
         "quorum" when ParseQuorum(option.Value) is null => Message.Of(
             "resilience-quorum-invalid",
-            $"'{option.Value:value}' is no assumption about quorum: majority, kept or lost"),
+            $"'{option.Value:value}' is not a quorum assumption: use majority, kept or lost"),
         _ => null,
     };
 }

@@ -52,16 +52,16 @@ internal sealed class CibAdminTool : ClusterTool
         new('U', "user", "USER", "Act as this user (root and hacluster only)"),
         new('S', "show-access", "STYLE", "With --user: say what the user may do where (color, text, namespace, auto)",
             IsOptional: true),
-        new('f', "force", null, "Do what is dangerous"),
+        new('f', "force", null, "Confirm a destructive command, such as --erase or --delete-all"),
         new('c', "allow-create", null, "With --modify, create what does not exist"),
         new('e', "node-path", null, "With --xpath, print the paths of the matches"),
         new('n', "no-children", null, "With --query, leave out the children"),
-        new('l', "local", null, "Accepted; queries are always answered by this node"),
-        new('s', "sync-call", null, "Accepted; calls always wait for their result"),
-        new('t', "timeout", "TIME", "Accepted"),
-        new('N', "node", "NODE", "Accepted; every member has the same CIB"),
-        new('r', "dc", null, "Accepted"),
-        new('\0', "score", null, "Accepted; X=\"X++\" is always evaluated"),
+        new('l', "local", null, "Has no effect: this node always answers queries"),
+        new('s', "sync-call", null, "Has no effect: calls always wait for their result"),
+        new('t', "timeout", "TIME", "Accepted for compatibility; has no effect"),
+        new('N', "node", "NODE", "Has no effect: every member has the same CIB"),
+        new('r', "dc", null, "Accepted for compatibility; has no effect"),
+        new('\0', "score", null, "Has no effect: X=\"X++\" is always evaluated"),
     ];
 
     /// <inheritdoc/>

@@ -101,7 +101,7 @@ internal sealed class CrmDiffTool : NativeTool
         if (!original.Is("cib"))
         {
             return output.Fail(
-                NativeExit.Data, Report.Error("native-original-not-cib", "crm_diff: the original is no CIB"));
+                NativeExit.Data, Report.Error("native-original-not-cib", "crm_diff: the original is not a CIB"));
         }
 
         original.Remove();

@@ -35,7 +35,7 @@ internal sealed class CrmTicketTool : NativeTool
         new('C', "cleanup", null, "Forget the ticket at this site"),
         new('v', "attr-value", "VALUE", "The value for --set-attr"),
         new('d', "default", "VALUE", "With --get-attr, what to show if there is no such attribute"),
-        new('f', "force", null, "Do it though another site may hold the ticket"),
+        new('f', "force", null, "Confirm the change although another site may hold the ticket"),
         new('t', "ticket", "ID", "The ticket"),
         new('n', "set-name", "ID", string.Empty),
         new('i', "nvpair", "ID", string.Empty),

@@ -48,7 +48,7 @@ internal static class AgentQueries
                     return output.Usage(
                         Report.Error(
                             "native-agent-name-invalid",
-                            $"'{argument:value}' is no agent: give class:provider:type or class:type"));
+                            $"'{argument:value}' is not an agent: give class:provider:type or class:type"));
                 }
 
                 if (catalog.Describe(agent) is not { } metadata)

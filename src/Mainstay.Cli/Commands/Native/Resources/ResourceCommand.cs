@@ -146,6 +146,6 @@ internal sealed class ResourceCommand(GivenOptions options, NativeOutput output)
         if (options["timeout"] is not { } text) return null;
         if (Interval.TryParse(text, out var milliseconds)) return TimeSpan.FromMilliseconds(milliseconds);
         throw CommandFailure.Of(
-            "native-timeout-invalid", $"'{text:value}' is no time for --timeout", exitCode: NativeExit.Usage);
+            "native-timeout-invalid", $"'{text:value}' is not a valid time for --timeout", exitCode: NativeExit.Usage);
     }
 }

@@ -45,7 +45,7 @@ internal static class ClusterNodes
         {
             session.Emit(Report.Warning(
                 "replaced-node-takes-attributes",
-                $"attributes and capacities go with the old node: {ShellScript.Pairs(settings):attributes}"));
+                $"attributes and capacities are removed with the old node: {ShellScript.Pairs(settings):attributes}"));
         }
 
         members.Replace(old, successor, () => NodeRenaming.InFreshCib(session, old, name));

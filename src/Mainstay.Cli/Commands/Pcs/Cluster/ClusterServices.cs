@@ -58,8 +58,7 @@ internal static class ClusterServices
         {
             Confirmation.Require(session, Message.Of(
                 "destroy-confirmation",
-                $"All cluster configuration and state of {OptionNames.Quoted(chosen):nodes} will be removed for "
-                + $"good"));
+                $"All cluster configuration and state of {OptionNames.Quoted(chosen):nodes} will be removed permanently"));
         }
 
         new ClusterDaemons(session.Hosts).Destroy(chosen);

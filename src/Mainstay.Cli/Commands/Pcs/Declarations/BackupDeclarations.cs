@@ -20,7 +20,7 @@ internal static class BackupDeclarations
             file or a folder from all nodes. The backup holds no data of your services.
 
             Without `passphrase-file=`, the command reads the passphrase from the terminal or from a pipe. Nobody can
-            open the backup without it. The command is refused while a change is on trial.
+            open the backup without it. The command is refused while a commit-confirm change waits for its confirmation.
             """,
         Options =
         [

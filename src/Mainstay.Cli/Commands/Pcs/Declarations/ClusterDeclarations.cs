@@ -108,7 +108,8 @@ internal static class ClusterDeclarations
         Effect = CommandEffect.ChangesHosts,
         Description = """
             Kills the manager, the quorum device client and the ring without stopping any resource. The other nodes see
-            a failed node and fence it, and an armed watchdog resets this host. Use `cluster stop` unless that hangs.
+            a failed node and fence it, and an armed watchdog resets this host. Unwritten data is then lost. Use
+            `cluster stop` unless that hangs.
             """,
         Examples = [new("cluster kill")],
     };

@@ -273,7 +273,7 @@ internal static class ConstraintRelationDeclarations
         Effect = CommandEffect.EditsConfiguration,
         Description = """
             Deletes the constraints between the ticket and the resource, and takes the resource out of the ticket's
-            sets. The resource may then start here while it also runs at another site.
+            sets. The resource may then start here while it also runs at another site, which can corrupt its data.
             """,
         Options = [Wait, DryRun],
         Examples = [new("constraint ticket delete shop mail")],

@@ -8,25 +8,25 @@ namespace Mainstay.Cli.Commands.Pcs.Declarations;
 /// <summary>Drills of fencing and failover.</summary>
 internal static class DrillDeclarations
 {
-    private static PcsCommand Default => new("drill", "[NODE... | --all] [--return] [--yes]", DrillCommands.Fence)
+    private static PcsCommand Default => new("drill", "[NODE... | --all] [--failback] [--yes]", DrillCommands.Fence)
     {
         Summary = "Prove that a node can be fenced, by really fencing it",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
         Description = """
             Moves the services away from a node, has the cluster fence it, waits until it has booted, and brings it
-            back. Without arguments, it takes the node whose last proof is oldest. The host loses its power, with all
-            that runs on it outside the cluster.
+            back. Without arguments, it takes the node whose last proof is oldest. The host loses its power, so programs
+            that run on it outside the cluster lose their unwritten data.
 
             A success is recorded in the node attribute `mainstay-fence-proven`. If the drill stops, use
             `cluster rolling status`, `cluster rolling resume` and `cluster rolling abort`.
             """,
         Options = [Flag("all", "Fence all nodes, one after the other."), Yes, .. RollingDeclarations.RoutineOptions],
-        Examples = [new("drill node2"), new("drill --all --return --yes")],
+        Examples = [new("drill node2"), new("drill --all --failback --yes")],
     };
 
     private static PcsCommand Failover => new(
-        "drill failover", "SERVICE [probe=ADDRESS:PORT] [--fence] [--return] [--yes]", DrillCommands.Failover)
+        "drill failover", "SERVICE [probe=ADDRESS:PORT] [--fence] [--failback] [--yes]", DrillCommands.Failover)
     {
         Summary = "Make a service fail over, and measure the gap",
         Permission = CommandPermission.Hosts,
@@ -34,7 +34,7 @@ internal static class DrillDeclarations
         Description = """
             Forces a service off its node, and measures the time until it runs on another. With `probe=`, it also
             connects to that TCP port every 50 ms, and reports how long a client could not. The service is really
-            interrupted.
+            interrupted. With `--fence`, all programs on the node lose their unwritten data.
             """,
         Options =
         [
@@ -42,7 +42,7 @@ internal static class DrillDeclarations
             Yes,
             .. RollingDeclarations.RoutineOptions,
         ],
-        Examples = [new("drill failover web probe=192.0.2.10:443"), new("drill failover web --fence --return")],
+        Examples = [new("drill failover web probe=192.0.2.10:443"), new("drill failover web --fence --failback")],
     };
 
     private static PcsCommand Schedule => new("drill schedule", "", DrillCommands.ShowSchedule)
@@ -83,8 +83,8 @@ internal static class DrillDeclarations
         Permission = CommandPermission.LocalOnly,
         Effect = CommandEffect.ChangesHosts,
         Description = """
-            Fences a node without asking. It does nothing if the cluster has another calendar, or if a drill or rolling
-            work has begun within the last hour.
+            Fences a node without asking, so programs outside the cluster lose their unwritten data there. It does
+            nothing if the cluster has another calendar, or if a drill or rolling work has begun within the last hour.
             """,
         Examples = [new("drill schedule trigger 'Sun 03:00 UTC'")],
     };

@@ -78,8 +78,8 @@ internal static class ResourceCollectionDeclarations
         Effect = CommandEffect.EditsConfiguration,
         Description = """
             By default, one copy runs on each node. Clone only a service that is safe to run several times: an ordinary
-            file system on a shared disk is not. The default id is `ID-clone`. Constraints that name the resource then
-            name the clone.
+            file system that is mounted twice corrupts its data. The default id is `ID-clone`. Constraints that name the
+            resource then name the clone.
 
             Common meta attributes are `clone-max`, `clone-node-max`, `interleave`, `notify` and `ordered`.
             """,

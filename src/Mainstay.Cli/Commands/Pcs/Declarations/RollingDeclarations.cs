@@ -11,12 +11,13 @@ internal static class RollingDeclarations
     /// <summary>The options of all commands that begin a routine.</summary>
     public static IReadOnlyList<CommandOption> RoutineOptions =>
     [
-        Flag("return", "After each node, move the services back to where they ran. This interrupts them once more."),
+        Flag("return", "After each node, move the services back to where they ran. This interrupts them once more.")
+            with { UsualName = "failback" },
         WaitFor("Wait at most this long for services, a boot or a command. The default limit is 30 minutes."),
         Flag("force", "Begin although the health is critical or a service would stop. The quorum is always kept."),
     ];
 
-    private static PcsCommand Restart => new("cluster rolling restart", "[NODE...] [--return]", RollingCommands.Restart)
+    private static PcsCommand Restart => new("cluster rolling restart", "[NODE...] [--failback]", RollingCommands.Restart)
     {
         Summary = "Restart the cluster daemons on one node after the other",
         Permission = CommandPermission.Hosts,
@@ -25,14 +26,14 @@ internal static class RollingDeclarations
             Moves the services away from a node, restarts its daemons, and checks the health of the cluster before it
             goes to the next node. Without arguments, it works on all nodes. Each move interrupts a service briefly.
 
-            It stops at the first surprise, and may then leave one node in standby. This node comes last, and another
-            node drives that turn.
+            The command stops at the first unexpected result, and may then leave one node in standby. The node on which
+            you run it comes last, and another node controls that step.
             """,
         Options = RoutineOptions,
-        Examples = [new("cluster rolling restart"), new("cluster rolling restart node2 node3 --return")],
+        Examples = [new("cluster rolling restart"), new("cluster rolling restart node2 node3 --failback")],
     };
 
-    private static PcsCommand Reboot => new("cluster rolling reboot", "[NODE...] [--return]", RollingCommands.Reboot)
+    private static PcsCommand Reboot => new("cluster rolling reboot", "[NODE...] [--failback]", RollingCommands.Reboot)
     {
         Summary = "Reboot one node after the other",
         Permission = CommandPermission.Hosts,
@@ -42,11 +43,11 @@ internal static class RollingDeclarations
             another node completes the work. `cluster rolling status` shows the result.
             """,
         Options = RoutineOptions,
-        Examples = [new("cluster rolling reboot --return")],
+        Examples = [new("cluster rolling reboot --failback")],
     };
 
     private static PcsCommand Run => new(
-        "cluster rolling run", "COMMAND [NODE...] [--reboot] [--return]", RollingCommands.Run)
+        "cluster rolling run", "COMMAND [NODE...] [--reboot] [--failback]", RollingCommands.Run)
     {
         Summary = "Run a command, such as an upgrade, on one node after the other",
         Permission = CommandPermission.Hosts,
@@ -96,8 +97,9 @@ internal static class RollingDeclarations
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ActsOnCluster,
         Description = """
-            Work that still runs brings its present node back and then ends. Work that has stopped ends at once. A node
-            that was more than drained then stays in standby, and the command says how to bring it back.
+            Work that still runs brings its present node back and then ends. Work that has stopped ends at once. If the
+            work had gone beyond moving the services away, the node stays in standby, and the command says how to bring
+            it back.
             """,
         Options = [Flag("force", "End running work at once. A command that has begun on a host is not killed.")],
         Examples = [new("cluster rolling abort")],

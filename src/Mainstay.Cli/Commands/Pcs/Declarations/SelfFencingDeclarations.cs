@@ -160,9 +160,9 @@ internal static class SelfFencingDeclarations
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
         Description = """
-            `reset`, `off` and `crashdump` bring the node down at once, without a shutdown and without asking. `exit`
-            ends its sbd, and `test` only makes it log a line. `clear` removes a message, so that a fenced node may
-            start again.
+            `reset`, `off` and `crashdump` bring the node down at once, without a shutdown and without asking, so its
+            unwritten data is lost. `exit` ends its sbd, and `test` only makes it log a line. `clear` removes a message,
+            so that a fenced node may start again.
             """,
         Examples = [new("stonith sbd device message /dev/disk/by-id/scsi-shared1 node2 clear")],
     };
@@ -187,8 +187,8 @@ internal static class SelfFencingDeclarations
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
         Description = """
-            The host resets without stopping the cluster or any service. The result is not recorded. `stonith watchdog
-            test` stops the cluster first and records the result.
+            The host resets without stopping the cluster or any service, so its unwritten data is lost. The result is
+            not recorded. `stonith watchdog test` stops the cluster first and records the result.
             """,
         Options = [Yes],
         Examples = [new("stonith sbd watchdog test /dev/watchdog")],

@@ -26,7 +26,7 @@ internal static class MetricsCommands
         {
             throw CommandFailure.Of(
                 "metrics-token-invalid",
-                $"{tokenFile:file} is no token of at least 32 letters and digits: remove it to get a new one");
+                $"{tokenFile:file} is not a token of at least 32 letters and digits: remove it to get a new one");
         }
 
         HostFile.Write(tokenFile, token + "\n");

@@ -147,8 +147,7 @@ internal static class PropertyCommands
         {
             session.Emit(Report.Warning(
                 "fencing-switched-off",
-                "fencing is switched off: a node that fails without telling cannot be isolated, and data shared "
-                + "with it is at risk"));
+                "fencing is switched off: the cluster cannot isolate a node that stops responding, so shared data is at risk"));
         }
 
         session.Push();

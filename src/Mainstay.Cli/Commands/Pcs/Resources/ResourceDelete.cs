@@ -35,8 +35,7 @@ internal static class ResourceDelete
             {
                 var error = Report.Error(
                     "use-delete-remote",
-                    $"'{resource.Id():id}' is a remote node: use 'cluster node delete-remote {resource.Id():_}' "
-                    + $"to stop it in order");
+                    $"'{resource.Id():id}' is a remote node: use 'cluster node delete-remote {resource.Id():_}' to stop it cleanly");
                 throw new CommandFailure(error with { CanForce = true, OverrideHint = ", or --force" });
             }
         }

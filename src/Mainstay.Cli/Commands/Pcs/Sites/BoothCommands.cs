@@ -93,8 +93,7 @@ internal static class BoothCommands
         {
             throw CommandFailure.Of(
                 "booth-in-use",
-                $"booth instance '{files.Instance:instance}' is in use: 'booth delete', or 'booth stop' and 'booth "
-                + $"disable', come first");
+                $"booth instance '{files.Instance:instance}' is in use: first run 'booth delete', or 'booth stop' and 'booth disable'");
         }
 
         if (files.Key is { } key && Path.GetDirectoryName(key) == Path.GetDirectoryName(files.Conf)) HostFile.Delete(key);

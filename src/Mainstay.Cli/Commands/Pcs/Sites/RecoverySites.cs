@@ -78,7 +78,7 @@ internal static class RecoverySites
         {
             var answers = Peers.Each(nodes, name => session.Peers.Ask(name, call));
             var text = answers.Find(answer => answer.Value.TextAt("status") == "success")?.Value.TextAt("data");
-            session.Print([$"--- {(index == 0 ? "Local" : "Remote")} cluster - {role} site ---", text ?? "No node tells the status.\n"]);
+            session.Print([$"--- {(index == 0 ? "Local" : "Remote")} cluster - {role} site ---", text ?? "No node reports its status.\n"]);
             if (text is null)
             {
                 answers.ForEach(answer => findings.Add(answer.Error ?? Report.Error(

@@ -64,7 +64,7 @@ internal sealed class ResourceQuery(PcsSession session, IReadOnlyList<ClusterRes
         "managed" => one.IsManaged,
         "unmanaged" => !one.IsManaged,
         "orphaned" => one.IsRemoved,
-        _ => throw new UsageFailure(Message.Of("queried-state-unknown", $"'{state:state}' is no state of a resource")),
+        _ => throw new UsageFailure(Message.Of("queried-state-unknown", $"'{state:state}' is not a resource state")),
     };
 
     private int Ask(string[] words) => words switch

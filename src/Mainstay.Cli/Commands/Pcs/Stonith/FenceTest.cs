@@ -13,7 +13,7 @@ internal static class FenceTest
         var device = args.Count > 0 ? session.Resource(args[0]) : throw new UsageFailure();
         if (ConfiguredAgent.AgentOf(device) is not { Standard: AgentStandard.Stonith } agent)
         {
-            throw CommandFailure.Of("tested-resource-is-no-device", $"'{args[0]:resource}' is no fence device");
+            throw CommandFailure.Of("tested-resource-is-no-device", $"'{args[0]:resource}' is not a fence device");
         }
 
         var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -43,7 +43,7 @@ internal static class FenceTest
     {
         NodePower.On => "on",
         NodePower.Off => "off",
-        NodePower.UnknownToPlugin => "unknown, because a plug-in of cluster-glue cannot tell it",
+        NodePower.UnknownToPlugin => "unknown, because a plug-in of cluster-glue cannot report it",
         _ => "unknown, because the fence agent has no status action",
     };
 

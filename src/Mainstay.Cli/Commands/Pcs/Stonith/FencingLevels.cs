@@ -88,7 +88,7 @@ internal static class FencingLevels
         if (devices.Any(d => d.Contains(',', StringComparison.Ordinal)))
         {
             throw CommandFailure.Of(
-                "level-devices-with-commas", "Separate devices by blanks: lists with commas are not accepted any more");
+                "level-devices-with-commas", "Separate devices with spaces: lists with commas are not accepted any more");
         }
 
         CheckDeviceIds(devices);
@@ -108,7 +108,7 @@ internal static class FencingLevels
         var index = Index(args[0]);
         var groups = Selection(args.Skip(1));
         if (groups[0].Words.Count > 0) session.Emit(Report.Warning(
-            "level-words-unlabelled", "Say what the names are: 'target NODE', 'stonith DEVICE...'"));
+            "level-words-unlabelled", "Put a keyword before the names: 'target NODE', 'stonith DEVICE...'"));
         var targetWords = PcsArguments.Single(groups, "target") ?? groups[0].Words;
         var target = targetWords.Count > 0 ? Target(targetWords[0]) : null;
         var devices = PcsArguments.Single(groups, "stonith") ?? [.. groups[0].Words.Skip(1)];
@@ -124,7 +124,7 @@ internal static class FencingLevels
         if (groups[0].Words.Count > 0)
         {
             throw CommandFailure.Of(
-                "level-word-unlabelled", "Say what the name is: 'target NODE' or 'stonith DEVICE...'");
+                "level-word-unlabelled", "Put a keyword before the name: 'target NODE' or 'stonith DEVICE...'");
         }
 
         var target = PcsArguments.Single(groups, "target") is [var word] ? Target(word) : null;
