@@ -44,7 +44,8 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
         values => Group(
             values,
             Create(values, "disk", "Filesystem", values.Pairs("device", "directory", "fstype")),
-            Create(values, "server", "nfsserver", [$"nfs_shared_infodir={values.Word("directory").TrimEnd('/')}/nfsinfo"]),
+            NfsServer(values),
+            NfsClientTracker(values),
             Create(values, "export", "exportfs",
                 [$"directory={values.Word("directory").TrimEnd('/')}/export", .. values.Pairs("clientspec", "options", "fsid")]),
             Ip(values)))
@@ -97,6 +98,23 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
     private static ChangeStep Ip(FormValues values) =>
         Create(values, "address", "IPaddr2", values.Word("address").Split('/', 2)
             .Zip(["ip=", "cidr_netmask="], (value, name) => name + value));
+
+    // An NFS 4.1 client reclaims its locks only from a server with the same scope, which is the node's name by default.
+    // The agent sets the scope as a host name, so it cannot contain the colons of an IPv6 address.
+    private static ChangeStep NfsServer(FormValues values)
+    {
+        var stateFolder = values.Word("directory").TrimEnd('/') + "/nfsinfo";
+        var scope = values.Word("address").Split('/')[0].Replace(':', '-');
+        string[] parameters = [$"nfs_shared_infodir={stateFolder}", $"nfs_server_scope={scope}"];
+
+        // The agent waits for several daemons and reloads systemd. On a busy node, that can exceed the 20 s that it advises.
+        return Create(values, "server", "nfsserver", [.. parameters, "op", "stop", "timeout=60s"]);
+    }
+
+    // On Debian, the agent nfsserver starts nfsdcld but does not stop it. The daemon keeps its database on the shared disk open,
+    // so the agent's stop fails and the node is fenced. As the next member of the group, the daemon stops before the server.
+    private static ChangeStep NfsClientTracker(FormValues values) =>
+        ChangeStep.Of("resource create", Id(values, "tracker"), "systemd:nfsdcld");
 
     private static ChangeRequest Group(FormValues values, params ChangeStep[] members) =>
         ChangeForm.Steps(

@@ -39,9 +39,12 @@ internal static partial class ScriptLevel
             + "op start timeout=90s op stop timeout=90s op monitor interval=30s timeout=90s"),
         ("mailto", "A mail when it moves",
             "primitive {id} MailTo params email={email} subject={subject=} op monitor interval=10s timeout=10s"),
+
+        // The agent nfsserver leaves nfsdcld running, whose open database would make the stop of the group fail.
         ("nfsserver", "An NFS server with its disk and address", "primitive {id}-fs " + Mount + Address
-            + "primitive {id} nfsserver params nfs_shared_infodir={nfs_shared_infodir=} op monitor interval=10s timeout=20s\ngroup g-{id} "
-            + "{id}-fs {id} {id}-vip"),
+            + "primitive {id} nfsserver params nfs_shared_infodir={nfs_shared_infodir=} op monitor interval=10s timeout=20s\n"
+            + "primitive {id}-tracker systemd:nfsdcld op monitor interval=60s\n"
+            + "group g-{id} {id}-fs {id} {id}-tracker {id}-vip"),
         ("nginx", "nginx behind an address",
             Address + "primitive {id} nginx params configfile={configfile=} op start timeout=40s op stop timeout=60s "
             + "op monitor interval=10s timeout=30s\ngroup g-{id} {id}-vip {id}"),
