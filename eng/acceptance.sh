@@ -19,8 +19,8 @@ programs=$root/artifacts/bin
 labs=/srv/lab-acceptance-$$
 
 parts=(
-    live agents predictions health routines upgrade backup takeover takeover-dead-node
-    vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs
+    live agents predictions health routines upgrade backup takeover takeover-dead-node tutorials
+    vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs vm-tutorial-nfs vm-tutorial-drbd-mariadb
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum sim-predictions
 )
@@ -66,8 +66,18 @@ host_script() {
         --filter-class '*.HostScriptTests' --filter-method '*What_an_administrator_types_has_its_effect' --fail-skips on
 }
 
+tutorials() {
+    MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_TUTORIALS='first-cluster two-nodes postgresql' MAINSTAY_LABS=1 \
+        dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- --filter-class '*.TutorialTests' --fail-skips on
+}
+
 vm_fixture() {
     LAB_DIR=$labs/$1 LOGS=$results/$1 PACKAGE=$MAINSTAY_PACKAGE "$root/lab/fixtures/$1.sh"
+}
+
+vm_tutorial() {
+    LAB_DIR=$labs/$1 "$root/lab/vm_tutorial.py" "$root/docs/tutorials/${1#vm-tutorial-}.md" \
+        --package "$MAINSTAY_PACKAGE" --logs "$results/$1"
 }
 
 nemesis() {
@@ -127,6 +137,8 @@ run_part() {
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/$1.sh" "$MAINSTAY_PACKAGE" ;;
+    vm-tutorial-*) build_package && vm_tutorial "$1" ;;
+    tutorials) build_package && tutorials ;;
     vm-*) build_package && vm_fixture "$1" ;;
     nemesis-*) build_package && nemesis "$1" ;;
     sim-cluster) build_programs && simulate_clusters ;;

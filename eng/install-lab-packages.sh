@@ -8,6 +8,7 @@ export DEBIAN_FRONTEND=noninteractive
 packages=(
     iproute2 nftables util-linux procps iputils-ping iputils-arping python3 curl   # the lab itself
     resource-agents resource-agents-paf fence-agents nginx-light                   # what the cluster manages
+    apache2 postgresql                                                             # the services of the tutorials
     corosync pacemaker pacemaker-cli-utils                                         # the reference, as peer and oracle
     gcc libc6-dev libcpg-dev                                                       # the C client on the reference's side
     corosync-qdevice corosync-qnetd                                                # its quorum device

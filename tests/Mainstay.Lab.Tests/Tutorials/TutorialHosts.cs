@@ -1,0 +1,100 @@
+using System.Text.RegularExpressions;
+using Mainstay.Lab.Tests.Harness;
+using Mainstay.Lab.Tests.Package;
+using Mainstay.Testing;
+
+namespace Mainstay.Lab.Tests.Tutorials;
+
+/// <summary>
+/// Three lab hosts on which the commands of a tutorial are typed unchanged, on a terminal. This is all that the lab substitutes,
+/// here or in <c>host.sh</c>:
+/// <code>
+/// names, addresses   The hosts become node1 to node3, with 192.168.1.11 to .13. The lab's switch is the client.
+/// apt-get            It installs the package under test. Debian's packages must be on the machine already.
+/// fence_apc          The real agent checks the parameters, but the lab's power controller does the switching.
+/// watchdog           The hosts have none.
+/// a power cut        The lab switches the host off, because not every kernel has /proc/sysrq-trigger.
+/// a boot             A host starts its enabled services only when the page next types a command on it.
+/// copy and paste     "host join NODE ..." stands for the line that "host invite" has printed on that node.
+/// </code>
+/// </summary>
+internal sealed partial class TutorialHosts : IDisposable
+{
+    private const string PowerCut = "echo o >/proc/sysrq-trigger";
+
+    private static readonly string[] s_nodes = ["node1", "node2", "node3"];
+    private static readonly string s_script = Path.Combine(Repository.Root, "tests", "Mainstay.Lab.Tests", "Tutorials", "host.sh");
+    private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(180);
+
+    private static readonly string[] s_environment =
+    [
+        "PATH=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "SHELL=/bin/bash",
+        "LANG=C.UTF-8", "TERM=xterm", "NO_COLOR=1", "PAGER=cat",
+    ];
+
+    private readonly PackagedHosts _hosts = PackagedHosts.BeforeInstallation(s_nodes.Length);
+    private readonly Dictionary<string, string> _invitations = [];
+
+    /// <summary>Types every command of a page, and fails at the first one that fails or prints something else.</summary>
+    public static async Task FollowAsync(string page)
+    {
+        var steps = TutorialPage.Read(page);
+        Assert.NotEmpty(steps);
+        using var hosts = new TutorialHosts();
+        hosts.Prepare();
+        foreach (var step in steps)
+        {
+            var names = step.Host == "each" ? s_nodes : [step.Host];
+            await Task.WhenAll(names.Select(name => Task.Run(() => hosts.TypeAsync(step with { Host = name }))));
+        }
+    }
+
+    public void Dispose() => _hosts.Dispose();
+
+    private static string LabName(string host) => host == "client" ? "sw" : host.Replace("node", "n");
+
+    private void Prepare()
+    {
+        _hosts.Run($"{s_script} prepare {Path.GetFullPath(PackagedHosts.Package!)}", "all");
+        _hosts.Run("ip address add 192.168.1.50/24 dev br0", "sw");
+    }
+
+    private async Task TypeAsync(TutorialStep step)
+    {
+        var host = LabName(step.Host);
+        if (host != "sw") await _hosts.UntilAsync($"{s_script} boot", host);
+        if (step.Command == PowerCut)
+        {
+            _hosts.Lab.PowerOff(host);
+            return;
+        }
+
+        var printed = "";
+        var limit = OnlyLooks().IsMatch(step.Command) ? s_limit : TimeSpan.Zero;
+        await LabCluster.UntilAsync($"{step.Host}# {step.Command}\nThe page shows:\n{step.Output}\n", limit, () =>
+        {
+            var result = RunOnTerminal(host, WithInvitation(step.Command));
+            printed = result.Output + result.Error;
+            return (result.ExitCode == 0 && ShownOutput.Matches(step.Output, printed), $"{printed}(exit code {result.ExitCode})");
+        });
+
+        TestContext.Current.TestOutputHelper?.WriteLine($"{DateTime.UtcNow:mm:ss.f} {step.Host}# {step.Command}\n{printed}");
+        if (Invitation().Match(printed) is { Success: true } invitation) _invitations[step.Host] = invitation.Value;
+    }
+
+    private string WithInvitation(string command) =>
+        Invitation().Match(command) is { Success: true } join ? _invitations[join.Groups["node"].Value] : command;
+
+    private CommandResult RunOnTerminal(string host, string command)
+    {
+        string[] terminal = ["script", "--quiet", "--return", "--command", $"stty cols 120; cd /var/tmp\n{command}", "/dev/null"];
+        return _hosts.Lab.Try(host, ["sh", "-c", "exec env -i \"$@\" </dev/null", "sh", .. s_environment, .. terminal]);
+    }
+
+    // The cluster works in the background. Like a reader, the test repeats a command that changes nothing until the result appears.
+    [GeneratedRegex(@"^curl |^psql .*""SELECT |^mainstay (\w+ )*(status|history)\b|^mainstay node attribute$")]
+    private static partial Regex OnlyLooks();
+
+    [GeneratedRegex(@"mainstay host join (?<node>\w+) .*")]
+    private static partial Regex Invitation();
+}

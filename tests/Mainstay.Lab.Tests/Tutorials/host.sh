@@ -1,0 +1,83 @@
+#!/bin/bash
+# Makes a lab host look like a host of the tutorials. TutorialHosts.cs lists everything that the lab substitutes.
+# Usage: host.sh prepare PACKAGE   once, on a fresh host
+#        host.sh boot              after each boot
+# "prepare" also installs this script as apt-get and fence_apc.
+set -eu
+
+number=$(tr -d n </run/lab/node)
+
+prepare() {
+    local peer
+    {
+        echo '127.0.0.1 localhost'
+        for peer in 1 2 3; do echo "192.168.1.1$peer node$peer"; done
+    } >/etc/hosts
+    echo "node$number" >/etc/hostname
+    ln -s "$1" /var/tmp/mainstay.deb
+
+    # A fresh host has neither these packages nor a certificate authority of Debian's arbiter.
+    dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs
+    rm -rf /etc/corosync/qnetd
+
+    install "$0" /usr/local/sbin/apt-get
+    mv /usr/sbin/fence_apc /usr/sbin/real_fence_apc
+    install "$0" /usr/sbin/fence_apc
+}
+
+boot() {
+    [ ! -e /run/tutorial-booted ] || return 0
+    until busctl --system list >/dev/null 2>&1; do sleep 0.05; done
+    hostname "node$number"
+    ip address add "192.168.1.1$number/24" dev eth0
+    rm /dev/watchdog
+    mount -t tmpfs none /sys/class/watchdog
+    touch /run/tutorial-booted
+
+    # A lab host does not start enabled units by itself.
+    [ -e /usr/sbin/mainstay ] || return 0
+    find /etc/systemd/system/multi-user.target.wants -name 'mainstay-*' -printf '%f\n' | xargs -r systemctl start
+    xargs -r systemctl start < <(enabled_services)
+}
+
+# Prints the services that the tutorial has installed and has not disabled.
+enabled_services() {
+    local service
+    [ -e /var/tmp/installed-services ] || return 0
+    while read -r service; do
+        if systemctl --quiet is-enabled "$service"; then echo "$service"; fi
+    done </var/tmp/installed-services
+}
+
+# Debian's packages are on the machine already. As their installation would, this starts their services.
+apt_get() {
+    local word
+    for word in "$@"; do
+        case $word in
+        install | -y) ;;
+        ./mainstay_*.deb) dpkg --install /var/tmp/mainstay.deb ;;
+        apache2 | postgresql)
+            dpkg-query --show "$word"
+            echo "$word" >>/var/tmp/installed-services
+            systemctl enable --now "$word"
+            ;;
+        *) dpkg-query --show "$word" ;;
+        esac
+    done
+}
+
+# The real agent describes and checks the parameters. Outlet N of the power switch is the lab's host N.
+fence_apc() {
+    [ $# = 0 ] || exec /usr/sbin/real_fence_apc "$@"
+    local request
+    request=$(cat)
+    if grep -qE '^action=(metadata|validate-all)$' <<<"$request"; then exec /usr/sbin/real_fence_apc <<<"$request"; fi
+    sed -E 's/^(plug|port)=/&n/' <<<"$request" | fence_lab | sed -E 's/^n([0-9]),/\1,/'
+    return "${PIPESTATUS[1]}"
+}
+
+case ${0##*/} in
+apt-get) apt_get "$@" ;;
+fence_apc) fence_apc "$@" ;;
+*) "$@" ;;
+esac
