@@ -76,15 +76,26 @@ public sealed partial class TidyTests
         var dead =
             from file in SourceTree.Files
             where file.EndsWith(".md", StringComparison.Ordinal)
-            from line in SourceTree.Lines(file)
-            from Match match in Link().Matches(line)
-            let target = match.Groups[1].Value
-            where !target.Contains("://", StringComparison.Ordinal) && !target.StartsWith('#')
-            let path = Path.Combine(Repository.Root, Path.GetDirectoryName(file)!, target.Split('#')[0])
-            where !Path.Exists(path)
+            from target in MarkdownPage.Links(SourceTree.Lines(file))
+            where !target.Contains("://", StringComparison.Ordinal) && !LeadsSomewhere(file, target)
             select $"{file}: {target}";
 
-        Assert.Empty(dead);
+        var list = string.Join('\n', dead);
+        Assert.True(list.Length == 0, list);
+    }
+
+    private static bool LeadsSomewhere(string file, string target)
+    {
+        var parts = Array.ConvertAll(target.Split('#', 2), Uri.UnescapeDataString);
+        var page = parts[0].Length == 0 ? file : Path.Combine(Path.GetDirectoryName(file)!, parts[0]);
+        var path = Path.Combine(Repository.Root, page);
+        if (!Path.Exists(path)) return false;
+        if (parts is not [_, var anchor] || file.StartsWith("docs/spec/", StringComparison.Ordinal)) return true;
+
+        // GitHub shows a folder with its README. The anchors of other files are line numbers.
+        if (Directory.Exists(path)) path = Path.Combine(path, "README.md");
+        if (!path.EndsWith(".md", StringComparison.Ordinal)) return true;
+        return File.Exists(path) && MarkdownPage.Anchors(File.ReadLines(path)).Contains(anchor);
     }
 
     private static IEnumerable<string> Matching(string[] folders, Func<string, bool> isHit) =>
@@ -107,7 +118,4 @@ public sealed partial class TidyTests
 
     [GeneratedRegex(@"\[LoggerMessage\((?:EventId = )?(\d+)")]
     private static partial Regex LogEventId();
-
-    [GeneratedRegex(@"\]\(([^)\s]+)\)")]
-    private static partial Regex Link();
 }
