@@ -25,15 +25,16 @@ import stacks  # noqa: E402
 from stacks import bench  # noqa: E402
 
 ROWS = {
-    "poweroff-1000": ("power-off, token 1000 ms", "poweroff", 1000),
-    "poweroff-3000": ("power-off, token 3000 ms", "poweroff", 3000),
-    "kill": ("service process killed, monitor 2 s", "kill", 1000),
-    "kill-10": ("service process killed, monitor 10 s", "kill-10", 1000),
-    "standby": ("standby of the active node", "standby", 1000),
-    "agents": ("the floor of a standby: its four calls of agents, made by a script", "agents", 1000),
-    "coldstart": ("cold start: start of the daemons to the service answering", "coldstart", 1000),
-    "coldstart-all": ("cold start: start of the daemons to everything active", "coldstart", 1000),
+    "poweroff-3000": ("power cut of the active node", "poweroff", stacks.DEFAULT_TOKEN_MS),
+    "poweroff-1000": ("power cut of the active node, with a token of 1000 ms", "poweroff", 1000),
+    "kill": ("service process killed, monitor 2 s", "kill", stacks.DEFAULT_TOKEN_MS),
+    "kill-10": ("service process killed, monitor 10 s", "kill-10", stacks.DEFAULT_TOKEN_MS),
+    "standby": ("standby of the active node", "standby", stacks.DEFAULT_TOKEN_MS),
+    "agents": ("the four agent calls of a standby, made by a script", "agents", stacks.DEFAULT_TOKEN_MS),
+    "coldstart": ("cold start, until the service answers", "coldstart", stacks.DEFAULT_TOKEN_MS),
+    "coldstart-all": ("cold start, until every resource is active", "coldstart", stacks.DEFAULT_TOKEN_MS),
 }
+DEFAULT_ROWS = [row for row, (_, _, token) in ROWS.items() if token == stacks.DEFAULT_TOKEN_MS]
 KILL_RUNS = 2
 KILL_MONITORS_S = {"kill": stacks.MONITOR_S, "kill-10": 10}
 
@@ -150,8 +151,9 @@ def table(results, chosen, names, repeat):
 
 
 def write_document(text, args):
-    stamp = "Measured %s with `bench/failover/failover.py --repeat %d --write`: medians (and ranges), seconds." % (
-        datetime.date.today().isoformat(), args.repeat)
+    rows = "" if args.rows == ",".join(DEFAULT_ROWS) else " --rows " + args.rows
+    stamp = "`bench/failover/failover.py --repeat %d%s --write` measured these medians and ranges on %s." % (
+        args.repeat, rows, datetime.date.today().isoformat())
     document.publish("failover", stamp, text, stacks.versions())
 
 
@@ -159,7 +161,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--repeat", type=int, default=5)
     parser.add_argument("--stacks", default="corosync,mainstay")
-    parser.add_argument("--rows", default=",".join(ROWS))
+    parser.add_argument("--rows", default=",".join(DEFAULT_ROWS))
     parser.add_argument("--write", action="store_true")
     parser.add_argument("--raw")
     parser.add_argument("--with", dest="earlier")
@@ -194,7 +196,7 @@ def main():
             for entry in map(json.loads, earlier):
                 if entry["row"] not in chosen:
                     results.setdefault((entry["stack"], entry["row"]), []).append(entry["seconds"])
-        chosen = list(ROWS)
+        chosen = [row for row in ROWS if any((name, row) in results for name in names)]
     text = table(results, chosen, names, args.repeat)
     print(text)
     if args.write:

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """What a node of the failover benchmark costs while nothing happens, and how long its tools take, in both stacks in one run.
 
-  bench/failover/footprint.py [--write]
+  bench/failover/footprint.py [--repeat 5] [--write]
 
-Needs what failover.py needs. --write puts the table into docs/internals/benchmarks.md.
+Needs what failover.py needs. Each run starts a new cluster. --write puts the table into docs/internals/benchmarks.md.
 """
 import argparse
+import datetime
 import os
 import statistics
 import sys
@@ -17,7 +18,7 @@ import stacks  # noqa: E402
 from stacks import bench  # noqa: E402
 
 TOOLS = ("crm_attribute -N n1 -l reboot -n x -G -d none", "cibadmin -Q", "crm_mon -1")
-IDLE_S, CALLS, ROUNDS = 30, 20, 5
+IDLE_S, CALLS, ROUNDS = 20, 20, 5
 
 
 def processor_ms(pids: list[int]) -> float:
@@ -28,9 +29,9 @@ def processor_ms(pids: list[int]) -> float:
     return total * 1000 / os.sysconf("SC_CLK_TCK")
 
 
-def resident_mib(pid: int) -> float:
-    with open("/proc/%d/statm" % pid) as file:
-        return int(file.read().split()[1]) * os.sysconf("SC_PAGE_SIZE") / 2**20
+def pss_mib(pid: int) -> float:
+    """The proportional set size, which divides each shared page among the processes that use it."""
+    return bench.memory(pid)["Pss"] / 1024
 
 
 def call_ms(command: str) -> float:
@@ -48,23 +49,39 @@ def measure(stack: stacks.Corosync) -> dict[str, float]:
         time.sleep(IDLE_S)
         return {
             "daemons' processor time, ms per second and node": (processor_ms(daemons) - before) / IDLE_S / len(stack.nodes),
-            "daemons' resident memory, MiB per node": sum(map(resident_mib, daemons)) / len(stack.nodes),
+            "daemons' memory (PSS), MiB per node": sum(map(pss_mib, daemons)) / len(stack.nodes),
             **{"`%s`, ms" % tool: call_ms(tool) for tool in TOOLS},
         }
     finally:
         stack.down()
 
 
+def cell(values: list[float]) -> str:
+    return "**%.1f** (%.1f to %.1f)" % (statistics.median(values), min(values), max(values))
+
+
+def row(what: str, their_runs: list[dict[str, float]], our_runs: list[dict[str, float]]) -> str:
+    theirs = [run[what] for run in their_runs]
+    ours = [run[what] for run in our_runs]
+    return "| %s | %s | %s | %.2f |" % (what, cell(theirs), cell(ours), statistics.median(ours) / statistics.median(theirs))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--repeat", type=int, default=5)
     parser.add_argument("--write", action="store_true")
     args = parser.parse_args()
-    theirs, ours = measure(stacks.Corosync(3000)), measure(stacks.Mainstay(3000))
-    rows = ["| %s | %.1f | %.1f | %.2f |" % (what, theirs[what], ours[what], ours[what] / theirs[what]) for what in ours]
+    theirs, ours = [], []
+    for _ in range(args.repeat):
+        theirs.append(measure(stacks.Corosync(stacks.DEFAULT_TOKEN_MS)))
+        ours.append(measure(stacks.Mainstay(stacks.DEFAULT_TOKEN_MS)))
+    rows = [row(what, theirs, ours) for what in ours[0]]
     table = "\n".join(["| | Corosync + Pacemaker | Mainstay | ratio |", "|---|---|---|---|", *rows])
     print(table)
     if args.write:
-        document.publish("footprint", table)
+        stamp = "`bench/failover/footprint.py --repeat %d --write` measured these medians and ranges on %s." % (
+            args.repeat, datetime.date.today().isoformat())
+        document.publish("footprint", stamp, table)
 
 
 if __name__ == "__main__":

@@ -21,6 +21,7 @@ def _load_bench():
 
 bench = _load_bench()
 MONITOR_S = 2
+DEFAULT_TOKEN_MS = 3000
 
 
 def move_by_hand(source, target):
@@ -60,10 +61,10 @@ def _command_line(pid):
 
 
 class Options:
-    """What bench.Corosync expects of its command line."""
+    """What bench.Corosync expects of its command line. Transport and encryption are those that `pcs cluster setup` chooses."""
 
     def __init__(self, token):
-        self.transport, self.token, self.crypto, self.totem = "udpu", token, False, None
+        self.transport, self.token, self.crypto, self.totem = "knet", token, True, None
 
 
 class Corosync(bench.Corosync):
@@ -122,10 +123,21 @@ class Mainstay(Corosync):
         subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
         bench.lab("down", check=False)
         bench.lab("up", len(self.nodes), "--boot-delay", "6")
-        bench.lab("exec", "all", "sh", os.path.join(ROOT, "eng", "lab", "install-host.sh"), self.BIN, str(self.token), str(len(self.nodes)))
+        self.install()
         self.start_all()
         bench.wait_for("mainstay: three nodes online", lambda: sorted(self.online()) == self.nodes, 60, 0.2)
         self.load({}, MONITOR_S)
+
+    def install(self):
+        """Installs the programs, with the same corosync.conf that Corosync gets."""
+        bench.lab(*self.configure(len(self.nodes)), "--no-start", "--no-boot")
+        installer = os.path.join(ROOT, "eng", "lab", "install-host.sh")
+        conf = "/etc/corosync/corosync.conf"
+        for node in self.nodes:
+            # The installer writes a corosync.conf of its own.
+            bench.on(node, "cp %s %s.lab" % (conf, conf), check=True)
+            bench.lab("exec", node, "sh", installer, self.BIN, str(self.token), str(len(self.nodes)))
+            bench.on(node, "mv %s.lab %s" % (conf, conf), check=True)
 
     def api(self, node, path, body=None):
         """GET or POST on the manager's socket; None where it does not answer."""
@@ -178,7 +190,7 @@ class Mainstay(Corosync):
         self.api(node, "/v1/idle?timeout=60")
 
     def stop_all(self):
-        # All at once, as `lab corosync stop` does it for the reference.
+        # All at once, as `lab corosync stop` does it for Corosync.
         for process in [bench.popen(n, "/etc/lab/boot", "stop") for n in self.nodes]:
             process.wait()
 
@@ -196,4 +208,5 @@ def versions():
 
     packages = [line for package in ("corosync", "pacemaker")
                 for line in first("dpkg-query", "-W", "-f", "${Package} ${Version}", package)]
-    return "Reference: %s (Debian). %d cores, all hosts on one machine (network, mount and PID namespaces), transport udpu." % (", ".join(packages), os.cpu_count())
+    return ("The peer is Debian's %s. All hosts shared %d cores of one machine, in namespaces.\n"
+            "The transport was knet with aes256 and sha256." % (" with ".join(packages), os.cpu_count()))

@@ -15,7 +15,7 @@ Latency: a member sends 64 bytes 100 times a second for three times --seconds; o
 until the slowest other member has it. Idle: the ring daemon of each node. On a virtual machine each measurement notes how much processor
 time the host's other guests took meanwhile (stolen): a 99th percentile of any ring is theirs where that is more than a few per cent.
 --stolen-max leaves measurements of either ring beside more than that out of the tables; their number is told, and --raw has them all.
---managed adds a third ring, of the programs that ./mainstay has built in that folder, and compares machine code with them.
+--managed adds a third ring, of the programs that ./mainstay has built in that folder, and compares the native binary with them.
 --write puts the tables into docs/internals/benchmarks.md; --raw appends one JSON object per measurement; --with adds
 those of an earlier --raw
 file. --before and --after are run around each group of measurements, to quieten the machine.
@@ -339,7 +339,7 @@ def main():
         say("%d of %d measurements left out: more than %g %% of the time was stolen" % (len(rows) - len(calm), len(rows), options.stolen_max))
     print(tables(calm))
     if options.managed:
-        print(tables(calm, ("managed", "mainstay")).replace("Corosync / Mainstay", "managed / machine code"))
+        print(tables(calm, ("managed", "mainstay")).replace("Corosync / Mainstay", "managed / native"))
     if options.write:
         write(calm)
 

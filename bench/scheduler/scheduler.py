@@ -121,14 +121,14 @@ def measure_all(args):
                     row["reference"] = measure([reference], path, out, args, cut, (kind, state)) if reference else None
                     row["engine"] = engine(path)
                     rows.append(row)
-                    say("%s %s %s: Mainstay %s, reference %s, engine %.1f ms" % (
+                    say("%s %s %s: Mainstay %s, Pacemaker %s, engine %.1f ms" % (
                         kind, size, state, cell(row["mainstay"] and row["mainstay"]["cpu"], "s"),
                         cell(row["reference"] and row["reference"]["cpu"], "s"), row["engine"]["median_ms"]))
     return rows
 
 
 def table(rows):
-    lines = ["| cluster | state | CIB | reference: CPU, memory | Mainstay: CPU, memory | times faster | Mainstay: wall | memory / CIB "
+    lines = ["| cluster | state | CIB | Pacemaker: CPU, memory | Mainstay: CPU, memory | times faster | Mainstay: wall | memory / CIB "
              "| engine, warm |",
              "|---|---|---|---|---|---|---|---|---|"]
     names = dict(STATES)
@@ -149,7 +149,7 @@ def multiple(ours, size):
 
 
 def growth(rows):
-    lines = ["| | reference, whole process | Mainstay, whole process | Mainstay, engine |", "|---|---|---|---|"]
+    lines = ["| | Pacemaker, whole process | Mainstay, whole process | Mainstay, engine |", "|---|---|---|---|"]
     for kind in dict.fromkeys(r["kind"] for r in rows):
         for state, name in STATES:
             mine = [r for r in rows if r["kind"] == kind and r["state"] == state and volume(r) >= FIT_FROM]
@@ -172,7 +172,7 @@ def volume(row):
 def versions():
     text = subprocess.run(["crm_simulate", "--version"], capture_output=True, text=True).stdout if shutil.which("crm_simulate") else ""
     load = os.getloadavg()
-    return "Reference: crm_simulate of %s. %d cores, load average %.1f at the end of the run." % (
+    return "The peer is crm_simulate of %s. %d cores, load average %.1f at the end of the run." % (
         (text.splitlines() or ["(not installed)"])[0], os.cpu_count(), load[0])
 
 
