@@ -71,7 +71,9 @@ public sealed record NssDatabase(string Folder, string Nickname)
         RequireFolder();
         var copy = this with { Folder = Path.GetDirectoryName(output)! };
         foreach (var file in Directory.GetFiles(Folder, "*.db")) HostFile.Write(copy.In(Path.GetFileName(file)), HostFile.Read(file) ?? []);
-        copy.Run("pk12util", ["-o", output, "-n", Nickname, "-W", "", "-k", PasswordFile]);
+
+        // The certificates are public. Encrypting them would add 600,000 rounds of hashing to each start of a daemon.
+        copy.Run("pk12util", ["-o", output, "-n", Nickname, "-W", "", "-k", PasswordFile, "-C", "NONE"]);
     });
 
     /// <summary>Takes what another node has exported.</summary>

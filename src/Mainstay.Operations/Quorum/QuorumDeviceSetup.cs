@@ -9,6 +9,8 @@ public sealed class QuorumDeviceSetup(HostSession session)
     /// <summary>Options of the quorum that a device takes the place of.</summary>
     public static readonly string[] Incompatible = ["auto_tie_breaker", "last_man_standing", "last_man_standing_window"];
 
+    private static readonly TimeSpan s_voteLimit = TimeSpan.FromSeconds(20);
+
     /// <summary>Configures a device on all nodes, gets their certificate signed, and starts it.</summary>
     public void Add(string model, QuorumDeviceSettings settings)
     {
@@ -52,9 +54,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
         change.Commit();
         CallAll(change, "qdevice_client_enable", "qdevice_client_start");
         if (!answers) return;
-        var hasVote = Waiting.Until(TimeSpan.FromSeconds(20), () =>
-            !Peers.Each(change.Members, name => QuorumReport.Ask(session.Peers, name)).Exists(seen => seen.Value is { DeviceVotes: 0 }));
-        if (!hasVote)
+        if (!Waiting.Until(s_voteLimit, () => VotesOnAll(change.Members)))
         {
             session.Emit(Report.Warning(
                 "quorum-device-not-voting",
@@ -138,6 +138,11 @@ public sealed class QuorumDeviceSetup(HostSession session)
         var authority = Encoding.ASCII.GetString(HostCall.Decode(answer.Value, "the certificate"));
         if (authority.ReplaceLineEndings("") != own.ReadAuthority().ReplaceLineEndings("")) Certify(change);
     }
+
+    // A node whose ring is stopped needs no vote. A node that does not answer has not shown that it has one.
+    private bool VotesOnAll(IEnumerable<string> members) =>
+        Peers.Each(members, name => QuorumReport.Ask(session.Peers, name))
+            .TrueForAll(answer => answer is { Failure: null, Value: null or { DeviceVotes: > 0 } });
 
     private string ArbiterName(CorosyncConf net) =>
         session.Peers.Known.All().FirstOrDefault(host => host.Address == net["host"])?.Name ?? net["host"]!;
