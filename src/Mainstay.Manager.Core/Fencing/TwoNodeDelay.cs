@@ -7,19 +7,29 @@ namespace Mainstay.Manager.Core;
 /// Keeps two nodes that have lost sight of each other from fencing each other at the same time. The node with the
 /// higher id waits first. Ids decide because they are the one fact on which both sides are certain to agree.
 /// </summary>
-internal static class TwoNodeDelay
+public static class TwoNodeDelay
 {
     /// <summary>Longer than a power switch takes to act on an order, and short for a failover that waits.</summary>
     public const int DelayMs = 5000;
 
+    /// <summary>Any delay that the administrator has set takes the place of this one, also a delay of 0.</summary>
+    public static bool IsReplaced(CibDocument configuration)
+    {
+        if (Sets(configuration.Section("crm_config"), "priority-fencing-delay")) return true;
+        var resources = configuration.Section("resources")?.Descendants() ?? [];
+        return resources
+            .Where(element => element.Value("class") == "stonith")
+            .Any(device => Sets(device, "pcmk_delay_base", "pcmk_delay_max", "delay"));
+    }
+
     /// <summary>How long the coordinator waits before it takes the target down; 0 where there is no race.</summary>
-    public static int For(ReplicatedState state, string target)
+    internal static int For(ReplicatedState state, string target)
     {
         if (state.Directory.Count != 2) return 0;
         var peer = state.Directory.Values
             .FirstOrDefault(node => node.Name.Equals(target, StringComparison.OrdinalIgnoreCase));
         if (peer is null || peer.NodeId >= state.Coordinator) return 0;
-        return CanFenceBack(state, peer) && !IsConfigured(state.Configuration) ? DelayMs : 0;
+        return CanFenceBack(state, peer) && !IsReplaced(state.Configuration) ? DelayMs : 0;
     }
 
     /// <summary>A quorum device or a tie breaker leaves quorum to one side, and the other side fences nobody.</summary>
@@ -28,16 +38,6 @@ internal static class TwoNodeDelay
         var quorum = state.Data.Quorum;
         if (quorum.RingMembers.Contains(peer.NodeId)) return false;
         return peer.Votes >= quorum.Needed || state.TimelessOptions.Choice("no-quorum-policy") == "ignore";
-    }
-
-    /// <summary>Any delay that the administrator has set takes the place of this one, also a delay of 0.</summary>
-    private static bool IsConfigured(CibDocument configuration)
-    {
-        if (Sets(configuration.Section("crm_config"), "priority-fencing-delay")) return true;
-        var resources = configuration.Section("resources")?.Descendants() ?? [];
-        return resources
-            .Where(element => element.Value("class") == "stonith")
-            .Any(device => Sets(device, "pcmk_delay_base", "pcmk_delay_max", "delay"));
     }
 
     private static bool Sets(XElement? element, params string[] names) =>

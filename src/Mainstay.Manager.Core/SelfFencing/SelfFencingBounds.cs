@@ -2,7 +2,7 @@ namespace Mainstay.Manager.Core;
 
 /// <summary>
 /// Every time limit of self-fencing, computed from the watchdog, the ring's timeouts and the size of the cluster as they are now.
-/// docs/operations/fencing.md has the reasoning. A node promises with each pulse that nothing runs on it a certain time
+/// docs/internals/self-fencing.md has the reasoning. A node promises with each pulse that nothing runs on it a certain time
 /// after it has sent the pulse, unless a majority confirms a later one. It keeps the promise by feeding its watchdog
 /// only for the first part of that time.
 /// </summary>

@@ -1,6 +1,8 @@
+using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Client;
 using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Routines;
 
@@ -179,12 +181,14 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         }
     }
 
-    // The fence device may still point at the old machine, so the last drill proves nothing now.
+    // The fence device may still point at the old machine, so no earlier drill or fencing proves anything now.
     private void RemoveProof() => ConcurrentChange.Retry(() =>
     {
         var before = _cluster.Read();
         var after = new XDocument(before);
         RoutineEdits.Proofs(CibTree.Nodes(after).Where(entry => entry.Text("uname") == node)).Remove();
+        var now = session.Clock.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
+        RoutineEdits.SetAttribute(after, node, FencingRules.ReinstalledAttribute, now);
         _cluster.Write(before, after);
         return after;
     });

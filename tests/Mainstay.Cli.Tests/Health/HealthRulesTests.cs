@@ -153,6 +153,17 @@ public sealed class HealthRulesTests
         Assert.Equal(isRace, Keys(cluster.Check()).Contains("fence-race///"));
     }
 
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(3, true)]
+    public void The_default_delay_prevents_a_race_only_between_two_nodes(int size, bool isRace)
+    {
+        var cluster = new SampleCluster(size);
+        cluster.Set("options", "no-quorum-policy", "ignore");
+
+        Assert.Equal(isRace, Keys(cluster.Check()).Contains("fence-race///"));
+    }
+
     [Fact]
     public void Two_nodes_with_a_quorum_device_are_ok_until_one_loses_the_arbiter()
     {
@@ -281,6 +292,10 @@ public sealed class HealthRulesTests
         _cluster.Set("n3-set", "mainstay-fence-proven", "9");
 
         Assert.Equal([null, 7000, 9000], _cluster.Check().Fencing.Select(node => node.ProvenAt));
+
+        _cluster.Set("n2-set", "mainstay-reinstalled", "8");
+        _cluster.Set("n3-set", "mainstay-reinstalled", "8");
+        Assert.Equal([null, null, 9000], _cluster.Check().Fencing.Select(node => node.ProvenAt));
     }
 
     private static Action<SampleCluster> OnHost(Func<HostInspection, HostInspection> change) =>

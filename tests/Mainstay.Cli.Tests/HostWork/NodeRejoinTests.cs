@@ -73,6 +73,7 @@ public sealed class NodeRejoinTests : IDisposable
         var change = Assert.Single(_manager.Requests, request => request.StartsWith(Write, StringComparison.Ordinal));
         Assert.Contains("proof-of-here", change, StringComparison.Ordinal);
         Assert.DoesNotContain("proof-of-other", change, StringComparison.Ordinal);
+        Assert.Contains("nodes-2-mainstay-reinstalled", change, StringComparison.Ordinal);
         Assert.DoesNotContain("rejoin-proof-stays", codes);
         Assert.DoesNotContain("rejoin-gives-quorum", codes);
     }

@@ -1,5 +1,6 @@
 using Mainstay.Agents.Fencing;
 using Mainstay.Api;
+using Mainstay.Manager.Core;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Health;
@@ -10,7 +11,8 @@ internal static class FenceRaceRule
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster, IReadOnlyList<NodeFencingView> fencing)
     {
         var members = fencing.Where(view => cluster.Members.Exists(node => node.Name == view.Node)).ToList();
-        if (members.Count < 2 || HasPriorityDelay(cluster) || !DoBothSidesFence(cluster)) yield break;
+        if (members.Count < 2 || !DoBothSidesFence(cluster)) yield break;
+        if (HasDefaultDelay(cluster) || HasPriorityDelay(cluster)) yield break;
 
         var racing = members.Select(view => (View: view, Delay: FixedDelayOf(cluster, view)))
             .Where(target => target.Delay is not null)
@@ -43,6 +45,10 @@ internal static class FenceRaceRule
             && cluster.Ring.Votes is { } votes
             && cluster.Members.TrueForAll(node => votes.HasQuorumWithout([node.Name], withDevice: false));
     }
+
+    // A larger cluster does not get this delay, even if only two of its nodes are online.
+    private static bool HasDefaultDelay(ClusterFacts cluster) =>
+        cluster.State.Nodes.Count(node => node.Kind == NodeKind.Cluster) == 2 && !TwoNodeDelay.IsReplaced(cluster.Cib);
 
     // The property delays the fencing of the node with the highest priority. It does nothing if all are equal.
     private static bool HasPriorityDelay(ClusterFacts cluster) =>

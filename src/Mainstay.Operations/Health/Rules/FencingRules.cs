@@ -11,6 +11,9 @@ internal sealed class FencingRules
     /// <summary>The node attribute in which a drill records its success, in seconds since 1970.</summary>
     public const string ProofAttribute = "mainstay-fence-proven";
 
+    /// <summary>The node attribute that says when a reinstalled host came back, in seconds since 1970.</summary>
+    public const string ReinstalledAttribute = "mainstay-reinstalled";
+
     /// <summary>The client of a drill in the fencing history.</summary>
     public const string DrillClient = "mainstay-drill";
 
@@ -69,16 +72,21 @@ internal sealed class FencingRules
 
     private long? ProofOf(ClusterNode node)
     {
+        // A fence device may still point at the machine that the node ran on before it was reinstalled.
+        long reinstalled = TimeOf(node, ReinstalledAttribute) ?? -1;
+
         // Neither a person's confirmation nor the wait for a watchdog shows that anything has reset the node.
         // A drill sets the attribute only after it has seen the reset, so its entry in the history does not count.
         var times = _cluster.Fencing
             .Where(entry => entry is { State: "success", Action: not "on", Device: not (null or FencingMeans.Watchdog) })
             .Where(entry => entry.Target == node.Name && entry.Client != DrillClient)
-            .Select(entry => entry.Completed)
-            .ToList();
-        if (uint.TryParse(node.Attributes.GetValueOrDefault(ProofAttribute), out var drilled)) times.Add(drilled);
-        return times.Count == 0 ? null : times.Max();
+            .Select(entry => (long?)entry.Completed)
+            .Append(TimeOf(node, ProofAttribute));
+        return times.Where(time => time > reinstalled).Max();
     }
+
+    private static long? TimeOf(ClusterNode node, string attribute) =>
+        uint.TryParse(node.Attributes.GetValueOrDefault(attribute), out var seconds) ? seconds : null;
 
     private IEnumerable<HealthFinding> FailedFencing()
     {
