@@ -70,6 +70,9 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
         RequireSameLayout(image);
         Write([.. image.Files.Select(WithOwnEndpoint)], MissingOwners(image));
         CreateFolder(_paths.AgentDir);
+
+        // The command has usually made this folder already, to keep its own certificate there.
+        File.SetUnixFileMode(_paths.AgentDir, PrivateFolder);
         new AccessBook(_paths, clock).Import(image.Access);
         if (cib is not null)
         {

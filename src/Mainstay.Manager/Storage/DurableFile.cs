@@ -10,6 +10,10 @@ internal static partial class DurableFile
     private const int OpenDirectory = 0x10000;
     private const int CannotBeFlushed = 22;
 
+    // The umask can only take permissions away from this, so a lax one never lets others replace the files.
+    private const UnixFileMode OnlyOwnerWrites = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+        | UnixFileMode.GroupRead | UnixFileMode.GroupExecute | UnixFileMode.OtherRead | UnixFileMode.OtherExecute;
+
     /// <summary>Replaces the content. The file is for its owner alone unless a mode is given.</summary>
     /// <exception cref="IOException">The content may not be on disk; the old file is untouched.</exception>
     public static void Write(string path, byte[] content, UnixFileMode? mode = null)
@@ -49,8 +53,7 @@ internal static partial class DurableFile
         directory = Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory));
         if (Directory.Exists(directory) || Path.GetDirectoryName(directory) is not { } parent) return;
         CreateDirectory(parent);
-        if (mode is { } given) Directory.CreateDirectory(directory, given);
-        else Directory.CreateDirectory(directory);
+        Directory.CreateDirectory(directory, mode ?? OnlyOwnerWrites);
         FlushDirectory(parent);
     }
 

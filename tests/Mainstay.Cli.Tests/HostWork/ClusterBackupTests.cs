@@ -277,9 +277,12 @@ public sealed class ClusterBackupTests : IDisposable
         // The umask belongs to a whole process, so the restore needs one of its own.
         HostProgram.Run("sh", ["-c", $"umask {umask}; exec \"$@\"", "sh", .. restore], _paths).OrFail("restore");
 
-        string[] folders = [PathOf("host/scripts"), PathOf("host/scripts/mail"), _paths.CibDir];
+        string[] folders = [PathOf("host/scripts"), PathOf("host/scripts/mail"), _paths.CibDir, _paths.AgentDir];
         var modes = folders.Select(folder => Convert.ToString((int)new DirectoryInfo(folder).UnixFileMode, toBase: 8));
-        Assert.Equal(["755", "755", "755"], modes);
+        Assert.Equal(["755", "755", "755", "700"], modes);
+        Assert.DoesNotContain(
+            new DirectoryInfo(PathOf("host")).EnumerateDirectories("*", SearchOption.AllDirectories),
+            folder => (folder.UnixFileMode & (UnixFileMode.GroupWrite | UnixFileMode.OtherWrite)) != 0);
     }
 
     [Theory]
