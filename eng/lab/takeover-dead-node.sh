@@ -17,22 +17,22 @@ on n1 "cibadmin --create --scope constraints --xml-text \
     '<rsc_location id=\"p\" rsc=\"dbs\" role=\"Promoted\" node=\"n1\" score=\"100\"/>'"
 wait_for n1 'crm_resource --wait && grep -x Promoted /run/db && curl http://10.77.0.100/'
 web_server=$(on n2 'pgrep -o nginx')
-expect n2 "$takeover --yes --without n1" 1 'n1 answers'
+expect n2 "$takeover --yes --exclude-node n1" 1 'n1 answers'
 
 on n1 "$takeover --yes $package" &
 wait_for n1 '[ ! -e /usr/lib/pacemaker/pacemaker-controld ]'
 "$lab" poweroff n1
 wait || true
-expect n2 "$takeover --yes" 1 'cannot reach n1' 'add --without NODE'
+expect n2 "$takeover --yes" 1 'cannot reach n1' 'add --exclude-node NODE'
 wait_for n2 'flock --nonblock /run/mainstay-takeover/command.lock true'
 
 echo '== Either stack would promote the other instance, and would not fence the dead node.'
-expect n2 "$takeover --yes --without n1 --back" 1 'Pacemaker would run .*promote' 'stopped at step 6'
+expect n2 "$takeover --yes --exclude-node n1 --to-pacemaker" 1 'Pacemaker would run .*promote' 'stopped at step 6'
 if grep 'would run .*(n1)' "$share/output"; then exit 1; fi
-expect n2 "$takeover --yes --without n1" 1 'Mainstay would run .*promote' 'stopped at step 6'
+expect n2 "$takeover --yes --exclude-node n1" 1 'Mainstay would run .*promote' 'stopped at step 6'
 
 echo '== The cluster recovers the service.'
-expect n2 "$takeover --yes --without n1 --accept-changes" 0 'Mainstay is finished' 'n1 was left out'
+expect n2 "$takeover --yes --exclude-node n1 --accept-changes" 0 'Mainstay is finished' 'n1 was left out'
 expect n2 'crm_mon -1; cat /run/db' 0 'OFFLINE: . n1' 'with quorum' '^Promoted'
 [ "$web_server" = "$(on n2 'pgrep -o nginx')" ]
 if "$lab" events | grep reboot; then exit 1; fi

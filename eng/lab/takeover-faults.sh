@@ -54,7 +54,7 @@ expect n2 '/var/lib/mainstay-takeover/bin/mainstay takeover --yes' 1 \
 
 echo '== The takeover is reversed, and keeps a change that was made meanwhile.'
 on n2 'crm_attribute --name cluster-delay --update 77s'
-expect n2 "$takeover --yes --back --accept-changes" 0 "would run db.*start.*$victim" 'Pacemaker is finished'
+expect n2 "$takeover --yes --to-pacemaker --accept-changes" 0 "would run db.*start.*$victim" 'Pacemaker is finished'
 expect n2 'crm_attribute --name cluster-delay --query; dpkg-query --list pcs' 0 77s '^ii +pcs'
 on $victim 'grep -qx Unpromoted /run/db'
 diff <(echo "$before") <(on $survivors "$host fingerprint" | sort)

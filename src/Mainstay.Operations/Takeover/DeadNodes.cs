@@ -8,7 +8,7 @@ internal static class DeadNodes
 {
     public static Report Hint => Report.Info(
         "takeover-without-hint",
-        "If a takeover has stopped and the node stays dead, power the node off and add --without NODE.");
+        "If a takeover has stopped and the node stays dead, power the node off and add --exclude-node NODE.");
 
     public static void LeaveOut(ITakeoverHosts hosts, IReadOnlyList<string> dead)
     {
@@ -19,13 +19,13 @@ internal static class DeadNodes
             {
                 throw CommandFailure.Of(
                     "takeover-without-unknown",
-                    $"'{node:node}' is not one of the other nodes in corosync.conf: check --without");
+                    $"'{node:node}' is not one of the other nodes in corosync.conf: check --exclude-node");
             }
 
             if (Answers(hosts, node))
             {
                 throw CommandFailure.Of(
-                    "takeover-without-alive", $"{node:node} answers, but --without needs a node that is powered off");
+                    "takeover-without-alive", $"{node:node} answers, but --exclude-node needs a node that is powered off");
             }
 
             hosts.LeaveOut(node);
@@ -36,7 +36,7 @@ internal static class DeadNodes
         {
             throw CommandFailure.Of(
                 "takeover-without-member",
-                "a node of --without is still in the ring: power it off, and wait for 'corosync-quorumtool' to agree");
+                "a node of --exclude-node is still in the ring: power it off, and wait for 'corosync-quorumtool' to agree");
         }
     }
 
@@ -48,14 +48,14 @@ internal static class DeadNodes
             if (request.Without.Count == 0) return;
             throw CommandFailure.Of(
                 "takeover-without-needless",
-                "--without is only for a takeover that has stopped: repair the node, or remove it from the cluster");
+                "--exclude-node is only for a takeover that has stopped: repair the node, or remove it from the cluster");
         }
 
         if (record.LeftOut.Except(request.Without, StringComparer.Ordinal).FirstOrDefault() is { } returned)
         {
             throw CommandFailure.Of(
                 "takeover-without-returned",
-                $"the change has gone on without {returned:node}: power that node off, and name it with --without");
+                $"the change has gone on without {returned:node}: power that node off, and name it with --exclude-node");
         }
 
         if (request.Without.Count > 0 && record.Step == TakeoverStep.Freeze && record.Target == request.Target)

@@ -42,7 +42,7 @@ public sealed record TakeoverProgress(TakeoverRecord? Record, bool IsRunning, IR
     }
 
     internal static string CommandFor(ClusterStack target) =>
-        $"{TakeoverFiles.Programs}/mainstay takeover{(target == ClusterStack.Pacemaker ? " --back" : "")}";
+        $"{TakeoverFiles.Programs}/mainstay takeover{(target == ClusterStack.Pacemaker ? " --to-pacemaker" : "")}";
 
     internal static Message Stopped(TakeoverRecord record) => Message.Of(
         "takeover-stopped",
@@ -54,7 +54,7 @@ public sealed record TakeoverProgress(TakeoverRecord? Record, bool IsRunning, IR
         "takeover-step-title", $"{(int)step:number} of {(int)TakeoverStep.Release:count}: {Work(step):work}");
 
     internal static string CommandToResume(TakeoverRecord record) =>
-        CommandFor(record.Target) + string.Concat(record.LeftOut.Select(node => $" --without {node}"));
+        CommandFor(record.Target) + string.Concat(record.LeftOut.Select(node => $" --exclude-node {node}"));
 
     private static Message Work(TakeoverStep step) => step switch
     {

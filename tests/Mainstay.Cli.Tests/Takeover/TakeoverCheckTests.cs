@@ -9,7 +9,7 @@ public sealed class TakeoverCheckTests
 
     [Theory]
     [InlineData("", "pacemaker-3.9")]
-    [InlineData("--back", "pacemaker-4.0")]
+    [InlineData("--to-pacemaker", "pacemaker-4.0")]
     public void A_sound_file_leaves_the_hosts_unknown(string option, string schema)
     {
         var (code, text) = CheckFile("pacemaker-3.9", schema, option);
@@ -38,7 +38,7 @@ public sealed class TakeoverCheckTests
     [InlineData("class='stonith' type='external/sbd'", "", "needs sbd")]
     [InlineData("class='nagios' type='check_tcp'", "", "has the class nagios")]
     [InlineData("class='systemd' type='nginx'", "", "would run x_start_0")]
-    [InlineData("class='ocf' provider='mainstay' type='Dummy'", "--back", "part of Mainstay")]
+    [InlineData("class='ocf' provider='mainstay' type='Dummy'", "--to-pacemaker", "part of Mainstay")]
     public void A_resource_that_would_not_work_is_named(string agent, string option, string complaint) =>
         AssertProblem(complaint, CheckFile("<resources>", $"<resources><primitive id='x' {agent}/>", option));
 
@@ -62,7 +62,7 @@ public sealed class TakeoverCheckTests
     [InlineData("rc-code=\"0\"", "rc-code=\"1\"", "", "web .n1. has failed")]
     [InlineData("op-status=\"0\"", "op-status=\"-1\"", "", "start of web is pending")]
     [InlineData("cluster-delay", "stonith-watchdog-timeout", "", "relies on watchdogs")]
-    [InlineData("stonith-enabled", "fencing-enabled", "--back", "--name stonith-enabled --update false")]
+    [InlineData("stonith-enabled", "fencing-enabled", "--to-pacemaker", "--name stonith-enabled --update false")]
     public void A_state_that_would_not_work_is_named(string before, string after, string option, string complaint) =>
         AssertProblem(complaint, CheckFile(before, after, option));
 

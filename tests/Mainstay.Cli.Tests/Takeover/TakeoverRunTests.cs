@@ -85,14 +85,14 @@ public sealed class TakeoverRunTests
             var victim = hosts.All[index];
             victim.IsDown = true;
             hosts.WaitsForAll = true;
-            Fail(hosts, To(Other(from)), "add --without NODE");
+            Fail(hosts, To(Other(from)), "add --exclude-node NODE");
 
-            var options = $" --without {victim.Name} --accept-changes";
+            var options = $" --exclude-node {victim.Name} --accept-changes";
             var step = TakeoverProgress.Read(hosts).Record?.Step;
             switch (step)
             {
                 case null or TakeoverStep.Done:
-                    Fail(hosts, To(Other(from)) + options, "--without is only for a takeover that has stopped");
+                    Fail(hosts, To(Other(from)) + options, "--exclude-node is only for a takeover that has stopped");
                     break;
                 case TakeoverStep.Freeze:
                     Fail(hosts, To(Other(from)) + options, "cancel the change with");
@@ -115,10 +115,10 @@ public sealed class TakeoverRunTests
     }
 
     [Theory]
-    [InlineData("--yes --without n2", "n2 answers")]
-    [InlineData("--yes --without n3", "still in the ring")]
-    [InlineData("--yes --without n4", "'n4' is not one of the other nodes")]
-    [InlineData("--without n3", "n3 must be powered off")]
+    [InlineData("--yes --exclude-node n2", "n2 answers")]
+    [InlineData("--yes --exclude-node n3", "still in the ring")]
+    [InlineData("--yes --exclude-node n4", "'n4' is not one of the other nodes")]
+    [InlineData("--exclude-node n3", "n3 must be powered off")]
     public void A_node_that_may_be_alive_is_not_left_out(string arguments, string complaint)
     {
         var hosts = KilledAfter("stop n3");
@@ -133,7 +133,7 @@ public sealed class TakeoverRunTests
     {
         var hosts = KilledAfter("stop n3");
         hosts.All[2].IsDown = true;
-        Fail(hosts, "--yes --without n3", "takeover --without n3' on any node");
+        Fail(hosts, "--yes --exclude-node n3", "takeover --exclude-node n3' on any node");
         hosts.Reboot(hosts.All[2]);
 
         Fail(hosts, "--yes --accept-changes", "has gone on without n3");
@@ -227,7 +227,7 @@ public sealed class TakeoverRunTests
     private static ClusterStack Other(ClusterStack stack) =>
         stack == ClusterStack.Mainstay ? ClusterStack.Pacemaker : ClusterStack.Mainstay;
 
-    private static string To(ClusterStack target) => target == ClusterStack.Mainstay ? "--yes" : "--yes --back";
+    private static string To(ClusterStack target) => target == ClusterStack.Mainstay ? "--yes" : "--yes --to-pacemaker";
 
     private static IEnumerable<int> EveryChange(ClusterStack from)
     {

@@ -4,7 +4,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Simulator.Tests.Ring;
 
-/// <summary>Each checker against a hand-made bad history: a checker that has never failed proves nothing.</summary>
+/// <summary>Each checker gets a bad history, because a checker that has never failed proves nothing.</summary>
 public sealed class CheckerTests
 {
     private static readonly RingKey s_first = new(1, 5);

@@ -56,7 +56,7 @@ internal static class OptionHelp
         "allow-unhealthy-nodes" => "The resource may run on a node that is banned for its health.",
         "timeout" => "How long an operation may take before it counts as failed.",
         "start-delay" => "A pause before an operation begins.",
-        "record-pending" => "The status shows operations that are under way.",
+        "record-pending" => "Mainstay accepts this option of Pacemaker, but it has no effect.",
         "on-fail" => "What the cluster does when an operation fails.",
         "pcmk_host_list" => "The nodes that the device can fence.",
         "pcmk_host_map" => "The nodes and their plugs or names at the device: node1:1;node2:2.",

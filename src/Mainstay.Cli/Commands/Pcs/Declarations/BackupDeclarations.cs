@@ -61,6 +61,7 @@ internal static class BackupDeclarations
         [
             Flag("start", "Start the cluster, wait for its services and check its health."),
             WaitFor("With --start, wait at most this long for nodes and services. The default limit is 15 minutes."),
+            Flag("force", "Go on although a check has failed, if its message offers that. Read the message first."),
             Yes,
         ],
         Examples = [new("backup restore /root/shop.backup --start")],

@@ -67,7 +67,11 @@ internal static class ClusterNodeDeclarations
             First introduce the host with `host invite`, and install your services there, because they can move back
             at once. Run the command on a node where the cluster runs. If it is interrupted, run it again.
             """,
-        Options = [WaitFor("Wait at most this long for the node and the services. The default limit is 15 minutes.")],
+        Options =
+        [
+            WaitFor("Wait at most this long for the node and the services. The default limit is 15 minutes."),
+            Flag("force", "Go on although a check has failed, if its message offers that. Read the message first."),
+        ],
         Examples = [new("cluster node rejoin node2")],
     };
 
