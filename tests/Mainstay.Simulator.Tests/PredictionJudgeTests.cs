@@ -49,6 +49,12 @@ public sealed class PredictionJudgeTests
         Assert.True(verdicts.Count(verdict => verdict == PredictionVerdict.NeedlessDoubt) < verdicts.Count / 5);
     }
 
+    [Fact]
+    public void Instances_that_a_new_plan_would_stop_are_not_called_safe() =>
+        Assert.DoesNotContain(
+            new PredictionJudge(10064, needsUtilization: true).Run(),
+            comparison => comparison.Verdict == PredictionVerdict.FalseSafe);
+
     // The search begins at a seed that is known to fail, and goes on if a change of the simulator moves the failure.
     [Theory]
     [InlineData("votes", 15)]

@@ -20,9 +20,12 @@ internal sealed class CapacityRisk(ForecastOptions options, ClusterState expecte
     public long Steps { get; private set; }
 
     /// <summary>One doubt for each service that a trial has left without room.</summary>
-    public IEnumerable<Message> Doubts => _endangered.Select(service => Message.Of(
+    public IEnumerable<Message> Doubts => _endangered.Select(DoubtAbout);
+
+    /// <summary>Says that a service may find no room.</summary>
+    public static Message DoubtAbout(string service) => Message.Of(
         "loss-capacity-uncertain",
-        $"{service:resource} may find no room, because the nodes are nearly full and the timing of the actions decides"));
+        $"{service:resource} may find no room, because the nodes are nearly full and the timing of the actions decides");
 
     /// <summary>Whether capacities can influence the plans of a cluster.</summary>
     public static bool Applies(ClusterState state) => state.Options.Placement != PlacementStrategy.Default

@@ -74,9 +74,13 @@ public sealed class ClusterForecast
     {
         var risk = new CapacityRisk(options, State);
         risk.Try(start);
-        Doubts = [.. Doubts.Concat(risk.Doubts).DistinctBy(doubt => doubt.Text, StringComparer.Ordinal)];
+        AddDoubts(risk.Doubts);
         Steps += risk.Steps;
     }
+
+    /// <summary>Adds those of some doubts that the forecast does not have yet.</summary>
+    internal void AddDoubts(IEnumerable<Message> doubts) =>
+        Doubts = [.. Doubts.Concat(doubts).DistinctBy(doubt => doubt.Text, StringComparer.Ordinal)];
 
     /// <summary>Leaves out the fencing of some nodes: a remote node is fenced until its connection is back.</summary>
     internal IReadOnlyList<string> RemainingWithout(IReadOnlyList<ClusterNode> fenced) =>

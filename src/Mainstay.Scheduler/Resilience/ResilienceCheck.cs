@@ -158,10 +158,25 @@ public sealed class ResilienceCheck
         // A running cluster can be idle although a new plan would move resources. The loss then meets them where they are.
         if (options.Live is not null && _present != _before.Cib && CapacityRisk.Applies(after.State))
         {
-            after.AddCapacityDoubts(LostNodes.Mark(_present, _before.State, lost, hasQuorum, now), options);
+            var start = LostNodes.Mark(_present, _before.State, lost, hasQuorum, now);
+            after.AddCapacityDoubts(start, options);
+            after.AddDoubts(LosingPresentInstances(start, lost, options).Select(CapacityRisk.DoubtAbout));
         }
 
         return after;
+    }
+
+    // A new plan may leave room for fewer instances than run now. Counted from that plan, their loss would go unseen.
+    private IEnumerable<string> LosingPresentInstances(CibDocument start, List<ClusterNode> lost, ForecastOptions options)
+    {
+        var present = ServiceCensus.Of(Planner.Plan(_present, options.Planning).State);
+        var left = ServiceCensus.Of(new Forecaster(start, options).Run().State);
+        foreach (var (id, had) in present.Services)
+        {
+            int surviving = had.Nodes.Count(node => !lost.Exists(gone => gone.Name == node.Name));
+            bool runsMoreThanAtRest = had.Active > _census.CountOf(id).Active;
+            if (runsMoreThanAtRest && left.CountOf(id).Active < Math.Max(1, surviving)) yield return id;
+        }
     }
 
     private static Message FencedToo(ClusterNode node) =>
