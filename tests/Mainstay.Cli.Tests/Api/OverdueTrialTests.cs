@@ -74,8 +74,8 @@ public sealed class OverdueTrialTests : IDisposable
         Write(s_record with { Id = TrialRecord.Prefix + "0.4" });
         _api.Cluster = new BusyCluster(_api) { LosesAnswers = true };
         RollBack(exitCode: 1, limit: 3, keepsRecord: true);
-        Assert.Contains("trial 0.4 was not rolled back", _api.Error);
-        Assert.Contains("trial 0.2 was not rolled back", _api.Error);
+        Assert.Contains("after revision 0.4 was not rolled back", _api.Error);
+        Assert.Contains("after revision 0.2 was not rolled back", _api.Error);
     }
 
     [Fact]
