@@ -1,3 +1,5 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Explain;
@@ -47,10 +49,11 @@ public sealed class Alternatives(PlannedCluster cluster)
         var target = resource;
         while (target.Parent is { Variant: not ResourceVariant.Bundle } parent) target = parent;
         if (gap is < 0 or >= 1_000_000) return null;
-        foreach (int score in (int[])[gap, gap + 1])
+        foreach (int gain in (int[])[gap, gap + 1])
         {
-            if (score == 0 || cluster.With(copy => AddPreference(copy, target.Id, node, score)) is not { } plan) continue;
-            if (!Runs(plan, resource, node.Name)) continue;
+            int score = 0;
+            var plan = cluster.With(copy => RaisePreference(copy, target.Id, node, gain, out score));
+            if (gain == 0 || plan is null || !Runs(plan, resource, node.Name)) continue;
             string command = $"mainstay constraint location {target.Id} prefers {node}={PlannedCluster.Number(score)}";
             return Message.Of(
                 "why-if-preference",
@@ -61,15 +64,24 @@ public sealed class Alternatives(PlannedCluster cluster)
         return null;
     }
 
-    private static bool AddPreference(Mainstay.Cib.CibDocument copy, string resource, ClusterNode node, int score)
+    // The suggested command replaces the resource's present scores for the node, so its score has to include them.
+    private static bool RaisePreference(CibDocument copy, string resource, ClusterNode node, int gain, out int score)
     {
+        score = gain;
         if (copy.Section("constraints") is not { } constraints) return false;
-        constraints.Add(new System.Xml.Linq.XElement(
+        var replaced = constraints.Elements("rsc_location")
+            .Where(location => location.Text("rsc") == resource && location.Text("node") == node.Name)
+            .Where(location => location.Attribute("role") is null)
+            .ToList();
+        score = replaced.Aggregate(new Score(gain), (sum, location) => sum + Score.Parse(location.Text("score"))).Value;
+
+        replaced.Remove();
+        constraints.Add(new XElement(
             "rsc_location",
-            new System.Xml.Linq.XAttribute("id", "explain-preference"),
-            new System.Xml.Linq.XAttribute("rsc", resource),
-            new System.Xml.Linq.XAttribute("node", node.Name),
-            new System.Xml.Linq.XAttribute("score", score)));
+            new XAttribute("id", "explain-preference"),
+            new XAttribute("rsc", resource),
+            new XAttribute("node", node.Name),
+            new XAttribute("score", score)));
         return true;
     }
 

@@ -57,6 +57,16 @@ public sealed class ExplainToolTests : IDisposable
     }
 
     [Fact]
+    public void A_suggested_preference_includes_the_score_that_its_command_replaces()
+    {
+        File.WriteAllText(_file, Cib.Replace("-INFINITY", "20", StringComparison.Ordinal));
+
+        string answer = ExplainRun.Text(["web", "on", "beta", "--file", _file]);
+
+        Assert.Contains("'mainstay constraint location web prefers beta=101'", answer, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_file_named_by_the_environment_is_read_as_well()
     {
         var (code, output, _) = ExplainRun.Run(["web", "on", "beta"], _file);
