@@ -48,7 +48,7 @@ internal sealed class StonithAdminTool : ClusterTool
         new('\0', "tolerance", "SECONDS", "Do nothing if the same was done within this time"),
         new('T', "tag", "TAG", "Name the caller in logs and in the history"),
         new('n', "as-node-id", null, "The host is given by its id"),
-        new('b', "broadcast", null, "With --history: has no effect, because every node has the whole history"),
+        new('b', "broadcast", null, "With --history: only confirm that every node has the whole history"),
         new('c', "cleanup", null, "With --history: clear the history on all nodes"),
         new('q', "quiet", null, "Print less"),
         new('R', "register", "DEVICE", "Add a device with --agent and --option to the configuration"),

@@ -42,7 +42,8 @@ internal static partial class ScriptLevel
 
         // The agent nfsserver leaves nfsdcld running, whose open database would make the stop of the group fail.
         ("nfsserver", "An NFS server with its disk and address", "primitive {id}-fs " + Mount + Address
-            + "primitive {id} nfsserver params nfs_shared_infodir={nfs_shared_infodir=} op monitor interval=10s timeout=20s\n"
+            + "primitive {id} nfsserver params nfs_shared_infodir={nfs_shared_infodir=} nfs_server_scope={nfs_server_scope=} "
+            + "op stop timeout=60s op monitor interval=10s timeout=20s\n"
             + "primitive {id}-tracker systemd:nfsdcld op monitor interval=60s\n"
             + "group g-{id} {id}-fs {id} {id}-tracker {id}-vip"),
         ("nginx", "nginx behind an address",
