@@ -28,7 +28,11 @@ internal static class FenceTest
             RequiresAllNodes = args.Count > 1,
             Warn = session.Emit,
         };
-        var nodes = args.Count > 1 ? args.Skip(1).Select(session.Node) : CibTree.Nodes(session.Cib);
+
+        // The CIB lists the nodes in the order in which they first joined.
+        var nodes = args.Count > 1
+            ? args.Skip(1).Select(session.Node)
+            : CibTree.Nodes(session.Cib).OrderBy(node => node.Text("uname"), StringComparer.Ordinal);
         var result = test.RunAsync([.. nodes.Select(node => node.Text("uname")!)]).GetAwaiter().GetResult();
         if (result.HasAnswered) session.Out.WriteLine($"{tested.Id} answers");
         foreach (var (node, power) in result.Covered.Where(covered => covered.Power != NodePower.Failed))
