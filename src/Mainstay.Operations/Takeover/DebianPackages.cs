@@ -102,10 +102,13 @@ internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool 
             """, isForward ? _package : []);
     }
 
-    /// <summary>Installs a stack. It first finishes what a power cut has interrupted.</summary>
+    /// <summary>
+    /// Installs a stack. It first finishes what a power cut has interrupted. Such a cut can leave agents without the
+    /// packages that they depend on, and apt then removes the rest of the old stack only with --fix-broken.
+    /// </summary>
     public void Install(string node, ClusterStack target) => shell.Change(node, $"""
         {Unattended} dpkg --force-confold --configure --pending || true
-        {Apt} install {Operands(target, KeptPackage)}
+        {Apt} --fix-broken install {Operands(target, KeptPackage)}
         """);
 
     private static byte[] ReadPackage(string file)
