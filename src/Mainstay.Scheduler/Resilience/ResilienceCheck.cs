@@ -29,6 +29,7 @@ public sealed class ResilienceCheck
     private readonly CibDocument _present;
     private readonly ClusterForecast _before;
     private readonly ServiceCensus _census;
+    private readonly ServiceCensus? _presentCensus;
     private readonly LiveFacts _live;
     private readonly FenceCoverage _coverage;
 
@@ -47,6 +48,13 @@ public sealed class ResilienceCheck
         _present = cib;
         _before = ClusterForecast.Of(cib, _options);
         _census = ServiceCensus.Of(_before.State);
+
+        // A running cluster can be idle although a new plan would move resources. A loss meets them where they are.
+        if (live is not null && cib != _before.Cib && CapacityRisk.Applies(_before.State))
+        {
+            _presentCensus = ServiceCensus.Of(Planner.Plan(cib, options).State);
+        }
+
         var online = _before.State.NodeList.FindAll(n => n is { IsOnlineAndClean: true, Pending: false });
         Nodes = [.. online.Where(n => n.Kind == NodeKind.Cluster || LostNodes.CarrierOf(_before.State, n) is not null).Select(n => n.Name)];
         OverflowsBefore = Overflows(_before.State);
@@ -154,22 +162,18 @@ public sealed class ResilienceCheck
     {
         long now = options.Planning.Now;
         var after = ClusterForecast.Of(LostNodes.Mark(_before.Cib, _before.State, lost, hasQuorum, now), options);
+        if (_presentCensus is null) return after;
 
-        // A running cluster can be idle although a new plan would move resources. The loss then meets them where they are.
-        if (options.Live is not null && _present != _before.Cib && CapacityRisk.Applies(after.State))
-        {
-            var start = LostNodes.Mark(_present, _before.State, lost, hasQuorum, now);
-            after.AddCapacityDoubts(start, options);
-            after.AddDoubts(LosingPresentInstances(start, lost, options).Select(CapacityRisk.DoubtAbout));
-        }
-
+        var start = LostNodes.Mark(_present, _before.State, lost, hasQuorum, now);
+        after.AddCapacityDoubts(start, options);
+        after.AddDoubts(LosingInstances(_presentCensus, start, lost, options).Select(CapacityRisk.DoubtAbout));
         return after;
     }
 
     // A new plan may leave room for fewer instances than run now. Counted from that plan, their loss would go unseen.
-    private IEnumerable<string> LosingPresentInstances(CibDocument start, List<ClusterNode> lost, ForecastOptions options)
+    private IEnumerable<string> LosingInstances(
+        ServiceCensus present, CibDocument start, List<ClusterNode> lost, ForecastOptions options)
     {
-        var present = ServiceCensus.Of(Planner.Plan(_present, options.Planning).State);
         var left = ServiceCensus.Of(new Forecaster(start, options).Run().State);
         foreach (var (id, had) in present.Services)
         {
