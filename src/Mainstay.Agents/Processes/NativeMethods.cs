@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Mainstay.Agents.Processes;
 
-/// <summary>The libc calls that running agents takes. Linux only; glibc 2.34 or later (posix_spawn_file_actions_addclosefrom_np).</summary>
+/// <summary>The libc calls that running agents takes. The numbers are those of Linux on x86-64 and arm64.</summary>
 internal static unsafe partial class NativeMethods
 {
     public const int EINTR = 4;
@@ -22,6 +22,8 @@ internal static unsafe partial class NativeMethods
     public const int O_CLOEXEC = 0x80000;
     public const int O_NONBLOCK = 0x800;
     public const int O_RDWR = 2;
+    public const int F_SETFD = 2;
+    public const int FD_CLOEXEC = 1;
     public const int F_GETFL = 3;
     public const int F_DUPFD_CLOEXEC = 1030;
     public const int F_SETFL = 4;
@@ -188,6 +190,7 @@ internal static unsafe partial class NativeMethods
     [LibraryImport(Libc, StringMarshalling = StringMarshalling.Utf8)]
     internal static partial int posix_spawn_file_actions_addopen(void* actions, int fd, string path, int flags, uint mode);
 
+    // This function is missing before glibc 2.34, so only InheritedDescriptors may call it.
     [LibraryImport(Libc)]
     internal static partial int posix_spawn_file_actions_addclosefrom_np(void* actions, int from);
 }

@@ -50,7 +50,7 @@ internal static unsafe class Spawner
         {
             var error = Prepare(attributes, set) | Redirect(actions, stdin, 0) | Redirect(actions, stdout, 1) | Redirect(actions, stderr, 2)
                         | posix_spawnattr_setflags(attributes, Flags(spec))
-                        | posix_spawn_file_actions_addclosefrom_np(actions, 3);
+                        | InheritedDescriptors.CloseInChild(actions);
             return error != 0 ? (0, ENOMEM) : Exec(spec, actions, attributes);
         }
         finally

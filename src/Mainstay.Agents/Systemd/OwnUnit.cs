@@ -14,7 +14,7 @@ internal static unsafe class OwnUnit
         try
         {
             if (sd_bus_open_system(&bus) < 0) return null;
-            _ = sd_bus_set_method_call_timeout(bus, PatienceMicroseconds);
+            LimitWait(bus);
             ulong value;
             var result = sd_bus_get_property_trivial(
                 bus,
@@ -34,6 +34,18 @@ internal static unsafe class OwnUnit
         finally
         {
             if (bus != 0) sd_bus_flush_close_unref(bus);
+        }
+    }
+
+    private static void LimitWait(nint bus)
+    {
+        try
+        {
+            _ = sd_bus_set_method_call_timeout(bus, PatienceMicroseconds);
+        }
+        catch (EntryPointNotFoundException)
+        {
+            // systemd 239 lacks the function. Its library then waits for up to 25 s.
         }
     }
 }

@@ -7,7 +7,9 @@ namespace Mainstay.Manager.Storage;
 internal static partial class DurableFile
 {
     private const int OpenReadOnly = 0;
-    private const int OpenDirectory = 0x10000;
+    private const int OpenCloseOnExec = 0x80000;
+    private const int OpenDirectoryOnX64 = 0x10000;
+    private const int OpenDirectoryOnArm64 = 0x4000;
     private const int CannotBeFlushed = 22;
 
     // The umask can only take permissions away from this, so a lax one never lets others replace the files.
@@ -62,8 +64,9 @@ internal static partial class DurableFile
     public static void FlushDirectory(string directory)
     {
         // The runtime opens no directories as files; the kernel does.
-        var flags = RuntimeInformation.ProcessArchitecture == Architecture.Arm64 ? 0x4000 : OpenDirectory;
-        var descriptor = Open(directory, OpenReadOnly | flags);
+        var isArm64 = RuntimeInformation.ProcessArchitecture == Architecture.Arm64;
+        var asDirectory = isArm64 ? OpenDirectoryOnArm64 : OpenDirectoryOnX64;
+        var descriptor = Open(directory, OpenReadOnly | OpenCloseOnExec | asDirectory);
         if (descriptor < 0) throw new IOException($"cannot open the directory {directory} (errno {Marshal.GetLastPInvokeError()})");
         using var handle = new SafeFileHandle(descriptor, ownsHandle: true);
 

@@ -6,10 +6,8 @@ namespace Mainstay.Cli.Commands.Native;
 internal sealed record ResultCode(int Code, string Name, string Description);
 
 /// <summary>The three families of codes that <c>crm_error</c> explains, as of Pacemaker 2.1.5.</summary>
-internal static partial class ResultCodes
+internal static class ResultCodes
 {
-    private const int LastSystemError = 133;
-
     private static readonly Dictionary<int, string> s_exitNames = new()
     {
         [0] = "CRM_EX_OK",
@@ -124,7 +122,9 @@ internal static partial class ResultCodes
     public static IEnumerable<ResultCode> Standards => s_standard.Concat(SystemErrors);
 
     private static IEnumerable<ResultCode> SystemErrors =>
-        Enumerable.Range(0, LastSystemError + 1).Where(code => code == 0 || ErrorName(code) != 0).Select(SystemError);
+        Enumerable.Range(0, SystemErrorNames.Last + 1)
+            .Where(code => code == 0 || SystemErrorNames.Of(code) is not null)
+            .Select(SystemError);
 
     /// <summary>One of <see cref="Exits"/>.</summary>
     public static ResultCode Exit(int code) =>
@@ -145,10 +145,7 @@ internal static partial class ResultCodes
     private static ResultCode SystemError(int code)
     {
         if (code == 0) return new ResultCode(0, "pcmk_rc_ok", "OK");
-        var name = Marshal.PtrToStringUTF8(ErrorName(code)) ?? "Unknown";
+        var name = SystemErrorNames.Of(code) ?? "Unknown";
         return new ResultCode(code, name, Marshal.GetPInvokeErrorMessage(code));
     }
-
-    [LibraryImport("libc", EntryPoint = "strerrorname_np")]
-    private static partial nint ErrorName(int code);
 }
