@@ -1,20 +1,42 @@
 #!/usr/bin/env bash
 # Compiles the programs to machine code, as packages have them: tools start in a fraction of the time, which agents feel that call
 # ten of them, and daemons need a third of the memory. Takes minutes the first time, so ./mainstay does without.
-# Usage: eng/native.sh [FOLDER]   (default artifacts/bin; needs the .NET SDK, gcc or clang, and zlib's headers)
+# Usage: eng/native.sh [--arch x86_64|aarch64] [FOLDER]
+# The default folder is artifacts/bin, or artifacts/bin-ARCH for another architecture than this machine's.
+# The script needs the .NET SDK, gcc or clang, and zlib's headers. Another architecture needs ARCH-linux-gnu-gcc.
+# eng/sysroot.sh decides which glibc the programs need.
 set -eu
-[ $# -le 1 ] || { sed -n '4s/^# //p' "$0" >&2; exit 64; }
+arch=$(uname -m)
+if [ "${1:-}" = --arch ] && [ $# -ge 2 ]; then
+    arch=$2
+    shift 2
+fi
+if [ $# -gt 1 ] || [[ ${1:-} = -* ]]; then
+    sed -n '4s/^# //p' "$0" >&2
+    exit 64
+fi
 folder=${1:+$(realpath -m "$1")}
 cd "$(dirname "$(readlink -f "$0")")/.."
-case $(uname -m) in
+case $arch in
 x86_64) rid=linux-x64 ;;
 aarch64) rid=linux-arm64 ;;
-*) echo "eng/native.sh: no native code for $(uname -m)" >&2; exit 1 ;;
+*) echo "eng/native.sh: no native code for '$arch': name x86_64 or aarch64" >&2; exit 1 ;;
 esac
-compiler=$(command -v clang || command -v gcc) || { echo 'eng/native.sh: install gcc or clang' >&2; exit 1; }
+
+if [ "$arch" = "$(uname -m)" ]; then
+    suffix=
+    compiler=$(command -v gcc || command -v clang) || { echo 'eng/native.sh: install gcc or clang' >&2; exit 1; }
+    linking=()
+else
+    suffix=-$arch
+    compiler=$(command -v "$arch-linux-gnu-gcc") || { echo "eng/native.sh: install $arch-linux-gnu-gcc" >&2; exit 1; }
+    linking=(-p:ObjCopyName="$arch-linux-gnu-objcopy")
+fi
+sysroot=$(bash eng/sysroot.sh "$arch")
+[ -n "$sysroot" ] || echo "eng/native.sh: without a sysroot, the programs need this machine's glibc or a newer one" >&2
 
 # A copy, because a restore for native code rewrites the lock files.
-tree=$PWD/artifacts/native
+tree=$PWD/artifacts/native$suffix
 sources=(src eng/BannedSymbols.* global.json .editorconfig Directory.*)
 options=(-c Release -r "$rid" -v quiet -nologo --self-contained
     -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false)
@@ -29,7 +51,15 @@ native() {
     # Half of a tool's time went into placing its type tables. At a fixed address the linker does that; daemons keep a random one.
     [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
     dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" "${fixed[@]}" "$@" \
-        -p:PublishAot=true -p:CppCompilerAndLinker="${compiler##*/}" -p:OptimizationPreference=Speed
+        -p:PublishAot=true -p:CppCompilerAndLinker="$tree/${compiler##*/}" "${linking[@]}" -p:OptimizationPreference=Speed
+}
+
+# With --sysroot alone, Debian's gcc still links against its own glibc. A wrapper adds the other options.
+write_linker() {
+    local command=("$compiler")
+    [ -z "$sysroot" ] || command+=("--sysroot=$sysroot" "-B$sysroot/usr/lib64" "-L$sysroot/lib64" "-L$sysroot/usr/lib64")
+    printf '#!/usr/bin/env bash\nexec %s "$@"\n' "${command[*]@Q}" >"$tree/${compiler##*/}"
+    chmod +x "$tree/${compiler##*/}"
 }
 
 # A build prints a summary even when all is well.
@@ -49,10 +79,14 @@ web() {
     dotnet "$verb" "$tree/src/Mainstay.Web" "${options[@]}" -p:PublishReadyToRun=true "$@"
 }
 
+# The stamp names the sysroot, because the build would not notice another one and would keep the old programs.
+if [ -e "$tree/built" ] && [ "$(cat "$tree/built")" != "$sysroot" ]; then rm -rf "$tree"; fi
+
 if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -print -quit)" ]; then
     rm -rf "$tree/src"
     mkdir -p "$tree"
-    touch "$tree/begun"
+    echo "$sysroot" >"$tree/begun"
+    write_linker
     cp -a --parents "${sources[@]}" "$tree/"
     rm -rf "$tree/out/web"
 
@@ -76,7 +110,7 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
 fi
 
 if [ -z "$folder" ]; then
-    folder=$PWD/artifacts/bin
+    folder=$PWD/artifacts/bin$suffix
     mkdir -p "$folder"
     while read -r tool; do
         [ -z "$tool" ] || ln -sfn mainstay "$folder/$tool"
