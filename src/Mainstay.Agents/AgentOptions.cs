@@ -68,7 +68,10 @@ public sealed record AgentOptions
     /// proxies and tracing switches for agents there.
     /// </summary>
     public IReadOnlyList<string> EnvironmentFiles { get; init; } =
-        ["/etc/sysconfig/pacemaker", "/etc/default/pacemaker", "/etc/default/mainstay-agents"];
+    [
+        "/etc/sysconfig/pacemaker", "/etc/default/pacemaker",
+        "/etc/default/mainstay-agents", "/etc/sysconfig/mainstay-agents",
+    ];
 
     /// <summary>
     /// The <c>mainstay</c> executable (and leading arguments) that built-in agents start their service processes with. Null:

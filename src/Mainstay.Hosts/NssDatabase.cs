@@ -131,7 +131,9 @@ public sealed record NssDatabase(string Folder, string Nickname)
         if (HostProgram.Find(tool) is null)
         {
             throw new HostException(Message.Of(
-                "nss-tool-missing", $"'{tool:program}' is missing: install NSS's tools (Debian: libnss3-tools)"));
+                "nss-tool-missing",
+                $"'{tool:program}' is missing: install NSS's tools "
+                + $"(Debian: libnss3-tools; Red Hat: nss-tools; SUSE: mozilla-nss-tools)"));
         }
 
         RequireFolder();

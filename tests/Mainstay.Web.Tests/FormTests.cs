@@ -38,7 +38,7 @@ public sealed class FormTests : IDisposable
     [Theory]
     [InlineData("web", "address=10.77.0.100/24|server=nginx")]
     [InlineData("filesystem", "device=none|directory=/srv/my data|fstype=tmpfs")]
-    [InlineData("database", "address=10.77.0.101/24")]
+    [InlineData("database", "address=10.77.0.101/24|programs=/usr/lib/postgresql/15/bin")]
     public async Task The_files_that_the_lab_starts_are_the_wizards(string wizard, string answers)
     {
         SkipWithoutAgents();

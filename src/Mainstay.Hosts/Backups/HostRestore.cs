@@ -24,7 +24,11 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
             .ToList();
         if (image.Enabled.Contains(host.Sbd.Name, StringComparer.Ordinal) && !host.Sbd.IsInstalled) missing.Add("sbd");
         var hasCertificates = image.Files.Any(file => file.Path == NssDatabase.OfClient(_paths).Folder);
-        if (hasCertificates && HostProgram.Find("pk12util") is null) missing.Add("libnss3-tools");
+        if (hasCertificates && HostProgram.Find("pk12util") is null)
+        {
+            missing.Add("libnss3-tools, nss-tools or mozilla-nss-tools (pk12util)");
+        }
+
         return missing;
     }
 

@@ -1,10 +1,30 @@
 namespace Mainstay.Hosts.Backups;
 
-/// <summary>Asks dpkg where files come from. A copy of a packaged agent would lack the rest of its package.</summary>
+/// <summary>Asks dpkg and rpm where files come from. A copy of a packaged agent would lack the rest of its package.</summary>
 internal static class PackageOwners
 {
-    /// <summary>The package of each file that has one. Without dpkg, no file has.</summary>
+    /// <summary>The package of each file that has one. Without a package manager, no file has.</summary>
     public static Dictionary<string, string> Of(IReadOnlyList<string> files)
+    {
+        var owners = AskDpkg(files);
+
+        // A Debian host can have the program rpm, which would create a database just to answer.
+        var usesRpm = Directory.Exists("/var/lib/rpm") || Directory.Exists("/usr/lib/sysimage/rpm");
+        if (!usesRpm || HostProgram.Find("rpm") is null) return owners;
+        foreach (var file in files.Where(file => !owners.ContainsKey(file)))
+        {
+            var answer = HostProgram.Run("rpm", ["--query", "--queryformat", "%{NAME}\n", "--file", Resolve(file)]);
+            if (answer.Code == 0) owners[file] = answer.Output.Split('\n')[0];
+        }
+
+        return owners;
+    }
+
+    /// <summary>The file that a link leads to, or the file itself.</summary>
+    public static string Resolve(string file) =>
+        File.ResolveLinkTarget(file, returnFinalTarget: true)?.FullName ?? file;
+
+    private static Dictionary<string, string> AskDpkg(IReadOnlyList<string> files)
     {
         var owners = new Dictionary<string, string>(StringComparer.Ordinal);
         if (files.Count == 0 || HostProgram.Find("dpkg-query") is null) return owners;
@@ -27,10 +47,6 @@ internal static class PackageOwners
 
         return owners;
     }
-
-    /// <summary>The file that a link leads to, or the file itself.</summary>
-    public static string Resolve(string file) =>
-        File.ResolveLinkTarget(file, returnFinalTarget: true)?.FullName ?? file;
 
     // dpkg knows some files of /usr/lib and /usr/sbin only by their older names in /lib and /sbin.
     private static IEnumerable<string> Spellings(string file)

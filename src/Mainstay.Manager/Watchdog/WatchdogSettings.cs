@@ -16,10 +16,10 @@ internal sealed partial record WatchdogSettings(string Device, int TimeoutSecond
     private const int TimeoutDefault = 5;
     private const int TimeoutMax = 3600;
 
-    // The first three are the environment of the manager's unit. Commands that run outside the unit must agree with it.
+    // The first four are the environment of the manager's unit. Commands that run outside the unit must agree with it.
     private static readonly string[] Files =
     [
-        "/etc/default/mainstay", "/etc/sysconfig/pacemaker", "/etc/default/pacemaker",
+        "/etc/sysconfig/mainstay", "/etc/default/mainstay", "/etc/sysconfig/pacemaker", "/etc/default/pacemaker",
         "/etc/default/sbd", "/etc/sysconfig/sbd",
     ];
 

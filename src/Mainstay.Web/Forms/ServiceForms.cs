@@ -58,7 +58,8 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
         T("Database with primary and standby"),
         _ =>
         [
-            Name(), Address, new("programs", T("Folder of pg_ctl"), true), new("pgdata", T("Data folder"), true),
+            Name(), Address, new("programs", T("Folder of pg_ctl"), true) { Suggestions = PostgresPrograms.Folders() },
+            new("pgdata", T("Data folder"), true),
             new("repuser", T("User for replication"), true),
             Choice("rep_mode", T("Replication"), "sync", "async")
                 with { Help = T("With async a failover can lose the last transactions.") },
@@ -87,8 +88,8 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
     {
         Introduction = T("PostgreSQL, with an address on the primary. Every node needs a copy of the data, made with pg_basebackup."),
         FileName = "database.crm",
-    }.With(("id", "db"), ("programs", "/usr/lib/postgresql/15/bin"), ("pgdata", "/var/lib/pgsql/data"), ("repuser", "postgres"),
-        ("rep_mode", "sync"));
+    }.With(("id", "db"), ("programs", PostgresPrograms.Folders().FirstOrDefault("/usr/bin")),
+        ("pgdata", "/var/lib/pgsql/data"), ("repuser", "postgres"), ("rep_mode", "sync"));
 
     private static string Id(FormValues values, string part) => $"{values.Word("id")}-{part}";
 
