@@ -1,68 +1,82 @@
 #!/usr/bin/env bash
-# Builds a Debian package that needs no .NET on the target: artifacts/package/mainstay_VERSION_ARCH.deb
-# and beside it the NuGet packages of the client libraries.
-# Usage: eng/package.sh   (needs the .NET SDK, gcc or clang, zlib's headers and dpkg-deb)
-set -eu
+# Builds Mainstay's packages into artifacts/package. The hosts that install them need no .NET.
+#
+# Usage: eng/package.sh [--arch x86_64|aarch64|all] [--format deb|rpm|tar]... [--fast]
+#   --arch     the architecture; the default is this machine's
+#   --format   one kind of package; the default is each kind whose tool (dpkg-deb, rpmbuild, xz) is installed
+#   --fast     compresses lightly, for tests; the packages are then twice as large
+#
+# The folder also gets the NuGet packages of the client libraries, a bill of materials and SHA256SUMS.
+# eng/native.sh says which compilers are needed.
+set -eu -o pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-version=$(sed -n 's:.*<Version>\(.*\)</Version>.*:\1:p' Directory.Build.props)
-command -v dpkg-deb >/dev/null || { echo 'eng/package.sh: dpkg-deb is missing: run it on Debian or Ubuntu' >&2; exit 1; }
-
-arch=$(dpkg --print-architecture)
 umask 022
-root=artifacts/package/root
-lib=$root/usr/lib/mainstay doc=$root/usr/share/doc/mainstay man=$root/usr/share/man/man8
-rm -rf "$root"
-mkdir -p "$root/usr/sbin" "$man"
 
-bash eng/native.sh "$lib"
-find "$lib/web" -type f ! -name mainstay-web -exec chmod 644 {} +
-install -m 755 packaging/systemd/stop-manager "$lib/"
-# The daemons' man pages are written in roff. All others come from the declarations of the commands.
-pages=artifacts/package/man
-rm -rf "$pages"
-"$lib/mainstay" manual man "$pages"
-cp packaging/man/*.8 "$pages"
-for program in mainstay mainstay-{ring,manager,node,qdevice,qnetd}; do
-    ln -s "../lib/mainstay/$program" "$root/usr/sbin/$program"
-    gzip -9n <"$pages/$program.8" >"$man/$program.8.gz"
-done
-while read -r tool; do
-    [ -n "$tool" ] || continue
-    ln -s ../lib/mainstay/mainstay "$root/usr/sbin/$tool"
-    # The package corosync-qnetd may stay beside this one, so the pages of its tools need other file names.
-    section=8
-    [[ $tool != corosync-qnetd-* ]] || section=8mainstay
-    gzip -9n <"$pages/$tool.8" >"$man/$tool.$section.gz"
-done < <(cat src/Mainstay.Cli/native-tools.txt; echo pacemakerd; echo corosync)
-install -D -m 644 -t "$root/lib/systemd/system" packaging/systemd/*.service
-# Automation knows the services by these names.
-for pair in corosync:ring pacemaker:manager pcsd:node corosync-qdevice:qdevice; do
-    ln -s "mainstay-${pair#*:}.service" "$root/lib/systemd/system/${pair%:*}.service"
-done
-install -D -m 644 packaging/default/mainstay "$root/etc/default/mainstay"
-install -D -m 644 packaging/logrotate/corosync "$root/etc/logrotate.d/corosync"
-# PAM looks here when /etc/pam.d has no such file, so the site's own or one that pcs has left still holds.
-install -D -m 644 packaging/pam/pcsd "$root/usr/lib/pam.d/pcsd"
-install -D -m 644 packaging/completions/mainstay.bash "$root/usr/share/bash-completion/completions/mainstay"
-for name in pcs crm; do ln -s mainstay "$root/usr/share/bash-completion/completions/$name"; done
-install -D -m 644 packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/mainstay"
-install -D -m 644 -t "$doc" packaging/debian/copyright
-find docs -path docs/spec -prune -o -name '*.md' -print | while read -r page; do
-    install -D -m 644 "$page" "$doc/${page#docs/}"
-done
-install -D -m 644 -t "$root/usr/share/mainstay/metrics" packaging/metrics/*
-gzip -9n <packaging/debian/changelog >"$doc/changelog.gz"
-gzip -9n <CHANGELOG.md >"$doc/NEWS.gz"
-mkdir -p "$root/etc/corosync" "$root/var/log/corosync"
+usage() { sed -n '2,/^set /s/^# \?//p' "$0"; }
 
-install -D -m 755 -t "$root/DEBIAN" packaging/debian/{preinst,postinst,prerm,postrm}
-printf '%s\n' /etc/default/mainstay /etc/logrotate.d/corosync >"$root/DEBIAN/conffiles"
-(cd "$root" && find usr lib -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
-libc=$(objdump -T "$lib"/mainstay* "$lib"/web/*.so | grep -o 'GLIBC_[0-9][0-9.]*' | sort -uV | tail -1)
-sed "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@LIBC@/${libc#GLIBC_}/; s/@SIZE@/$(du -sk "$root" | cut -f1)/" \
-    packaging/debian/control >"$root/DEBIAN/control"
-dpkg-deb --root-owner-group -Zgzip -z4 --build "$root" "artifacts/package/mainstay_${version}_$arch.deb"
+fail() {
+    echo "eng/package.sh: $1" >&2
+    exit "${2:-1}"
+}
+
+declare -A tool_of=([deb]=dpkg-deb [rpm]=rpmbuild [tar]=xz)
+architectures=("$(uname -m)")
+formats=()
+compression=best
+while [ $# -gt 0 ]; do
+    case $1=${2:-} in
+    --arch=all) architectures=(x86_64 aarch64); shift ;;
+    --arch=x86_64 | --arch=aarch64) architectures=("$2"); shift ;;
+    --format=deb | --format=rpm | --format=tar) formats+=("$2"); shift ;;
+    --fast=*) compression=fast ;;
+    --help=*) usage; exit 0 ;;
+    *) fail "cannot use '$*': --help lists the options" 64 ;;
+    esac
+    shift
+done
+
+if [ "${#formats[@]}" = 0 ]; then
+    for format in deb rpm tar; do
+        if command -v "${tool_of[$format]}" >/dev/null; then
+            formats+=("$format")
+        else
+            echo "eng/package.sh: the format $format is left out, because ${tool_of[$format]} is missing" >&2
+        fi
+    done
+fi
+[ "${#formats[@]}" -gt 0 ] || fail 'no format can be built: install dpkg-deb, rpmbuild or xz'
+for format in "${formats[@]}"; do
+    command -v "${tool_of[$format]}" >/dev/null || fail "the format $format needs ${tool_of[$format]}: install it"
+done
+command -v python3 >/dev/null || fail 'the bill of materials needs python3: install it'
+
+version=$(sed -n 's:.*<Version>\(.*\)</Version>.*:\1:p' Directory.Build.props)
+out=$PWD/artifacts/package
+stages=$PWD/artifacts/stage
+mkdir -p "$out"
+
+# shellcheck source=package/stage.sh
+. eng/package/stage.sh
+# shellcheck source=package/deb.sh
+. eng/package/deb.sh
+# shellcheck source=package/rpm.sh
+. eng/package/rpm.sh
+# shellcheck source=package/tar.sh
+. eng/package/tar.sh
+
+rm -rf "$stages"
+for arch in "${architectures[@]}"; do
+    stage "$arch"
+    for format in "${formats[@]}"; do "build_$format" "$arch"; done
+    python3 eng/package/sbom.py "$version" "$stages/$arch/common/usr/lib/mainstay/web/mainstay-web.deps.json" \
+        >"$out/mainstay-$version-linux-$arch.cdx.json"
+done
+rm -rf "$stages"
 
 for library in Mainstay.Reports Mainstay.Client Mainstay.Ring.Client; do
-    dotnet pack "src/$library" -o artifacts/package -v quiet -nologo -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
+    dotnet pack "src/$library" -o "$out" -v quiet -nologo -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false
 done
+
+cd "$out"
+find . -maxdepth 1 -type f -iname "mainstay*$version*" -printf '%P\n' | LC_ALL=C sort | xargs sha256sum >SHA256SUMS
+cut -d ' ' -f 3 SHA256SUMS | xargs du -h --apparent-size

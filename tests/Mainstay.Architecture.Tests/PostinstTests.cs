@@ -14,7 +14,7 @@ public sealed class PostinstTests : IDisposable
         """;
 
     private static readonly string[] s_tools =
-        ["getent", "install", "dpkg-divert", "systemctl", "deb-systemd-invoke", "mainstay-manager", "timeout"];
+        ["getent", "install", "dpkg-divert", "systemctl", "mainstay-manager", "timeout"];
 
     private readonly string _root = Directory.CreateTempSubdirectory("mainstay-postinst-").FullName;
 
@@ -27,13 +27,9 @@ public sealed class PostinstTests : IDisposable
             File.SetUnixFileMode(tool, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         }
 
-        var script = File.ReadAllText(Path.Combine(Repository.Root, "packaging/debian/postinst"));
-        foreach (var folder in (string[])["/etc/", "/proc/", "/run/", "/usr/", "/var/"])
-        {
-            script = script.Replace(" " + folder, " ." + folder, StringComparison.Ordinal);
-        }
-
-        File.WriteAllText(Path.Combine(_root, "postinst"), script);
+        Directory.CreateDirectory(Path.Combine(_root, "usr/lib/mainstay"));
+        Relocate("packaging/debian/postinst", "postinst");
+        Relocate("packaging/host/activate", "usr/lib/mainstay/activate");
     }
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
@@ -52,6 +48,18 @@ public sealed class PostinstTests : IDisposable
 
     [Fact]
     public void Restarts_that_succeed_need_no_advice() => Assert.Equal((0, ""), Configure(failingUnit: "none"));
+
+    private void Relocate(string source, string target)
+    {
+        var script = File.ReadAllText(Path.Combine(Repository.Root, source));
+        foreach (var folder in (string[])["/etc/", "/proc/", "/run/", "/usr/", "/var/"])
+        {
+            script = script.Replace(" " + folder, " ." + folder, StringComparison.Ordinal);
+        }
+
+        File.WriteAllText(Path.Combine(_root, target), script);
+        File.SetUnixFileMode(Path.Combine(_root, target), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+    }
 
     private (int Status, string Errors) Configure(string failingUnit)
     {

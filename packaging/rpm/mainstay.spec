@@ -1,0 +1,86 @@
+# eng/package/rpm.sh builds this from a finished tree. It defines "tree", "file_list", "mainstay_version" and "glibc".
+# The package serves Red Hat's family and SUSE alike, so it uses no macro of either, and asks for libraries by soname.
+%global __os_install_post %{nil}
+%global _build_id_links none
+%global debug_package %{nil}
+
+Name:           mainstay
+Version:        %{mainstay_version}
+Release:        1
+Summary:        High-availability cluster stack
+License:        Apache-2.0 AND MIT
+Group:          System Environment/Daemons
+Packager:       The Mainstay developers <developers@mainstay.invalid>
+AutoReqProv:    no
+
+Requires:       libc.so.6(GLIBC_%{glibc})(64bit)
+Requires:       libstdc++.so.6()(64bit)
+Requires:       libgcc_s.so.1()(64bit)
+Requires:       libpam.so.0()(64bit)
+Requires:       libsystemd.so.0()(64bit)
+Requires:       (libssl.so.3()(64bit) or libssl.so.1.1()(64bit))
+Requires:       (nss-tools or mozilla-nss-tools)
+Requires:       (procps-ng or procps)
+Requires:       resource-agents
+Requires:       systemd >= 239
+Requires:       tar
+Requires(post): systemd >= 239
+Recommends:     logrotate
+Recommends:     iputils
+Suggests:       fence-agents-all
+
+# Agents and the Ansible role ask for these names. SAPHanaSR-angi needs this version of crmsh.
+Provides:       corosync = 3.1.7
+Provides:       corosync-qdevice = 3.0.3
+Provides:       pacemaker = 3.0.2
+Provides:       pacemaker-cli = 3.0.2
+Provides:       pcmk-cluster-manager = 3.0.2
+Provides:       pcs = 0.12.3
+Provides:       crmsh = 4.4.2+20250526
+Provides:       crmsh-scripts = 4.4.2+20250526
+
+# With Obsoletes, an ordinary update would replace a running stack.
+Conflicts:      corosync
+Conflicts:      corosync-qdevice
+Conflicts:      pacemaker
+Conflicts:      pacemaker-cli
+Conflicts:      pcs
+Conflicts:      crmsh
+Conflicts:      crmsh-scripts
+
+%description
+Membership, quorum, resource placement, fencing and failover for Linux
+hosts, with the configuration, agents and wire format of Corosync 3 and
+Pacemaker 3.
+
+%install
+cp -al "%{tree}/." "%{buildroot}"
+
+%pre
+# rpm installs this package before it removes the ones that it replaces. Their daemons must stop under their own units.
+if [ "$1" = 1 ] && [ -d /run/systemd/system ]; then
+    for unit in pacemaker corosync-qdevice corosync pcsd; do
+        if systemctl --quiet is-active $unit.service; then systemctl stop $unit.service || :; fi
+    done
+fi
+
+%post
+/usr/lib/mainstay/prepare-host && /usr/lib/mainstay/activate
+
+%preun
+if [ "$1" = 0 ]; then /usr/lib/mainstay/deactivate; fi
+
+%postun
+if [ -d /run/systemd/system ]; then systemctl daemon-reload || :; fi
+
+%triggerun -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pcs, crmsh
+if [ "$1" != 0 ]; then /usr/lib/mainstay/keep-settings save; fi
+
+%triggerpostun -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pcs, crmsh
+/usr/lib/mainstay/keep-settings restore
+
+%files -f %{file_list}
+
+%changelog
+* Sat Dec 26 2026 The Mainstay developers <developers@mainstay.invalid> - %{mainstay_version}-1
+- NEWS.gz in /usr/share/doc/mainstay lists the changes.
