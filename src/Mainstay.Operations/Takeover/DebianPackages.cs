@@ -3,7 +3,7 @@ using static Mainstay.Operations.ShellScript;
 namespace Mainstay.Operations.Takeover;
 
 /// <summary>All that a takeover knows about apt and dpkg.</summary>
-internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool hasQuorumDevice)
+internal sealed class DebianPackages(NodeShell shell, byte[] package, bool hasQuorumDevice) : IStackPackages
 {
     private const string KeptPackage = TakeoverFiles.Folder + "/mainstay.deb";
     private const string Required = "corosync pacemaker pacemaker-cli-utils";
@@ -17,10 +17,8 @@ internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool 
         + " -o APT::Get::AutomaticRemove=false -o APT::Get::Purge=false -o DPkg::Lock::Timeout=120"
         + " -o Dpkg::Options::=--force-confold -o Dpkg::Use-Pty=0";
 
-    // The folder is not below /tmp, because many hosts forbid programs there.
     private const string Receive = $"""
-        scratch=$(mktemp -d {TakeoverFiles.Folder}-check.XXXXXX)
-        trap 'rm -rf "$scratch"' EXIT
+        {PackageFile.MakeScratch}
         package=$scratch/mainstay.deb
         cat >"$package"
         [ -s "$package" ] || package={KeptPackage}
@@ -30,31 +28,31 @@ internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool 
         fi
         """;
 
-    private readonly byte[] _package = packageFile is null ? [] : ReadPackage(packageFile);
+    public static string CommandToKeep(string name) => $"apt-mark manual {name}";
 
-    public static string CommandToKeep(string package) => $"apt-mark manual {package}";
-
+    /// <inheritdoc/>
     public bool IsInstalled(string node, ClusterStack stack)
     {
         var names = stack == ClusterStack.Mainstay ? "mainstay" : PacemakerPackages();
         return shell.Holds(node, $"""( for name in {names}; do [ "$({Status} $name)" = installed ] || exit; done )""");
     }
 
-    /// <summary>Runs a script in the folder of Mainstay's programs, which are unpacked only for that.</summary>
+    /// <inheritdoc/>
     public string AskUnpacked(string node, string script) => shell.Ask(node, $"""
         {Receive}
         dpkg-deb --extract "$package" "$scratch"
         cd "$scratch/usr/lib/mainstay"
         {script}
-        """, _package);
+        """, package);
 
-    /// <summary>The package that a file belongs to, or null.</summary>
+    /// <inheritdoc/>
     public string? OwnerOf(string node, string file)
     {
         var lines = shell.Ask(node, $"dpkg-query --search {Quote(file)} 2>/dev/null | grep -v diversion || true");
         return lines.Length == 0 ? null : lines.Split(':', ',')[0];
     }
 
+    /// <inheritdoc/>
     public PackagePlan Plan(string node, ClusterStack target)
     {
         var isForward = target == ClusterStack.Mainstay;
@@ -64,7 +62,7 @@ internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool 
             {install} 2>&1 || echo 'E: apt-get has failed'
             {install} --auto-remove 2>&1 | sed -n 's/^Remv /Orphan /p'
             apt-mark showhold | sed 's/^/Held /'
-            """, isForward ? _package : null).Split('\n');
+            """, isForward ? package : null).Split('\n');
         var rows = lines.Select(line => line.Split(' ')).ToLookup(words => words[0], StringComparer.Ordinal);
         var removed = rows["Remv"].Select(words => words[1]).ToList();
         var stack = (isForward ? $"{Required} {Optional}" : "mainstay").Split(' ');
@@ -79,7 +77,7 @@ internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool 
         };
     }
 
-    /// <summary>Downloads the packages, and keeps a copy of the programs with which the node can resume.</summary>
+    /// <inheritdoc/>
     public void Fetch(string node, ClusterStack target)
     {
         var isForward = target == ClusterStack.Mainstay;
@@ -93,13 +91,10 @@ internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool 
             : "programs=/usr/lib/mainstay";
         shell.Change(node, $$"""
             {{findPrograms}}
-            mkdir -p {{TakeoverFiles.Programs}}
-            if [ -x "$programs/mainstay" ]; then
-                find "$programs" -maxdepth 1 -type f -exec cp --remove-destination -t {{TakeoverFiles.Programs}} {} +
-            fi
+            {{PackageFile.KeepPrograms}}
             {{Apt}} --download-only install {{Operands(target, KeptPackage)}}
-            find {{TakeoverFiles.Folder}} -maxdepth 2 -exec sync {} +
-            """, isForward ? _package : []);
+            {{PackageFile.Flush}}
+            """, isForward ? package : []);
     }
 
     /// <summary>
@@ -110,22 +105,6 @@ internal sealed class DebianPackages(NodeShell shell, string? packageFile, bool 
         {Unattended} dpkg --force-confold --configure --pending || true
         {Apt} --fix-broken install {Operands(target, KeptPackage)}
         """);
-
-    private static byte[] ReadPackage(string file)
-    {
-        try
-        {
-            var content = InputFile.Read(file);
-            if (content.AsSpan().StartsWith("!<arch>"u8)) return content;
-            throw CommandFailure.Of("takeover-no-package", $"{file:file} is not a Debian package: check --package");
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw CommandFailure.Of(
-                "takeover-package-unreadable",
-                $"cannot read the package '{file:file}': {InputFile.Reason(file, error):reason}");
-        }
-    }
 
     // Mainstay provides Pacemaker's names, so apt has to be told that it goes.
     private string Operands(ClusterStack target, string file) => target == ClusterStack.Mainstay

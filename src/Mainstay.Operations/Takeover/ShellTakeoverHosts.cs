@@ -15,7 +15,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     private readonly OperationContext _context;
     private readonly CorosyncConf _conf;
     private readonly NodeShell _shell;
-    private readonly DebianPackages _packages;
+    private readonly Lazy<IStackPackages> _packages;
     private readonly int _idleSeconds;
 
     /// <summary>Reads the nodes from this host's corosync.conf.</summary>
@@ -33,7 +33,8 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         _context = context;
         _conf = conf;
         _shell = new NodeShell(request, context.Cancellation);
-        _packages = new DebianPackages(_shell, request.Package, hasQuorumDevice: conf.Device is not null);
+        var package = PackageFile.Read(request.Package);
+        _packages = new Lazy<IStackPackages>(() => ChoosePackages(package));
 
         // The tool gives up first, because it can say which actions are left.
         _idleSeconds = (int)Math.Ceiling(request.Timeout.TotalSeconds * 0.9);
@@ -99,7 +100,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
 
     /// <inheritdoc/>
     public IReadOnlyList<TakeoverFinding> Inspect(string node, ClusterStack target, TakeoverCib? cib) =>
-        new TakeoverHostRules(_shell, _packages, node, target).Check(_conf, cib);
+        new TakeoverHostRules(_shell, _packages.Value, node, target).Check(_conf, cib);
 
     /// <inheritdoc/>
     public NodeStartup ReadStartup(string node, ClusterStack target)
@@ -127,10 +128,10 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     }
 
     /// <inheritdoc/>
-    public void Fetch(string node, ClusterStack target) => _packages.Fetch(node, target);
+    public void Fetch(string node, ClusterStack target) => _packages.Value.Fetch(node, target);
 
     /// <inheritdoc/>
-    public bool IsInstalled(string node, ClusterStack stack) => _packages.IsInstalled(node, stack);
+    public bool IsInstalled(string node, ClusterStack stack) => _packages.Value.IsInstalled(node, stack);
 
     /// <inheritdoc/>
     public void Install(string node, ClusterStack target)
@@ -138,7 +139,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         var lines = StackUnits.ReplacedBy(target).All
             .SelectMany(unit => new[] { IfPresent(unit, "stop"), Disable(unit) });
         _shell.Change(node, string.Join('\n', lines.Prepend("systemctl daemon-reload")));
-        _packages.Install(node, target);
+        _packages.Value.Install(node, target);
     }
 
     /// <inheritdoc/>
@@ -287,6 +288,15 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
                where TakeoverCib.Disturbs(action.Value("operation"), action.Element("primitive")?.Value("class"))
                select $"{action.Value("operation_key")} ({action.Value("on_node")})",
         ];
+    }
+
+    // All nodes get the same package file, so this host's package manager stands for all of them.
+    private IStackPackages ChoosePackages(byte[] package)
+    {
+        var hasQuorumDevice = _conf.Device is not null;
+        return _shell.Holds(Environment.MachineName, RpmPackages.IsUsed)
+            ? new RpmPackages(_shell, package, hasQuorumDevice)
+            : new DebianPackages(_shell, package, hasQuorumDevice);
     }
 
     private static string Enable(string unit) => $"systemctl -q is-enabled {unit} || {IfPresent(unit, "enable")}";

@@ -6,7 +6,7 @@ using static Mainstay.Operations.Takeover.TakeoverFinding;
 namespace Mainstay.Operations.Takeover;
 
 /// <summary>Finds on one host what would not survive a takeover.</summary>
-internal sealed class TakeoverHostRules(NodeShell shell, DebianPackages packages, string node, ClusterStack target)
+internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages, string node, ClusterStack target)
 {
     private const string LibraryUsers = """
         libraries='/lib(cpg|cmap|quorum|votequorum|cfg|sam|cib|stonithd|lrmd)\.so'
@@ -82,7 +82,7 @@ internal sealed class TakeoverHostRules(NodeShell shell, DebianPackages packages
         return (resource.Value("class"), resource.Value("provider")) switch
         {
             ("ocf", { } provider and not "mainstay") => $"ls /usr/lib/ocf/resource.d/{Quote(provider)}/{type}",
-            ("stonith", _) => $"type -P {type} || ls /usr/lib/{{,*/}}stonith/plugins/{{{type},stonith2/{type}.so}}",
+            ("stonith", _) => $"type -P {type} || ls /usr/lib{{,64,/*}}/stonith/plugins/{{{type},stonith2/{type}.so}}",
             ("lsb", _) => $"ls /etc/init.d/{type} || ls -- {type}",
             ("systemd", _) => unit,
             ("service", _) => $"ls /etc/init.d/{type} || {unit}",
@@ -170,12 +170,12 @@ internal sealed class TakeoverHostRules(NodeShell shell, DebianPackages packages
                 $"systemd would kill the services together with {_units.Manager:unit}: give it KillMode=process"));
         }
 
-        const string Defaults = "/etc/default/pacemaker /etc/default/mainstay";
+        const string Defaults = "/etc/{default,sysconfig}/{pacemaker,mainstay}";
         if (shell.Holds(node, $"grep -qE '^ *PCMK_node_start_state=.?standby' {Defaults}"))
         {
             yield return Problem(Message.Of(
                 "takeover-start-state",
-                "the new manager would join in standby: remove PCMK_node_start_state from /etc/default meanwhile"));
+                "the new manager would join in standby: remove PCMK_node_start_state from /etc/default or /etc/sysconfig"));
         }
     }
 
@@ -193,6 +193,7 @@ internal sealed class TakeoverHostRules(NodeShell shell, DebianPackages packages
                 continue;
             }
 
+            if (plan.Brought.Contains(file, StringComparer.Ordinal)) continue;
             var package = packages.OwnerOf(node, file);
             if (plan.Replaced.Concat(plan.Removed).Contains(package, StringComparer.Ordinal))
             {

@@ -50,7 +50,7 @@ internal static class TakeoverDeclarations
         Effect = CommandEffect.Reads,
         Description = """
             Checks the configuration, the status and every host. It installs nothing, and it runs from a package that
-            you have unpacked with `dpkg-deb -x`.
+            you have unpacked with `dpkg-deb -x` or `rpm2cpio`.
 
             Exit status: 0 nothing prevents the change; 1 something would not work; 3 something could not be checked.
             """,

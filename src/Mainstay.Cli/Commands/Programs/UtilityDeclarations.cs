@@ -189,7 +189,7 @@ internal static class UtilityDeclarations
         Effect = CommandEffect.Reads,
         Description = """
             The script completes commands, options, and the names of resources and nodes, for `mainstay`, `pcs` and
-            `crm`. The Debian package installs it.
+            `crm`. The packages install it.
             """,
         Examples = [new("completion bash")],
     };

@@ -1,0 +1,65 @@
+using System.Text.RegularExpressions;
+
+namespace Mainstay.Operations.Takeover;
+
+/// <summary>
+/// Reads what rpm says about a change of packages. rpm judges the installation and the removal separately, so each
+/// complaint counts only if the other half of the change does not resolve it.
+/// </summary>
+internal static partial class RpmReport
+{
+    /// <summary>Makes a plan from rpm's lines. The first word of a line says which question it answers.</summary>
+    public static PackagePlan ToPlan(string report)
+    {
+        var answers = report.Split('\n')
+            .Select(line => line.Split(' ', 2))
+            .ToLookup(parts => parts[0], parts => parts[^1], StringComparer.Ordinal);
+        string[] outgoing = [.. answers["Outgoing"]];
+        var provided = answers["Provided"].Concat(answers["File"]).ToList();
+        var broken =
+            from line in answers["Erase"]
+            let need = Need().Match(line)
+            where need.Success && !IsProvided(need.Groups["capability"].Value, provided)
+            select NameOf(need.Groups["package"].Value);
+        var withdrawn = outgoing.Concat(answers["Withdrawn"].Select(capability => capability.Split(' ')[0])).ToList();
+        var refusals = answers["Install"].Concat(answers["Files"]).Where(line => IsRefusal(line, withdrawn));
+        return new PackagePlan(
+            Replaced: outgoing,
+            Removed: [.. broken.Distinct(StringComparer.Ordinal)],
+            Upgraded: [.. answers["Upgraded"]],
+            Orphaned: [])
+        {
+            Refusal = refusals.FirstOrDefault(),
+            Brought = [.. answers["File"]],
+        };
+    }
+
+    // Mainstay provides newer versions than any package asks for. Only a demand for one exact version is out of reach.
+    private static bool IsProvided(string capability, List<string> provided)
+    {
+        var words = capability.Split(' ');
+        if (words is [_, "=", _]) return provided.Contains(capability, StringComparer.Ordinal);
+        return provided.Exists(offer => offer.Split(' ')[0] == words[0]);
+    }
+
+    private static bool IsRefusal(string line, List<string> withdrawn)
+    {
+        if (line.StartsWith("warning:", StringComparison.Ordinal) || line == "error: Failed dependencies:") return false;
+        if (Conflict().Match(line) is not { Success: true } conflict) return true;
+
+        // A conflict between the two stacks ends with the change.
+        return !withdrawn.Contains(conflict.Groups["capability"].Value, StringComparer.Ordinal)
+            && !withdrawn.Contains(NameOf(conflict.Groups["package"].Value), StringComparer.Ordinal);
+    }
+
+    // rpm prints a package as NAME-VERSION-RELEASE.ARCHITECTURE, and only the name can contain a dash.
+    private static string NameOf(string package) => string.Join('-', package.Split('-').SkipLast(2));
+
+    [GeneratedRegex(@"^(?<capability>.+) is needed by \(installed\) (?<package>\S+)$", RegexOptions.NonBacktracking)]
+    private static partial Regex Need();
+
+    [GeneratedRegex(
+        @"^(?<capability>\S+) .*conflicts with (?:\(installed\) |file from package )?(?<package>\S+)$",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex Conflict();
+}
