@@ -19,7 +19,8 @@ programs=$root/artifacts/bin
 labs=/srv/lab-acceptance-$$
 
 parts=(
-    live agents predictions health routines upgrade backup takeover takeover-dead-node tutorials
+    live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-dnf takeover-zypper
+    tutorials packages arm64 debian-13
     vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs vm-tutorial-nfs vm-tutorial-drbd-mariadb
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum sim-predictions
@@ -30,7 +31,7 @@ build_programs() { bash "$root/eng/native.sh"; }
 build_package() {
     [ -z "${MAINSTAY_PACKAGE:-}" ] || return 0
     rm -f "$root"/artifacts/package/*.deb
-    bash "$root/eng/package.sh" || return 1
+    bash "$root/eng/package.sh" --fast || return 1
     local built=("$root"/artifacts/package/*.deb)
     MAINSTAY_PACKAGE=${built[0]}
 }
@@ -47,6 +48,19 @@ build_earlier_package() {
     fi
     local built=("$tree"/artifacts/package/*.deb)
     UPGRADE_FROM=${built[0]}
+}
+
+# A user may build from any clone, and a local URL once made the build fail.
+all_packages() {
+    local clone=$root/artifacts/clone
+    rm -rf "$clone"
+    git clone --quiet "file://$root" "$clone" &&
+        bash "$clone/eng/package.sh" --arch all &&
+        bash "$clone/eng/package/check.sh" "$clone/artifacts/package"
+}
+
+debian_13() {
+    dotnet build "$root/tests/Mainstay.Lab.Tests" -v quiet && "$root/eng/lab/debian-13.sh" "$MAINSTAY_PACKAGE"
 }
 
 routines() { LAB_DIR=$labs/routines "$root/lab/routines.py" --package "$MAINSTAY_PACKAGE" "$@"; }
@@ -137,6 +151,10 @@ run_part() {
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/$1.sh" "$MAINSTAY_PACKAGE" ;;
+    takeover-dnf | takeover-zypper) build_package && host_script "$1.long" ;;
+    packages) all_packages ;;
+    arm64) LAB_DIR=$labs/$1 "$root/eng/lab/arm64.sh" ;;
+    debian-13) build_package && debian_13 ;;
     vm-tutorial-*) build_package && vm_tutorial "$1" ;;
     tutorials) build_package && tutorials ;;
     vm-*) build_package && vm_fixture "$1" ;;

@@ -15,6 +15,7 @@ packages=(
     faketime                                                                       # recorded command lines at their time
     libxml2-utils                                                                  # RELAX NG beside our own validator
     zlib1g-dev binutils lintian dpkg-repack                                        # machine code, and the package
+    rpm rpmlint dnf createrepo-c cpio xz-utils patchelf                            # the RPM, the tarball, and the old glibc
     openssh-client libwrap0                                                        # 'mainstay takeover' between hosts
     dbus systemd                                                                   # hosts with a real systemd
     pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates

@@ -5,6 +5,7 @@
 #   takeover-host.sh share SHARE PACKAGE [TOOL...]   on one host: ssh key, certificates, and an archive for apt
 #   takeover-host.sh arbiter                         on the same host, if the cluster has a quorum device
 #   takeover-host.sh node SHARE COUNT [ARBITER]      on each of the COUNT nodes
+#   takeover-host.sh rpm_node SHARE COUNT            instead of all these, on hosts that rpm-host.sh has prepared
 #   takeover-host.sh resources                       on one node, once all are online
 #   takeover-host.sh fingerprint                     prints what a restart or a change of role would alter
 #
@@ -96,6 +97,14 @@ node() {
     install -m 400 "$1/authkey" /etc/corosync
     print_conf "$2" "${3:-}" >/etc/corosync/corosync.conf
     [ -z "${3:-}" ] || systemctl add-wants multi-user.target corosync-qdevice
+    /etc/lab/boot start
+}
+
+rpm_node() {
+    set_up_ssh "$1"
+    install -m 400 "$1/authkey" /etc/corosync
+    print_conf "$2" '' >/etc/corosync/corosync.conf
+    systemctl enable corosync pacemaker
     /etc/lab/boot start
 }
 

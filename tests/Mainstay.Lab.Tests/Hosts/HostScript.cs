@@ -8,11 +8,14 @@ namespace Mainstay.Lab.Tests.Hosts;
 /// <summary>
 /// Plays what an administrator types, from a file in <c>Scripts</c>. Its lines:
 /// <code>
+/// needs dnf rpmbuild        skips the script where a program is missing
+/// needs package *.rpm       skips it unless $PACKAGES, the folder of the Debian package, has such a file
+/// needs sysroot             skips it unless the programs were linked against the old glibc in $SYSROOT
 /// up 3 --links 2            hosts with systemd and the reference's packages
 /// install n1,n2             Mainstay's package takes their place
 /// lab poweroff n3           a command of the lab
 /// play FILE                 the lines of another file
-/// n1: COMMAND               has to succeed; $SHARE is a folder that all hosts see, $SCRIPTS this one
+/// n1: COMMAND               has to succeed; $SHARE is a folder that all hosts see, $SCRIPTS this one, $ROOT the checkout
 /// n1 exits 1: COMMAND       has to end with that code
 /// n1 until: COMMAND         is repeated until it succeeds
 ///   ~ PATTERN, !~ PATTERN   what the command before has, or has not, printed
@@ -48,6 +51,9 @@ internal sealed class HostScript : IDisposable
             TestContext.Current.TestOutputHelper?.WriteLine($"{DateTime.UtcNow:mm:ss.f} {line}");
             switch (line.Split(' '))
             {
+                case ["needs", "package", var pattern]: PackagedHosts.SkipWithout(pattern); break;
+                case ["needs", "sysroot"]: Sysroot.SkipUnlessUsed(); break;
+                case ["needs", .. var programs]: LabCluster.SkipWhereImpossible(programs); break;
                 case ["up", var count, .. var options]: _hosts = PackagedHosts.BeforeInstallation(int.Parse(count), options); break;
                 case ["install", var nodes]:
                     _hosts!.Run($"{PackagedHosts.RemoveReference}; dpkg --install {PackagedHosts.Package}", nodes);
@@ -72,7 +78,10 @@ internal sealed class HostScript : IDisposable
     private async Task TypeAsync(string line)
     {
         var parts = line.Split(": ", 2);
-        var (head, command) = (parts[0].Split(' '), $"cd /var/tmp; export SHARE={_share.FullName} SCRIPTS={Folder}; {parts[1]}");
+        var head = parts[0].Split(' ');
+        var variables = $"SHARE={_share.FullName} SCRIPTS={Folder} ROOT={Repository.Root} "
+            + $"PACKAGES={PackagedHosts.Folder} SYSROOT={Sysroot.Folder}";
+        var command = $"cd /var/tmp; export {variables}; {parts[1]}";
         if (head is [_, "until"])
         {
             await _hosts!.UntilAsync(command, head[0]);

@@ -61,6 +61,33 @@ public sealed class PackageTests
         Assert.Equal("", hosts.Run("dpkg-divert --list 'mainstay*'"));
     }
 
+    /// <summary>Ansible's apt module runs the first command. Empty packages stand in for Debian's.</summary>
+    [Fact]
+    public void Apt_removes_Mainstay_only_if_the_command_names_it()
+    {
+        using var hosts = Alone();
+        var server = hosts.Run(WebServer);
+        hosts.Run("""
+            mkdir -p /var/tmp/archive/pcs/DEBIAN; cd /var/tmp/archive
+            printf 'Package: pcs\nVersion: 1\nArchitecture: all\nMaintainer: lab\nDescription: empty\n' >pcs/DEBIAN/control
+            dpkg-deb --build pcs; dpkg-scanpackages . >Packages
+            rm -rf /etc/apt/sources.list.d/* /var/lib/apt/lists/*
+            echo 'deb [trusted=yes] file:/var/tmp/archive ./' >/etc/apt/sources.list
+            apt-get -qq update
+            """);
+
+        foreach (var command in new[] { "apt-get -y install pcs", "apt -y install pcs=1", "apt-get -y remove libnss3-tools" })
+        {
+            var refused = hosts.Lab.Try("n1", "sh", "-c", command);
+            Assert.Equal(100, refused.ExitCode);
+            Assert.Contains("This command would remove Mainstay", refused.Error);
+        }
+
+        Assert.Equal(server, hosts.Run($"{IsServed}; {WebServer}"));
+        hosts.Run("DEBIAN_FRONTEND=noninteractive apt-get -y install pcs mainstay-; test ! -L /etc/apt/apt.conf.d/50mainstay");
+        Assert.Equal("", hosts.Lab.Try("n1", "pgrep", "-l", "nginx|mainstay").Output);
+    }
+
     [Theory]
     [InlineData("manager")]
     [InlineData("ring")]

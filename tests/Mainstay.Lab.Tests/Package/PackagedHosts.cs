@@ -23,7 +23,15 @@ internal sealed class PackagedHosts : IDisposable
     /// <summary>The package under test.</summary>
     public static string? Package => Environment.GetEnvironmentVariable("MAINSTAY_PACKAGE");
 
+    /// <summary>The folder of the package under test, where <c>eng/package.sh</c> has put the other kinds.</summary>
+    public static string? Folder => Path.GetDirectoryName(Package);
+
     public LabCluster Lab { get; }
+
+    /// <summary>Skips the test unless a package that matches the pattern lies beside the Debian package.</summary>
+    public static void SkipWithout(string pattern) => Assert.SkipUnless(
+        Folder is not null && Directory.EnumerateFiles(Folder, pattern).Any(),
+        $"no {pattern} lies beside MAINSTAY_PACKAGE (eng/package.sh builds one)");
 
     /// <summary>The output of commands that all have to succeed.</summary>
     public string Run(string script, string node = "n1") => Lab.Shell(node, "set -e; " + script).Trim();
