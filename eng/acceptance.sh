@@ -20,7 +20,7 @@ labs=/srv/lab-acceptance-$$
 
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-dnf takeover-zypper
-    tutorials packages arm64 debian-13
+    tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
     vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs vm-tutorial-nfs vm-tutorial-drbd-mariadb
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum sim-predictions
@@ -57,6 +57,11 @@ all_packages() {
     git clone --quiet "file://$root" "$clone" &&
         bash "$clone/eng/package.sh" --arch all &&
         bash "$clone/eng/package/check.sh" "$clone/artifacts/package"
+}
+
+libraries() {
+    LAB_DIR=$labs/$1 LAB_TOOL=$root/lab/lab python3 "${MAINSTAY_SHARED:-$root/../shared}/cases/libraries/run_libraries.py" \
+        --stack "${1#libraries-}" --bin "$programs"
 }
 
 debian_13() {
@@ -153,6 +158,7 @@ run_part() {
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/$1.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dnf | takeover-zypper) build_package && host_script "$1.long" ;;
     packages) all_packages ;;
+    libraries-*) build_programs && libraries "$1" ;;
     arm64) LAB_DIR=$labs/$1 "$root/eng/lab/arm64.sh" ;;
     debian-13) build_package && debian_13 ;;
     vm-tutorial-*) build_package && vm_tutorial "$1" ;;

@@ -11,6 +11,7 @@ packages=(
     apache2 postgresql                                                             # the services of the tutorials
     corosync pacemaker pacemaker-cli-utils                                         # the reference, as peer and oracle
     gcc libc6-dev libcpg-dev                                                       # the C client on the reference's side
+    libquorum-dev libvotequorum-dev libcmap-dev libcfg-dev                         # its other libraries, on our ring
     corosync-qdevice corosync-qnetd                                                # its quorum device
     faketime                                                                       # recorded command lines at their time
     libxml2-utils                                                                  # RELAX NG beside our own validator

@@ -8,7 +8,7 @@
 
 Needs root, the lab (lab/README.md), Corosync with libcpg's header, and cc. Both rings stand side by side, each in a lab
 of its own; every measurement is made on the one, then on the other, while the first is idle. The load is the lab's cpgload, linked with
-libcpg for Corosync and with mainstay_cpg.c for Mainstay.
+Debian's libcpg for both.
 
 Both rings are loaded for a second that does not count. Throughput: one sender sends all it can; what counts is the slowest member's rate.
 Latency: a member sends 64 bytes 100 times a second for three times --seconds; own: until it is delivered to itself in agreed order; others:
@@ -56,12 +56,12 @@ def say(text):
 def build():
     """The programs as they ship, and the load generator for each ring."""
     subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
-    source, shim = os.path.join(stacks.LAB, "cpgload.c"), os.path.join(ROOT, "bench", "ring", "mainstay_cpg.c")
+    source = os.path.join(stacks.LAB, "cpgload.c")
     made = {}
-    for stack, rest in (("corosync", ["-lcpg"]), ("mainstay", [shim])):
+    for stack in STACKS:
         os.makedirs(LAB_DIRS[stack], exist_ok=True)
         made[stack] = os.path.join(LAB_DIRS[stack], "cpgload")
-        subprocess.run(["cc", "-O2", "-o", made[stack], source, *rest], check=True)
+        subprocess.run(["cc", "-O2", "-o", made[stack], source, "-lcpg"], check=True)
     return made | {"managed": made["mainstay"]}
 
 

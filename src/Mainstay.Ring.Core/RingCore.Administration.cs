@@ -23,6 +23,13 @@ public sealed partial class RingCore
     public IEnumerable<KeyValuePair<ReadOnlyMemory<byte>, IReadOnlyList<GroupProcess>>> Groups =>
         _groups.Groups.Select(g => new KeyValuePair<ReadOnlyMemory<byte>, IReadOnlyList<GroupProcess>>(g.Name, [.. g.Members]));
 
+    /// <summary>All nodes that votequorum has ever heard of, ascending.</summary>
+    public IEnumerable<(uint NodeId, VoteViewState State)> KnownVoters =>
+        _votes.Nodes.Select(node => (node.Id, (VoteViewState)node.State));
+
+    /// <summary>The members of a group, ascending. The list changes with the group.</summary>
+    public IReadOnlyList<GroupProcess> MembersOf(ReadOnlySpan<byte> group) => _groups.Find(group)?.Members ?? [];
+
     /// <summary>Brings keys that count messages up to date; call it before the map is read.</summary>
     public void RefreshMap() => _map.PublishTraffic(_traffic);
 
@@ -111,8 +118,20 @@ public sealed partial class RingCore
         return true;
     }
 
-    /// <summary>A client wants to be asked before this node goes down by request.</summary>
-    public void WatchShutdown(int client) => _shutdownWatchers.Add(client);
+    /// <summary>A client wants to be asked before this node goes down by request. It is also asked about a request that is under way.</summary>
+    public void WatchShutdown(int client, RingOutbox outbox)
+    {
+        if (!_shutdownWatchers.Add(client) || _shutdown is not { } request) return;
+        request.Ask(client);
+        outbox.Add(new RingOutput { Kind = RingOutputKind.ShutdownAsked, Client = client, Number = (uint)request.Kind });
+    }
+
+    /// <summary>A client no longer wants to be asked. It has nothing against a request that is under way.</summary>
+    public void StopWatchingShutdown(Instant now, int client, RingOutbox outbox)
+    {
+        _shutdownWatchers.Remove(client);
+        AnswerShutdown(now, client, agrees: true, outbox);
+    }
 
     /// <summary>
     /// Asks for this node to go down. Watchers are told by <see cref="RingOutputKind.ShutdownAsked"/>, the requester by
@@ -122,12 +141,13 @@ public sealed partial class RingCore
     public bool RequestShutdown(Instant now, int client, ShutdownKind kind, RingOutbox outbox)
     {
         if (_shutdown is not null) return false;
-        foreach (var watcher in _shutdownWatchers)
+        List<int> watchers = [.. _shutdownWatchers.Where(watcher => watcher != client)];
+        foreach (var watcher in watchers)
         {
             outbox.Add(new RingOutput { Kind = RingOutputKind.ShutdownAsked, Client = watcher, Number = (uint)kind });
         }
 
-        IEnumerable<int> asked = kind == ShutdownKind.Immediate ? [] : _shutdownWatchers;
+        IEnumerable<int> asked = kind == ShutdownKind.Immediate ? [] : watchers;
         _shutdown = new ShutdownRequest(client, kind, asked, now + TimeSpan.FromMilliseconds(ShutdownTimeout()));
         DecideShutdown(now, outbox);
         return true;

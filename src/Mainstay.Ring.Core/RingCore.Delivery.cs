@@ -31,6 +31,7 @@ public sealed partial class RingCore
         _sync.Begin(change.Ring, members);
         _configVersions.Clear();
         _groups.BeginSynchronisation(members, transitional);
+        _synchronising = new RingMembers(change.Ring, members, [.. _groups.LostNodes]);
         UpdatePeers();
         if (_options.Quorum.IsEnabled) _votes.BeginSynchronisation(members);
         SendSync(new SyncMessage(change.Ring, Synchronisation.OwnServices));
@@ -78,7 +79,7 @@ public sealed partial class RingCore
             switch (_sync.Next())
             {
                 case SyncStep.Process:
-                    SendState((ServiceId)_sync.CurrentService);
+                    SendState((ServiceId)_sync.CurrentService, outbox);
                     _owesBarrier = _sync.CurrentService == (int)ServiceId.Votequorum && _votes.HoldsSynchronisation;
                     if (_owesBarrier) AskDevice(outbox);
                     else SendSync(new SyncMessage(_sync.Ring, null));
@@ -110,7 +111,7 @@ public sealed partial class RingCore
         _pending.Enqueue((MessageGroup.Synchronisation, buffer));
     }
 
-    private void SendState(ServiceId service)
+    private void SendState(ServiceId service, RingOutbox outbox)
     {
         switch (service)
         {
@@ -121,6 +122,7 @@ public sealed partial class RingCore
                 SendProcessLists();
                 break;
             case ServiceId.Votequorum when _options.Quorum.IsEnabled:
+                outbox.Add(new RingOutput { Kind = RingOutputKind.VotersKnown, Ring = _synchronising });
                 _votes.Process();
                 break;
             default:
@@ -159,6 +161,7 @@ public sealed partial class RingCore
                 break;
             case ServiceId.Cpg:
                 foreach (var (group, change) in _groups.Activate()) NotifyGroup(group, change, outbox);
+                outbox.Add(new RingOutput { Kind = RingOutputKind.GroupsSynchronised, Ring = _synchronising });
                 UpdatePeers();
                 break;
             case ServiceId.Votequorum when _options.Quorum.IsEnabled:

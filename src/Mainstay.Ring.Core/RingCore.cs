@@ -76,6 +76,7 @@ public sealed partial class RingCore
     private Instant _leaveDeadline = Instant.Never;
     private Instant _shutdownDeadline = Instant.Never;
     private uint[] _transitional = [];
+    private RingMembers _synchronising = RingMembers.None;
     private bool _quorumChanged;
     private bool _configVersionChecked;
     private bool _owesBarrier;
@@ -315,6 +316,7 @@ public sealed partial class RingCore
     private void FinishInput(Instant now, RingOutbox outbox)
     {
         while (_votes.Log.TryDequeue(out var line)) outbox.Log(line.Priority, line.Text);
+        TellExpectedVotes(outbox);
         if (_votes.StoreTrackingBarrier is { } barrier)
         {
             _votes.StoreTrackingBarrier = null;
@@ -339,8 +341,17 @@ public sealed partial class RingCore
         if (_quorumChanged || (_votes.HasChanged && IsSynchronised)) PublishQuorum(outbox);
     }
 
+    private void TellExpectedVotes(RingOutbox outbox)
+    {
+        while (_votes.ExpectedVotesChanges.TryDequeue(out var votes))
+        {
+            outbox.Add(new RingOutput { Kind = RingOutputKind.ExpectedVotesChanged, Number = votes });
+        }
+    }
+
     private void PublishQuorum(RingOutbox outbox)
     {
+        TellExpectedVotes(outbox);
         _quorumChanged = false;
         _votes.HasChanged = false;
         _map.PublishQuorum(QuorumKeys);

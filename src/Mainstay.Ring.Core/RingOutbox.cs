@@ -57,6 +57,15 @@ public enum RingOutputKind : byte
 
     /// <summary>The process must end: <see cref="RingOutput.Text"/> says why.</summary>
     Terminate,
+
+    /// <summary>The process groups are now those of the new <see cref="RingOutput.Ring"/>. This is for all clients.</summary>
+    GroupsSynchronised,
+
+    /// <summary>The members of the new <see cref="RingOutput.Ring"/> begin to exchange their votes. This is for all clients.</summary>
+    VotersKnown,
+
+    /// <summary>The expected votes are now <see cref="RingOutput.Number"/>. This is for all clients.</summary>
+    ExpectedVotesChanged,
 }
 
 /// <summary>One output to the clients or the process. Which properties count depends on <see cref="Kind"/>.</summary>
@@ -79,6 +88,9 @@ public readonly struct RingOutput
 
     /// <summary>The quorum to report, frozen at this point of the order.</summary>
     public QuorumView? Quorum { get; init; }
+
+    /// <summary>The ring that is being synchronised.</summary>
+    public RingMembers? Ring { get; init; }
 
     /// <summary>Priority of a log line.</summary>
     public LogPriority Priority { get; init; }

@@ -88,7 +88,19 @@ internal sealed unsafe class ClientConnection : IDisposable
     public uint DeviceRequest { get; set; }
 
     /// <summary>Name of the client's program as the kernel knows it.</summary>
-    public string ProcessName => _processName ??= NameOf(ProcessId);
+    public string ProcessName => _processName ??= ClientStatistics.NameOf(ProcessId);
+
+    /// <summary>One connection serves for all services here. It counts for cpg if it is in a group, and else for cmap.</summary>
+    public ClientStatistics Statistics => new(IsInGroup ? 2 : 0, ProcessId, $"{Number}")
+    {
+        ProcessName = ProcessName,
+        Requests = Requests,
+        Responses = Responses,
+        Dispatched = Dispatched,
+        IsStalled = IsStalled,
+        Stalls = Stalls,
+        Queued = (uint)UnsentSize,
+    };
 
     /// <summary>Bytes that wait to be sent.</summary>
     public int UnsentSize => _unsent.Count;
@@ -253,18 +265,6 @@ internal sealed unsafe class ClientConnection : IDisposable
 
             // Whether the other side is gone the next flush tells.
             return (int)Math.Max(0, sent);
-        }
-    }
-
-    private static string NameOf(uint processId)
-    {
-        try
-        {
-            return File.ReadAllText($"/proc/{processId}/comm").TrimEnd('\n');
-        }
-        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
-        {
-            return string.Empty;
         }
     }
 }

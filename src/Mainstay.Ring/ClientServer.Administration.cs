@@ -26,7 +26,12 @@ internal sealed unsafe partial class ClientServer
     {
         while (map.TryTakeNotification(out var change))
         {
-            if (Find(change.Client) is not { } client) continue;
+            if (Find(change.Client) is not { } client)
+            {
+                OtherTrackers?.Tell(change);
+                continue;
+            }
+
             _frame.Begin(FrameKind.MapChange, 0).UInt32(change.Track).Byte((byte)change.Kind).Text(change.Key);
             Write(change.New);
             Write(change.Old);
@@ -36,7 +41,9 @@ internal sealed unsafe partial class ClientServer
 
         while (map.TryTakeOverrun(out var number))
         {
-            if (Find(number) is { } client) client.CloseReason ??= "too many of the keys that it tracks changed at once";
+            const string Reason = "too many of the keys that it tracks changed at once";
+            if (Find(number) is { } client) client.CloseReason ??= Reason;
+            else OtherTrackers?.Disconnect(number, Reason);
         }
     }
 
@@ -224,7 +231,7 @@ internal sealed unsafe partial class ClientServer
                 Reply(client, request, isMember ? RingError.None : RingError.NotFound, "the node is not a member of the ring");
                 return true;
             case FrameKind.WatchShutdown:
-                _node.WatchShutdown(client.Number);
+                _node.WatchShutdown(client.Number, _outbox);
                 Reply(client, request, RingError.None);
                 return true;
             case FrameKind.AnswerShutdown:

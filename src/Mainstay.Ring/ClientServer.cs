@@ -83,6 +83,9 @@ internal sealed unsafe partial class ClientServer : IDisposable
         _listener.Blocking = false;
     }
 
+    /// <summary>Gets the changes of keys that are meant for other clients than these.</summary>
+    public IMapTrackers? OtherTrackers { get; set; }
+
     /// <summary>The descriptor to wait on for new clients.</summary>
     public int ListenDescriptor => (int)_listener.Handle;
 

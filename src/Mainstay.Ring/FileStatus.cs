@@ -7,11 +7,13 @@ namespace Mainstay.Ring;
 internal readonly unsafe partial struct FileStatus
 {
     private const int StructureSize = 256;
+    private const int LinkCountOffset = 16;
+    private const int OwnerOffset = 20;
     private const int ModeOffset = 28;
     private const int SizeOffset = 40;
     private const int CurrentDirectory = -100;
     private const int EmptyPath = 0x1000;
-    private const uint TypeAndSize = 0x201;
+    private const uint TypeLinksOwnerAndSize = 0x20d;
 
     private const int KindMask = 0xf000;
     private const int Regular = 0x8000;
@@ -26,6 +28,12 @@ internal readonly unsafe partial struct FileStatus
 
     /// <summary>Bytes.</summary>
     public ulong Size { get; }
+
+    /// <summary>The user id of its owner.</summary>
+    public uint Owner { get; private init; }
+
+    /// <summary>How many names it has.</summary>
+    public uint LinkCount { get; private init; }
 
     /// <summary>Whether it is neither a folder nor a pipe, socket or device.</summary>
     public bool IsRegular => _kind == Regular;
@@ -55,12 +63,16 @@ internal readonly unsafe partial struct FileStatus
         Span<byte> status = stackalloc byte[StructureSize];
         fixed (byte* target = status)
         {
-            if (GetStatus(directory, path, flags, TypeAndSize, target) != 0) throw new IOException(Native.LastErrorText);
+            if (GetStatus(directory, path, flags, TypeLinksOwnerAndSize, target) != 0) throw new IOException(Native.LastErrorText);
         }
 
         // In the machine's own order of bytes.
         var kind = MemoryMarshal.Read<ushort>(status[ModeOffset..]) & KindMask;
-        return new FileStatus(kind, MemoryMarshal.Read<ulong>(status[SizeOffset..]));
+        return new FileStatus(kind, MemoryMarshal.Read<ulong>(status[SizeOffset..]))
+        {
+            Owner = MemoryMarshal.Read<uint>(status[OwnerOffset..]),
+            LinkCount = MemoryMarshal.Read<uint>(status[LinkCountOffset..]),
+        };
     }
 
     [LibraryImport("libc", EntryPoint = "statx", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]

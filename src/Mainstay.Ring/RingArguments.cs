@@ -8,6 +8,7 @@ internal sealed record RingArguments
 {
     // sun_path of unix(7), without the zero byte at its end.
     private const int SocketPathSizeMax = 107;
+    private const string UsualRunDirectory = "/run/mainstay";
 
     public const string Usage = """
         usage: mainstay-ring [--config FILE] [--state-dir DIR] [--run-dir DIR] [--node NAME | --nodeid N] [--foreground] [--check]
@@ -31,7 +32,10 @@ internal sealed record RingArguments
 
     public string StateDirectory { get; init; } = "/var/lib/mainstay/ring";
 
-    public string RunDirectory { get; init; } = "/run/mainstay";
+    public string RunDirectory { get; init; } = UsualRunDirectory;
+
+    /// <summary>Whether this is the daemon that the host's tools talk to, rather than one of several on a machine.</summary>
+    public bool IsRingOfHost => Path.TrimEndingDirectorySeparator(RunDirectory) == UsualRunDirectory;
 
     public string? NodeName { get; init; }
 

@@ -22,6 +22,7 @@ internal sealed partial class RingDaemon
         {
             foreach (ref readonly var output in _outbox.Outputs) CarryOut(output);
             _clients.SendWaiting();
+            _libraries.SendWaiting(Now());
         }
 
         foreach (ref readonly var output in _outbox.Network.Outputs)
@@ -114,6 +115,7 @@ internal sealed partial class RingDaemon
                 break;
             default:
                 _clients.Deliver(output);
+                _libraries.Deliver(output);
                 break;
         }
     }

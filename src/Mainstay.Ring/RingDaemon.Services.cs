@@ -28,7 +28,8 @@ internal sealed partial class RingDaemon
     /// <inheritdoc/>
     public RingStatisticsMap Statistics()
     {
-        _statistics.Refresh(Now(), _node, LinkReport, _clients.Connections, _clients.Closed);
+        var clients = _clients.Connections.Select(client => client.Statistics).Concat(_libraries.Statistics);
+        _statistics.Refresh(Now(), _node, LinkReport, [.. clients], _clients.Closed + _libraries.Closed);
         return _statistics;
     }
 
@@ -91,6 +92,7 @@ internal sealed partial class RingDaemon
     {
         var deadline = _statisticsDeadline < _node.NextDeadline ? _statisticsDeadline : _node.NextDeadline;
         if (_clients.NextDeadline < deadline) deadline = _clients.NextDeadline;
+        if (_libraries.NextDeadline < deadline) deadline = _libraries.NextDeadline;
         return _link.NextDeadline < deadline ? _link.NextDeadline : deadline;
     }
 
@@ -138,6 +140,7 @@ internal sealed partial class RingDaemon
         {
             var error = refusal is null ? RingError.None : RingError.InvalidParameter;
             _clients.FinishRequest(waiter.Client, waiter.Request, error, refusal ?? string.Empty);
+            _libraries.FinishReload(waiter.Client, isApplied: refusal is null);
         }
 
         _reloadWaiters.RemoveAll(w => w.IsDelivered);

@@ -4,6 +4,7 @@ using System.Globalization;
 using Mainstay.Ring.Client;
 using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Configuration;
+using Mainstay.Ring.Libraries;
 using Mainstay.Ring.Links;
 using Mainstay.Totem;
 
@@ -28,6 +29,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
     private readonly RingCore _node;
     private readonly RingOutbox _outbox = new();
     private readonly ClientServer _clients;
+    private readonly LibraryServer _libraries;
     private readonly Loopback _loopback = new();
     private readonly Wakeup _wakeup;
     private readonly ConcurrentQueue<Action> _posted = new();
@@ -60,6 +62,10 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         // Multicast has no probes: nobody is given up for want of an answer to one.
         _node = new RingCore(WithProcess(options), _link is MulticastLink ? null : _link);
         _clients = new ClientServer(arguments.SocketPath, _node, _outbox, this, log);
+
+        // Last: a start that fails is tried again, and must not have left the libraries' sockets open.
+        _libraries = OpenLibraries();
+        _clients.OtherTrackers = _libraries;
         Identity = Describe(configuration);
         _errands = new Errands();
         WatchInterfaces();
@@ -114,8 +120,8 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         || userId == Native.EffectiveUser()
         || _configuration.Keys.ContainsKey($"uidgid.config.uid.{userId}")
         || _configuration.Keys.ContainsKey($"uidgid.config.gid.{groupId}")
-        || _node.Map.TryGet($"uidgid.uid.{userId}", out _)
-        || _node.Map.TryGet($"uidgid.gid.{groupId}", out _);
+        || (_node.Map.TryGet($"uidgid.uid.{userId}", out var user) && user.Number == 1)
+        || (_node.Map.TryGet($"uidgid.gid.{groupId}", out var group) && group.Number == 1);
 
     /// <inheritdoc/>
     public RingStatus Status()
@@ -125,8 +131,8 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _link.AddCounters(counters);
         counters["loop.loopback_dropped"] = _loopback.Dropped;
         _meter.AddCounters(counters);
-        counters["ipc.clients"] = _clients.Count;
-        counters["ipc.clients_dropped"] = _clients.Dropped;
+        counters["ipc.clients"] = _clients.Count + _libraries.Count;
+        counters["ipc.clients_dropped"] = _clients.Dropped + _libraries.Dropped;
         counters["log.lines_dropped"] = _log.Dropped;
         return new RingStatus(_node.State.ToString(), RingViews.Of(_node.Quorum), _node.QuorumFlags, counters)
         {
@@ -139,6 +145,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
     {
         _errands.Dispose();
         _clients.Dispose();
+        _libraries.Dispose();
         _link.Dispose();
         _interfaces.Dispose();
         _store.Dispose();
@@ -186,11 +193,13 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
             CarryOut();
         }
 
+        _libraries.Serve(now, _carryOut);
         _clients.Serve(now, _carryOut);
         ApplyChangedKeys();
         ServeTrackers(now);
         _clients.Flush(now);
         CarryOut();
+        _libraries.Flush(now, _carryOut);
         WarnIfLong(_meter.NoteTurn(woke, Now()), "busy for {0} ms (token timeout {1} ms): incoming messages had to wait");
     }
 
@@ -198,7 +207,8 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
     {
         var links = _link.Descriptors;
         var first = links.Length + 3;
-        var count = first + _clients.Count;
+        var firstLibrary = first + _clients.Count;
+        var count = firstLibrary + _libraries.DescriptorCount;
         if (_polled.Length < count) Array.Resize(ref _polled, count * 2);
         _polled[0] = new PollDescriptor { Descriptor = _wakeup.Descriptor, Wanted = Native.PollIn };
         var isOpen = _clients.IsOpen(Now());
@@ -216,6 +226,8 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
             _polled[first + i] = new PollDescriptor { Descriptor = client.Descriptor, Wanted = (short)wanted };
         }
 
+        var ofLibraries = _polled.AsSpan(firstLibrary, count - firstLibrary);
+        _libraries.Describe(Now(), ofLibraries);
         var timeout = Timeout(deadline);
         int ready;
         fixed (PollDescriptor* descriptors = _polled)
@@ -226,11 +238,12 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _hasDatagrams = false;
         if (ready <= 0) return;
         if (_polled[0].Happened != 0) _wakeup.Reset();
-        for (var i = 0; i < count - first; i++)
+        for (var i = 0; i < firstLibrary - first; i++)
         {
             if ((_polled[first + i].Happened & (Native.PollIn | Native.PollProblem)) != 0) _clients.Read(_clients[i]);
         }
 
+        _libraries.Read(Now(), ofLibraries);
         if (_polled[1].Happened != 0) _clients.Accept(Now());
         if (_polled[first - 1].Happened != 0) ReadInterfaces();
         var hasError = false;
@@ -251,7 +264,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         CarryOut();
     }
 
-    private bool HasWork => _loopback.Count > 0 || _clients.HasWork || _link.HasRest;
+    private bool HasWork => _loopback.Count > 0 || _clients.HasWork || _libraries.HasWork || _link.HasRest;
 
     private TimeSpecification Timeout(Instant deadline)
     {

@@ -17,8 +17,11 @@ internal sealed class RingStatisticsMap(LoopMeter meter)
     private const string ClearPrefix = "stats.clear.";
     private const int ScheduleMissesMax = 10;
 
+    private static readonly TimeSpan s_recent = TimeSpan.FromMilliseconds(250);
+
     private readonly SortedDictionary<string, ulong> _cleared = new(StringComparer.Ordinal);
     private readonly LinkedList<(ulong Timestamp, float Delay)> _scheduleMisses = [];
+    private Instant _recentUntil;
 
     /// <summary>The keys as of the last <see cref="Refresh"/>; clients cannot change them.</summary>
     public KeyMap Keys { get; } = new(static _ => true);
@@ -30,8 +33,11 @@ internal sealed class RingStatisticsMap(LoopMeter meter)
         if (_scheduleMisses.Count > ScheduleMissesMax) _scheduleMisses.RemoveLast();
     }
 
+    /// <summary>Whether <see cref="Refresh"/> ran a moment ago, and nothing was cleared since.</summary>
+    public bool IsRecent(Instant now) => now < _recentUntil;
+
     /// <summary>Reads all sources.</summary>
-    public void Refresh(Instant now, RingCore node, ILinkReport links, IReadOnlyList<ClientConnection> clients, long closedClients)
+    public void Refresh(Instant now, RingCore node, ILinkReport links, IReadOnlyList<ClientStatistics> clients, long closedClients)
     {
         var current = new SortedDictionary<string, MapValue>(StringComparer.Ordinal);
         foreach (var (key, value) in RingStatisticsKeys.Of(now, node)) current[key] = value;
@@ -49,6 +55,7 @@ internal sealed class RingStatisticsMap(LoopMeter meter)
         }
 
         Keys.Replace(current, static _ => true);
+        _recentUntil = now + s_recent;
     }
 
     /// <summary>A client writes a key: only those of <see cref="ClearPrefix"/> mean something.</summary>
@@ -67,6 +74,7 @@ internal sealed class RingStatisticsMap(LoopMeter meter)
             : null;
         if (prefixes is null) return false;
         foreach (var prefix in prefixes) Clear(prefix);
+        _recentUntil = Instant.Zero;
         return true;
     }
 
@@ -104,29 +112,11 @@ internal sealed class RingStatisticsMap(LoopMeter meter)
         }
     }
 
-    private static void AddClients(SortedDictionary<string, MapValue> current, IReadOnlyList<ClientConnection> clients, long closed)
+    private static void AddClients(SortedDictionary<string, MapValue> current, IReadOnlyList<ClientStatistics> clients, long closed)
     {
         current["stats.ipcs.global.active"] = MapValue.Of((ulong)clients.Count);
         current["stats.ipcs.global.closed"] = MapValue.Of((ulong)closed);
-        foreach (var client in clients)
-        {
-            // One connection serves for all services here: it is counted to process groups if it is in one, else to cmap.
-            var service = client.IsInGroup ? 2 : 0;
-            var prefix = string.Create(CultureInfo.InvariantCulture, $"stats.ipcs.service{service}.{client.ProcessId}.{client.Number}.");
-            current[prefix + "dispatched"] = MapValue.Of(client.Dispatched);
-            current[prefix + "flow_control"] = MapValue.Of(client.IsStalled ? 1u : 0u);
-            current[prefix + "flow_control_count"] = MapValue.Of(client.Stalls);
-            current[prefix + "invalid_request"] = MapValue.Of(0UL);
-            current[prefix + "overload"] = MapValue.Of(0UL);
-            current[prefix + "procname"] = MapValue.Of(client.ProcessName);
-            current[prefix + "queued"] = MapValue.Of((uint)client.UnsentSize);
-            current[prefix + "queueing"] = MapValue.Of(client.WantsToSend ? 1 : 0);
-            current[prefix + "recv_retries"] = MapValue.Of(0UL);
-            current[prefix + "requests"] = MapValue.Of(client.Requests);
-            current[prefix + "responses"] = MapValue.Of(client.Responses);
-            current[prefix + "send_retries"] = MapValue.Of(0UL);
-            current[prefix + "sent"] = MapValue.Of((uint)(client.Dispatched + client.Responses));
-        }
+        foreach (var (key, value) in clients.SelectMany(client => client.Entries())) current[key] = value;
     }
 
     private void AddScheduleMisses(SortedDictionary<string, MapValue> current)

@@ -126,7 +126,7 @@ public sealed class AdministrationTests
     {
         var ring = new VirtualRing([1]);
         ring.RunUntilFormed(1);
-        ring[1].WatchShutdown(8);
+        ring.Do(1, (_, outbox) => ring[1].WatchShutdown(8, outbox));
         Shutdown(ring, kind);
         ring.Run(1000);
         Assert.Equal([$"ShutdownAsked 8 {(int)kind}"], ring.Answers(1));
@@ -144,7 +144,7 @@ public sealed class AdministrationTests
     {
         var ring = new VirtualRing([1]);
         ring.RunUntilFormed(1);
-        ring[1].WatchShutdown(8);
+        ring.Do(1, (_, outbox) => ring[1].WatchShutdown(8, outbox));
         ring[1].Map.Set("cfg.shutdown_timeout", MapValue.Of(2000u));
         Shutdown(ring, kind);
         ring.Run(1900);
@@ -158,7 +158,7 @@ public sealed class AdministrationTests
     {
         var ring = new VirtualRing([1]);
         ring.RunUntilFormed(1);
-        ring[1].WatchShutdown(8);
+        ring.Do(1, (_, outbox) => ring[1].WatchShutdown(8, outbox));
         Shutdown(ring, ShutdownKind.Request);
         ring.Disconnect(1, 8);
         ring.Run(100);
@@ -166,7 +166,7 @@ public sealed class AdministrationTests
 
         ring = new VirtualRing([1]);
         ring.RunUntilFormed(1);
-        ring[1].WatchShutdown(8);
+        ring.Do(1, (_, outbox) => ring[1].WatchShutdown(8, outbox));
         Shutdown(ring, ShutdownKind.Immediate);
         ring.Run(100);
         Assert.Equal("ShutdownAsked 8 2", ring.Answers(1)[0]);

@@ -145,7 +145,7 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
             yield return Problem(Message.Of(
                 "takeover-library-user",
                 $"{program:program} uses libraries of Corosync or Pacemaker, "
-                + $"which do not work with Mainstay: stop it"));
+                + $"and would lose its connection during the change: stop it"));
         }
     }
 

@@ -57,6 +57,9 @@ public sealed class KeyMap
         return true;
     }
 
+    /// <summary>Whether clients may not change a key.</summary>
+    public bool IsReadOnly(string key) => _isReadOnly(key);
+
     /// <summary>The value of a key.</summary>
     public bool TryGet(string key, out MapValue value) => _values.TryGetValue(key, out value);
 

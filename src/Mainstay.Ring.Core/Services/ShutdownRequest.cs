@@ -47,10 +47,12 @@ internal sealed class ShutdownRequest(int requester, ShutdownKind kind, IEnumera
     {
         get
         {
-            if (_waiting.Count > 0 && !(_isRefused && Kind == ShutdownKind.Request)) return ShutdownOutcome.Pending;
+            if (_waiting.Count > 0) return ShutdownOutcome.Pending;
             return _isRefused && Kind == ShutdownKind.Request ? ShutdownOutcome.Refused : ShutdownOutcome.GoesDown;
         }
     }
+
+    public void Ask(int client) => _waiting.Add(client);
 
     public void Answer(int client, bool agrees)
     {

@@ -58,6 +58,7 @@ internal sealed partial class Votequorum
         {
             case VoteParameter.ExpectedVotes:
                 foreach (var node in Members()) node.Expected = message.Value;
+                ExpectedVotesChanges.Enqueue(message.Value);
                 _expectedBarrier = message.Value;
                 if (_settings.ExpectedVotesTracking) _self.Expected = Math.Max(_self.Expected, _trackingBarrier);
                 Recalculate(true, false);
@@ -128,6 +129,7 @@ internal sealed partial class Votequorum
         if (votes > _self.Expected)
         {
             _self.Expected = votes;
+            ExpectedVotesChanges.Enqueue(votes);
             HasChanged = true;
         }
 

@@ -81,6 +81,9 @@ internal sealed partial class Votequorum
     /// <summary>Lines for the log; drained by the owner.</summary>
     public Queue<(LogPriority Priority, string Text)> Log { get; } = new();
 
+    /// <summary>The expected votes after each time that they were set or have grown; drained by the owner.</summary>
+    public Queue<uint> ExpectedVotesChanges { get; } = new();
+
     /// <summary>Set when quorum or votes changed outside synchronisation; reset by the owner.</summary>
     public bool HasChanged { get; set; }
 

@@ -1,0 +1,117 @@
+using System.Runtime.InteropServices;
+
+namespace Mainstay.Ring.Libraries.Transport;
+
+/// <summary>The calls for files in shared memory. None of them touches a mapped page from user space.</summary>
+internal static unsafe partial class SystemCalls
+{
+    private const string LibC = "libc";
+    private const int OpenReadWrite = 2;
+    private const int OpenCreateNew = 0x40 | 0x80;
+    private const int OpenNonBlocking = 0x800;
+    private const int OpenCloseOnExec = 0x80000;
+    private const int OwnerReadsAndWrites = 0b110_000_000;
+    private const int ProtectReadWrite = 3;
+    private const int MapShared = 1;
+    private const int FutexWakeOperation = 5;
+    private const int FutexAdd = 1 << 28;
+
+    /// <summary>The largest step that the kernel adds to a futex in one call.</summary>
+    private const int FutexStepMax = 2047;
+
+    private static readonly bool s_isArm64 = RuntimeInformation.ProcessArchitecture == Architecture.Arm64;
+    private static readonly int s_openNoFollow = s_isArm64 ? 0x8000 : 0x20000;
+    private static readonly long s_futexCall = s_isArm64 ? 98 : 202;
+
+    /// <summary>Creates a file that must not exist yet. Returns its descriptor, or -1.</summary>
+    public static int Create(string path) =>
+        Open(path, OpenReadWrite | OpenCreateNew | OpenCloseOnExec, OwnerReadsAndWrites);
+
+    /// <summary>Opens a file that a client has named, unless it is a link. Returns its descriptor, or -1.</summary>
+    public static int OpenUntrusted(string path) =>
+        Open(path, OpenReadWrite | OpenNonBlocking | OpenCloseOnExec | s_openNoFollow, 0);
+
+    /// <summary>Whether all the bytes could be read.</summary>
+    public static bool TryRead(int file, Span<byte> target, long offset)
+    {
+        fixed (byte* bytes = target) return ReadAt(file, bytes, (nuint)target.Length, offset) == target.Length;
+    }
+
+    /// <summary>Whether all the bytes could be written.</summary>
+    public static bool TryWrite(int file, ReadOnlySpan<byte> source, long offset)
+    {
+        fixed (byte* bytes = source) return WriteAt(file, bytes, (nuint)source.Length, offset) == source.Length;
+    }
+
+    public static bool TryReadWord(int file, long offset, out uint word)
+    {
+        word = 0;
+        return TryRead(file, MemoryMarshal.AsBytes(new Span<uint>(ref word)), offset);
+    }
+
+    public static bool TryWriteWord(int file, long offset, uint word) =>
+        TryWrite(file, MemoryMarshal.AsBytes(new ReadOnlySpan<uint>(in word)), offset);
+
+    /// <summary>Maps the beginning of a file. Returns 0 if that fails.</summary>
+    public static nint Map(int file, int size)
+    {
+        var address = MapFile(0, (nuint)size, ProtectReadWrite, MapShared, file, 0);
+        return address == -1 ? 0 : address;
+    }
+
+    /// <summary>
+    /// Has the kernel add to a mapped word atomically, and wake those who sleep on it. If the file was truncated, the call
+    /// fails, where an instruction of this process would end it with SIGBUS.
+    /// </summary>
+    public static bool TryAddAndWake(nint word, int amount)
+    {
+        while (amount != 0)
+        {
+            var step = Math.Clamp(amount, -FutexStepMax, FutexStepMax);
+            var operation = FutexAdd | ((step & 0xfff) << 12);
+            if (Call(s_futexCall, word, FutexWakeOperation, Math.Abs(step), 0, word, operation) < 0) return false;
+            amount -= step;
+        }
+
+        return true;
+    }
+
+    [LibraryImport(LibC, EntryPoint = "ftruncate", SetLastError = true)]
+    public static partial int Truncate(int file, long size);
+
+    [LibraryImport(LibC, EntryPoint = "fchown", SetLastError = true)]
+    public static partial int ChangeOwner(int file, uint user, uint group);
+
+    [LibraryImport(LibC, EntryPoint = "munmap")]
+    public static partial int Unmap(nint address, nuint size);
+
+    [LibraryImport(LibC, EntryPoint = "unlink", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial int Unlink(string path);
+
+    [LibraryImport(LibC, EntryPoint = "rmdir", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial int RemoveDirectory(string path);
+
+    [LibraryImport(LibC, EntryPoint = "mkdir", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    public static partial int MakeDirectory(string path, uint mode);
+
+    [LibraryImport(LibC, EntryPoint = "chmod", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    public static partial int ChangeMode(string path, uint mode);
+
+    [LibraryImport(LibC, EntryPoint = "listen", SetLastError = true)]
+    public static partial int Listen(int socket, int backlog);
+
+    [LibraryImport(LibC, EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Open(string path, int flags, int mode);
+
+    [LibraryImport(LibC, EntryPoint = "pread")]
+    private static partial nint ReadAt(int file, byte* target, nuint size, long offset);
+
+    [LibraryImport(LibC, EntryPoint = "pwrite", SetLastError = true)]
+    private static partial nint WriteAt(int file, byte* source, nuint size, long offset);
+
+    [LibraryImport(LibC, EntryPoint = "mmap", SetLastError = true)]
+    private static partial nint MapFile(nint address, nuint size, int protection, int flags, int file, long offset);
+
+    [LibraryImport(LibC, EntryPoint = "syscall")]
+    private static partial long Call(long number, nint first, long second, long third, long fourth, nint fifth, long sixth);
+}
