@@ -8,6 +8,9 @@ namespace Mainstay.Ring;
 /// <content>What the clients of Corosync's libraries ask of the daemon itself.</content>
 internal sealed partial class RingDaemon : ILibraryHost
 {
+    // The other errands can wait for a name server, and a reload must not wait for these.
+    private readonly Errands _cleanups;
+
     /// <inheritdoc/>
     public RingConfiguration Configuration => _configuration;
 
@@ -31,7 +34,7 @@ internal sealed partial class RingDaemon : ILibraryHost
     }
 
     /// <inheritdoc/>
-    public void RunElsewhere(Action work) => _errands.Add(work);
+    public void RunElsewhere(Action work) => _cleanups.Add(work);
 
     // A host has one set of the libraries' sockets. It belongs to the host's own ring, and not to a demo or a test.
     private LibraryServer OpenLibraries()

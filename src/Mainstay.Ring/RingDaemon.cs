@@ -68,6 +68,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _clients.OtherTrackers = _libraries;
         Identity = Describe(configuration);
         _errands = new Errands();
+        _cleanups = new Errands();
         WatchInterfaces();
     }
 
@@ -146,6 +147,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _errands.Dispose();
         _clients.Dispose();
         _libraries.Dispose();
+        _cleanups.Dispose();
         _link.Dispose();
         _interfaces.Dispose();
         _store.Dispose();
@@ -193,8 +195,9 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
             CarryOut();
         }
 
-        _libraries.Serve(now, _carryOut);
+        // The manager is among the daemon's own clients, so they get the room in the ring's queue first.
         _clients.Serve(now, _carryOut);
+        _libraries.Serve(now, _carryOut);
         ApplyChangedKeys();
         ServeTrackers(now);
         _clients.Flush(now);

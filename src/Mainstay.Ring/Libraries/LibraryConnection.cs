@@ -190,9 +190,11 @@ internal sealed unsafe class LibraryConnection : IClientChannel
         var count = (nuint)Math.Min(_owedSignals, SignalsPerCallMax);
         fixed (byte* signals = s_signals)
         {
-            // If the client has hung up, the next read notices it.
             var sent = Native.SendTo(Socket, signals, count, Native.MessageDontWait | Native.MessageNoSignal, null, 0);
             if (sent > 0) _owedSignals -= sent;
+
+            // A client that has closed its side gets no more signals. Waiting to send them would make the loop spin.
+            else if (Native.LastError is not (Native.ErrorWouldBlock or Native.ErrorInterrupted)) _owedSignals = 0;
         }
     }
 }

@@ -15,5 +15,5 @@ internal sealed record LibraryContext(RingCore Node, RingOutbox Outbox, ILibrary
     public ToldMembership Membership { get; } = new();
 
     /// <summary>The files from which clients send without a copy of their own.</summary>
-    public ZeroCopyBuffers ZeroCopy { get; } = new();
+    public ZeroCopyBuffers ZeroCopy { get; } = new(Daemon.RunElsewhere);
 }

@@ -30,6 +30,7 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
     private readonly ChunkPool _chunks = new();
     private readonly int _places;
     private Instant _nextTrim;
+    private int _firstToServe;
     private int _lastNumber = FirstNumber;
 
     /// <summary>Opens the sockets of these services.</summary>
@@ -42,6 +43,12 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
         const int Reserved = ClientAdmission.PlacesMax + (2 * ClientAdmission.Reserved);
         var descriptors = (long)Math.Min(Native.OpenFilesMax(), int.MaxValue) - Reserved;
         _places = (int)Math.Clamp(descriptors / DescriptorsPerConnection, 0, ConnectionsMax);
+        if (services.Count > 0 && _places < ConnectionsMax)
+        {
+            context.Log.Warning($"only {_places} clients of Corosync's libraries may connect instead of {ConnectionsMax}: "
+                + "raise the limit of open files (LimitNOFILE, ulimit -n)");
+        }
+
         if (services.Count > 0) SharedFolder.Sweep(context.Options.SharedMemory);
         _listener = new LibraryListener(services, context.Options.SocketPrefix, Admits, _admission, context.Log);
     }
@@ -88,7 +95,16 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
     public void Serve(Instant now, Action carryOut)
     {
         if (_listener.Take(now, _context.Membership.IsKnown) is { } handshake) Connect(now, handshake);
-        foreach (var client in _connections) client.Serve(now, carryOut);
+
+        // The client after the last one that has filled the ring's queue goes first, so none can keep the others out.
+        var first = _firstToServe;
+        for (var step = 0; step < _connections.Count; step++)
+        {
+            var index = (first + step) % _connections.Count;
+            var hadRoom = _context.Node.AcceptsRequests;
+            _connections[index].Serve(now, carryOut);
+            if (hadRoom && !_context.Node.AcceptsRequests) _firstToServe = index + 1;
+        }
     }
 
     /// <summary>Hands the waiting events to the clients.</summary>

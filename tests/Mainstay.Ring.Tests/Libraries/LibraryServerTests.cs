@@ -88,12 +88,39 @@ public sealed class LibraryServerTests
         using (var sender = new RawCpgClient(rig, 2))
         {
             rig.Context.Node.ForceGather(rig.Now, rig.Context.Outbox);
-            texts.ForEach(sender.Multicast);
+            sender.Multicast(texts);
         }
 
         rig.RunUntil(() => reader.Dispatch() == texts.Count && rig.Server.Count == 1);
         Assert.Equal(texts, reader.Messages);
         Assert.Equal(0, rig.Server.Dropped);
+    }
+
+    [Fact]
+    public void A_client_that_sends_faster_than_the_ring_carries_keeps_nobody_out()
+    {
+        using var rig = new LibraryRig(new LibraryOptions { BacklogMax = int.MaxValue, TotalBacklogMax = long.MaxValue });
+        using var flooder = new RawCpgClient(rig, 1);
+        using var other = new RawCpgClient(rig, 2);
+        var burst = Enumerable.Repeat(new string('f', 10_000), 40).ToList();
+        FloodUntil(() => !rig.Context.Node.AcceptsRequests);
+
+        var large = new string('o', 500_000);
+        other.Multicast(large);
+
+        FloodUntil(() => other.Dispatch() > 0 && other.Messages.Contains(large));
+
+        void FloodUntil(Func<bool> condition)
+        {
+            for (var turn = 0; !condition(); turn++)
+            {
+                Assert.True(turn < 3_000, "the condition has not come true");
+                if (flooder.CountUntaken() < 500_000) flooder.Multicast(burst);
+                flooder.Dispatch();
+                flooder.Messages.Clear();
+                rig.Turn();
+            }
+        }
     }
 
     [Fact]

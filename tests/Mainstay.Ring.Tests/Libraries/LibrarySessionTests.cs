@@ -50,7 +50,7 @@ public sealed class LibrarySessionTests
     [Fact]
     public void A_zero_copy_file_must_have_the_usual_name_and_be_the_clients_own()
     {
-        var buffers = new ZeroCopyBuffers();
+        var buffers = new ZeroCopyBuffers(work => work());
         var own = new Peer(1, Native.EffectiveUser(), 0);
         var name = $"/dev/shm/corosync_zerocopy-{Guid.NewGuid().ToString("N")[..6]}";
         var victim = Path.GetTempFileName();

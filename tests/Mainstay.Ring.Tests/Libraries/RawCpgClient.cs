@@ -47,12 +47,30 @@ internal sealed class RawCpgClient : IDisposable
     public static void Connect(Socket socket, LibraryRig rig) =>
         socket.Connect(new UnixDomainSocketEndPoint($"\0{rig.Context.Options.SocketPrefix}cpg".PadRight(108, '\0')));
 
-    public void Multicast(string text) => Send([.. Fields(40, (0, 2), (32, (uint)text.Length)), .. Encoding.ASCII.GetBytes(text)]);
+    public void Multicast(params IReadOnlyList<string> texts)
+    {
+        foreach (var text in texts) Write([.. Fields(40, (0, 2), (32, (uint)text.Length)), .. Encoding.ASCII.GetBytes(text)]);
+        Announce(texts.Count);
+    }
+
+    /// <summary>The bytes of requests that the server has not taken yet.</summary>
+    public int CountUntaken()
+    {
+        var word = new byte[4];
+        RandomAccess.Read(_files[0], word, 4);
+        return (_writePosition - (4 * BitConverter.ToInt32(word)) + _size) % _size;
+    }
 
     /// <summary>Makes a call that has a response.</summary>
     public void AskForLocalNode() => Send(Fields(16, (0, 4)));
 
     public void Send(byte[] request)
+    {
+        Write(request);
+        Announce();
+    }
+
+    private void Write(byte[] request)
     {
         byte[] message = [.. Fields(8, (0, (uint)request.Length), (4, 0xA1A1A1A1)), .. request, .. new byte[-request.Length & 3]];
         var first = Math.Min(message.Length, _size - _writePosition);
@@ -60,11 +78,10 @@ internal sealed class RawCpgClient : IDisposable
         RandomAccess.Write(_files[1], message.AsSpan(first), 0);
         _writePosition = (_writePosition + message.Length) % _size;
         RandomAccess.Write(_files[0], BitConverter.GetBytes(_writePosition / 4), 0);
-        Announce();
     }
 
-    /// <summary>Says that there is one more request. The server may have closed the socket.</summary>
-    public void Announce() => _socket.Send([0], SocketFlags.None, out _);
+    /// <summary>Says that there are more requests. The server may have closed the socket.</summary>
+    public void Announce(int count = 1) => _socket.Send(new byte[count], SocketFlags.None, out _);
 
     /// <summary>Reads one event for each byte on the socket. Returns the number of messages so far.</summary>
     public int Dispatch()

@@ -130,8 +130,11 @@ internal sealed partial class CpgSession(LibraryContext context, IClientChannel 
         return error;
     }
 
+    // Small messages would still fit into a nearly full queue, but a stream of them would then keep all other clients out.
+    private bool MustWaitToSend() => _state == State.Joining || !Node.AcceptsRequests;
+
     private LibraryError? Send(Instant now, ReadOnlySpan<byte> payload) =>
-        _state == State.Joining ? null : ErrorOf(Node.Multicast(now, Client.Number, payload, Outbox), LibraryError.NotExist);
+        MustWaitToSend() ? null : ErrorOf(Node.Multicast(now, Client.Number, payload, Outbox), LibraryError.NotExist);
 
     private bool SendPart(Instant now, LibraryRequest request)
     {
@@ -139,7 +142,7 @@ internal sealed partial class CpgSession(LibraryContext context, IClientChannel 
         var kind = request.UInt32(48);
         var isKnownKind = kind is >= (uint)MessagePart.First and <= (uint)MessagePart.Last;
         if (!isKnownKind || !request.TryTail(56, request.UInt32(40), out var payload)) return Reject();
-        if (_state == State.Joining) return false;
+        if (MustWaitToSend()) return false;
         if (_state != State.Member) return Respond(Response, LibraryError.NotExist);
         if ((MessagePart)kind == MessagePart.First) _hasGroupChanged = false;
         if (_hasGroupChanged) return Respond(Response, LibraryError.Interrupt);

@@ -35,7 +35,8 @@ internal sealed class QuorumSession(LibraryContext context, IClientChannel clien
         switch ((Call)request.Id)
         {
             case Call.IsQuorate:
-                return Respond(Packet.Begin(0, 32).Flag(24, Membership.IsQuorate));
+                // While a ring forms, the last answer may already be wrong.
+                return Node.IsSynchronised && Respond(Packet.Begin(0, 32).Flag(24, Membership.IsQuorate));
             case Call.Track:
                 return Respond(1, Track((Tracking)request.UInt32(16)));
             case Call.StopTracking:

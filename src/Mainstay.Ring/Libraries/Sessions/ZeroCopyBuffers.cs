@@ -8,9 +8,11 @@ namespace Mainstay.Ring.Libraries.Sessions;
 /// The files of <c>cpg_zcb_alloc</c>. The daemon opens and deletes a file that a client names, so it accepts only the
 /// client's own files with libcpg's names.
 /// </summary>
-internal sealed class ZeroCopyBuffers
+/// <param name="runElsewhere">Closes files on another thread, because freeing a large one would delay the token.</param>
+internal sealed class ZeroCopyBuffers(Action<Action> runElsewhere)
 {
-    private const int CountMax = 64;
+    private const int CountMax = 128;
+    private const int CountPerClientMax = 32;
     private const int TokenOffset = 8;
     private const int LengthOffset = 48;
     private const int MessageOffset = 56;
@@ -29,9 +31,9 @@ internal sealed class ZeroCopyBuffers
         var descriptor = SystemCalls.OpenUntrusted(path);
         if (descriptor < 0) return LibraryError.NotExist;
         var file = new SafeFileHandle(descriptor, ownsHandle: true);
-        var error = Adopt(file, peer, path);
+        var error = Adopt(client, file, peer, path);
         if (error == LibraryError.Ok) _files.Add((client, _lastToken), file);
-        else file.Dispose();
+        else runElsewhere(file.Dispose);
         return error;
     }
 
@@ -51,7 +53,7 @@ internal sealed class ZeroCopyBuffers
 
     public void Free(int client, ulong token)
     {
-        if (_files.Remove((client, token), out var file)) file.Dispose();
+        if (_files.Remove((client, token), out var file)) runElsewhere(file.Dispose);
     }
 
     public void FreeAll(int client)
@@ -64,7 +66,7 @@ internal sealed class ZeroCopyBuffers
         && path.StartsWith(prefix, StringComparison.Ordinal)
         && path[prefix.Length..].All(char.IsAsciiLetterOrDigit));
 
-    private LibraryError Adopt(SafeFileHandle file, Peer peer, string path)
+    private LibraryError Adopt(int client, SafeFileHandle file, Peer peer, string path)
     {
         try
         {
@@ -77,7 +79,8 @@ internal sealed class ZeroCopyBuffers
         }
 
         _ = SystemCalls.Unlink(path);
-        if (_files.Count == CountMax) return LibraryError.NoResources;
+        var ofClient = _files.Keys.Count(key => key.Client == client);
+        if (_files.Count == CountMax || ofClient == CountPerClientMax) return LibraryError.NoResources;
         _lastToken++;
         var token = MemoryMarshal.AsBytes(new ReadOnlySpan<ulong>(in _lastToken));
         return SystemCalls.TryWrite((int)file.DangerousGetHandle(), token, TokenOffset) ? LibraryError.Ok : LibraryError.NoResources;

@@ -31,8 +31,7 @@ internal sealed class MessageWriter(SharedRing ring, ChunkPool pool)
     /// <summary>Returns how many messages the ring has taken, or -1 if its files cannot be used.</summary>
     public int Flush()
     {
-        if (_knownFree < Backlog) _knownFree = ring.CountFree();
-        if (_knownFree < 0) return -1;
+        if (_knownFree < Backlog && !ring.TryCountFree(ref _knownFree)) return -1;
         var count = 0;
         var bytes = 0;
         for (; _sizes.TryPeek(out var size) && bytes + size <= _knownFree; count++) bytes += _sizes.Dequeue();

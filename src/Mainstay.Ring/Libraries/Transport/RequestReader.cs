@@ -5,11 +5,13 @@ namespace Mainstay.Ring.Libraries.Transport;
 /// <summary>Copies a client's requests out of its ring, many at a time, so that it cannot change them afterwards.</summary>
 internal sealed class RequestReader(SharedRing ring)
 {
+    private const int BatchSizeMin = 1024;
     private const int BatchSizeMax = 128 * 1024;
 
-    private byte[] _batch = new byte[1024];
+    private byte[] _batch = new byte[BatchSizeMin];
     private int _start;
     private int _end;
+    private int _lastRoom;
     private long _announced;
 
     /// <summary>Whether the ring holds something that is not a request.</summary>
@@ -39,9 +41,10 @@ internal sealed class RequestReader(SharedRing ring)
     private bool TryFill()
     {
         _start = _end = 0;
-        var unread = ring.CountUnread();
-        var copied = Math.Min(unread, BatchSizeMax);
-        if (copied < SharedRing.PrefixSize || !TryCopy(copied) || !IsMessageAt(0, unread)) return false;
+
+        // Requests that were announced are complete. The next ones probably have the size of the last.
+        var copied = (int)Math.Clamp(_announced * _lastRoom, BatchSizeMin, BatchSizeMax);
+        if (!TryCopy(copied) || !IsMessageAt(0, ring.Size - sizeof(uint))) return false;
         if (SharedRing.RoomFor(LengthAt(0)) is var first && first > copied)
         {
             copied = first;
@@ -49,7 +52,12 @@ internal sealed class RequestReader(SharedRing ring)
         }
 
         var count = 0;
-        for (; count < _announced && IsMessageAt(_end, copied); count++) _end += SharedRing.RoomFor(LengthAt(_end));
+        for (; count < _announced && IsMessageAt(_end, copied); count++)
+        {
+            _lastRoom = SharedRing.RoomFor(LengthAt(_end));
+            _end += _lastRoom;
+        }
+
         _announced -= count;
         return count > 0 && ring.TryRelease(_end, count);
     }

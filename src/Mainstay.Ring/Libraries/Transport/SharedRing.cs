@@ -27,11 +27,13 @@ internal sealed class SharedRing : IDisposable
     // glibc's semaphore has its value in the first word, and the kind of its futex in the third.
     private const int SemaphoreKindOffset = SemaphoreOffset + 8;
     private const int SharedFutex = 128;
+    private const int ReadAttemptsMax = 4;
 
     private readonly string _path;
     private int _header = -1;
     private int _data = -1;
     private nint _mappedHeader;
+    private int _shownPosition;
 
     /// <summary>Names the ring. <see cref="TryCreate"/> makes its files.</summary>
     /// <param name="path">The path that the client is told.</param>
@@ -82,20 +84,27 @@ internal sealed class SharedRing : IDisposable
             && SystemCalls.ChangeOwner(_data, user, group) == 0;
     }
 
-    /// <summary>The bytes that the client has written and this side has not taken; -1 if the header is damaged.</summary>
-    public int CountUnread() => PositionAt(WritePositionOffset) is var end and >= 0 ? (end - Position + Size) % Size : -1;
-
-    /// <summary>The bytes that this side may write; -1 if the header is damaged.</summary>
-    public int CountFree()
+    /// <summary>
+    /// Finds out how many bytes this side may write. It leaves <paramref name="free"/> as it is if the client moves on too fast
+    /// for a certain answer, and returns false if the header is damaged.
+    /// </summary>
+    public bool TryCountFree(ref int free)
     {
-        var start = PositionAt(ReadPositionOffset);
-        if (start < 0) return -1;
+        for (var attempt = 0; attempt < ReadAttemptsMax; attempt++)
+        {
+            if (!SystemCalls.TryReadWord(_header, ReadPositionOffset, out var words)) return false;
+            if (!WordAt(ReadPositionOffset).Holds(words)) continue;
+            if (words >= Size / sizeof(uint)) return false;
 
-        // One word stays free, because equal positions mean that the ring is empty.
-        return (start - Position - sizeof(uint) + Size) % Size;
+            // One word stays free, because equal positions mean that the ring is empty.
+            free = ((((int)words - 1) * sizeof(uint)) - Position + Size) % Size;
+            break;
+        }
+
+        return true;
     }
 
-    /// <summary>Copies unread bytes, and leaves them in the ring.</summary>
+    /// <summary>Copies the bytes from the position on, and leaves them in the ring.</summary>
     public bool TryPeek(Span<byte> target)
     {
         var first = Math.Min(target.Length, Size - Position);
@@ -109,8 +118,7 @@ internal sealed class SharedRing : IDisposable
         Position = (Position + bytes) % Size;
 
         // The client takes an empty ring for a full one while the semaphore is above 0, so the semaphore comes first.
-        return SystemCalls.TryAddAndWake(_mappedHeader + SemaphoreOffset, -messages)
-            && SystemCalls.TryWriteWord(_header, ReadPositionOffset, (uint)(Position / sizeof(uint)));
+        return WordAt(SemaphoreOffset).TryAdd(-messages) && TryShowPosition(ReadPositionOffset);
     }
 
     /// <summary>Writes bytes that the client sees only after <see cref="TryPublish"/>.</summary>
@@ -124,9 +132,7 @@ internal sealed class SharedRing : IDisposable
     }
 
     /// <summary>Lets the client read the messages that were appended.</summary>
-    public bool TryPublish(int messages) =>
-        SystemCalls.TryWriteWord(_header, WritePositionOffset, (uint)(Position / sizeof(uint)))
-        && SystemCalls.TryAddAndWake(_mappedHeader + SemaphoreOffset, messages);
+    public bool TryPublish(int messages) => TryShowPosition(WritePositionOffset) && WordAt(SemaphoreOffset).TryAdd(messages);
 
     /// <summary>Makes the client's calls fail from now on, and removes the names of the files.</summary>
     public void Withdraw()
@@ -146,6 +152,19 @@ internal sealed class SharedRing : IDisposable
         _header = _data = -1;
     }
 
-    private int PositionAt(int offset) =>
-        SystemCalls.TryReadWord(_header, offset, out var words) && words < Size / sizeof(uint) ? (int)words * sizeof(uint) : -1;
+    private SharedWord WordAt(int offset) => new(_mappedHeader + offset);
+
+    // The word only moves forward round the ring, so each value that the client sees on the way is a safe one.
+    private bool TryShowPosition(int offset)
+    {
+        if (Position < _shownPosition)
+        {
+            if (!WordAt(offset).TryClear()) return false;
+            _shownPosition = 0;
+        }
+
+        var words = (Position - _shownPosition) / sizeof(uint);
+        _shownPosition = Position;
+        return WordAt(offset).TryAdd(words);
+    }
 }

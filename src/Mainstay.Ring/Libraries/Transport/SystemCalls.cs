@@ -13,15 +13,8 @@ internal static unsafe partial class SystemCalls
     private const int OwnerReadsAndWrites = 0b110_000_000;
     private const int ProtectReadWrite = 3;
     private const int MapShared = 1;
-    private const int FutexWakeOperation = 5;
-    private const int FutexAdd = 1 << 28;
 
-    /// <summary>The largest step that the kernel adds to a futex in one call.</summary>
-    private const int FutexStepMax = 2047;
-
-    private static readonly bool s_isArm64 = RuntimeInformation.ProcessArchitecture == Architecture.Arm64;
-    private static readonly int s_openNoFollow = s_isArm64 ? 0x8000 : 0x20000;
-    private static readonly long s_futexCall = s_isArm64 ? 98 : 202;
+    private static readonly int s_openNoFollow = RuntimeInformation.ProcessArchitecture == Architecture.Arm64 ? 0x8000 : 0x20000;
 
     /// <summary>Creates a file that must not exist yet. Returns its descriptor, or -1.</summary>
     public static int Create(string path) =>
@@ -43,6 +36,7 @@ internal static unsafe partial class SystemCalls
         fixed (byte* bytes = source) return WriteAt(file, bytes, (nuint)source.Length, offset) == source.Length;
     }
 
+    /// <summary>Reads a word byte by byte. <see cref="SharedWord"/> is for words that the client changes meanwhile.</summary>
     public static bool TryReadWord(int file, long offset, out uint word)
     {
         word = 0;
@@ -57,23 +51,6 @@ internal static unsafe partial class SystemCalls
     {
         var address = MapFile(0, (nuint)size, ProtectReadWrite, MapShared, file, 0);
         return address == -1 ? 0 : address;
-    }
-
-    /// <summary>
-    /// Has the kernel add to a mapped word atomically, and wake those who sleep on it. If the file was truncated, the call
-    /// fails, where an instruction of this process would end it with SIGBUS.
-    /// </summary>
-    public static bool TryAddAndWake(nint word, int amount)
-    {
-        while (amount != 0)
-        {
-            var step = Math.Clamp(amount, -FutexStepMax, FutexStepMax);
-            var operation = FutexAdd | ((step & 0xfff) << 12);
-            if (Call(s_futexCall, word, FutexWakeOperation, Math.Abs(step), 0, word, operation) < 0) return false;
-            amount -= step;
-        }
-
-        return true;
     }
 
     [LibraryImport(LibC, EntryPoint = "ftruncate", SetLastError = true)]
@@ -111,7 +88,4 @@ internal static unsafe partial class SystemCalls
 
     [LibraryImport(LibC, EntryPoint = "mmap", SetLastError = true)]
     private static partial nint MapFile(nint address, nuint size, int protection, int flags, int file, long offset);
-
-    [LibraryImport(LibC, EntryPoint = "syscall")]
-    private static partial long Call(long number, nint first, long second, long third, long fourth, nint fifth, long sixth);
 }
