@@ -29,6 +29,7 @@ build_rpm() {
     mv "$root/etc/logrotate.d/corosync" "$root/etc/logrotate.d/mainstay"
     mkdir -p "$root/etc/sysconfig" "$root/var/log/cluster" "$work"
     sed 's,/etc/default/,/etc/sysconfig/,g' packaging/default/mainstay >"$root/etc/sysconfig/mainstay"
+    install -D -m 644 packaging/rpm/protected.conf "$root/etc/dnf/protected.d/mainstay.conf"
     rpm_file_list "$root" >"$work/files"
 
     rpmbuild -bb --target "$arch-linux" packaging/rpm/mainstay.spec --define "_topdir $work" --define "_dbpath $work/db" \

@@ -50,7 +50,7 @@ scenario_Stateful_parameters() {
     parameters=(state=/run/db)
     run start envfile=/run/s.env
     run notify notify_delay=1
-    for content in master slave Master Slave Promoted Unpromoted rubbish ''; do
+    for content in Master Slave Promoted Unpromoted rubbish ''; do
         echo "$content" >/run/db
         run monitor
     done

@@ -73,6 +73,10 @@ if [ "$1" = 0 ]; then /usr/lib/mainstay/deactivate; fi
 %postun
 if [ -d /run/systemd/system ]; then systemctl daemon-reload || :; fi
 
+%triggerprein -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pcs, crmsh
+# Agents need Mainstay's tools to stop their services, and the package that is coming overwrites those tools.
+if [ -x /usr/lib/mainstay/mainstay ]; then /usr/lib/mainstay/mainstay cluster stop --force; fi
+
 %triggerun -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pcs, crmsh
 if [ "$1" != 0 ]; then /usr/lib/mainstay/keep-settings save; fi
 

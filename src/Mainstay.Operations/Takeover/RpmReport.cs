@@ -34,12 +34,26 @@ internal static partial class RpmReport
         };
     }
 
-    // Mainstay provides newer versions than any package asks for. Only a demand for one exact version is out of reach.
     private static bool IsProvided(string capability, List<string> provided)
     {
-        var words = capability.Split(' ');
-        if (words is [_, "=", _]) return provided.Contains(capability, StringComparer.Ordinal);
-        return provided.Exists(offer => offer.Split(' ')[0] == words[0]);
+        var need = capability.Split(' ');
+        var offers = provided.Select(offer => offer.Split(' ')).Where(offer => offer[0] == need[0]);
+
+        // A name without a version, on either side, stands for all versions.
+        return offers.Any(offer => need.Length < 3 || offer.Length < 3 || Meets(offer[2], relation: need[1], need[2]));
+    }
+
+    // Only the numbers of a version count. Its epoch and its release are the distribution's own.
+    private static bool Meets(string offered, string relation, string wanted)
+    {
+        var order = NumbersOf(offered).AsSpan().SequenceCompareTo(NumbersOf(wanted));
+        return relation.Contains(order switch { < 0 => '<', 0 => '=', _ => '>' }, StringComparison.Ordinal);
+
+        static long[] NumbersOf(string version) =>
+        [
+            .. Number().Matches(version.Split(':')[^1].Split('-')[0])
+                .Select(number => long.TryParse(number.ValueSpan, out var value) ? value : long.MaxValue),
+        ];
     }
 
     private static bool IsRefusal(string line, List<string> withdrawn)
@@ -54,6 +68,9 @@ internal static partial class RpmReport
 
     // rpm prints a package as NAME-VERSION-RELEASE.ARCHITECTURE, and only the name can contain a dash.
     private static string NameOf(string package) => string.Join('-', package.Split('-').SkipLast(2));
+
+    [GeneratedRegex("[0-9]+", RegexOptions.NonBacktracking)]
+    private static partial Regex Number();
 
     [GeneratedRegex(@"^(?<capability>.+) is needed by \(installed\) (?<package>\S+)$", RegexOptions.NonBacktracking)]
     private static partial Regex Need();

@@ -55,7 +55,7 @@ internal static class TakeoverCibRules
     {
         _ when NeedsCorosync(resource) => Message.Of(
             "takeover-needs-corosync",
-            $"resource '{resource.Id():id}' needs DLM or Corosync's libraries, which do not work with Mainstay"),
+            $"resource '{resource.Id():id}' needs DLM or OCFS2's cluster stack, which Mainstay does not support"),
         ("ocf", "booth-site") => Message.Of(
             "takeover-booth", $"resource '{resource.Id():id}' runs booth, which is untested with Mainstay"),
         ("stonith", "fence_sbd" or "external/sbd") => Message.Of(

@@ -35,6 +35,7 @@ public sealed class RpmReportTests
 
     [Theory]
     [InlineData("pacemaker-cli = 2.1.5-1 is needed by (installed) pacemaker-remote-2.1.5-1.x86_64", "pacemaker-remote")]
+    [InlineData("pacemaker >= 3.0.10 is needed by (installed) newer-1-1.noarch", "newer")]
     [InlineData("/usr/sbin/pacemaker-remoted is needed by (installed) guests-1:2-3.el9.noarch", "guests")]
     public void A_package_whose_need_Mainstay_does_not_meet_is_named(string line, string package) =>
         Assert.Equal([package], RpmReport.ToPlan($"{PlainSwap}Erase {line}").Removed);
