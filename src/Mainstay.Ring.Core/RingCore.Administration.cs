@@ -118,12 +118,16 @@ public sealed partial class RingCore
         return true;
     }
 
-    /// <summary>A client wants to be asked before this node goes down by request. It is also asked about a request that is under way.</summary>
+    /// <summary>
+    /// A client wants to be asked before this node goes down by request. It is also asked about a request that is under
+    /// way.
+    /// </summary>
     public void WatchShutdown(int client, RingOutbox outbox)
     {
         if (!_shutdownWatchers.Add(client) || _shutdown is not { } request) return;
         request.Ask(client);
-        outbox.Add(new RingOutput { Kind = RingOutputKind.ShutdownAsked, Client = client, Number = (uint)request.Kind });
+        outbox.Add(
+            new RingOutput { Kind = RingOutputKind.ShutdownAsked, Client = client, Number = (uint)request.Kind });
     }
 
     /// <summary>A client no longer wants to be asked. It has nothing against a request that is under way.</summary>

@@ -58,10 +58,14 @@ public enum RingOutputKind : byte
     /// <summary>The process must end: <see cref="RingOutput.Text"/> says why.</summary>
     Terminate,
 
-    /// <summary>The process groups are now those of the new <see cref="RingOutput.Ring"/>. This is for all clients.</summary>
+    /// <summary>
+    /// The process groups are now those of the new <see cref="RingOutput.Ring"/>. This is for all clients.
+    /// </summary>
     GroupsSynchronised,
 
-    /// <summary>The members of the new <see cref="RingOutput.Ring"/> begin to exchange their votes. This is for all clients.</summary>
+    /// <summary>
+    /// The members of the new <see cref="RingOutput.Ring"/> begin to exchange their votes. This is for all clients.
+    /// </summary>
     VotersKnown,
 
     /// <summary>The expected votes are now <see cref="RingOutput.Number"/>. This is for all clients.</summary>

@@ -90,7 +90,9 @@ internal sealed unsafe class ClientConnection : IDisposable
     /// <summary>Name of the client's program as the kernel knows it.</summary>
     public string ProcessName => _processName ??= ClientStatistics.NameOf(ProcessId);
 
-    /// <summary>One connection serves for all services here. It counts for cpg if it is in a group, and else for cmap.</summary>
+    /// <summary>
+    /// One connection serves for all services here. It counts for cpg if it is in a group, and else for cmap.
+    /// </summary>
     public ClientStatistics Statistics => new(IsInGroup ? 2 : 0, ProcessId, $"{Number}")
     {
         ProcessName = ProcessName,

@@ -63,7 +63,10 @@ internal readonly unsafe partial struct FileStatus
         Span<byte> status = stackalloc byte[StructureSize];
         fixed (byte* target = status)
         {
-            if (GetStatus(directory, path, flags, TypeLinksOwnerAndSize, target) != 0) throw new IOException(Native.LastErrorText);
+            if (GetStatus(directory, path, flags, TypeLinksOwnerAndSize, target) != 0)
+            {
+                throw new IOException(Native.LastErrorText);
+            }
         }
 
         // In the machine's own order of bytes.

@@ -34,7 +34,9 @@ internal sealed record RingArguments
 
     public string RunDirectory { get; init; } = UsualRunDirectory;
 
-    /// <summary>Whether this is the daemon that the host's tools talk to, rather than one of several on a machine.</summary>
+    /// <summary>
+    /// Whether this is the daemon that the host's tools talk to, rather than one of several on a machine.
+    /// </summary>
     public bool IsRingOfHost => Path.TrimEndingDirectorySeparator(RunDirectory) == UsualRunDirectory;
 
     public string? NodeName { get; init; }

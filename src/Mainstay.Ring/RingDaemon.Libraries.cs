@@ -41,6 +41,7 @@ internal sealed partial class RingDaemon : ILibraryHost
     {
         var services = Enum.GetValues<LibraryService>()
             .Where(service => service != LibraryService.Votequorum || _configuration.Quorum.IsEnabled);
-        return new LibraryServer(_arguments.IsRingOfHost ? [.. services] : [], new LibraryContext(_node, _outbox, this, _log));
+        return new LibraryServer(
+            _arguments.IsRingOfHost ? [.. services] : [], new LibraryContext(_node, _outbox, this, _log));
     }
 }

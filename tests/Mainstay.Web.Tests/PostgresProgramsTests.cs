@@ -15,7 +15,8 @@ public sealed class PostgresProgramsTests : IDisposable
             ["usr/pgsql-17/bin", "usr/lib/postgresql16/bin", "usr/lib/postgresql/15/bin", "usr/lib/postgresql/9.6/bin", "usr/bin"];
         foreach (var folder in folders)
         {
-            File.WriteAllText(Path.Combine(Directory.CreateDirectory(Path.Combine(_root, folder)).FullName, "pg_ctl"), "");
+            File.WriteAllText(
+                Path.Combine(Directory.CreateDirectory(Path.Combine(_root, folder)).FullName, "pg_ctl"), "");
         }
 
         // This version has only its client.

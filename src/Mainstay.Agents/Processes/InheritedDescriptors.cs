@@ -22,8 +22,8 @@ internal static unsafe class InheritedDescriptors
         s_canCloseRange ? posix_spawn_file_actions_addclosefrom_np(actions, FirstPrivate) : MarkAllCloseOnExec();
 
     /// <summary>
-    /// Marks every open descriptor above 2, so that the kernel closes it in each child. Mainstay opens its own with that
-    /// mark, but a library or the parent process may not.
+    /// Marks every open descriptor above 2, so that the kernel closes it in each child. Mainstay opens its own with
+    /// that mark, but a library or the parent process may not.
     /// </summary>
     internal static int MarkAllCloseOnExec()
     {

@@ -1,6 +1,8 @@
 namespace Mainstay.Hosts.Backups;
 
-/// <summary>Asks dpkg and rpm where files come from. A copy of a packaged agent would lack the rest of its package.</summary>
+/// <summary>
+/// Asks dpkg and rpm where files come from. A copy of a packaged agent would lack the rest of its package.
+/// </summary>
 internal static class PackageOwners
 {
     /// <summary>The package of each file that has one. Without a package manager, no file has.</summary>

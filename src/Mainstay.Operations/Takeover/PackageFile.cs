@@ -3,7 +3,9 @@ namespace Mainstay.Operations.Takeover;
 /// <summary>Reads Mainstay's package, and has the parts of scripts that both kinds of package need.</summary>
 internal static class PackageFile
 {
-    /// <summary>Makes the folder <c>$scratch</c>. It is not below /tmp, because many hosts forbid programs there.</summary>
+    /// <summary>
+    /// Makes the folder <c>$scratch</c>. It is not below /tmp, because many hosts forbid programs there.
+    /// </summary>
     public const string MakeScratch = $"""
         scratch=$(mktemp -d {TakeoverFiles.Folder}-check.XXXXXX)
         trap 'rm -rf "$scratch"' EXIT

@@ -10,6 +10,8 @@ internal sealed record PackagePlan(string[] Replaced, string[] Removed, string[]
     /// <summary>Why the package manager would refuse; null if it would not.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>The files that the new packages bring. An agent among them outlives the package that owns it now.</summary>
+    /// <summary>
+    /// The files that the new packages bring. An agent among them outlives the package that owns it now.
+    /// </summary>
     public IReadOnlyList<string> Brought { get; init; } = [];
 }

@@ -3,8 +3,8 @@ using static Mainstay.Operations.ShellScript;
 namespace Mainstay.Operations.Takeover;
 
 /// <summary>
-/// All that a takeover knows about RPM. It changes the packages with rpm itself, which is the same on all distributions.
-/// dnf or zypper only downloads Pacemaker's packages for the way back.
+/// All that a takeover knows about RPM. It changes the packages with rpm itself, which is the same on all
+/// distributions. dnf or zypper only downloads Pacemaker's packages for the way back.
 /// </summary>
 internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuorumDevice) : IStackPackages
 {
@@ -115,7 +115,8 @@ internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuoru
                 {Download(Downloads)}
                 programs=/usr/lib/mainstay
                 """;
-        shell.Change(node, $"{findPrograms}\n{PackageFile.KeepPrograms}\n{PackageFile.Flush}", isForward ? package : []);
+        shell.Change(
+            node, $"{findPrograms}\n{PackageFile.KeepPrograms}\n{PackageFile.Flush}", isForward ? package : []);
     }
 
     /// <inheritdoc/>
@@ -136,7 +137,8 @@ internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuoru
             """);
     }
 
-    private static string Outgoing(ClusterStack target) => target == ClusterStack.Mainstay ? PacemakerStack : "mainstay";
+    private static string Outgoing(ClusterStack target) =>
+        target == ClusterStack.Mainstay ? PacemakerStack : "mainstay";
 
     // Downloads those packages of Pacemaker that are missing, with their dependencies, and lists them in $incoming.
     private string Download(string folder) => $$"""

@@ -58,7 +58,11 @@ internal static partial class RpmReport
 
     private static bool IsRefusal(string line, List<string> withdrawn)
     {
-        if (line.StartsWith("warning:", StringComparison.Ordinal) || line == "error: Failed dependencies:") return false;
+        if (line.StartsWith("warning:", StringComparison.Ordinal) || line == "error: Failed dependencies:")
+        {
+            return false;
+        }
+
         if (Conflict().Match(line) is not { Success: true } conflict) return true;
 
         // A conflict between the two stacks ends with the change.

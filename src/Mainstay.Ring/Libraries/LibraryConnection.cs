@@ -4,7 +4,9 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Libraries;
 
-/// <summary>One handle of a library: its socket, its three rings and its session. No call of it waits for the client.</summary>
+/// <summary>
+/// One handle of a library: its socket, its three rings and its session. No call of it waits for the client.
+/// </summary>
 internal sealed unsafe class LibraryConnection : IClientChannel
 {
     private const int MessagesPerTurnMax = 256;
@@ -60,7 +62,9 @@ internal sealed unsafe class LibraryConnection : IClientChannel
     /// <summary>Why the daemon disconnects the client, or null.</summary>
     public string? Fault { get; private set; }
 
-    /// <summary>The requests of a client that has hung up are still served, because its library has reported them as sent.</summary>
+    /// <summary>
+    /// The requests of a client that has hung up are still served, because its library has reported them as sent.
+    /// </summary>
     public bool IsFinished => Fault is not null || (_hasHungUp && (!_requests.HasRequests || Session.IsAwaitingAnswer));
 
     /// <summary>Whether a request could be served at once.</summary>
@@ -94,7 +98,9 @@ internal sealed unsafe class LibraryConnection : IClientChannel
     /// <summary>When the waiting events are offered again.</summary>
     private Instant RetryAt { get; set; } = Instant.Never;
 
-    /// <summary>Reads the bytes that announce requests. A client whose socket is full spins, so they are always read.</summary>
+    /// <summary>
+    /// Reads the bytes that announce requests. A client whose socket is full spins, so they are always read.
+    /// </summary>
     public void Receive(Instant now)
     {
         var signals = stackalloc byte[SignalsPerCallMax];

@@ -9,7 +9,7 @@ internal sealed record LibraryContext(RingCore Node, RingOutbox Outbox, ILibrary
     public LibraryOptions Options { get; init; } = new();
 
     /// <summary>The memory in which each response and event is put together.</summary>
-    public Packet Packet { get; } = new();
+    public PacketBuilder Packet { get; } = new();
 
     /// <summary>The membership as the clients were last told it.</summary>
     public ToldMembership Membership { get; } = new();

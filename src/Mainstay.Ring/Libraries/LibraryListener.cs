@@ -3,7 +3,9 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Libraries;
 
-/// <summary>The five sockets, and the clients that have not finished their handshake. Any user of the host can connect.</summary>
+/// <summary>
+/// The five sockets, and the clients that have not finished their handshake. Any user of the host can connect.
+/// </summary>
 internal sealed unsafe class LibraryListener : IDisposable
 {
     /// <summary>The errno that makes a library report TRY_AGAIN.</summary>
@@ -45,8 +47,15 @@ internal sealed unsafe class LibraryListener : IDisposable
     {
         var wanted = _admission.IsOpen(now) ? Native.PollIn : (short)0;
         var next = 0;
-        foreach (var socket in _sockets) polled[next++] = new PollDescriptor { Descriptor = socket.Descriptor, Wanted = wanted };
-        foreach (var client in _handshakes) polled[next++] = new PollDescriptor { Descriptor = client.Socket, Wanted = Native.PollIn };
+        foreach (var socket in _sockets)
+        {
+            polled[next++] = new PollDescriptor { Descriptor = socket.Descriptor, Wanted = wanted };
+        }
+
+        foreach (var client in _handshakes)
+        {
+            polled[next++] = new PollDescriptor { Descriptor = client.Socket, Wanted = Native.PollIn };
+        }
     }
 
     public void Read(Instant now, ReadOnlySpan<PollDescriptor> polled)

@@ -7,10 +7,15 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Libraries;
 
-/// <summary>Serves libcpg, libquorum, libvotequorum, libcmap and libcfg. It runs on the daemon's loop, and never blocks.</summary>
+/// <summary>
+/// Serves libcpg, libquorum, libvotequorum, libcmap and libcfg. It runs on the daemon's loop, and never blocks.
+/// </summary>
 internal sealed class LibraryServer : IMapTrackers, IDisposable
 {
-    /// <summary>The node numbers all its clients. These have the numbers from here on, and <see cref="ClientServer"/> the lower ones.</summary>
+    /// <summary>
+    /// The node numbers all its clients. These have the numbers from here on, and <see cref="ClientServer"/> the lower
+    /// ones.
+    /// </summary>
     public const int FirstNumber = 1 << 30;
 
     /// <summary>The most connections, where the limit of open files allows them.</summary>
@@ -223,7 +228,8 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
     private void Refuse(Instant now, Handshake handshake, int error, string reason)
     {
         var peer = handshake.Peer;
-        _admission.TurnAway(now, $"a client of a library (pid {peer.ProcessId}, uid {peer.UserId}) was rejected: {reason}");
+        _admission.TurnAway(
+            now, $"a client of a library (pid {peer.ProcessId}, uid {peer.UserId}) was rejected: {reason}");
         handshake.Refuse(error);
     }
 

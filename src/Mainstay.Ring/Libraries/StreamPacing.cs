@@ -11,8 +11,8 @@ internal sealed class StreamPacing
     /// <summary>The longest that a message of a streaming client waits.</summary>
     public static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(1);
 
-    // A client that waits for each of its messages gains nothing by pauses, so it gets none for a while. One small batch
-    // proves nothing, because the client may not have had a processor.
+    // A client that waits for each of its messages gains nothing by pauses, so it gets none for a while. One small
+    // batch proves nothing, because the client may not have had a processor.
     private const int BatchMin = 4;
     private const int SmallBatchesMax = 8;
     private static readonly TimeSpan s_respite = TimeSpan.FromSeconds(1);

@@ -47,7 +47,9 @@ internal sealed class ToldMembership
     /// <summary>The last ring that went into service.</summary>
     public RingMembers InService { get; private set; } = RingMembers.None;
 
-    /// <summary>The nodes that came with that ring. A node that was away for a moment has both left and joined.</summary>
+    /// <summary>
+    /// The nodes that came with that ring. A node that was away for a moment has both left and joined.
+    /// </summary>
     public IReadOnlyList<uint> Joined { get; private set; } = [];
 
     /// <summary>The nodes that went with that ring.</summary>
@@ -80,7 +82,10 @@ internal sealed class ToldMembership
     {
         var wasQuorate = IsQuorate;
         IsQuorate = isQuorate;
-        if (_synchronised is not { } ring) return isQuorate == wasQuorate ? null : new MembershipNews(MembershipStep.QuorumChanged);
+        if (_synchronised is not { } ring)
+        {
+            return isQuorate == wasQuorate ? null : new MembershipNews(MembershipStep.QuorumChanged);
+        }
 
         var stayed = InService.Members.Intersect(ring.Members).Except(_lost).ToList();
         Left = [.. InService.Members.Except(stayed)];

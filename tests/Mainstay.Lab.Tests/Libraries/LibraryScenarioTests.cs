@@ -5,8 +5,8 @@ using Mainstay.Testing;
 namespace Mainstay.Lab.Tests.Libraries;
 
 /// <summary>
-/// Clients of Debian's unmodified libraries must get the results and callbacks that were recorded with Corosync. These tests
-/// play a part of the outside scenarios, and <c>eng/acceptance.sh libraries</c> plays all.
+/// Clients of Debian's unmodified libraries must get the results and callbacks that were recorded with Corosync. These
+/// tests play a part of the outside scenarios, and <c>eng/acceptance.sh libraries</c> plays all.
 /// </summary>
 [LabLoad(isBusy: true)]
 public sealed class LibraryScenarioTests
@@ -23,7 +23,8 @@ public sealed class LibraryScenarioTests
         var lab = $"/srv/lab-libraries-{Environment.ProcessId}-{names[0]}";
 
         // On a busy machine a ring can form once more than a scenario expects, so the judge may repeat it.
-        string[] arguments = [judge, "--stack", "mainstay", "--bin", Launcher.BuiltFolder(), "--tries", "4", "--only", .. names];
+        string[] arguments =
+            [judge, "--stack", "mainstay", "--bin", Launcher.BuiltFolder(), "--tries", "4", "--only", .. names];
         var start = new ProcessStartInfo("python3", ["-B", .. arguments])
         {
             RedirectStandardOutput = true,

@@ -15,13 +15,16 @@ public sealed partial class PortabilityTests
         Sysroot.SkipUnlessUsed();
         var folder = Path.Combine(Repository.Root, "artifacts", "native", "out");
 
-        var symbols = Run("sh", "-c", $"cd '{folder}' && objdump -T $(ls mainstay* | grep -vF .) web/mainstay-web web/*.so");
+        var symbols =
+            Run("sh", "-c", $"cd '{folder}' && objdump -T $(ls mainstay* | grep -vF .) web/mainstay-web web/*.so");
 
         var needed = GlibcVersion().Matches(symbols).Select(match => Version.Parse(match.Groups["version"].Value));
         Assert.InRange(needed.Max()!, new Version(2, 17), new Version(2, 28));
     }
 
-    /// <summary>The linker never sees these functions, so a missing one would fail only when it is first called.</summary>
+    /// <summary>
+    /// The linker never sees these functions, so a missing one would fail only when it is first called.
+    /// </summary>
     [Fact]
     public void Every_function_that_is_bound_at_run_time_is_in_glibc_2_28_or_has_a_fallback()
     {

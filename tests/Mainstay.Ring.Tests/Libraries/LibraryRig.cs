@@ -5,7 +5,9 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Tests.Libraries;
 
-/// <summary>The libraries' server on a ring of one node, with real sockets and files, and with time that the test makes.</summary>
+/// <summary>
+/// The libraries' server on a ring of one node, with real sockets and files, and with time that the test makes.
+/// </summary>
 internal sealed class LibraryRig : ILibraryHost, IDisposable
 {
     private const string Settings = """
@@ -142,7 +144,8 @@ internal sealed class LibraryRig : ILibraryHost, IDisposable
     {
         foreach (ref readonly var output in _outbox.Network.Outputs)
         {
-            var comesBack = output.Kind == OutputKind.SendToken || (output.Kind == OutputKind.Multicast && !output.IsHeldBySelf);
+            var comesBack =
+                output.Kind == OutputKind.SendToken || (output.Kind == OutputKind.Multicast && !output.IsHeldBySelf);
             if (comesBack) _loopback.Add(output.Bytes.Span);
         }
 

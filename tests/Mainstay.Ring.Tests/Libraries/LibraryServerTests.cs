@@ -44,7 +44,8 @@ public sealed class LibraryServerTests
             int[] offsets = [0, 4, 8, 176, 180, 8204, 8208];
             for (var count = 1 + random.Below(4); count > 0; count--)
             {
-                RandomAccess.Write(bad.Files[random.Below(6)], random.Bytes(1 + random.Below(8)), offsets[random.Below(7)]);
+                RandomAccess.Write(
+                    bad.Files[random.Below(6)], random.Bytes(1 + random.Below(8)), offsets[random.Below(7)]);
             }
 
             if (random.Below(2) == 0) bad.Announce();
@@ -99,7 +100,8 @@ public sealed class LibraryServerTests
     [Fact]
     public void A_client_that_sends_faster_than_the_ring_carries_keeps_nobody_out()
     {
-        using var rig = new LibraryRig(new LibraryOptions { BacklogMax = int.MaxValue, TotalBacklogMax = long.MaxValue });
+        using var rig =
+            new LibraryRig(new LibraryOptions { BacklogMax = int.MaxValue, TotalBacklogMax = long.MaxValue });
         using var flooder = new RawCpgClient(rig, 1);
         using var other = new RawCpgClient(rig, 2);
         var burst = Enumerable.Repeat(new string('f', 10_000), 40).ToList();

@@ -111,8 +111,10 @@ public sealed class LibrarySessionTests
         var request = new byte[random.Below(8) == 0 ? random.Below(300) : 600];
         for (var offset = 0; offset + 8 <= request.Length; offset += 8)
         {
-            ulong[] choices = [0, 1, 2, (ulong)random.Below(12), (ulong)random.Below(300), 0x61626361, uint.MaxValue, random.Next()];
-            BitConverter.TryWriteBytes(request.AsSpan(offset), offset == 0 ? (ulong)random.Below(14) : choices[random.Below(8)]);
+            ulong[] choices =
+                [0, 1, 2, (ulong)random.Below(12), (ulong)random.Below(300), 0x61626361, uint.MaxValue, random.Next()];
+            BitConverter.TryWriteBytes(
+                request.AsSpan(offset), offset == 0 ? (ulong)random.Below(14) : choices[random.Below(8)]);
         }
 
         return request;

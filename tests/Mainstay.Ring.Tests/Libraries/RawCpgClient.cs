@@ -49,7 +49,11 @@ internal sealed class RawCpgClient : IDisposable
 
     public void Multicast(params IReadOnlyList<string> texts)
     {
-        foreach (var text in texts) Write([.. Fields(40, (0, 2), (32, (uint)text.Length)), .. Encoding.ASCII.GetBytes(text)]);
+        foreach (var text in texts)
+        {
+            Write([.. Fields(40, (0, 2), (32, (uint)text.Length)), .. Encoding.ASCII.GetBytes(text)]);
+        }
+
         Announce(texts.Count);
     }
 
@@ -72,7 +76,8 @@ internal sealed class RawCpgClient : IDisposable
 
     private void Write(byte[] request)
     {
-        byte[] message = [.. Fields(8, (0, (uint)request.Length), (4, 0xA1A1A1A1)), .. request, .. new byte[-request.Length & 3]];
+        byte[] message =
+            [.. Fields(8, (0, (uint)request.Length), (4, 0xA1A1A1A1)), .. request, .. new byte[-request.Length & 3]];
         var first = Math.Min(message.Length, _size - _writePosition);
         RandomAccess.Write(_files[1], message.AsSpan(0, first), _writePosition);
         RandomAccess.Write(_files[1], message.AsSpan(first), 0);
@@ -93,7 +98,10 @@ internal sealed class RawCpgClient : IDisposable
             var length = BitConverter.ToInt32(prefix);
             var bytes = Take((length + 3) & ~3);
             RandomAccess.Write(_files[4], BitConverter.GetBytes(_readPosition / 4), 4);
-            if (BitConverter.ToInt32(bytes) == MessageEvent) Messages.Add(Encoding.ASCII.GetString(bytes, 184, length - 184));
+            if (BitConverter.ToInt32(bytes) == MessageEvent)
+            {
+                Messages.Add(Encoding.ASCII.GetString(bytes, 184, length - 184));
+            }
         }
 
         return Messages.Count;

@@ -10,7 +10,10 @@ public sealed class StreamPacingTests
     [Fact]
     public void Messages_at_a_low_rate_never_wait()
     {
-        for (var milliseconds = 0; milliseconds < 100; milliseconds += 2) Assert.False(IsPausedAfter(milliseconds * 1000, count: 1));
+        for (var milliseconds = 0; milliseconds < 100; milliseconds += 2)
+        {
+            Assert.False(IsPausedAfter(milliseconds * 1000, count: 1));
+        }
     }
 
     [Fact]
@@ -27,7 +30,10 @@ public sealed class StreamPacingTests
     {
         Assert.False(IsPausedAfter(0, count: 1));
         for (var pause = 0; pause < 8; pause++) Assert.True(IsPausedAfter(100 + (pause * 1000), count: 1));
-        for (var microseconds = 8100; microseconds < 1_000_000; microseconds += 100) Assert.False(IsPausedAfter(microseconds, count: 1));
+        for (var microseconds = 8100; microseconds < 1_000_000; microseconds += 100)
+        {
+            Assert.False(IsPausedAfter(microseconds, count: 1));
+        }
     }
 
     [Fact]

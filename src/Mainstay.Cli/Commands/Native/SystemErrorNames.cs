@@ -1,6 +1,8 @@
 namespace Mainstay.Cli.Commands.Native;
 
-/// <summary>The names of Linux's error numbers, which are the same on x86-64 and arm64. glibc has them since 2.32.</summary>
+/// <summary>
+/// The names of Linux's error numbers, which are the same on x86-64 and arm64. glibc has them since 2.32.
+/// </summary>
 internal static class SystemErrorNames
 {
     // The names stand in the order of their numbers, beginning with 0. A dash is a number without a name.

@@ -35,7 +35,8 @@ internal sealed class CfgSession(LibraryContext context, IClientChannel client) 
     private bool UsesKnet => Configuration.Knet is not null;
 
     /// <summary>Answers the client's request for a reload.</summary>
-    public void FinishReload(bool isApplied) => Respond(14, isApplied ? LibraryError.Ok : LibraryError.InvalidParameter);
+    public void FinishReload(bool isApplied) =>
+        Respond(14, isApplied ? LibraryError.Ok : LibraryError.InvalidParameter);
 
     public override void Deliver(in RingOutput output)
     {
@@ -98,7 +99,8 @@ internal sealed class CfgSession(LibraryContext context, IClientChannel client) 
         return IsAwaitingAnswer || Respond(ShutdownResponse, LibraryError.Exist);
     }
 
-    private ConfiguredNode? Find(uint id) => id == 0 ? Configuration.LocalNode : Configuration.Nodes.FirstOrDefault(node => node.NodeId == id);
+    private ConfiguredNode? Find(uint id) =>
+        id == 0 ? Configuration.LocalNode : Configuration.Nodes.FirstOrDefault(node => node.NodeId == id);
 
     private bool RespondWithAddresses(uint id)
     {
@@ -108,7 +110,11 @@ internal sealed class CfgSession(LibraryContext context, IClientChannel client) 
         if (Find(id) is not { } node) return Respond(Packet.Begin(11, 32, LibraryError.NotExist));
         var family = node.ResolvedAddress.AddressFamily == AddressFamily.InterNetworkV6 ? Ipv6 : Ipv4;
         Packet.Begin(11, 32 + (node.Links.Count * AddressSize)).Count(24, family).Count(28, node.Links.Count);
-        for (var i = 0; i < node.Links.Count; i++) Packet.Block(32 + (i * AddressSize), node.Links[i].Address.GetAddressBytes());
+        for (var i = 0; i < node.Links.Count; i++)
+        {
+            Packet.Block(32 + (i * AddressSize), node.Links[i].Address.GetAddressBytes());
+        }
+
         return Respond(Packet);
     }
 
@@ -121,22 +127,31 @@ internal sealed class CfgSession(LibraryContext context, IClientChannel client) 
         for (var i = 0; i < own.Count; i++)
         {
             var number = own[i].Link;
-            var letters = nodes.Select(node => node == Node.Self.Value ? 'n' : LetterOf(states[(node, number)].FirstOrDefault()));
+            var letters =
+                nodes.Select(node => node == Node.Self.Value ? 'n' : LetterOf(states[(node, number)].FirstOrDefault()));
             Packet.Text(32 + (i * 128), 128, $"{number} {own[i].Address}");
             Packet.Text(2080 + (i * 512), 512, UsesKnet ? string.Concat(letters) : "OK");
         }
 
         return Respond(Packet);
 
-        static char LetterOf(LinkStatus? link) => link is null ? 'd' : (char)('0' + (link.IsEnabled ? 1 : 0) + (link.IsConnected ? 2 : 0));
+        static char LetterOf(LinkStatus? link) =>
+            link is null ? 'd' : (char)('0' + (link.IsEnabled ? 1 : 0) + (link.IsConnected ? 2 : 0));
     }
 
     private bool RespondWithNodeState(uint id, uint version)
     {
         if (version != 1) return Respond(Packet.Begin(16, NodeStateSize, LibraryError.NotSupported));
-        if (id == 0 || Find(id) is not { } node) return Respond(Packet.Begin(16, NodeStateSize, LibraryError.FailedOperation));
-        List<LinkStatus> links = UsesKnet ? [.. Context.Daemon.LinkStates().Where(link => link.NodeId == id)] : [PlainLinkTo(node)];
-        Packet.Begin(16, NodeStateSize).UInt32(24, version).UInt32(28, id).Flag(32, links.Exists(link => link.IsConnected));
+        if (id == 0 || Find(id) is not { } node)
+        {
+            return Respond(Packet.Begin(16, NodeStateSize, LibraryError.FailedOperation));
+        }
+
+        List<LinkStatus> links = UsesKnet
+            ? [.. Context.Daemon.LinkStates().Where(link => link.NodeId == id)]
+            : [PlainLinkTo(node)];
+        Packet.Begin(16, NodeStateSize).UInt32(24, version);
+        Packet.UInt32(28, id).Flag(32, links.Exists(link => link.IsConnected));
         foreach (var link in links)
         {
             var offset = 40 + (link.Link * 520);

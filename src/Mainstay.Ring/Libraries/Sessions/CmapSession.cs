@@ -37,8 +37,8 @@ internal sealed class CmapSession(LibraryContext context, IClientChannel client)
     public void Tell(in MapNotification change)
     {
         if (!_tokens.TryGetValue(change.Track, out var token)) return;
-        var newSize = CmapValues.SizeOf(change.New);
-        var oldSize = CmapValues.SizeOf(change.Old);
+        var newSize = LibraryValues.SizeOf(change.New);
+        var oldSize = LibraryValues.SizeOf(change.Old);
         Packet.Begin(9, 336 + newSize + oldSize).UInt64(24, token).Key(32, change.Key).UInt32(296, (uint)change.Kind);
         Packet.Byte(304, (byte)change.New.Type).Count(320, newSize).Value(336, change.New);
         Packet.Byte(312, (byte)change.Old.Type).Count(328, oldSize).Value(336 + newSize, change.Old);
@@ -79,9 +79,13 @@ internal sealed class CmapSession(LibraryContext context, IClientChannel client)
 
     private LibraryError Set(Instant now, string key, CmapValueType type, ReadOnlySpan<byte> bytes)
     {
-        if (_usesStatistics) return Context.Daemon.RecentStatistics(now).TryClear(key) ? LibraryError.Ok : LibraryError.Access;
+        if (_usesStatistics)
+        {
+            return Context.Daemon.RecentStatistics(now).TryClear(key) ? LibraryError.Ok : LibraryError.Access;
+        }
+
         if (Node.Map.IsReadOnly(key)) return LibraryError.Access;
-        if (!CmapValues.TryRead(type, bytes, out var value)) return LibraryError.InvalidParameter;
+        if (!LibraryValues.TryRead(type, bytes, out var value)) return LibraryError.InvalidParameter;
         return Changed(now, key, Node.Map.Set(key, value));
     }
 
@@ -92,7 +96,9 @@ internal sealed class CmapSession(LibraryContext context, IClientChannel client)
         var map = Map(now);
         if (map.IsReadOnly(key)) return LibraryError.Access;
         if (!map.TryGet(key, out var value)) return LibraryError.NotExist;
-        return CmapValues.TryAdd(value, step, out var sum) ? Changed(now, key, map.Set(key, sum)) : LibraryError.InvalidParameter;
+        return LibraryValues.TryAdd(value, step, out var sum)
+            ? Changed(now, key, map.Set(key, sum))
+            : LibraryError.InvalidParameter;
     }
 
     private LibraryError Changed(Instant now, string key, MapResult result)
@@ -104,7 +110,7 @@ internal sealed class CmapSession(LibraryContext context, IClientChannel client)
     private bool RespondWithValue(KeyMap map, string key, ulong room)
     {
         if (!map.TryGet(key, out var value)) return Respond(Packet.Begin(2, 40, LibraryError.NotExist));
-        var size = CmapValues.SizeOf(value);
+        var size = LibraryValues.SizeOf(value);
 
         // Without any room, the client asks only for the type and the size.
         if (room == 0) Packet.Begin(2, 40);
@@ -116,7 +122,8 @@ internal sealed class CmapSession(LibraryContext context, IClientChannel client)
     private bool BeginList(KeyMap map, string prefix)
     {
         var handle = _lists.Open(map.List(prefix).Select(entry => entry.Key));
-        return Respond(Packet.Begin(4, 32, handle == 0 ? LibraryError.NoResources : LibraryError.Ok).UInt64(24, handle));
+        return Respond(
+            Packet.Begin(4, 32, handle == 0 ? LibraryError.NoResources : LibraryError.Ok).UInt64(24, handle));
     }
 
     private bool RespondWithKey(KeyMap map, ulong handle)
@@ -125,7 +132,8 @@ internal sealed class CmapSession(LibraryContext context, IClientChannel client)
         while (keys.TryDequeue(out var key))
         {
             if (!map.TryGet(key, out var value)) continue;
-            return Respond(Packet.Begin(5, 304).Key(24, key).Count(288, CmapValues.SizeOf(value)).Byte(296, (byte)value.Type));
+            return Respond(
+                Packet.Begin(5, 304).Key(24, key).Count(288, LibraryValues.SizeOf(value)).Byte(296, (byte)value.Type));
         }
 
         return Respond(Packet.Begin(5, 304, LibraryError.NoSections));
@@ -133,7 +141,11 @@ internal sealed class CmapSession(LibraryContext context, IClientChannel client)
 
     private bool Track(KeyMap map, string key, uint flags, ulong token)
     {
-        if ((flags & ~TracksPrefix) > (uint)MapChangeKinds.All) return Respond(Packet.Begin(7, 32, LibraryError.InvalidParameter));
+        if ((flags & ~TracksPrefix) > (uint)MapChangeKinds.All)
+        {
+            return Respond(Packet.Begin(7, 32, LibraryError.InvalidParameter));
+        }
+
         var kinds = (MapChangeKinds)(flags & ~TracksPrefix);
         var isPrefix = (flags & TracksPrefix) != 0;
         if (_usesStatistics && isPrefix)

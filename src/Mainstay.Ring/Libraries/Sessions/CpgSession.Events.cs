@@ -45,7 +45,8 @@ internal sealed partial class CpgSession
         {
             var part = message.Slice(start, Math.Min(MessageSizeMax, message.Length - start));
             var laterKind = start + part.Length == message.Length ? MessagePart.Last : MessagePart.Continued;
-            Packet.Begin(17, 200, tailSize: part.Length).Group(24, _group).Count(160, message.Length).Count(168, part.Length);
+            Packet.Begin(17, 200, tailSize: part.Length).Group(24, _group);
+            Packet.Count(160, message.Length).Count(168, part.Length);
             Packet.UInt32(176, sender.NodeId).UInt32(184, sender.ProcessId);
             Packet.UInt32(192, (uint)(start == 0 ? MessagePart.First : laterKind));
             Client.Notify(Packet.Bytes, part);
@@ -82,7 +83,8 @@ internal sealed partial class CpgSession
     private void NotifyRing()
     {
         var (ring, members, _) = Membership.Groups;
-        Packet.Begin(13, 48 + (members.Count * sizeof(uint))).Ring(24, ring).Count(40, members.Count).Nodes(44, members);
+        Packet.Begin(13, 48 + (members.Count * sizeof(uint))).Ring(24, ring);
+        Packet.Count(40, members.Count).Nodes(44, members);
         Client.Notify(Packet.Bytes);
     }
 

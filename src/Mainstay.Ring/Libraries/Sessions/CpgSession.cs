@@ -71,7 +71,8 @@ internal sealed partial class CpgSession(LibraryContext context, IClientChannel 
             case Call.SendPart:
                 return SendPart(now, request);
             case Call.Join:
-                return TryRespond(0, Join(now, request.Group(16), processId: request.UInt32(152), flags: request.UInt32(160)));
+                return TryRespond(
+                    0, Join(now, request.Group(16), processId: request.UInt32(152), flags: request.UInt32(160)));
             case Call.Leave:
                 return TryRespond(1, Leave(now));
             case Call.GetMembers:
@@ -130,7 +131,8 @@ internal sealed partial class CpgSession(LibraryContext context, IClientChannel 
         return error;
     }
 
-    // Small messages would still fit into a nearly full queue, but a stream of them would then keep all other clients out.
+    // Small messages would still fit into a nearly full queue, but a stream of them would then keep all other clients
+    // out.
     private bool MustWaitToSend() => _state == State.Joining || !Node.AcceptsRequests;
 
     private LibraryError? Send(Instant now, ReadOnlySpan<byte> payload) =>
@@ -146,7 +148,8 @@ internal sealed partial class CpgSession(LibraryContext context, IClientChannel 
         if (_state != State.Member) return Respond(Response, LibraryError.NotExist);
         if ((MessagePart)kind == MessagePart.First) _hasGroupChanged = false;
         if (_hasGroupChanged) return Respond(Response, LibraryError.Interrupt);
-        var result = Node.MulticastPart(now, Client.Number, (MessagePart)kind, totalLength: request.UInt32(32), payload, Outbox);
+        var result =
+            Node.MulticastPart(now, Client.Number, (MessagePart)kind, totalLength: request.UInt32(32), payload, Outbox);
         return TryRespond(Response, result == RequestResult.OutOfRange ? LibraryError.TooBig : ErrorOf(result, LibraryError.NotExist));
     }
 
@@ -167,7 +170,8 @@ internal sealed partial class CpgSession(LibraryContext context, IClientChannel 
             where kind != ListKind.OneGroup || named.Key.Span.SequenceEqual(wanted)
             from process in kind == ListKind.Names ? [default] : named.Value
             select (named.Key, process));
-        return Respond(Packet.Begin(9, 32, handle == 0 ? LibraryError.NoResources : LibraryError.Ok).UInt64(24, handle));
+        return Respond(
+            Packet.Begin(9, 32, handle == 0 ? LibraryError.NoResources : LibraryError.Ok).UInt64(24, handle));
     }
 
     private bool RespondWithEntry(ulong handle)

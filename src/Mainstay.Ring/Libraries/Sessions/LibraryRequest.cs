@@ -5,7 +5,9 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Libraries.Sessions;
 
-/// <summary>Reads the fields of a request. Its session has checked that it is long enough for those of a fixed size.</summary>
+/// <summary>
+/// Reads the fields of a request. Its session has checked that it is long enough for those of a fixed size.
+/// </summary>
 internal readonly ref struct LibraryRequest(ReadOnlySpan<byte> bytes)
 {
     public const int HeaderSize = 16;
@@ -36,7 +38,8 @@ internal readonly ref struct LibraryRequest(ReadOnlySpan<byte> bytes)
     public ReadOnlySpan<byte> Group(int offset) =>
         UInt32(offset) is var length and <= RingCore.GroupNameSizeMax ? _bytes.Slice(offset + 8, (int)length) : default;
 
-    public string Key(int offset) => Text(offset + 8, Math.Min((int)MemoryMarshal.Read<ushort>(_bytes[offset..]), TextSizeMax + 1));
+    public string Key(int offset) =>
+        Text(offset + 8, Math.Min((int)MemoryMarshal.Read<ushort>(_bytes[offset..]), TextSizeMax + 1));
 
     /// <summary>A text that ends with a zero or with its field.</summary>
     public string Text(int offset, int fieldSize = TextSizeMax)

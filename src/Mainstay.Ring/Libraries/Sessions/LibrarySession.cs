@@ -19,7 +19,7 @@ internal abstract class LibrarySession(LibraryContext context, IClientChannel cl
 
     protected ToldMembership Membership => context.Membership;
 
-    protected Packet Packet => context.Packet;
+    protected PacketBuilder Packet => context.Packet;
 
     /// <summary>The least size of each request, by its id.</summary>
     protected abstract int[] RequestSizes { get; }
@@ -61,7 +61,7 @@ internal abstract class LibrarySession(LibraryContext context, IClientChannel cl
     protected abstract bool TryServe(Instant now, LibraryRequest request);
 
     /// <summary>Sends a response. Returns true, because the request is then served.</summary>
-    protected bool Respond(Packet response)
+    protected bool Respond(PacketBuilder response)
     {
         IsAwaitingAnswer = false;
         client.Respond(response.Bytes);

@@ -20,7 +20,8 @@ internal sealed class OpenLists<T>
         return _lastHandle;
     }
 
-    public bool TryFind(ulong handle, [NotNullWhen(true)] out Queue<T>? entries) => _lists.TryGetValue(handle, out entries);
+    public bool TryFind(ulong handle, [NotNullWhen(true)] out Queue<T>? entries) =>
+        _lists.TryGetValue(handle, out entries);
 
     public bool Close(ulong handle) => _lists.Remove(handle);
 }

@@ -39,7 +39,10 @@ internal sealed class VotequorumSession(LibraryContext context, IClientChannel c
 
     public override void Deliver(in RingOutput output)
     {
-        if (output.Kind == RingOutputKind.DeviceRegistered && IsAwaitingAnswer) Respond(Status, ErrorOf((VoteResult)output.Number));
+        if (output.Kind == RingOutputKind.DeviceRegistered && IsAwaitingAnswer)
+        {
+            Respond(Status, ErrorOf((VoteResult)output.Number));
+        }
     }
 
     public override void Announce(MembershipNews news)
@@ -92,7 +95,9 @@ internal sealed class VotequorumSession(LibraryContext context, IClientChannel c
     }
 
     private LibraryError SetExpectedVotes(Instant now, uint votes) =>
-        votes <= VotesMax && Node.TrySetExpectedVotes(now, votes, Outbox, out _) ? LibraryError.Ok : LibraryError.InvalidParameter;
+        votes <= VotesMax && Node.TrySetExpectedVotes(now, votes, Outbox, out _)
+            ? LibraryError.Ok
+            : LibraryError.InvalidParameter;
 
     private LibraryError SetVotes(Instant now, uint node, uint votes) =>
         votes <= VotesMax ? ErrorOf(Node.SetVotes(now, node, votes, Outbox)) : LibraryError.InvalidParameter;
@@ -140,7 +145,8 @@ internal sealed class VotequorumSession(LibraryContext context, IClientChannel c
         {
             Call.UnregisterDevice => Node.UnregisterDevice(now, name, Outbox),
             Call.RenameDevice => Node.RenameDevice(now, name, newName: request.Text(271), Outbox),
-            Call.PollDevice => Node.PollDevice(now, name, castsVote: request.UInt32(272) != 0, request.Ring(280), Outbox),
+            Call.PollDevice =>
+                Node.PollDevice(now, name, castsVote: request.UInt32(272) != 0, request.Ring(280), Outbox),
             _ => Node.SetDeviceMasterWins(now, name, allows: request.UInt32(272) != 0, Outbox),
         });
     }

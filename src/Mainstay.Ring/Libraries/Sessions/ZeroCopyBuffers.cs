@@ -8,7 +8,9 @@ namespace Mainstay.Ring.Libraries.Sessions;
 /// The files of <c>cpg_zcb_alloc</c>. The daemon opens and deletes a file that a client names, so it accepts only the
 /// client's own files with libcpg's names.
 /// </summary>
-/// <param name="runElsewhere">Closes files on another thread, because freeing a large one would delay the token.</param>
+/// <param name="runElsewhere">
+/// Closes files on another thread, because freeing a large one would delay the token.
+/// </param>
 internal sealed class ZeroCopyBuffers(Action<Action> runElsewhere)
 {
     private const int CountMax = 128;
@@ -83,6 +85,8 @@ internal sealed class ZeroCopyBuffers(Action<Action> runElsewhere)
         if (_files.Count == CountMax || ofClient == CountPerClientMax) return LibraryError.NoResources;
         _lastToken++;
         var token = MemoryMarshal.AsBytes(new ReadOnlySpan<ulong>(in _lastToken));
-        return SystemCalls.TryWrite((int)file.DangerousGetHandle(), token, TokenOffset) ? LibraryError.Ok : LibraryError.NoResources;
+        return SystemCalls.TryWrite((int)file.DangerousGetHandle(), token, TokenOffset)
+            ? LibraryError.Ok
+            : LibraryError.NoResources;
     }
 }

@@ -67,7 +67,10 @@ internal sealed unsafe class Handshake(int socket, LibraryService service, Peer 
         MemoryMarshal.Write(answer[16..], -error);
         MemoryMarshal.Write(answer[24..], SharedMemory);
         MemoryMarshal.Write(answer[28..], MessageSizeMax);
-        for (var i = 0; i < rings.Length; i++) Encoding.UTF8.GetBytes(rings[i].Path, answer[(40 + (i * PathFieldSize))..]);
+        for (var i = 0; i < rings.Length; i++)
+        {
+            Encoding.UTF8.GetBytes(rings[i].Path, answer[(40 + (i * PathFieldSize))..]);
+        }
 
         // libqb gives up if its first read is short, so the answer goes out in one call.
         fixed (byte* bytes = answer)

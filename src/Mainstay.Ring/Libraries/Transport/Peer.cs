@@ -8,7 +8,8 @@ internal readonly record struct Peer(uint ProcessId, uint UserId, uint GroupId)
     {
         var credentials = stackalloc uint[3];
         var size = 3u * sizeof(uint);
-        var isKnown = Native.GetOption(socket, Native.SocketLevel, Native.SocketPeerCredentials, credentials, &size) == 0;
+        var isKnown =
+            Native.GetOption(socket, Native.SocketLevel, Native.SocketPeerCredentials, credentials, &size) == 0;
         return isKnown ? new Peer(credentials[0], credentials[1], credentials[2]) : null;
     }
 }

@@ -2,7 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace Mainstay.Ring.Libraries.Transport;
 
-/// <summary>Copies a client's requests out of its ring, many at a time, so that it cannot change them afterwards.</summary>
+/// <summary>
+/// Copies a client's requests out of its ring, many at a time, so that it cannot change them afterwards.
+/// </summary>
 internal sealed class RequestReader(SharedRing ring)
 {
     private const int BatchSizeMin = 1024;

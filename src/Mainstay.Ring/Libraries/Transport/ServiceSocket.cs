@@ -5,7 +5,9 @@ namespace Mainstay.Ring.Libraries.Transport;
 /// <summary>The listening socket of one service (spec/client-libraries.md section 2.1).</summary>
 internal sealed unsafe record ServiceSocket(LibraryService Service, int Descriptor)
 {
-    /// <summary>The flags of <c>socket</c> and <c>accept4</c> for a descriptor that neither blocks nor is inherited.</summary>
+    /// <summary>
+    /// The flags of <c>socket</c> and <c>accept4</c> for a descriptor that neither blocks nor is inherited.
+    /// </summary>
     public const int NonBlockingCloseOnExec = 0x80800;
 
     private const int UnixFamily = 1;

@@ -3,7 +3,9 @@ using System.Security.Cryptography;
 
 namespace Mainstay.Ring.Libraries.Transport;
 
-/// <summary>The folder with the three rings of one connection. It stays the daemon's, so a client cannot put links into it.</summary>
+/// <summary>
+/// The folder with the three rings of one connection. It stays the daemon's, so a client cannot put links into it.
+/// </summary>
 internal sealed class SharedFolder : IDisposable
 {
     private const string Prefix = "qb-mainstay-";

@@ -4,8 +4,9 @@ using System.Text;
 namespace Mainstay.Ring.Libraries.Transport;
 
 /// <summary>
-/// One ring buffer of libqb: a header file and a data file (spec/client-libraries.md section 2.5). The client can rewrite
-/// or truncate both. This side therefore keeps its own position, and reaches the files only through system calls.
+/// One ring buffer of libqb: a header file and a data file (spec/client-libraries.md section 2.5). The client can
+/// rewrite or truncate both. This side therefore keeps its own position, and reaches the files only through system
+/// calls.
 /// </summary>
 internal sealed class SharedRing : IDisposable
 {
@@ -85,8 +86,8 @@ internal sealed class SharedRing : IDisposable
     }
 
     /// <summary>
-    /// Finds out how many bytes this side may write. It leaves <paramref name="free"/> as it is if the client moves on too fast
-    /// for a certain answer, and returns false if the header is damaged.
+    /// Finds out how many bytes this side may write. It leaves <paramref name="free"/> as it is if the client moves on
+    /// too fast for a certain answer, and returns false if the header is damaged.
     /// </summary>
     public bool TryCountFree(ref int free)
     {
@@ -132,7 +133,8 @@ internal sealed class SharedRing : IDisposable
     }
 
     /// <summary>Lets the client read the messages that were appended.</summary>
-    public bool TryPublish(int messages) => TryShowPosition(WritePositionOffset) && WordAt(SemaphoreOffset).TryAdd(messages);
+    public bool TryPublish(int messages) =>
+        TryShowPosition(WritePositionOffset) && WordAt(SemaphoreOffset).TryAdd(messages);
 
     /// <summary>Makes the client's calls fail from now on, and removes the names of the files.</summary>
     public void Withdraw()

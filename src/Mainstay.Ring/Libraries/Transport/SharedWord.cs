@@ -4,9 +4,9 @@ using System.Runtime.InteropServices;
 namespace Mainstay.Ring.Libraries.Transport;
 
 /// <summary>
-/// A word in a mapped file that a client uses at the same time. <c>pread</c> and <c>pwrite</c> can tear such a word, and an
-/// instruction of this process would end it with SIGBUS if the file was truncated. The kernel's futex operations are atomic,
-/// and return an error in that case.
+/// A word in a mapped file that a client uses at the same time. <c>pread</c> and <c>pwrite</c> can tear such a word,
+/// and an instruction of this process would end it with SIGBUS if the file was truncated. The kernel's futex operations
+/// are atomic, and return an error in that case.
 /// </summary>
 /// <param name="Address">Where the word is mapped.</param>
 internal readonly partial record struct SharedWord(nint Address)
@@ -48,7 +48,8 @@ internal readonly partial record struct SharedWord(nint Address)
     }
 
     [LibraryImport("libc", EntryPoint = "syscall")]
-    private static partial long Call(long number, nint first, long second, long third, long fourth, nint fifth, long sixth);
+    private static partial long Call(
+        long number, nint first, long second, long third, long fourth, nint fifth, long sixth);
 
     private bool TryChange(int operation, int operand)
     {

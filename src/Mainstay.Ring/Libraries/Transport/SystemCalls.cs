@@ -14,7 +14,9 @@ internal static unsafe partial class SystemCalls
     private const int ProtectReadWrite = 3;
     private const int MapShared = 1;
 
-    private static readonly int s_openNoFollow = RuntimeInformation.ProcessArchitecture == Architecture.Arm64 ? 0x8000 : 0x20000;
+    private static readonly int s_openNoFollow = RuntimeInformation.ProcessArchitecture == Architecture.Arm64
+        ? 0x8000
+        : 0x20000;
 
     /// <summary>Creates a file that must not exist yet. Returns its descriptor, or -1.</summary>
     public static int Create(string path) =>
@@ -36,7 +38,9 @@ internal static unsafe partial class SystemCalls
         fixed (byte* bytes = source) return WriteAt(file, bytes, (nuint)source.Length, offset) == source.Length;
     }
 
-    /// <summary>Reads a word byte by byte. <see cref="SharedWord"/> is for words that the client changes meanwhile.</summary>
+    /// <summary>
+    /// Reads a word byte by byte. <see cref="SharedWord"/> is for words that the client changes meanwhile.
+    /// </summary>
     public static bool TryReadWord(int file, long offset, out uint word)
     {
         word = 0;

@@ -5,7 +5,7 @@ using Mainstay.Ring.Core.Map;
 namespace Mainstay.Ring.Libraries.Sessions;
 
 /// <summary>Converts between the values of the map and libcmap's bytes. Both architectures are little-endian.</summary>
-internal static class CmapValues
+internal static class LibraryValues
 {
     private const int SizeMax = 16 * 1024;
 
@@ -17,7 +17,7 @@ internal static class CmapValues
         var type => WidthOf(type),
     };
 
-    public static Packet Value(this Packet packet, int offset, MapValue value)
+    public static PacketBuilder Value(this PacketBuilder packet, int offset, MapValue value)
     {
         if (value.Type is CmapValueType.Text or CmapValueType.Binary) return packet.Block(offset, value.Bytes.Span);
         var number = value.Number;
@@ -56,7 +56,9 @@ internal static class CmapValues
     {
         var unusedBits = 64 - (8 * WidthOf(type));
         var isSigned = type is CmapValueType.Int8 or CmapValueType.Int16 or CmapValueType.Int32;
-        return isSigned ? unchecked((ulong)((long)(number << unusedBits) >> unusedBits)) : number << unusedBits >> unusedBits;
+        return isSigned
+            ? unchecked((ulong)((long)(number << unusedBits) >> unusedBits))
+            : number << unusedBits >> unusedBits;
     }
 
     private static int WidthOf(CmapValueType type) => type switch

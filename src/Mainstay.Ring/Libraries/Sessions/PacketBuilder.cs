@@ -8,7 +8,7 @@ namespace Mainstay.Ring.Libraries.Sessions;
 /// Puts a response or an event together. The offsets are those of spec/client-libraries.md, and numbers have the host's
 /// byte order.
 /// </summary>
-internal sealed class Packet
+internal sealed class PacketBuilder
 {
     /// <summary>The size of a response that has only its header.</summary>
     public const int HeaderSize = 24;
@@ -23,7 +23,7 @@ internal sealed class Packet
     /// <param name="size">Its size without the tail.</param>
     /// <param name="error">The result.</param>
     /// <param name="tailSize">The size of a payload that is sent from where it lies.</param>
-    public Packet Begin(int id, int size = HeaderSize, LibraryError error = LibraryError.Ok, int tailSize = 0)
+    public PacketBuilder Begin(int id, int size = HeaderSize, LibraryError error = LibraryError.Ok, int tailSize = 0)
     {
         if (_bytes.Length < size) _bytes = new byte[2 * size];
         _size = size;
@@ -31,42 +31,45 @@ internal sealed class Packet
         return UInt32(0, (uint)id).UInt32(8, (uint)(size + tailSize)).UInt32(16, (uint)error);
     }
 
-    public Packet Byte(int offset, byte value) => Put(offset, value);
+    public PacketBuilder Byte(int offset, byte value) => Put(offset, value);
 
-    public Packet Flag(int offset, bool value) => Put(offset, value ? (byte)1 : (byte)0);
+    public PacketBuilder Flag(int offset, bool value) => Put(offset, value ? (byte)1 : (byte)0);
 
-    public Packet UInt32(int offset, uint value) => Put(offset, value);
+    public PacketBuilder UInt32(int offset, uint value) => Put(offset, value);
 
-    public Packet UInt64(int offset, ulong value) => Put(offset, value);
+    public PacketBuilder UInt64(int offset, ulong value) => Put(offset, value);
 
-    public Packet Count(int offset, int value) => Put(offset, value);
+    public PacketBuilder Count(int offset, int value) => Put(offset, value);
 
-    public Packet Block(int offset, ReadOnlySpan<byte> value)
+    public PacketBuilder Block(int offset, ReadOnlySpan<byte> value)
     {
         value.CopyTo(_bytes.AsSpan(offset, _size - offset));
         return this;
     }
 
     /// <summary>Writes a text into a field of this size, and cuts it so that a zero follows.</summary>
-    public Packet Text(int offset, int fieldSize, string value)
+    public PacketBuilder Text(int offset, int fieldSize, string value)
     {
-        Encoding.Latin1.GetBytes(value.AsSpan(0, Math.Min(value.Length, fieldSize - 1)), _bytes.AsSpan(offset, fieldSize));
+        Encoding.Latin1.GetBytes(
+            value.AsSpan(0, Math.Min(value.Length, fieldSize - 1)), _bytes.AsSpan(offset, fieldSize));
         return this;
     }
 
-    public Packet Group(int offset, ReadOnlySpan<byte> name) => Count(offset, name.Length).Block(offset + 8, name);
+    public PacketBuilder Group(int offset, ReadOnlySpan<byte> name) =>
+        Count(offset, name.Length).Block(offset + 8, name);
 
-    public Packet Key(int offset, string key) => Put(offset, (ushort)key.Length).Text(offset + 8, 256, key);
+    public PacketBuilder Key(int offset, string key) => Put(offset, (ushort)key.Length).Text(offset + 8, 256, key);
 
-    public Packet Ring(int offset, RingId ring) => UInt32(offset, ring.Representative.Value).UInt64(offset + 8, ring.Sequence);
+    public PacketBuilder Ring(int offset, RingId ring) =>
+        UInt32(offset, ring.Representative.Value).UInt64(offset + 8, ring.Sequence);
 
-    public Packet Nodes(int offset, IReadOnlyList<uint> nodes)
+    public PacketBuilder Nodes(int offset, IReadOnlyList<uint> nodes)
     {
         for (var i = 0; i < nodes.Count; i++) UInt32(offset + (i * sizeof(uint)), nodes[i]);
         return this;
     }
 
-    private Packet Put<T>(int offset, T value)
+    private PacketBuilder Put<T>(int offset, T value)
         where T : struct
     {
         MemoryMarshal.Write(_bytes.AsSpan(offset, _size - offset), in value);
