@@ -55,10 +55,18 @@ native() {
 }
 
 # With --sysroot alone, Debian's gcc still links against its own glibc. A wrapper adds the other options.
+# It also drops --target, which the SDK passes for another architecture and which only clang knows.
 write_linker() {
     local command=("$compiler")
-    [ -z "$sysroot" ] || command+=("--sysroot=$sysroot" "-B$sysroot/usr/lib64" "-L$sysroot/lib64" "-L$sysroot/usr/lib64")
-    printf '#!/usr/bin/env bash\nexec %s "$@"\n' "${command[*]@Q}" >"$tree/${compiler##*/}"
+    if [ -n "$sysroot" ]; then
+        command+=("--sysroot=$sysroot" "-B$sysroot/usr/lib64" "-L$sysroot/lib64" "-L$sysroot/usr/lib64")
+    fi
+    cat >"$tree/${compiler##*/}" <<END
+#!/usr/bin/env bash
+command=(${command[*]@Q})
+for argument in "\$@"; do [[ \$argument = --target=* ]] || command+=("\$argument"); done
+exec "\${command[@]}"
+END
     chmod +x "$tree/${compiler##*/}"
 }
 
