@@ -85,7 +85,8 @@ play_cluster() {
     "$lab" up 3
     "$lab" exec n1,n3 sh "$checkout/eng/lab/install-host.sh" "$native" 5000 3
     "$lab" exec n2 sh "$checkout/eng/lab/install-host.sh" "$work/bin" 5000 3
-    "$lab" exec all /etc/lab/boot start
+    # The lab leaves commands in a folder outside the host's root. Under qemu's own root, glibc cannot name that folder.
+    "$lab" exec all sh -c 'cd / && /etc/lab/boot start'
     await n1 "crm_mon -1 | grep 'Online: . n1 n2 n3'"
     "$lab" exec n2 pgrep -af 'qemu-aarch64.*mainstay-(ring|manager)'
     "$lab" exec n1 mainstay apply - <<'END'
