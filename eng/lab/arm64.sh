@@ -47,7 +47,7 @@ judge() {
     case $2 in
     scheduler) python3 "$cases/check_scheduler.py" --cmd "$1/crm_simulate" --timeout 600 --verbose ;;
     tools) python3 "$cases/check_cli.py" --path "$1" --timeout 300 --verbose ;;
-    esac | sed -E 's/[0-9.]+ ?(s|ms|seconds)\b//g' | sort || true
+    esac | sed -E '/^time /d; s/[0-9.]+ ?(s|ms|seconds)\b//g' | sort || true
 }
 
 compare_cases() {
