@@ -15,6 +15,9 @@ internal static class ShownOutput
         (@"(?<=invitation=|sha256:)\S+", "SECRET"),
         (@"(?<=│ \w+):\d+ ", ":INSTANCE "),
 
+        // The manager that asks for a fencing is the coordinator. Of nodes that start together, any can become that.
+        (@"(?<=mainstay-manager on )\w+", "COORDINATOR"),
+
         // .NET switches the mode of a terminal's keypad, which the reader does not see.
         (@"\e\[\?1h\e=", ""),
 

@@ -51,6 +51,8 @@ public sealed class TutorialPageTests
     [InlineData("b\n...\na", "a\nb", false)]
     [InlineData("Started node1", "Started node2", false)]
     [InlineData("fenced  at 2026-01-02 03:04:05", "fenced at 2027-11-12 13:14:15", true)]
+    [InlineData("mainstay-manager on node1", "mainstay-manager on node2", true)]
+    [InlineData("mainstay on node1", "mainstay on node2", false)]
     public void Output_must_agree_except_for_its_variable_parts(string shown, string printed, bool agrees) =>
         Assert.Equal(agrees, ShownOutput.Matches(shown, printed));
 }
