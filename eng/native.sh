@@ -84,7 +84,7 @@ publish() {
 web() {
     local verb=$1
     shift
-    dotnet "$verb" "$tree/src/Mainstay.Web" "${options[@]}" -p:PublishReadyToRun=true "$@"
+    dotnet "$verb" "$tree/src/Mainstay.Web" "${options[@]}" -p:PublishReadyToRun=true -p:PublishTrimmed=true "$@"
 }
 
 # The stamp names the sysroot, because the build would not notice another one and would keep the old programs.

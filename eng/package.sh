@@ -64,10 +64,21 @@ mkdir -p "$out"
 # shellcheck source=package/tar.sh
 . eng/package/tar.sh
 
+# The programs share most of their code, which xz finds only in one block on one thread. So the formats run side by side.
+build_formats() {
+    local format job jobs=() failed=0
+    for format in "${formats[@]}"; do
+        "build_$format" "$1" &
+        jobs+=($!)
+    done
+    for job in "${jobs[@]}"; do wait "$job" || failed=1; done
+    return "$failed"
+}
+
 rm -rf "$stages"
 for arch in "${architectures[@]}"; do
     stage "$arch"
-    for format in "${formats[@]}"; do "build_$format" "$arch"; done
+    build_formats "$arch"
     python3 eng/package/sbom.py "$version" "$stages/$arch/common/usr/lib/mainstay/web/mainstay-web.deps.json" \
         >"$out/mainstay-$version-linux-$arch.cdx.json"
 done

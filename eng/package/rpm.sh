@@ -21,7 +21,7 @@ rpm_file_list() {
 }
 
 build_rpm() {
-    local arch=$1 root=$stages/$1/rpm work=$stages/$1/rpmbuild payload=w6T0.xzdio
+    local arch=$1 root=$stages/$1/rpm work=$stages/$1/rpmbuild payload=w9.xzdio
     [ "$compression" = best ] || payload=w1.gzdio
     copy_stage "$arch" "$root"
     stage_for_other_distributions "$root"

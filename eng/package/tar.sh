@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2154 # eng/package.sh sets "stages", "out", "version" and "compression".
 
 build_tar() {
-    local arch=$1 name=mainstay-$version-linux-$1 level=6
+    local arch=$1 name=mainstay-$version-linux-$1 level=9
     local folder=$stages/$arch/$name
     [ "$compression" = best ] || level=0
     copy_stage "$arch" "$folder/root"
@@ -11,5 +11,5 @@ build_tar() {
     install -m 755 packaging/tarball/install "$folder/"
     install -m 755 packaging/tarball/install "$folder/root/usr/lib/mainstay/"
     tar --create --directory "$stages/$arch" --sort=name --owner=0 --group=0 --numeric-owner "$name" |
-        xz "-$level" --threads=0 >"$out/$name.tar.xz"
+        xz "-$level" --threads=1 >"$out/$name.tar.xz"
 }
