@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2154 # eng/package.sh sets "stages", "out", "version" and "compression".
 
 build_deb() {
-    local arch=$1 root=$stages/$1/deb debian_arch=amd64 compress=(-Zxz -z6)
+    local arch=$1 root=$stages/$1/deb debian_arch=amd64 compress=(-Zxz -z9)
     [ "$arch" = x86_64 ] || debian_arch=arm64
     [ "$compression" = best ] || compress=(-Zgzip -z1)
     copy_stage "$arch" "$root"
@@ -15,6 +15,10 @@ build_deb() {
     install -D -m 644 packaging/pam/pcsd "$root/usr/lib/pam.d/pcsd"
     install -D -m 644 packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/mainstay"
     gzip -9n <packaging/debian/changelog >"$root/usr/share/doc/mainstay/changelog.gz"
+
+    # Debian has the other ocf:pacemaker agents in a package of their own, but this one in the package that Mainstay replaces.
+    install -D -m 755 -t "$root/usr/lib/ocf/resource.d/pacemaker" packaging/ocf/resource.d/pacemaker/controld
+    install -D -m 644 -t "$root/usr/lib/ocf/lib/mainstay" packaging/ocf/lib/mainstay/*
 
     # A link is not a conffile, so it goes when the package is removed.
     install -m 755 packaging/debian/apt-guard "$root/usr/lib/mainstay/"
