@@ -102,6 +102,7 @@ public sealed partial class ManagerCore
         checkpoint.Keep(_fencePauses);
         checkpoint.Keep(_heldBack);
         checkpoint.Keep(_silentSinceHit);
+        _fencedMembers.Keep(checkpoint.Of(nameof(_fencedMembers)));
         _selfFencer.Keep(checkpoint);
     }
 }

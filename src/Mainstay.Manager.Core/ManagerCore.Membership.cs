@@ -64,6 +64,7 @@ public sealed partial class ManagerCore
         // object.
         _reportedQuorum = null;
         ObserveNodes(quorum.Members, outbox);
+        foreach (var id in quorum.Members) _fencedMembers.Forget(NameOf(id));
 
         // The report after a departure describes the ring that was formed then. The node that left may be in it again.
         _isQuorumOld = false;
@@ -120,7 +121,9 @@ public sealed partial class ManagerCore
         CoreInvariant.Check(_state is not null, "a member has a state");
         foreach (var departure in left)
         {
-            if (departure.Reason == DepartureReason.ProcessDown) _lostManagers[departure.NodeId] = _now.MonotonicMs;
+            if (departure.Reason != DepartureReason.ProcessDown) continue;
+            var node = _state.Data.Nodes.GetValueOrDefault(departure.NodeId);
+            _lostManagers[departure.NodeId] = _now.MonotonicMs + HandOverNotice.ExtraWaitFor(node, _now.EpochSeconds);
         }
 
         _state.ApplyDepartures(left, _effects);
@@ -308,6 +311,7 @@ public sealed partial class ManagerCore
         }
 
         foreach (var (sender, command) in _exchange.FinishAsKeeper(needsTransfer)) Apply(sender, command, outbox);
+        _fencedMembers.Clear();
     }
 
     private ReplicatedState FreshState()
@@ -343,6 +347,7 @@ public sealed partial class ManagerCore
             if (item.Command is { } command) Apply(item.Sender, command, outbox);
         }
 
+        _fencedMembers.Clear();
         DropOrphanedRequests(outbox);
     }
 

@@ -81,6 +81,37 @@ public sealed record AttributeView(string Name, string Node, string Value, bool 
 public sealed partial class ManagerCore
 {
     /// <inheritdoc/>
+    public bool IsUndisputedMember
+    {
+        get
+        {
+            if (Mode != ReplicaMode.Member || _state is not { } state) return false;
+            if (state.Data.Quorum is not { IsCurrent: true, IsQuorate: true } quorum) return false;
+            if (_isQuorumOld || _ringQuorum is not { IsQuorate: true }) return false;
+            var self = _identity.NodeName;
+            if (state.FindNode(self) is not { IsMember: true, IsFenced: false } || state.IsBeingFenced(self)) return false;
+
+            // Where a part of the cluster goes on without a majority, every absent node may be fencing this one.
+            return SelfFencing.NeedsMajority(quorum, state.TimelessOptions) || _directory.Keys.All(quorum.RingMembers.Contains);
+        }
+    }
+
+    /// <inheritdoc/>
+    public IReadOnlyDictionary<string, TargetFencing> GetFencingByNode()
+    {
+        var views = new OrdinalMap<TargetFencing>();
+        if (Mode != ReplicaMode.Member || _state is not { } state) return views;
+        var history = GetFencingHistory().Where(entry => entry.Action != "on").ToList();
+        foreach (var node in _directory.Values)
+        {
+            var own = history.FindAll(entry => entry.Target.Equals(node.Name, StringComparison.OrdinalIgnoreCase));
+            views[node.Name] = FencingOf(state, state.FindNode(node.Name), own);
+        }
+
+        return views;
+    }
+
+    /// <inheritdoc/>
     public CibDocument GetCib() =>
         _state is { } state
             ? ComposeCib(state, isBrief: false)
@@ -167,6 +198,17 @@ public sealed partial class ManagerCore
             Requested = operation.Requested,
         });
         return [.. pending, .. Enumerable.Reverse(state.Data.FencingHistory)];
+    }
+
+    private TargetFencing FencingOf(ReplicatedState state, NodeRecord? target, List<FencingEntry> history)
+    {
+        return new TargetFencing(history, state.TimelessOptions.Choice("fencing-action") ?? "reboot")
+        {
+            IsDown = target is { IsMember: false, IsExpectedDown: true, RingSince: 0 } && _fencedMembers.Contains(target.Name),
+            IsUnclean = target is { IsMember: false, IsExpectedDown: false },
+            CurrentOperations = [.. history.Select(entry => entry.Id).Where(_fencedMembers.IsUnderWay)],
+            MayFence = state.Data.Quorum.IsQuorate || state.TimelessOptions.Choice("no-quorum-policy") == "ignore",
+        };
     }
 
     private CibDocument ComposeCib(ReplicatedState state, bool isBrief)

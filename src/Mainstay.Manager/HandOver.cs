@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using Mainstay.Client;
 using Mainstay.Manager.Core;
@@ -37,6 +38,7 @@ internal static class HandOver
                 await using var file = new FileStream(FileIn(arguments.RunDirectory), options);
                 await JsonSerializer.SerializeAsync(file, own, ApiJson.Default.IReadOnlyListAttributeValue, limit.Token)
                     .ConfigureAwait(false);
+                await client.SetAttributeAsync(Notice(node), limit.Token).ConfigureAwait(false);
                 return ExitCodes.Done;
             }
         }
@@ -60,7 +62,7 @@ internal static class HandOver
             var values = JsonSerializer.Deserialize(File.ReadAllBytes(file.FullName), ApiJson.Default.IReadOnlyListAttributeValue) ?? [];
             return new InheritedInput(
             [
-                .. values.Select(value => new AttributeView(
+                .. values.Where(value => value.Name != HandOverNotice.Attribute).Select(value => new AttributeView(
                     value.Name, value.Node, value.Value, value.Lifetime == AttributeLifetime.Private, value.IsUtilization)),
             ]);
         }
@@ -74,6 +76,14 @@ internal static class HandOver
             file.Delete();
         }
     }
+
+    private static AttributeUpdate Notice(string node) => new()
+    {
+        Name = HandOverNotice.Attribute,
+        Node = node,
+        Value = DateTimeOffset.UtcNow.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture),
+        Lifetime = AttributeLifetime.Private,
+    };
 
     private static string FileIn(string runDirectory) => Path.Combine(runDirectory, "hand-over.json");
 }

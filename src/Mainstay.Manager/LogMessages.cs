@@ -132,4 +132,20 @@ internal static partial class LogMessages
         "Fencing ({Action}) of {Target} waits between {Least} and {Most} s for pcmk_delay_max of {Device}")]
     public static partial void FencingWaitsAtRandom(
         this ILogger logger, string action, string target, double least, double most, string device);
+
+    [LoggerMessage(3080, LogLevel.Error, "DLM or sbd cannot reach this manager, because its socket @{Socket} fails: {Reason}. "
+        + "If 'ss -xlp' shows another owner of the socket, stop that process. Retrying")]
+    public static partial void LibrarySocketFails(this ILogger logger, string socket, string reason);
+
+    [LoggerMessage(3081, LogLevel.Warning, "Disconnected process {ProcessId} from the socket @{Socket}: {Reason}")]
+    public static partial void LibraryClientDropped(this ILogger logger, uint processId, string socket, string reason);
+
+    [LoggerMessage(3082, LogLevel.Warning, "DLM keeps the locks of {Node} until that node is fenced")]
+    public static partial void DlmAwaitsFencing(this ILogger logger, string node);
+
+    [LoggerMessage(3083, LogLevel.Information, "DLM may release the locks of {Node}, because the node is fenced")]
+    public static partial void DlmFencingDone(this ILogger logger, string node);
+
+    [LoggerMessage(3084, LogLevel.Error, "The locks of node {Node} stay blocked, because it was not fenced: {Reason}")]
+    public static partial void DlmFencingFailed(this ILogger logger, string node, string reason);
 }

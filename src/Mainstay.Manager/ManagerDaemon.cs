@@ -5,6 +5,7 @@ using Mainstay.Client;
 using Mainstay.Manager.Alerts;
 using Mainstay.Manager.Api;
 using Mainstay.Manager.Core;
+using Mainstay.Manager.Libraries;
 using Mainstay.Manager.Local;
 using Mainstay.Manager.Recording;
 using Mainstay.Manager.Secrets;
@@ -134,6 +135,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             Task.Run(() => RingTimingsWatch.RunAsync(_ring.ConnectAsync, timings, TakeTimings, _stopping.Token)),
             Task.Run(() => new TrialWatch(Loop, Arguments.SocketPath, _logger).RunAsync(_stopping.Token)),
             Task.Run(() => _agents.PumpResultsAsync(_stopping.Token)),
+            Task.Run(ServeLibrariesAsync),
         ];
         var watching = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?
             .RunAsync(() => Loop.QueryAsync(static _ => true), _stopping.Token) ?? Task.CompletedTask;
@@ -264,6 +266,11 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         await _ring.RunAsync(ring, _stopping.Token).ConfigureAwait(false);
         await following.ConfigureAwait(false);
     }
+
+    /// <summary>A host has each of these sockets only once, so the managers of a demo must leave them alone.</summary>
+    private Task ServeLibrariesAsync() => Arguments.IsHostsOwn
+        ? PacemakerServices.RunAsync(this, _logger, _stopping.Token)
+        : Task.Delay(Timeout.Infinite, _stopping.Token);
 
     private async Task ShutDownAsync()
     {

@@ -18,6 +18,7 @@ public sealed partial class ManagerCore
 
     private readonly OrdinalMap<long> _fenceDeadlines = [];
     private readonly OrdinalMap<FencingPause> _fencePauses = [];
+    private readonly FencedRingMembers _fencedMembers = new();
 
     /// <summary>Nodes that had joined again when a device reported their fencing, and that have sent nothing since.</summary>
     private readonly SortedSet<uint> _silentSinceHit = [];
@@ -182,6 +183,7 @@ public sealed partial class ManagerCore
     private void OnFenceFinished(FenceFinished finished, CoreOutbox outbox)
     {
         var entry = finished.Entry;
+        _fencedMembers.End(entry);
 
         // About an earlier life of the node: the state has taken no notice either.
         var isDown = entry.State == "success" && entry.Action != "on";
@@ -200,6 +202,7 @@ public sealed partial class ManagerCore
 
     private void Query(FencingOperation operation, CoreOutbox outbox)
     {
+        _fencedMembers.Begin(operation);
         var isSelf = operation.Target.Equals(_identity.NodeName, StringComparison.OrdinalIgnoreCase);
         outbox.Add(new FindDevices(operation.Id, operation.Target, operation.Action, operation.TimeoutMs, AllowSelf: isSelf));
     }

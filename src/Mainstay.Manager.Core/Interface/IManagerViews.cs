@@ -11,6 +11,15 @@ public interface IManagerViews
     /// <summary>What this replica is.</summary>
     ReplicaMode Mode { get; }
 
+    /// <summary>
+    /// Whether this node is a member with quorum, and no node can be fencing it. Such a node may go on although it cannot
+    /// read the disks through which sbd would tell it to reset.
+    /// </summary>
+    bool IsUndisputedMember { get; }
+
+    /// <summary>Whether each listed node is fenced, or being fenced. It is empty until this manager has joined.</summary>
+    IReadOnlyDictionary<string, TargetFencing> GetFencingByNode();
+
     /// <summary>The CIB with its status; before the first join the configuration found on disk.</summary>
     CibDocument GetCib();
 

@@ -22,7 +22,7 @@ internal static class SbdDaemon
             {
                 var text = File.ReadAllText(PidFile).Trim();
                 if (!int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var id)) return null;
-                return File.ReadAllText($"/proc/{id.ToString(CultureInfo.InvariantCulture)}/comm").Trim() == "sbd" ? id : null;
+                return IsSbd(id) ? id : null;
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
@@ -30,4 +30,14 @@ internal static class SbdDaemon
             }
         }
     }
+
+    /// <summary>
+    /// Whether a process belongs to an sbd with disks. An sbd without disks would reset the node whenever the manager
+    /// restarts, once it had heard of the manager.
+    /// </summary>
+    /// <exception cref="IOException">The process has ended, or sbd's settings cannot be read.</exception>
+    public static bool IsWatcherOfDisks(uint processId) => IsSbd(processId) && WatchdogSettings.NamesSbdDisks();
+
+    private static bool IsSbd(long processId) =>
+        File.ReadAllText($"/proc/{processId.ToString(CultureInfo.InvariantCulture)}/comm").Trim() == "sbd";
 }

@@ -47,6 +47,10 @@ internal sealed partial record WatchdogSettings(string Device, int TimeoutSecond
         }
     }
 
+    /// <summary>Whether the host's settings give sbd a shared disk.</summary>
+    /// <exception cref="IOException">A file cannot be read.</exception>
+    public static bool NamesSbdDisks() => Value("SBD_DEVICE") is not null;
+
     /// <summary>Interprets the values of the two variables. Null stands for a variable that is not set.</summary>
     public static WatchdogSettings Parse(string? device, string? timeout)
     {

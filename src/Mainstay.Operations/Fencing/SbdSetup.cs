@@ -22,7 +22,7 @@ public sealed class SbdSetup(HostSession session)
         var isMainstay = new Checkup(session, change.Conf, change.Members).Reports.Exists(host => host.RunsMainstay);
         var usesDaemon = hasDisks || !isMainstay;
         KeyValuePair<string, string>[] usual =
-            [new("SBD_DELAY_START", "no"), new("SBD_PACEMAKER", isMainstay ? "no" : "yes"), new("SBD_STARTMODE", "always"),
+            [new("SBD_DELAY_START", "no"), new("SBD_PACEMAKER", usesDaemon ? "yes" : "no"), new("SBD_STARTMODE", "always"),
                 new("SBD_WATCHDOG_TIMEOUT", "5")];
         var texts = Peers.All(change.Members, node => CheckAndPrint(node, usual.Concat(options), hardware, usesDaemon));
 

@@ -36,6 +36,9 @@ internal sealed class SimDevices(SimCluster cluster)
     /// <summary>The devices that fail only when a certain node uses them.</summary>
     public HashSet<(string Node, string Device)> Unreachable { get; } = [];
 
+    /// <summary>If this is set, all devices write poison pills instead of switching the power.</summary>
+    public SimSbd? Sbd { get; set; }
+
     /// <summary>Time from power to a manager, least and most.</summary>
     public (int Least, int Most) BootMs { get; set; } = (200, 599);
 
@@ -89,6 +92,12 @@ internal sealed class SimDevices(SimCluster cluster)
             {
                 if (node.IsRunning && node.Run == run) Fence(node, fence with { DelayMs = 0 });
             });
+            return;
+        }
+
+        if (Sbd is not null)
+        {
+            Sbd.Fence(node, fence);
             return;
         }
 

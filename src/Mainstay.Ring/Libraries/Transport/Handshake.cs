@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-using System.Text;
 using Mainstay.Totem;
 
 namespace Mainstay.Ring.Libraries.Transport;
@@ -10,10 +8,8 @@ internal sealed unsafe class Handshake(int socket, LibraryService service, Peer 
     /// <summary>The size of the largest message, which all five libraries ask for.</summary>
     public const int MessageSizeMax = 1024 * 1024;
 
-    private const int RequestSize = 24;
-    private const int AnswerSize = 12328;
-    private const int PathFieldSize = 4096;
-    private const int SharedMemory = 1;
+    private const int RequestSize = HandshakeFormat.RequestSize;
+    private const int AnswerSize = HandshakeFormat.AnswerSize;
 
     private readonly byte[] _request = new byte[RequestSize];
     private int _received;
@@ -45,34 +41,32 @@ internal sealed unsafe class Handshake(int socket, LibraryService service, Peer 
 
         if (count > 0) _received += (int)count;
         else HasFailed = count == 0 || Native.LastError is not (Native.ErrorWouldBlock or Native.ErrorInterrupted);
-        if (IsComplete) HasFailed = MemoryMarshal.Read<int>(_request) != -1;
+        if (IsComplete) HasFailed = !HandshakeFormat.IsRequest(_request);
     }
 
     /// <summary>Tells the client its rings.</summary>
-    public bool TryAccept(SharedFolder folder) => TryAnswer(0, [folder.Requests, folder.Responses, folder.Events]);
+    public bool TryAccept(SharedFolder folder)
+    {
+        Span<byte> answer = stackalloc byte[AnswerSize];
+        HandshakeFormat.WriteAcceptance(answer, folder, MessageSizeMax);
+        return TrySend(answer);
+    }
 
     /// <summary>Tells the client an errno if it waits for an answer, and closes the socket.</summary>
     public void Refuse(int error)
     {
-        if (IsComplete && !HasFailed) TryAnswer(error, []);
+        if (IsComplete && !HasFailed)
+        {
+            Span<byte> answer = stackalloc byte[AnswerSize];
+            HandshakeFormat.WriteRefusal(answer, error);
+            TrySend(answer);
+        }
+
         _ = Native.Close(socket);
     }
 
-    private bool TryAnswer(int error, ReadOnlySpan<SharedRing> rings)
+    private bool TrySend(ReadOnlySpan<byte> answer)
     {
-        Span<byte> answer = stackalloc byte[AnswerSize];
-        answer.Clear();
-        MemoryMarshal.Write(answer, -1);
-        MemoryMarshal.Write(answer[8..], AnswerSize);
-        MemoryMarshal.Write(answer[16..], -error);
-        MemoryMarshal.Write(answer[24..], SharedMemory);
-        MemoryMarshal.Write(answer[28..], MessageSizeMax);
-        for (var i = 0; i < rings.Length; i++)
-        {
-            Encoding.UTF8.GetBytes(rings[i].Path, answer[(40 + (i * PathFieldSize))..]);
-        }
-
-        // libqb gives up if its first read is short, so the answer goes out in one call.
         fixed (byte* bytes = answer)
         {
             return Native.SendTo(socket, bytes, AnswerSize, Native.MessageDontWait | Native.MessageNoSignal, null, 0) == AnswerSize;

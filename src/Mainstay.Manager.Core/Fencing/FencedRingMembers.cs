@@ -1,0 +1,54 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// Remembers the fencings that have begun after the last ring that their target was in. Whatever the target did as a member
+/// of the ring ends with such a fencing. This follows from the order of events alone, and needs no clocks.
+/// </summary>
+internal sealed class FencedRingMembers
+{
+    /// <summary>The targets of the operations that are under way, by the ids of those.</summary>
+    private readonly OrdinalMap<string> _begun = [];
+    private readonly SortedSet<string> _fenced = new(StringComparer.Ordinal);
+
+    public bool Contains(string node) => _fenced.Contains(node);
+
+    public bool IsUnderWay(string operationId) => _begun.ContainsKey(operationId);
+
+    public void Begin(FencingOperation operation)
+    {
+        if (operation.Action == "on") Forget(operation.Target);
+        else _begun[operation.Id] = operation.Target;
+    }
+
+    public void End(FencingEntry entry)
+    {
+        var isConfirmation = entry.Delegate == FencingEventText.Human.Text;
+        var counts = _begun.Remove(entry.Id) || isConfirmation;
+        if (!counts || entry.State != "success") return;
+
+        // A confirmation ends the operations that are under way without a result of their own.
+        if (isConfirmation) Forget(entry.Target);
+        _fenced.Add(entry.Target);
+    }
+
+    /// <summary>The node is in a new ring, or gets its storage back.</summary>
+    public void Forget(string node)
+    {
+        foreach (var id in _begun.Where(pair => pair.Value == node).Select(pair => pair.Key).ToList()) _begun.Remove(id);
+        _fenced.Remove(node);
+    }
+
+    /// <summary>This manager may have missed events, or has seen them out of order.</summary>
+    public void Clear()
+    {
+        _begun.Clear();
+        _fenced.Clear();
+    }
+
+    /// <summary>Saves or restores the fields.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(_begun);
+        checkpoint.Keep(_fenced);
+    }
+}

@@ -1,0 +1,27 @@
+using System.Globalization;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// An upgrade tells the cluster that it is about to replace a node's manager. The others then wait longer for the new manager
+/// than after a crash, because a host that has just installed a package can be slow.
+/// </summary>
+public static class HandOverNotice
+{
+    /// <summary>The private attribute that carries the notice. Its value is the time in seconds since 1970.</summary>
+    public const string Attribute = "mainstay-hand-over";
+
+    /// <summary>With <see cref="FiringPolicy.ManagerReturnMs"/>, this gives the new manager 30 s.</summary>
+    private const int ExtraWaitMs = 27_000;
+
+    /// <summary>The notice of an upgrade that was given up must not slow a later recovery down.</summary>
+    private const int ValiditySeconds = 60;
+
+    /// <summary>How much longer than usual the cluster waits for the manager of this node.</summary>
+    internal static int ExtraWaitFor(NodeRecord? node, long epochSeconds)
+    {
+        var text = node?.Attributes.GetValueOrDefault(Attribute)?.Value;
+        var isValid = uint.TryParse(text, CultureInfo.InvariantCulture, out var given) && Math.Abs(epochSeconds - given) <= ValiditySeconds;
+        return isValid ? ExtraWaitMs : 0;
+    }
+}

@@ -1,0 +1,16 @@
+using Mainstay.Ring.Libraries.Transport;
+
+namespace Mainstay.Manager.Libraries;
+
+/// <summary>The little of one of Pacemaker's daemons that another program cannot do without.</summary>
+internal interface IPacemakerService
+{
+    /// <summary>The name of its socket.</summary>
+    string Name { get; }
+
+    /// <summary>Whether the service is meant for this process, which runs as root.</summary>
+    bool Admits(Peer peer);
+
+    /// <summary>Serves one client until it hangs up.</summary>
+    Task ServeAsync(PacemakerConnection client, CancellationToken cancellationToken);
+}

@@ -1,0 +1,76 @@
+using Mainstay.Manager.Core.Tests.Harness;
+using Mainstay.Simulator.Manager;
+
+namespace Mainstay.Manager.Core.Tests;
+
+/// <summary>When DLM may take a fencing that has already happened as the fencing that it asks for.</summary>
+public sealed class DownByFencingTests
+{
+    private readonly SimCluster _cluster = new(3, Configurations.Standard(3));
+
+    public DownByFencingTests()
+    {
+        _cluster.StartAll();
+        _cluster.RunUntilIdle();
+        _cluster[3].RestartsAfterFencing = false;
+    }
+
+    private bool IsDown => _cluster[1].Core.GetFencingByNode()["node3"].IsDown;
+
+    [Fact]
+    public void A_node_that_was_fenced_before_the_ring_missed_it_is_down()
+    {
+        Assert.False(IsDown);
+
+        Fence();
+
+        Assert.True(IsDown, _cluster.Tail());
+        Assert.False(_cluster[1].Core.GetFencingByNode()["node2"].IsDown);
+    }
+
+    [Fact]
+    public void A_lost_node_is_down_only_when_its_fencing_has_succeeded()
+    {
+        _cluster.Devices.Mood = DeviceMood.Fails;
+        _cluster[3].PowerOff();
+        _cluster.RunFor(5000);
+        Assert.False(IsDown);
+
+        _cluster.Devices.Mood = DeviceMood.Works;
+
+        _cluster.RunUntil(() => IsDown, "node3 is down", 300_000);
+    }
+
+    [Fact]
+    public void A_fencing_does_not_count_for_a_later_time_on_the_ring_without_a_manager()
+    {
+        Fence();
+
+        _cluster[3].PowerOn(managerStartMs: 1_000_000);
+        _cluster.RunFor(2000);
+        _cluster.Ring.Reconfigure(node => node.Id == 3 ? 1 : 0);
+        _cluster.RunFor(2000);
+
+        Assert.False(IsDown, _cluster.Tail());
+    }
+
+    [Fact]
+    public void A_confirmation_counts_as_a_fencing()
+    {
+        _cluster.Devices.Mood = DeviceMood.Hangs;
+        _cluster[3].PowerOff();
+        _cluster.RunFor(2000);
+        Assert.Single(_cluster[1].Core.GetFencingByNode()["node3"].CurrentOperations);
+
+        _cluster[2].Request(id => new ConfirmFenced(id, "node3", Force: true, "test"));
+        _cluster.RunFor(1000);
+
+        Assert.True(IsDown, _cluster.Tail());
+    }
+
+    private void Fence()
+    {
+        _cluster[2].Request(id => new FenceNode(id, "node3", "reboot", 60_000, 0, 0, "test"));
+        _cluster.RunFor(5000);
+    }
+}
