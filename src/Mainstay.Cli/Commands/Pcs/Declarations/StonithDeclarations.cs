@@ -199,18 +199,19 @@ internal static class StonithDeclarations
 
     private static PcsCommand UpdateScsiDevices => new(
         "stonith update-scsi-devices",
-        "ID (not supported)",
-        StonithCommands.UpdateScsiDevices)
+        "ID (set DISK... | [add DISK...] [delete DISK...])",
+        ScsiDisksCommand.Run)
     {
-        Summary = "Not supported: change the disks of a SCSI fence device without restarts",
+        Summary = "Change the disks of a SCSI fence device without restarting services",
         Permission = CommandPermission.Configure,
         Effect = CommandEffect.EditsConfiguration,
         Description = """
-            The command always fails. Use `stonith update ID devices=...` instead, which restarts the resources that
-            need unfencing.
+            The device must be of the type `fence_scsi` or `fence_mpath`. The command waits until the cluster has
+            registered every online node with the disks. The services are unmanaged for that time. If a node cannot be
+            registered, the command rolls the change back. `remove` is another word for `delete`.
             """,
         Options = [DryRun],
-        Examples = [new("stonith update-scsi-devices scsi")],
+        Examples = [new("stonith update-scsi-devices scsi add /dev/disk/by-id/scsi-data2")],
     };
 
     private static PcsCommand Meta => new("stonith meta", "ID NAME=VALUE...", ResourceUpdate.Meta)

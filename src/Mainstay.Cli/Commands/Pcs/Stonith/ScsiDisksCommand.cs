@@ -1,0 +1,58 @@
+namespace Mainstay.Cli.Commands.Pcs.Stonith;
+
+/// <summary><c>stonith update-scsi-devices</c>.</summary>
+internal static class ScsiDisksCommand
+{
+    public static int Run(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var device, _, _, ..]) throw new UsageFailure();
+        var words = Parse(args.Skip(1));
+        var update = new ScsiDiskUpdate(session.Context, device);
+        var before = update.ReadDisks(session.Cib);
+        var after = Apply(words, before);
+        if (session.Options.Has("dry-run") || !session.IsLive)
+        {
+            update.SetDisks(session.Cib, after);
+            session.Push();
+            return 0;
+        }
+
+        update.Run(before, after);
+        return 0;
+    }
+
+    /// <summary>Groups the disks by the keyword before them.</summary>
+    private static ILookup<string, string> Parse(IEnumerable<string> args)
+    {
+        var disks = new List<(string Keyword, string Path)>();
+        string? keyword = null;
+        foreach (var word in args)
+        {
+            if (word is "set" or "add" or "delete" or "remove") keyword = word == "remove" ? "delete" : word;
+            else if (keyword is null || word.Length == 0 || word.Contains(',')) throw new UsageFailure();
+            else disks.Add((keyword, word));
+        }
+
+        var words = disks.Distinct().ToLookup(disk => disk.Keyword, disk => disk.Path, StringComparer.Ordinal);
+        if (words.Count == 0 || (words.Contains("set") && words.Count > 1)) throw new UsageFailure();
+        return words;
+    }
+
+    private static string[] Apply(ILookup<string, string> words, string[] before)
+    {
+        if (words.Contains("set")) return [.. words["set"]];
+        if (words["add"].Intersect(before, StringComparer.Ordinal).FirstOrDefault() is { } present)
+        {
+            throw CommandFailure.Of(
+                "scsi-disk-present", $"the fence device already has the disk '{present:id}'", ReportCategory.AlreadyExists);
+        }
+
+        if (words["delete"].Except(before, StringComparer.Ordinal).FirstOrDefault() is { } absent)
+        {
+            throw CommandFailure.Of("scsi-disk-absent", $"the fence device has no disk '{absent:id}'", ReportCategory.NotFound);
+        }
+
+        string[] after = [.. before.Except(words["delete"], StringComparer.Ordinal), .. words["add"]];
+        return after.Length > 0 ? after : throw CommandFailure.Of("scsi-disk-last", "the fence device needs at least one disk");
+    }
+}
