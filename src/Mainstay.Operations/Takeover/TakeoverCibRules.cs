@@ -1,7 +1,9 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
+using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Routines;
+using Mainstay.Scheduler;
 using static Mainstay.Operations.Takeover.TakeoverFinding;
 
 namespace Mainstay.Operations.Takeover;
@@ -20,7 +22,8 @@ internal static class TakeoverCibRules
             .. Properties(cib),
             .. CibVerification.Check(cib.Document.Clone(), cib.Now).Select(FindingOf),
         ];
-        if (PlanningInput.Prepare(cib.Document.Clone(), out var problems) is null)
+        var isValid = PlanningInput.Prepare(cib.Document.Clone(), out var problems) is not null;
+        if (!isValid)
         {
             var error = problems.First(problem => problem.Severity == CibSeverity.Error).ToReport().Message;
             findings.Add(Unknown(Message.Of(
@@ -40,6 +43,7 @@ internal static class TakeoverCibRules
             findings.AddRange(Status(cib));
         }
 
+        if (isValid) findings.AddRange(InterruptedServices(cib));
         return findings;
     }
 
@@ -53,11 +57,6 @@ internal static class TakeoverCibRules
 
     private static Message? ObstacleOf(XElement resource) => (resource.Value("class"), resource.Value("type")) switch
     {
-        _ when NeedsCorosync(resource) => Message.Of(
-            "takeover-needs-corosync",
-            $"resource '{resource.Id():id}' needs DLM or OCFS2's cluster stack, which Mainstay does not support"),
-        ("ocf", "booth-site") => Message.Of(
-            "takeover-booth", $"resource '{resource.Id():id}' runs booth, which is untested with Mainstay"),
         ("stonith", "fence_sbd" or "external/sbd") => Message.Of(
             "takeover-sbd-device",
             $"fence device '{resource.Id():id}' needs sbd, which cannot run during the change: use another device"),
@@ -68,10 +67,29 @@ internal static class TakeoverCibRules
         _ => null,
     };
 
-    private static bool NeedsCorosync(XElement resource) =>
-        resource.Value("type") is "controld" or "o2cb" or "lvmlockd" or "clvm" or "dlm"
-        || resource.Descendants("nvpair").Any(pair =>
-            (pair.Value("name"), pair.Value("value")) is ("fstype", "gfs2") or ("vg_access_mode", "lvmlockd"));
+    /// <summary>These work with both stacks, but they cannot run while one stack replaces the other.</summary>
+    private static IEnumerable<TakeoverFinding> InterruptedServices(TakeoverCib cib)
+    {
+        var active = cib.Primitives.Where(resource => resource.ActiveNodes.Any() || !ResourceStatus.IsDisabled(resource));
+        foreach (var resource in active.DistinctBy(ResourceFamily.ConfiguredId, StringComparer.Ordinal))
+        {
+            var id = ResourceFamily.ConfiguredId(resource);
+            if (resource.AgentType is "controld" or "o2cb" or "lvmlockd" or "clvm" or "dlm")
+            {
+                yield return Problem(Message.Of(
+                    "takeover-needs-corosync",
+                    $"resource '{id:id}' needs DLM, which would get the node fenced when the ring restarts: "
+                    + $"disable the resource for the change"));
+            }
+            else if (resource.AgentType == "booth-site")
+            {
+                yield return Problem(Message.Of(
+                    "takeover-booth",
+                    $"resource '{id:id}' runs booth, which could not enforce its tickets during the change: "
+                    + $"move the tickets to another site, and disable the resource"));
+            }
+        }
+    }
 
     private static IEnumerable<TakeoverFinding> ForPacemaker(TakeoverCib cib)
     {

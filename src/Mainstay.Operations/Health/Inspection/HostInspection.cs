@@ -36,6 +36,12 @@ public sealed record HostInspection
     /// <summary>The process on this host that should drive rolling work or a drill, if it no longer runs.</summary>
     public Routines.RoutineDriver? DeadDriver { get; init; }
 
+    /// <summary>The state of sbd. It is null unless the cluster fences through sbd's disks.</summary>
+    public SbdInspectionResult? Sbd { get; init; }
+
+    /// <summary>Whether the cluster uses DLM, and DLM could not have a node fenced from this host.</summary>
+    public bool LacksDlmFencing { get; init; }
+
     /// <summary>Why the manager cannot store the configuration.</summary>
     public string? StorageError { get; init; }
 

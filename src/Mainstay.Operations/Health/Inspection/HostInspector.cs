@@ -38,6 +38,8 @@ public static class HostInspector
                 IsDeviceCheckDue = deviceChecks.IsAnyDue,
                 HasLostArbiter = cluster.HasQuorumDevice && ArbiterLink.IsConnected(host.Paths) == false,
                 DeadDriver = deadDriver,
+                Sbd = SharedStorageInspector.InspectSbd(host, cluster),
+                LacksDlmFencing = SharedStorageInspector.LacksDlmFencing(host, cluster),
                 StorageError = cluster.Status?.StorageError,
                 CertificateProblem = new HostCertificate(host.Paths).Problem(context.Now),
                 Time = context.Now.ToUnixTimeMilliseconds(),

@@ -25,6 +25,7 @@ public static class HealthRules
             .. NodeRules.Find(cluster),
             .. fencing.Find(),
             .. FenceRaceRule.Find(cluster, fencing.Nodes),
+            .. SharedStorageRules.Find(cluster, hosts),
             .. new ServiceRules(cluster).Find(),
             .. RingRules.Find(cluster, hosts),
             .. PrerequisiteRules.Find(cluster, hosts),
