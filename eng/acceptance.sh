@@ -20,8 +20,9 @@ labs=/srv/lab-acceptance-$$
 
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-dnf takeover-zypper
-    tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
-    vm-watchdog vm-watchdog-drivers vm-sbd vm-drbd vm-nfs vm-tutorial-nfs vm-tutorial-drbd-mariadb
+    booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
+    vm-watchdog vm-watchdog-drivers vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs
+    vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum sim-predictions
 )
@@ -156,7 +157,7 @@ run_part() {
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/$1.sh" "$MAINSTAY_PACKAGE" ;;
-    takeover-dnf | takeover-zypper) build_package && host_script "$1.long" ;;
+    booth | takeover-dnf | takeover-zypper) build_package && host_script "$1.long" ;;
     packages) all_packages ;;
     libraries-*) build_programs && libraries "$1" ;;
     arm64) LAB_DIR=$labs/$1 "$root/eng/lab/arm64.sh" ;;

@@ -18,6 +18,7 @@ packages=(
     zlib1g-dev binutils lintian dpkg-repack                                        # machine code, and the package
     rpm rpmlint dnf createrepo-c cpio xz-utils patchelf                            # the RPM, the tarball, and the old glibc
     openssh-client libwrap0                                                        # 'mainstay takeover' between hosts
+    libaio1 libdlm3 libplumb2 libplumbgpl2                                         # what sbd, DLM's fence agent and booth load
     dbus systemd                                                                   # hosts with a real systemd
     pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates
     prometheus prometheus-hacluster-exporter                                       # the reader of our metrics, and their reference
@@ -29,7 +30,7 @@ missing=()
 for package in "${packages[@]}"; do
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
 done
-[ ${#missing[@]} -gt 0 ] || [ ! -x /opt/mainstay-lab/usr/sbin/sshd ] || exit 0
+[ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/sbd.deb ] || exit 0
 
 # Debian starts services on installation unless this policy says no.
 if [ ! -e /usr/sbin/policy-rc.d ]; then
@@ -45,3 +46,10 @@ trap 'rm -rf "$download"' EXIT
 chown _apt "$download"
 (cd "$download" && apt-get download -qq openssh-server)
 dpkg-deb --extract "$download"/openssh-server_*.deb /opt/mainstay-lab
+
+# These would change what every lab host looks like, so only the tests that need them install them on their hosts.
+mkdir -p /opt/mainstay-lab/packages
+for package in booth booth-pacemaker dlm-controld sbd; do
+    (cd "$download" && apt-get download -qq "$package")
+    mv "$download/${package}"_*.deb "/opt/mainstay-lab/packages/$package.deb"
+done

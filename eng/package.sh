@@ -4,7 +4,7 @@
 # Usage: eng/package.sh [--arch x86_64|aarch64|all] [--format deb|rpm|tar]... [--fast]
 #   --arch     the architecture; the default is this machine's
 #   --format   one kind of package; the default is each kind whose tool (dpkg-deb, rpmbuild, xz) is installed
-#   --fast     compresses lightly, for tests; the packages are then twice as large
+#   --fast     compresses lightly, for tests; the packages are then almost twice as large
 #
 # The folder also gets the NuGet packages of the client libraries, a bill of materials and SHA256SUMS.
 # eng/native.sh says which compilers are needed.
