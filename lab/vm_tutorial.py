@@ -38,6 +38,9 @@ SERVICES_OF_PACKAGE: dict[str, list[str]] = {
     "curl": [],
 }
 
+# The tutorials about shared storage need these instead, and no client.
+STORAGE_PACKAGES = ["dlm-controld", "libstonithd26", "lvm2-lockd", "gfs2-utils", "sbd", "pacemaker-common"]
+
 # Addresses, disks and the fence agent: the page's text and the lab's. The output is translated back.
 NAMES = {
     "192.0.2.": "10.77.0.",
@@ -53,8 +56,9 @@ COMMAND_CHANGES = [
     (r"(?s)(fence_lab) .*pcmk_host_list=node(\d)(.*)",
      r"\1 pcmk_host_map=node\2:n\2\3 op start timeout=300s op monitor interval=600s timeout=300s"),
     # Emulated hosts need longer timeouts.
-    (r"(cluster setup .*?) --start", r"\1 totem token=20000 --start"),
+    (r"(cluster setup .*?) --", r"\1 totem token=20000 --"),
     (r"timeout=\d+s", "timeout=300s"),
+    (r"(fence_sbd .*) --wait", r"\1 op start timeout=300s op monitor interval=600s timeout=300s --wait"),
     (r"protocol C;", "protocol C; timeout 300; ping-timeout 200; ping-int 40; connect-int 40;"),
 ]
 
@@ -63,7 +67,7 @@ SLOWER_AGENTS = r"""
 cd /usr/lib/ocf/resource.d
 sed -i -E '/<action /{s/timeout="[0-9]+s?"/timeout="300s"/; s/interval="([0-9]{2})s?"/interval="1\1s"/}' \
     linbit/drbd heartbeat/Filesystem heartbeat/IPaddr2 heartbeat/apache heartbeat/exportfs heartbeat/mysql \
-    heartbeat/nfsserver
+    heartbeat/nfsserver heartbeat/LVM-activate heartbeat/lvmlockd pacemaker/controld
 """
 
 # A reader pastes the line that `host invite` has printed. So does the lab.
@@ -167,7 +171,7 @@ def for_lab(command: str) -> str:
     """Returns the command that the lab types for a command of the page."""
     if command.startswith("apt-get install "):
         packages = [word for word in command.split()[2:] if not word.startswith(("-", "."))]
-        services = [service for package in packages for service in SERVICES_OF_PACKAGE[package]]
+        services = [service for package in packages for service in SERVICES_OF_PACKAGE.get(package, [])]
         return shlex.join(["systemctl", "enable", "--now", *services]) if services else "true"
     for on_page, in_lab in NAMES.items():
         command = command.replace(on_page, in_lab)
@@ -191,12 +195,17 @@ def vmlab(*arguments: str) -> None:
         raise Failure(f"vmlab {arguments[0]} failed")
 
 
-def start_hosts(package: Path) -> None:
+def start_hosts(package: Path, steps: list[Step]) -> None:
     """Boots the hosts and gives them the names of the page."""
-    packages = [f"--package={name}" for name in [*SERVICES_OF_PACKAGE, package]]
-    vmlab("up", str(len(HOSTS)), "--links=2", "--disk=512", "--memory=1024", "--watchdog=none", *packages)
+    installed = {word for step in steps if step.command.startswith("apt-get ") for word in step.command.split()}
+    is_about_storage = not installed.isdisjoint(STORAGE_PACKAGES)
+    hosts = {name: HOSTS[name] for name in NODES} if is_about_storage else HOSTS
+    names = STORAGE_PACKAGES if is_about_storage else list(SERVICES_OF_PACKAGE)
+    packages = [f"--package={name}" for name in [*names, package]]
+    watchdog = "i6300esb" if "sbd" in installed else "none"
+    vmlab("up", str(len(hosts)), "--links=2", "--disk=512", "--memory=1024", f"--watchdog={watchdog}", *packages)
     renames = "; ".join(rf"s/ {in_lab}$/ {name}/" for name, in_lab in HOSTS.items())
-    for name, in_lab in HOSTS.items():
+    for name, in_lab in hosts.items():
         script = f"hostname {name}; hostname >/etc/hostname; sed -i '{renames}' /etc/hosts; {SLOWER_AGENTS} sync"
         vmlab("exec", in_lab, "sh", "-ec", script)
 
@@ -270,7 +279,7 @@ def run(options: argparse.Namespace) -> int:
     reader = Reader(options.limit)
     vmlab("down")
     try:
-        start_hosts(options.package)
+        start_hosts(options.package, steps)
         differences = sum(not reader.follow(step) for step in steps)
     finally:
         if options.logs:
