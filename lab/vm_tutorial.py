@@ -66,8 +66,8 @@ COMMAND_CHANGES = [
 SLOWER_AGENTS = r"""
 cd /usr/lib/ocf/resource.d
 sed -i -E '/<action /{s/timeout="[0-9]+s?"/timeout="300s"/; s/interval="([0-9]{2})s?"/interval="1\1s"/}' \
-    linbit/drbd heartbeat/Filesystem heartbeat/IPaddr2 heartbeat/apache heartbeat/exportfs heartbeat/mysql \
-    heartbeat/nfsserver heartbeat/LVM-activate heartbeat/lvmlockd pacemaker/controld
+    $(find . -path ./linbit/drbd) heartbeat/Filesystem heartbeat/IPaddr2 heartbeat/apache heartbeat/exportfs \
+    heartbeat/mysql heartbeat/nfsserver heartbeat/LVM-activate heartbeat/lvmlockd pacemaker/controld
 """
 
 # A reader pastes the line that `host invite` has printed. So does the lab.
