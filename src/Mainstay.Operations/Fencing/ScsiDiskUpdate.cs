@@ -50,8 +50,8 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
             throw CommandFailure.Of("scsi-update-busy", $"the disks were not changed, because {obstacle:reason}");
         }
 
-        var problem = SwitchTo(after, context.Cancellation);
-        var rollbackProblem = problem is null ? null : SwitchTo(before, CancellationToken.None);
+        var problem = SwitchTo(after, isRollback: false);
+        var rollbackProblem = problem is null ? null : SwitchTo(before, isRollback: true);
         if (rollbackProblem is not null)
         {
             throw CommandFailure.Of(
@@ -86,6 +86,9 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
     private static XElement Element(string name, string id, params XAttribute[] attributes) =>
         new(name, new XAttribute("id", id), attributes);
 
+    private static Message Describe(Client.FencingEvent failure) => Message.Of(
+        "scsi-update-unfencing-failed", $"{failure.Target:node} could not be unfenced: {failure.ExitReason ?? "":reason}");
+
     private static Message Busy() => Message.Of("routine-unsettled", "the cluster still has actions to run");
 
     private XElement Find(XDocument cib)
@@ -98,18 +101,16 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
     }
 
     /// <summary>Returns why the nodes were not unfenced with these disks, or null.</summary>
-    private Message? SwitchTo(IReadOnlyList<string> disks, CancellationToken cancellation)
+    private Message? SwitchTo(IReadOnlyList<string> disks, bool isRollback)
     {
-        var earlierFailures = UnfencingFailures().Count;
+        var cancellation = isRollback ? CancellationToken.None : context.Cancellation;
+        var earlierFailures = UnfencingFailures().ConvertAll(entry => entry.Id);
         Edit(cib =>
         {
             SetDisks(cib, disks);
             Hold(cib);
         });
-
-        // While the services are unmanaged, only a probe of the device makes the cluster unfence a node that runs nothing.
-        var refresh = new Client.CleanupRequest { Resource = device };
-        LocalManager.Ask(_context, (client, token) => client.RefreshAsync(refresh, token));
+        ProbeDevice();
 
         var began = _context.Clock.GetTimestamp();
         while (!cancellation.IsCancellationRequested)
@@ -117,17 +118,26 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
             var isSettled = ClusterSettling.TryWait(_context, s_lookPeriod);
             var obstacle = isSettled ? FindPlannedActions() : Busy();
             if (obstacle is null) return null;
-            if (UnfencingFailures() is [var newest, ..] failures && failures.Count > earlierFailures)
-            {
-                return Message.Of(
-                    "scsi-update-unfencing-failed", $"{newest.Target:node} could not be unfenced: {newest.ExitReason ?? "":reason}");
-            }
 
-            if (_context.Clock.GetElapsedTime(began) >= s_unfencingLimit) return obstacle;
-            if (isSettled) cancellation.WaitHandle.WaitOne(s_lookPeriod);
+            // During a rollback, attempts with the other disks can still fail, so only the time limit ends the wait.
+            var failure = UnfencingFailures().ExceptBy(earlierFailures, entry => entry.Id, StringComparer.Ordinal)
+                .Select(Describe)
+                .FirstOrDefault();
+            if (failure is not null && !isRollback) return failure;
+            if (_context.Clock.GetElapsedTime(began) >= s_unfencingLimit) return failure ?? obstacle;
+            if (!isSettled) continue;
+            ProbeDevice();
+            cancellation.WaitHandle.WaitOne(s_lookPeriod);
         }
 
         return Message.Of("command-interrupted", "interrupted");
+    }
+
+    /// <summary>While the services are unmanaged, only this makes the cluster unfence a node that runs nothing.</summary>
+    private void ProbeDevice()
+    {
+        var refresh = new Client.CleanupRequest { Resource = device };
+        LocalManager.Ask(_context, (client, token) => client.RefreshAsync(refresh, token));
     }
 
     private Message? FindObstacle()
