@@ -13,8 +13,8 @@ internal static class HandOver
 {
     private static readonly TimeSpan IdleWait = TimeSpan.FromMinutes(2);
 
-    /// <summary>An older score could promote a copy that has fallen behind.</summary>
-    private static readonly TimeSpan AgeMax = TimeSpan.FromSeconds(10);
+    /// <summary>The others wait this long for the successor. An older score could promote a copy that has fallen behind.</summary>
+    private static readonly TimeSpan AgeMax = TimeSpan.FromSeconds(30);
 
     /// <summary>Notes the attributes of the running manager's node.</summary>
     /// <returns>The exit code: 0 where that manager may be replaced now.</returns>
