@@ -70,5 +70,13 @@ public sealed class SharedStorageRulesTests
         Assert.Equal(severity, SeverityOf("ticket-expired"));
     }
 
+    [Fact]
+    public void A_ticket_that_was_granted_by_hand_has_no_lease()
+    {
+        _cluster.Cib.Element("status")!.Add(XElement.Parse("<tickets><ticket_state id='t' granted='true'/></tickets>"));
+
+        Assert.Null(SeverityOf("ticket-expired"));
+    }
+
     private HealthSeverity? SeverityOf(string code) => _cluster.Check().Findings.FirstOrDefault(finding => finding.Code == code)?.Severity;
 }

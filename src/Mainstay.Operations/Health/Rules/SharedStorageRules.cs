@@ -100,7 +100,8 @@ internal static class SharedStorageRules
     {
         foreach (var ticket in cluster.State.Tickets.Values.Where(ticket => ticket.IsGranted))
         {
-            var hasLease = long.TryParse(ticket.Attributes["expires"], CultureInfo.InvariantCulture, out var expires) && expires > 0;
+            var lease = ticket.Attributes.GetValueOrDefault("expires");
+            var hasLease = long.TryParse(lease, CultureInfo.InvariantCulture, out var expires) && expires > 0;
             if (!hasLease || expires >= cluster.Time / 1000) continue;
             var summary = Message.Of(
                 "health-ticket-expired",
