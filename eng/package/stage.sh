@@ -67,10 +67,10 @@ stage() {
     mkdir -p "$root/etc/corosync" "$root/var/log/corosync"
 }
 
-# Usage: copy_stage ARCH FOLDER   The copy consists of hard links, so its files must be replaced and not edited.
+# Usage: copy_stage ARCH FOLDER   Hard links would not do: tar fails if another format's build links a file meanwhile.
 copy_stage() {
     mkdir -p "$2"
-    cp -al "$stages/$1/common/." "$2"
+    cp -a --reflink=auto "$stages/$1/common/." "$2"
 }
 
 # Adds what the Debian package gets from its dependencies or from Debian's tools.
