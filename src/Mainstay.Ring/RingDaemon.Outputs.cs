@@ -30,11 +30,8 @@ internal sealed partial class RingDaemon
             switch (output.Kind)
             {
                 case OutputKind.SendToken:
-                    if (output.Node == _node.Self) _loopback.Add(output.Bytes.Span);
-                    else _link.Send(Now(), output.Node.Value, output.Bytes.Span);
-
-                    // What comes behind the token must not delay it.
-                    _link.Flush();
+                    SendRestingToken();
+                    if (!_restingToken.TryKeep(output, _libraries.NextBatch)) SendToken(output.Node, output.Bytes.Span);
                     break;
                 case OutputKind.Multicast:
                     _link.Multicast(Now(), output.Bytes.Span);
@@ -66,6 +63,20 @@ internal sealed partial class RingDaemon
 
         _outbox.Clear();
         while (_reloadsAsked.TryDequeue(out var node)) BeginReload(node);
+    }
+
+    private void SendRestingToken()
+    {
+        if (_restingToken.TryTake(out var target, out var token)) SendToken(target, token);
+    }
+
+    private void SendToken(NodeId target, ReadOnlySpan<byte> token)
+    {
+        if (target == _node.Self) _loopback.Add(token);
+        else _link.Send(Now(), target.Value, token);
+
+        // What comes behind the token must not delay it.
+        _link.Flush();
     }
 
     /// <summary>

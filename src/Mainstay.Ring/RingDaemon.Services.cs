@@ -93,6 +93,7 @@ internal sealed partial class RingDaemon
         var deadline = _statisticsDeadline < _node.NextDeadline ? _statisticsDeadline : _node.NextDeadline;
         if (_clients.NextDeadline < deadline) deadline = _clients.NextDeadline;
         if (_libraries.NextDeadline < deadline) deadline = _libraries.NextDeadline;
+        if (_restingToken.Until < deadline) deadline = _restingToken.Until;
         return _link.NextDeadline < deadline ? _link.NextDeadline : deadline;
     }
 

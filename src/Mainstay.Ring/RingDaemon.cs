@@ -31,6 +31,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
     private readonly ClientServer _clients;
     private readonly LibraryServer _libraries;
     private readonly Loopback _loopback = new();
+    private readonly RestingToken _restingToken = new();
     private readonly Wakeup _wakeup;
     private readonly ConcurrentQueue<Action> _posted = new();
     private readonly Action _carryOut;
@@ -194,6 +195,9 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
             _node.HandleTimeout(now, _outbox);
             CarryOut();
         }
+
+        // The token goes round while the batch is read, and finds it queued when it returns.
+        if (_restingToken.Until <= now) SendRestingToken();
 
         // The manager is among the daemon's own clients, so they get the room in the ring's queue first.
         _clients.Serve(now, _carryOut);

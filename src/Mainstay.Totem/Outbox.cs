@@ -44,6 +44,11 @@ public readonly struct Output
     /// </summary>
     public bool IsHeldBySelf { get; init; }
 
+    /// <summary>
+    /// Whether a token has gone round once without any message being ordered, missed or queued. No member waits for it.
+    /// </summary>
+    public bool IsIdleToken { get; init; }
+
     /// <summary>Whether the origin of a delivered packet has the other byte order (big-endian).</summary>
     public bool ForeignByteOrder { get; init; }
 

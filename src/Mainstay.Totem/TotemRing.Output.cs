@@ -20,9 +20,10 @@ public sealed partial class TotemRing
     private void MulticastMessage(ReadOnlyMemory<byte> packet) =>
         _outbox.Add(new Output { Kind = OutputKind.Multicast, Bytes = packet, IsHeldBySelf = true });
 
-    private void SendStoredToken() => _outbox.Add(new Output
+    private void SendStoredToken(bool isIdle = false) => _outbox.Add(new Output
     {
         Kind = OutputKind.SendToken,
+        IsIdleToken = isIdle,
         Node = _tokenTarget,
         Bytes = _outbox.Keep(_storedToken.AsSpan(0, _storedTokenLength)),
     });

@@ -144,7 +144,7 @@ public sealed partial class TotemRing
             Rule(TotemRule.RetransmitFlagFromStart);
         }
 
-        ForwardToken(token, isParked: false);
+        ForwardToken(token, isParked: false, isIdle: false);
     }
 
     /// <summary>spec/totem.md section 7.3.</summary>

@@ -96,6 +96,7 @@ public sealed partial class TotemRing
         var previousAru = _lastTokenAru;
         _lastTokenAru = token.Aru;
         var sent = Transmit(token, window, ref held);
+        var orderedAtLastDeparture = _orderedAtDeparture;
         UpdateFlow(token, sent);
         UpdateAru(token, window, previousAru);
         if (_aruUnchangedCount > _options.FailReceiveLimit && token.AruNode == Self)
@@ -112,13 +113,20 @@ public sealed partial class TotemRing
             AdvanceRecovery(token);
         }
 
-        ForwardToken(token, isParked: held && IsRepresentative);
+        ForwardToken(token, isParked: held && IsRepresentative, IsIdle(token, orderedAtLastDeparture));
         SendBehindToken(window);
         if (State == TotemState.Operational)
         {
             DeliverContiguous();
         }
     }
+
+    private bool IsIdle(RegularToken token, MessageSequence orderedAtLastDeparture) =>
+        State == TotemState.Operational
+        && token.Sequence == orderedAtLastDeparture
+        && token.Aru == token.Sequence
+        && token.RequestCount == 0
+        && token.Backlog == 0;
 
     /// <summary>spec/totem.md section 4.1 step 2.</summary>
     private void NoteIdleness(MessageSequence sequence)
@@ -350,7 +358,7 @@ public sealed partial class TotemRing
     }
 
     /// <summary>Keeps a copy of the token for sending again, and sends it unless the idle ring's representative keeps it.</summary>
-    private void ForwardToken(RegularToken token, bool isParked)
+    private void ForwardToken(RegularToken token, bool isParked, bool isIdle)
     {
         token.Header = HeaderTo(PacketType.RegularToken, _tokenTarget);
         _storedTokenLength = token.Write(_storedToken);
@@ -359,7 +367,7 @@ public sealed partial class TotemRing
         {
             Statistics.TokensSent++;
             Statistics.Tokens.NoteSent(_now);
-            SendStoredToken();
+            SendStoredToken(isIdle);
         }
 
         ArmTokenTimers();

@@ -22,6 +22,7 @@ internal sealed unsafe class LibraryConnection : IClientChannel
     private readonly MessageWriter _responses;
     private readonly MessageWriter _events;
     private readonly StreamPacing _pacing = new();
+    private readonly DeliveryPacing _delivery = new();
     private readonly int _backlogMax;
     private TimeSpan _pause = s_pauseMin;
     private long _owedSignals;
@@ -75,6 +76,9 @@ internal sealed unsafe class LibraryConnection : IClientChannel
 
     /// <summary>When the connection needs a turn, although nothing may happen on its socket.</summary>
     public Instant NextDeadline => RetryAt < _pacing.PausedUntil ? RetryAt : _pacing.PausedUntil;
+
+    /// <summary>When the next messages of a streaming client are read. It is never for any other client.</summary>
+    public Instant NextBatch => _pacing.PausedUntil;
 
     /// <summary>What the loop waits for. It ignores a negative descriptor.</summary>
     public PollDescriptor Interest => new()
@@ -161,7 +165,8 @@ internal sealed unsafe class LibraryConnection : IClientChannel
         }
 
         var isPausing = _pause > s_pauseMin && now < RetryAt;
-        if (Backlog > 0 && !isPausing) MoveEvents(now);
+        if (Backlog > 0 && _delivery.IsCollecting(now, Backlog)) RetryAt = _delivery.CollectsUntil;
+        else if (Backlog > 0 && !isPausing) MoveEvents(now);
         if (_owedSignals > 0) SendSignals();
     }
 
@@ -185,6 +190,7 @@ internal sealed unsafe class LibraryConnection : IClientChannel
         }
 
         _owedSignals += count;
+        _delivery.NoteDelivered(now, count);
         if (count > 0) _pause = s_pauseMin;
         else if (now >= RetryAt && _pause < s_pauseMax) _pause *= 2;
         if (Backlog == 0) RetryAt = Instant.Never;

@@ -69,6 +69,21 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
     /// <summary>When <see cref="Flush"/> has to run again.</summary>
     public Instant NextDeadline { get; private set; } = Instant.Never;
 
+    /// <summary>When the next messages of a streaming client are read. It is never while no client streams.</summary>
+    public Instant NextBatch
+    {
+        get
+        {
+            var earliest = Instant.Never;
+            foreach (var client in _connections)
+            {
+                if (client.NextBatch < earliest) earliest = client.NextBatch;
+            }
+
+            return earliest;
+        }
+    }
+
     /// <summary>Whether <see cref="Serve"/> has something to do at once.</summary>
     public bool HasWork => (_context.Membership.IsKnown && _listener.HasCompleted)
         || _connections.Exists(static client => client.HasWork || client.IsFinished);
