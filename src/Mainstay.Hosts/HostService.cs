@@ -102,7 +102,7 @@ public sealed partial class HostService(HostPaths paths, string name)
     public void SetEnabled(bool isEnabled)
     {
         if (isEnabled == IsEnabled) return;
-        if (IsUnit) HostProgram.Require("systemctl", isEnabled ? "enable" : "disable", name);
+        if (IsUnit) SwitchUnit(isEnabled);
         else if (!isEnabled) HostFile.Delete(EnabledMark);
         else if (IsInstalled) HostFile.Write(EnabledMark, "");
         else throw new HostException(Message.Of(
@@ -113,6 +113,14 @@ public sealed partial class HostService(HostPaths paths, string name)
     public string Log(int lines) => IsUnit
         ? HostProgram.Run("journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name]).Output
         : string.Join('\n', File.Exists(LogFile) ? File.ReadLines(LogFile).TakeLast(lines) : []);
+
+    // systemctl enables Debian's unit of booth, and then fails because of that unit's alias.
+    private void SwitchUnit(bool isEnabled)
+    {
+        var verb = isEnabled ? "enable" : "disable";
+        var result = HostProgram.Run("systemctl", [verb, name]);
+        if (result.Code != 0 && IsEnabled != isEnabled) result.OrFail($"'systemctl {verb} {name}'");
+    }
 
     /// <summary>In the middle of a restart, a unit is inactive for a moment. It then has a job.</summary>
     private bool IsUnitDown()

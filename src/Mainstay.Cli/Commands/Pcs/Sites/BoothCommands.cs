@@ -48,11 +48,15 @@ internal static class BoothCommands
     /// <summary><c>booth status</c>.</summary>
     public static int Status(PcsSession session, IReadOnlyList<string> args)
     {
-        foreach (var (heading, question) in new[] { ("TICKETS:", "list"), ("PEERS:", "peers"), ("DAEMON STATUS:", "status") })
-        {
-            session.Print([heading, HostProgram.Require("booth", question, "-c", BoothFiles.Chosen(session).Conf).TrimEnd()]);
-        }
+        var conf = BoothFiles.Chosen(session).Conf;
+        session.Print(["TICKETS:", HostProgram.Require("booth", "list", "-c", conf).TrimEnd()]);
+        session.Print(["PEERS:", HostProgram.Require("booth", "peers", "-c", conf).TrimEnd()]);
 
+        // Only one node of a site runs the daemon, so its absence is no error.
+        const int NotRunning = 7;
+        var daemon = HostProgram.Run("booth", ["status", "-c", conf]);
+        var state = daemon.Code == NotRunning ? "The daemon does not run on this node." : daemon.OrFail("'booth status'").TrimEnd();
+        session.Print(["DAEMON STATUS:", state]);
         return 0;
     }
 
