@@ -73,6 +73,12 @@ public static class SignInReasons
 
     /// <summary>The account has expired, or a rule of PAM keeps it out.</summary>
     public const string AccountRefused = "account-refused";
+
+    /// <summary>The OpenID Connect provider knows the user, but none of the user's groups has a role.</summary>
+    public const string NoRole = "no-role";
+
+    /// <summary>The OpenID Connect provider has refused, or its answer cannot be trusted.</summary>
+    public const string ProviderFailed = "provider-failed";
 }
 
 /// <summary>Who calls, and as which user of the access control lists. The secret is only in the answer to signing in.</summary>
@@ -85,7 +91,7 @@ public sealed record TokenRequest(string Name, string Role, IReadOnlyList<string
 /// <summary>A token. Its secret is shown once, when it is made.</summary>
 public sealed record TokenView(string Name, string User, string Role, IReadOnlyList<string> Scopes, long? Expires, string? Secret = null);
 
-/// <summary>The role of <c>user:NAME</c> or <c>group:NAME</c>.</summary>
+/// <summary>The role of <c>user:NAME</c>, <c>group:NAME</c> or <c>openid:GROUP</c>.</summary>
 public sealed record RoleView(string Holder, string Role);
 
 /// <summary>Something that all nodes keep was changed. Reports name the nodes that will learn of it later.</summary>

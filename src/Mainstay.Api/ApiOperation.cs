@@ -42,6 +42,7 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         Get<IReadOnlyList<ResourceView>>("resources", "/resources", "All resources", "at"),
         Get<ResourceView>("resource", "/resources/{name}", "One resource", "at"),
         Get<WhyView>("whyResource", "/resources/{name}/why", "Why it is where it is, or (not) on a node", "at", "node"),
+        Get<ResourceActivity>("activity", "/resources/{name}/activity", "The last operations with their durations, and the fail counts"),
         Get<ConfigurationView>("configuration", "/configuration", "Resources, constraints, ACLs, alerts and all other objects", "at"),
         Get<OptionsView>("options", "/options", "Properties and defaults, with help"),
         Get<IReadOnlyList<string>>("agents", "/agents", "The resource and fence agents of the node"),
@@ -51,9 +52,26 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         Slow<HistoryView>("history", "/history", "What has happened; by default in the last day", "from", "to"),
         Slow<DifferenceView>(
             "difference", "/history/difference", "What differs between two points in time; by default until now", "from", "to"),
+        Slow<PlacementHistory>("placements", "/history/placements", "Where each resource ran; by default in the last day", "from", "to"),
         Slow<IReadOnlyList<RevisionView>>("revisions", "/revisions", "Who changed what, the newest first", "limit"),
         Slow<RevisionView>("revision", "/revisions/{name}", "One change of the configuration, with its difference"),
         Slow<IncidentList>("incidents", "/incidents", "The failures that this node has recorded", "from", "to"),
+        Own<IReadOnlyList<IncidentAcknowledgement>>("acknowledgements", "/incidents/acknowledgements", "The acknowledged incidents"),
+        new("acknowledge", "POST", "/incidents/acknowledgements", ApiScopes.Operate, typeof(SharedChange),
+            "Acknowledges an incident on all nodes")
+            { IsChange = true, Body = typeof(IncidentAcknowledgement) },
+        Slow<ClusterLog>("logs", "/logs", "The newest lines in the logs of all nodes", "search", "node")
+            with { Scope = ApiScopes.Configure },
+        Get<IReadOnlyList<RoutineProgress>>("routines", "/routines", "The progress of the latest rolling work or drill"),
+        new("checkHosts", "POST", "/host-checks", ApiScopes.Configure, typeof(IReadOnlyList<HostCheckResult>),
+            "Whether each node has what a planned service needs")
+            { IsChange = false, Body = typeof(HostCheckRequest), Execution = ApiExecution.Plan },
+
+        // These two change nothing, but the audit log has to say who has taken such a file.
+        new("makeReport", "POST", "/reports", ApiScopes.Hosts, typeof(ArchiveView), "Makes the archive of 'mainstay report'")
+            { IsChange = true, Query = ["from", "to"], Execution = ApiExecution.Plan },
+        new("makeBackup", "POST", "/backups", ApiScopes.Hosts, typeof(ArchiveView), "Makes an encrypted backup of the cluster")
+            { IsChange = true, Body = typeof(BackupRequest), Execution = ApiExecution.Plan },
         Get<IReadOnlyList<CommandView>>("commands", "/commands", "The commands that a step can name"),
         new("preview", "POST", "/previews", Read, typeof(ChangePreview), "What a change would do")
             { IsChange = false, Body = typeof(ChangeRequest), Execution = ApiExecution.Plan },
@@ -81,6 +99,12 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         new("setRole", "POST", "/roles", Access, typeof(SharedChange), "Assigns a role")
             { IsChange = true, Body = typeof(RoleView) },
         new("removeRole", "DELETE", "/roles/{name}", Access, typeof(SharedChange), "Removes a role assignment")
+            { IsChange = true },
+        new("openId", "GET", "/openid", Access, typeof(IReadOnlyList<OpenIdProvider>), "The OpenID Connect provider, if there is one")
+            { IsChange = false },
+        new("setOpenId", "POST", "/openid", Access, typeof(SharedChange), "Checks and sets the OpenID Connect provider")
+            { IsChange = true, Body = typeof(OpenIdProvider) },
+        new("removeOpenId", "DELETE", "/openid", Access, typeof(SharedChange), "Removes the provider, and ends its users' sessions")
             { IsChange = true },
         new("audit", "GET", "/audit", Access, typeof(IReadOnlyList<AuditEntry>),
             "The newest entries of all nodes that answer")

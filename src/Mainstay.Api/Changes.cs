@@ -27,6 +27,10 @@ public sealed record ChangeRequest
     /// <summary>The version that it was made on, or <c>*</c> for any. A task that edits the configuration needs it.</summary>
     public string? Version { get; init; }
 
+    /// <summary>Writes and deletions of objects, in their order. They come before the steps, and are sent only if set.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyList<ObjectEdit>? Edits { get; init; }
+
     /// <summary>Commands, in their order.</summary>
     public IReadOnlyList<ChangeStep>? Steps { get; init; }
 
@@ -80,6 +84,9 @@ public sealed record PlannedMove(string Action, string Subject, string? From, st
 {
     /// <summary><see cref="Why"/> with codes and arguments.</summary>
     public IReadOnlyList<Message> WhyDetail { get; set; } = [];
+
+    /// <summary>The outermost group or clone of the subject, or else the subject. It is null for a fencing.</summary>
+    public string? Service { get; init; }
 
     /// <summary>The nodes that it is about, in their order.</summary>
     public IEnumerable<string> Places() => new[] { From, To }.OfType<string>().Distinct(StringComparer.Ordinal);

@@ -103,6 +103,7 @@ public static class OpenApiText
             "at" or "from" or "to" => Moment,
             "limit" => "The most entries to return; by default 20",
             "wait" => "Seconds to wait for a running task, up to 300",
+            "search" => "Words that a line must all contain",
             "rule" => "An expression in the syntax of pcs",
             WriteOptions.DryRun => "Reports the difference and the moves, and changes nothing",
             WriteOptions.Force => "Goes on in spite of reports with canForce",

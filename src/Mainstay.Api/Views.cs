@@ -40,12 +40,28 @@ public sealed record ClusterView
 
     /// <summary>The fencing history, newest first.</summary>
     public IReadOnlyList<FencingView> Fencing { get; set; } = [];
+
+    /// <summary>The tickets that the cluster knows.</summary>
+    public IReadOnlyList<TicketView> Tickets { get; set; } = [];
+
+    /// <summary>For a cluster that is down: who has stopped it on this node. It is null if that is unknown.</summary>
+    public OrderlyStop? Stopped { get; set; }
 }
+
+/// <summary>A ticket at this site.</summary>
+public sealed record TicketView(string Name, bool IsGranted, bool IsStandby);
+
+/// <summary>Somebody has stopped the cluster on a node with a command.</summary>
+public sealed record OrderlyStop(string User, long Time);
 
 /// <summary>A node; its state is <c>online</c>, <c>pending</c>, <c>offline</c>, <c>unclean</c> or <c>unknown</c>.</summary>
 public sealed record MemberView(
     string Name, string State, bool IsStandby, bool IsInMaintenance, bool IsCoordinator, int Resources,
-    IReadOnlyDictionary<string, string> Attributes, bool IsRemote = false);
+    IReadOnlyDictionary<string, string> Attributes, bool IsRemote = false)
+{
+    /// <summary>Whether the node still takes part in the cluster. An unclean node can be up.</summary>
+    public bool IsUp { get; init; }
+}
 
 /// <summary>
 /// A resource. Kinds: <c>primitive</c>, <c>fence-device</c>, <c>group</c>, <c>clone</c>, <c>promotable</c>, <c>bundle</c>. States:
@@ -58,6 +74,9 @@ public sealed record ResourceView(
 {
     /// <summary>Those of <see cref="Nodes"/> that are lost and not fenced yet. It may still run there.</summary>
     public IReadOnlyList<string> UnknownOn { get; set; } = [];
+
+    /// <summary>Those of <see cref="Nodes"/> on which an instance or a member has failed.</summary>
+    public IReadOnlyList<string> FailedOn { get; set; } = [];
 }
 
 /// <summary>An entry of the fencing history. Its moment is the one just before the request.</summary>
@@ -75,14 +94,26 @@ public sealed record ConfigurationView(string Version, IReadOnlyList<ConfiguredO
 /// <summary>An object: its kind and text in the language of <c>crm configure</c>, and the same taken apart.</summary>
 public sealed record ConfiguredObject(
     string Id, string Kind, string Text, IReadOnlyDictionary<string, string> Attributes, IReadOnlyDictionary<string, string> Parameters,
-    IReadOnlyDictionary<string, string> Meta, IReadOnlyList<string> Resources, IReadOnlyList<ConfiguredPart> Parts);
+    IReadOnlyDictionary<string, string> Meta, IReadOnlyList<string> Resources, IReadOnlyList<ConfiguredPart> Parts)
+{
+    /// <summary>The capacity that a node has, or that a resource needs.</summary>
+    public IReadOnlyDictionary<string, string> Utilization { get; set; } = new Dictionary<string, string>(StringComparer.Ordinal);
+}
 
 /// <summary>An operation, rule, set, permission, recipient or fencing level, by its element. A rule has its <c>expression</c>.</summary>
-public sealed record ConfiguredPart(string Kind, IReadOnlyDictionary<string, string> Attributes);
+public sealed record ConfiguredPart(string Kind, IReadOnlyDictionary<string, string> Attributes)
+{
+    /// <summary>The resources of a set.</summary>
+    public IReadOnlyList<string> Resources { get; set; } = [];
+}
 
 /// <summary>An option of the cluster or a parameter of an agent, with its help. Without a value it is not set.</summary>
 public sealed record SettingView(
-    string Name, string Type, string? Default, string? Value, IReadOnlyList<string> Choices, bool IsRequired, bool IsSecret, string Help);
+    string Name, string Type, string? Default, string? Value, IReadOnlyList<string> Choices, bool IsRequired, bool IsSecret, string Help)
+{
+    /// <summary>The long description that an agent gives of its parameter.</summary>
+    public string? Description { get; init; }
+}
 
 /// <summary>The cluster's properties, and the defaults of resources and operations.</summary>
 public sealed record OptionsView(
@@ -90,7 +121,17 @@ public sealed record OptionsView(
     IReadOnlyList<SettingView> OperationDefaults);
 
 /// <summary>An agent that is installed on the node.</summary>
-public sealed record AgentView(string Name, string Help, IReadOnlyList<SettingView> Parameters);
+public sealed record AgentView(string Name, string Help, IReadOnlyList<SettingView> Parameters)
+{
+    /// <summary>The long description that the agent gives of itself.</summary>
+    public string? Description { get; init; }
+
+    /// <summary>The operations that the agent advises.</summary>
+    public IReadOnlyList<AdvisedOperation> Operations { get; set; } = [];
+}
+
+/// <summary>An operation with the times that its agent advises. The role is <c>promoted</c>, <c>unpromoted</c> or null.</summary>
+public sealed record AdvisedOperation(string Name, string? Interval, string? Timeout, string? Role);
 
 /// <summary>Quorum and links as the node's ring sees them.</summary>
 public sealed record NetworkView(

@@ -29,7 +29,7 @@ public sealed record WorkOrder(
     /// <summary>The name of the user or the token that asks, for the history of the configuration.</summary>
     public string? Caller { get; init; }
 
-    /// <summary>The JSON of the object in a <c>PUT</c>.</summary>
+    /// <summary>The JSON of a request that is no change, such as the object in a <c>PUT</c>.</summary>
     public string? Body { get; init; }
 
     /// <summary>The header <c>If-Match</c> of a write.</summary>

@@ -43,6 +43,7 @@ public sealed class LocalHost(HostPaths paths)
             throw new HostException(missing) { Category = ReportCategory.NotFound };
         }
 
+        new StopNote(paths).Write(stop: null);
         Ring.Start();
         try
         {

@@ -37,7 +37,7 @@ internal sealed class LoginThrottle(TimeProvider clock)
     {
         lock (_gate)
         {
-            if (_sources.TryGetValue(source, out var known)) _sources[source] = (known.Failures - 1, known.Turn);
+            if (_sources.TryGetValue(source, out var known)) _sources[source] = (Math.Max(0, known.Failures - 1), known.Turn);
         }
     }
 }

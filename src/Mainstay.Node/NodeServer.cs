@@ -106,11 +106,12 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         var feeds = new EventFeeds(host.Paths, clock);
         _workers = new WorkerPool(PrepareWorker);
         var tasks = new TaskBoard(host.Paths, _workers, auditor, clock);
-        var own =
-            new AgentOperations(host.Paths, callers, tasks, new OtherClusters(host.Paths, _workers, clock), clock);
+        var others = new OtherClusters(host.Paths, _workers, clock);
+        var own = new AgentOperations(host.Paths, callers, tasks, others, IsUnderAcls, clock);
         var api = new ApiEndpoint(callers, own, _workers, tasks, feeds, gate, auditor, stopping);
+        var openId = new OpenIdSignIn(new OpenIdSettings(host.Paths, clock), callers, auditor, clock);
         var web = new WebProxyEndpoint(
-            _web, callers, gate, feeds, application.Services.GetRequiredService<IHttpForwarder>(), settings);
+            _web, callers, gate, feeds, application.Services.GetRequiredService<IHttpForwarder>(), settings, openId);
         var pcsd = new NodeRoutes(
             new CallTable(host, settings, clock),
             new PcsdCallers(host.Paths, users, IsUnderAcls, clock) { CaughtUp = callers.CaughtUp },
@@ -149,6 +150,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
     {
         _listener = listen;
         listen.Protocols = HttpProtocols.Http1;
+        listen.Use(next => connection => PlainHttpRedirect.HandleAsync(connection, next));
         listen.UseHttps(new TlsHandshakeCallbackOptions
         {
             OnConnection = _ => ValueTask.FromResult(tls.For(Current())),

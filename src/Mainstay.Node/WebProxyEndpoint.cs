@@ -13,7 +13,7 @@ namespace Mainstay.Node;
 /// (docs/internals/adr/0007-web-interface.md).
 /// </summary>
 internal sealed class WebProxyEndpoint(
-    WebProcess process, Callers callers, Gate gate, EventFeeds feeds, IHttpForwarder forwarder, AgentSettings settings)
+    WebProcess process, Callers callers, Gate gate, EventFeeds feeds, IHttpForwarder forwarder, AgentSettings settings, OpenIdSignIn openId)
 {
     /// <summary>Where the interface begins, as with pcsd.</summary>
     public const string Root = "/ui/";
@@ -34,7 +34,7 @@ internal sealed class WebProxyEndpoint(
         new("GET " + Root, RoutePermission.OfScope(ApiScopes.Read), RouteEffect.Reads);
 
     /// <summary>Its routes: the page for signing in with its styles and scripts, and all other pages.</summary>
-    public static IReadOnlyList<NodeRoute> Routes => [s_signIn, s_pages];
+    public static IReadOnlyList<NodeRoute> Routes => [s_signIn, .. OpenIdSignIn.Routes, s_pages];
 
     /// <summary>Whether a path is the interface's.</summary>
     public static bool Owns(string path) => path is "/" or "/ui" || path.StartsWith(Root, StringComparison.Ordinal);
@@ -52,6 +52,13 @@ internal sealed class WebProxyEndpoint(
                     "web-interface-disabled", "the web interface is switched off by PCSD_DISABLE_GUI"));
             }
 
+            if (OpenIdSignIn.Owns(context.Request))
+            {
+                await openId.HandleAsync(context);
+                return;
+            }
+
+            if (path == SignIn) context.Request.Headers[OpenIdProvider.OfferHeader] = openId.IsOffered ? "yes" : null;
             if (context.Request.Method != "GET" || context.Request.Headers.Upgrade.Count > 0) Callers.RefuseOtherSites(context);
             var isOpen = context.Request.Method == "GET" && !path.Contains('%', StringComparison.Ordinal)
                 && (path == SignIn || Array.Exists(s_open, folder => path.StartsWith(folder, StringComparison.Ordinal)));

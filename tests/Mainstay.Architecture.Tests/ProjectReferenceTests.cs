@@ -56,7 +56,8 @@ public sealed class ProjectReferenceTests
         "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
     ];
 
-    private static readonly string[] AllowedPackages = ["Radzen.Blazor", "SharpZipLib", "Spectre.Console", "Yarp.ReverseProxy"];
+    private static readonly string[] AllowedPackages =
+        ["Microsoft.IdentityModel.JsonWebTokens", "Radzen.Blazor", "SharpZipLib", "Spectre.Console", "Yarp.ReverseProxy"];
 
     public static TheoryData<string> Projects() =>
         [.. Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "Mainstay.*").Select(folder => Path.GetFileName(folder)!).Order(StringComparer.Ordinal)];

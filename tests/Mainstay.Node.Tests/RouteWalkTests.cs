@@ -20,13 +20,13 @@ public sealed class RouteWalkTests : IAsyncLifetime
 
     private const string Collections = "resources groups clones constraints/locations constraints/colocations "
         + "constraints/orders constraints/tickets fence-devices fence-levels properties resource-defaults "
-        + "operation-defaults nodes/{node}/attributes alerts";
+        + "operation-defaults nodes/{node}/attributes alerts tags";
 
     // A route that changes something has a '!' before its name.
     private static readonly (string Callers, string Routes)[] s_table =
     [
         (Everybody, "!auth, !mainstay_join, GET /api/v1/openapi.json, !POST /api/v1/session, GET /ui/sign-in"),
-        (Everybody, "mainstay_get_succession"),
+        (Everybody, "mainstay_get_succession, GET /ui/sign-in/openid, !GET /ui/sign-in/return"),
         ("scraper", "/metrics"),
         (Readers, """
             check_auth, capabilities, check_host, status, pacemaker_node_status, get_quorum_info,
@@ -40,12 +40,18 @@ public sealed class RouteWalkTests : IAsyncLifetime
             GET /api/v1/agents, GET /api/v1/agents/{name},
             GET /api/v1/rule-matches, GET /api/v1/network, GET /api/v1/history, GET /api/v1/history/difference,
             GET /api/v1/revisions, GET /api/v1/revisions/{name}, GET /api/v1/incidents, GET /api/v1/health,
+            GET /api/v1/resources/{name}/activity, GET /api/v1/history/placements, GET /api/v1/routines,
+            GET /api/v1/incidents/acknowledgements,
             GET /api/v1/commands, GET /api/v1/clusters, POST /api/v1/previews, !POST /api/v1/tasks, GET /api/v1/tasks,
             GET /api/v1/tasks/{name}, !POST /api/v1/tasks/{name}/keep, !POST /api/v1/tasks/{name}/take-back
             """),
         (Readers, ForEachCollection("GET PATH, GET PATH/{name}")),
         ("member limited admin hacluster", ForEachCollection("!PUT PATH/{name}, !DELETE PATH/{name}")),
         ("operator member limited admin hacluster", "!cluster_start, !cluster_stop"),
+        ("operator member admin hacluster", "!POST /api/v1/incidents/acknowledgements"),
+        ("admin hacluster", "!POST /api/v1/openid"),
+        ("member limited admin hacluster", "GET /api/v1/logs, POST /api/v1/host-checks"),
+        ("limited admin hacluster", "!POST /api/v1/reports, !POST /api/v1/backups"),
         ("member limited admin hacluster", """
             !remove_nodes_from_cib, !remove_stonith_watchdog_timeout, !set_stonith_watchdog_timeout_to_zero, !put_file
             """),
@@ -56,7 +62,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
         ("limited admin hacluster", """
             GET /api/v1/tokens, !POST /api/v1/tokens, !DELETE /api/v1/tokens/{name}, GET /api/v1/roles,
             !POST /api/v1/roles, !DELETE /api/v1/roles/{name}, GET /api/v1/audit, !POST /api/v1/clusters,
-            !DELETE /api/v1/clusters/{name}
+            !DELETE /api/v1/clusters/{name}, GET /api/v1/openid, !DELETE /api/v1/openid
             """),
         ("admin hacluster", """
             !cluster_destroy, !set_corosync_conf, !remove_file, !set_certs, !config_restore, !set_sbd_config,
@@ -68,7 +74,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
             !mainstay_trust_watchdog, !mainstay_forget_watchdog, !mainstay_test_watchdog,
             mainstay_get_image, mainstay_check_image, !mainstay_restore_clear, !mainstay_restore_files,
             !mainstay_restore_ring, !mainstay_restore_boot, !mainstay_start_ring,
-            mainstay_access, mainstay_get_audit, mainstay_claim, mainstay_release
+            mainstay_get_log, mainstay_check_needs, mainstay_access, mainstay_get_audit, mainstay_claim, mainstay_release
             """),
     ];
 

@@ -20,6 +20,7 @@ namespace Mainstay.Api;
 [JsonSerializable(typeof(IReadOnlyList<OrderDefinition>))]
 [JsonSerializable(typeof(IReadOnlyList<ResourceDefinition>))]
 [JsonSerializable(typeof(IReadOnlyList<SettingDefinition>))]
+[JsonSerializable(typeof(IReadOnlyList<TagDefinition>))]
 [JsonSerializable(typeof(IReadOnlyList<TicketDependencyDefinition>))]
 internal sealed partial class DefinitionJson : JsonSerializerContext
 {

@@ -1,6 +1,9 @@
+using System.Text.Json.Serialization;
+
 namespace Mainstay.Api;
 
 /// <summary>The collections of objects below <c>/configuration</c>.</summary>
+[JsonConverter(typeof(KebabCaseEnumConverter<DefinitionKind>))]
 public enum DefinitionKind
 {
     /// <summary>A primitive resource.</summary>
@@ -44,4 +47,7 @@ public enum DefinitionKind
 
     /// <summary>An alert.</summary>
     Alert,
+
+    /// <summary>A tag.</summary>
+    Tag,
 }

@@ -25,6 +25,7 @@ internal static class DefinitionOperations
         .. Of<SettingDefinition>(
             DefinitionKind.NodeAttribute, "NodeAttributes", "nodes/{node}/attributes", "node attribute"),
         .. Of<AlertDefinition>(DefinitionKind.Alert, "Alerts", "alerts", "alert"),
+        .. Of<TagDefinition>(DefinitionKind.Tag, "Tags", "tags", "tag"),
     ];
 
     private static ApiOperation[] Of<T>(DefinitionKind kind, string plural, string collection, string noun)

@@ -61,6 +61,12 @@ public sealed record CloneDefinition(
     [property: Description("Free text for people.")]
     string? Description = null) : ObjectDefinition;
 
+/// <summary>A name for several resources.</summary>
+[Description("A name for several resources.")]
+public sealed record TagDefinition(
+    [property: Description("The names of the resources.")]
+    IReadOnlyList<string> Members) : ObjectDefinition;
+
 /// <summary>An action of an agent with its timing.</summary>
 [Description("An action of an agent with its timing.")]
 public sealed record OperationDefinition(

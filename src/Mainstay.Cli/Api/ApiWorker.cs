@@ -27,7 +27,7 @@ internal sealed class ApiWorker(TextWriter output) : IAnswerSink
             {
                 DefaultUser = HostPermissions.Superuser,
             };
-            var authored = context.With(context.Environment, author);
+            var authored = context.With(name => name == StopNote.CallerVariable ? order.Caller : context.Environment(name), author);
             var commands = new ChangeCommands(toolbox, order.WantsProgress ? worker.SendProgress : null);
             var session = new ApiSession(authored, commands, order.User, order.Scopes);
             new OrderHandler(session, order, context, worker).Serve();

@@ -31,7 +31,14 @@ public static class TagEdits
     /// <summary>Removes a tag, unless a constraint names it.</summary>
     public static void Delete(ICibDraft draft, string id)
     {
-        var constraints = ConstraintEdits.Mentioning(draft.Cib, id).Select(c => c.Id()).ToList();
+        RequireUnused(draft.Cib, id);
+        Find(draft, id).Remove();
+    }
+
+    /// <summary>Refuses the removal of a tag that a constraint names.</summary>
+    public static void RequireUnused(XDocument cib, string id)
+    {
+        var constraints = ConstraintEdits.Mentioning(cib, id).Select(c => c.Id()).ToList();
         if (constraints.Count > 0)
         {
             throw CommandFailure.Of(
@@ -39,8 +46,6 @@ public static class TagEdits
                 $"Cannot remove tag '{id:id}' because it is referenced in constraints: "
                 + $"{OptionNames.Quoted(constraints):constraints}");
         }
-
-        Find(draft, id).Remove();
     }
 
     /// <summary>Adds members. With a position, members that the tag already has move there.</summary>

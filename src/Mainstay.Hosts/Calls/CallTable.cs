@@ -18,12 +18,14 @@ public sealed class CallTable
         _claim = new HostClaim(host.Paths, clock);
         CallKind[] all =
         [
-            .. new InspectionCalls(host, settings, clock).All(), .. new ServiceCalls(host).All(),
+            .. new InspectionCalls(host, settings, clock).All(), .. new ServiceCalls(host, clock).All(),
                 .. new FileCalls(host, clock).All(),
             .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(), .. new AdministrationCalls(host).All(),
             .. new WatchdogCalls(host).All(),
             .. new BackupCalls(host, clock).All(),
             RelayedCommands.Kind(host),
+            LogCall.Kind(host, clock),
+            NeedsCall.Kind(host.Paths),
             Changing("mainstay_set_metrics", Full, call =>
             {
                 new IssuedTokens(host.Paths, clock).SetForMetrics(call["token"]);

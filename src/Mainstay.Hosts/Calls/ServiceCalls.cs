@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Mainstay.Api;
 using Mainstay.Hosts.Trust;
 using static Mainstay.Hosts.Calls.CallKind;
 using static Mainstay.Hosts.Trust.RoutePermission;
@@ -6,7 +7,7 @@ using static Mainstay.Hosts.Trust.RoutePermission;
 namespace Mainstay.Hosts.Calls;
 
 /// <summary>Calls that start, stop and tell the daemons.</summary>
-internal sealed class ServiceCalls(LocalHost host)
+internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
 {
     public CallKind[] All() =>
     [
@@ -55,8 +56,20 @@ internal sealed class ServiceCalls(LocalHost host)
 
     private void Stop(HostCall call)
     {
-        if (call["component"] == "pacemaker") host.StopManager();
-        else host.Stop();
+        if (call["component"] == "pacemaker")
+        {
+            host.StopManager();
+            return;
+        }
+
+        // A ring that had already ended was not stopped by this caller.
+        var wasRunning = host.Ring.IsRunning;
+        host.Stop();
+
+        // Only another host's root may name the user for whom it asks.
+        var isMember = call.Caller is null or { Name: HostPermissions.Superuser };
+        var user = (isMember ? call["for"] : null) ?? call.Caller?.Name ?? Environment.UserName;
+        if (wasRunning) new StopNote(host.Paths).Write(new OrderlyStop(user, clock.GetUtcNow().ToUnixTimeMilliseconds()));
     }
 
     private string Reload()

@@ -4,7 +4,14 @@ using Mainstay.Api;
 namespace Mainstay.Hosts.Trust;
 
 /// <summary>A session or token. A session that was begun with a token has that token's digest, and ends with it.</summary>
-public sealed record Credential(string Digest, TokenView Grant, bool IsSession, string? TokenDigest, string? Source);
+public sealed record Credential(string Digest, TokenView Grant, bool IsSession, string? TokenDigest, string? Source)
+{
+    /// <summary>For a session from OpenID Connect: who has vouched for the user, and for which groups.</summary>
+    public VouchedUser? Vouched { get; init; }
+}
+
+/// <summary>What an OpenID Connect provider has said of a user when the user signed in.</summary>
+public sealed record VouchedUser(string Issuer, string Name, IReadOnlyList<string> Groups);
 
 /// <summary>The sessions, tokens and roles in the <see cref="AccessBook"/>. Of secrets only digests are stored.</summary>
 public sealed class Credentials(HostPaths paths, TimeProvider clock)
@@ -51,6 +58,13 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
     public TokenView AddToken(TokenRequest request, string user, IReadOnlyList<string> held)
     {
         CheckName(request.Name);
+        if (user.StartsWith(OpenIdProvider.Prefix, StringComparison.Ordinal))
+        {
+            // The token would outlive the user's account at the provider.
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "token-of-openid-user", "a user of OpenID Connect cannot have tokens: run 'mainstay api token create' on a node"));
+        }
+
         var allowed = ApiScopes.Of(request.Role);
         List<string> scopes = [.. (request.Scopes ?? allowed).Prepend(ApiScopes.Read).Distinct(StringComparer.Ordinal)];
         if (scopes.Except(allowed, StringComparer.Ordinal).ToList() is [var other, ..])
@@ -83,9 +97,30 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
     /// <summary>Begins a session.</summary>
     public TokenView AddSession(TokenView grant, Credential? token, string source) => Add(grant, isSession: true, token?.Digest, source);
 
+    /// <summary>Begins a session for a user of the OpenID Connect provider.</summary>
+    public TokenView AddSession(TokenView grant, VouchedUser user, string source)
+    {
+        // A user of a directory can have hundreds of groups, and every request reads all sessions.
+        var holders = Roles.Select(role => role.Holder).ToHashSet(StringComparer.Ordinal);
+        var groups = user.Groups.Where(group => holders.Contains(OpenIdProvider.Prefix + group));
+        return Add(grant, isSession: true, token: null, source, user with { Groups = [.. groups] });
+    }
+
+    /// <summary>The highest role that is now given to a group of the provider's user; null if there is none.</summary>
+    public string? RoleOf(VouchedUser user)
+    {
+        if (new OpenIdSettings(paths, clock).Provider?.Issuer != user.Issuer) return null;
+        var holders = user.Groups.Select(group => OpenIdProvider.Prefix + group);
+        var given = Roles.IntersectBy(holders, role => role.Holder, StringComparer.Ordinal).ToList();
+        return ApiScopes.Roles.LastOrDefault(role => given.Exists(entry => entry.Role == role));
+    }
+
     /// <summary>Ends a session or token.</summary>
     public void Remove(Credential credential) =>
         Store(credential.Digest, value: null, credential.Grant.Expires, credential.IsSession);
+
+    /// <summary>Ends all sessions from OpenID Connect.</summary>
+    public void RemoveVouchedSessions() => All().Where(credential => credential.Vouched is not null).ToList().ForEach(Remove);
 
     /// <summary>Withdraws the token of a name; two nodes may each have made one.</summary>
     public void RemoveToken(string name)
@@ -103,13 +138,14 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
     /// <summary>Gives a role; null takes it away.</summary>
     public void SetRole(string holder, string? role)
     {
-        if (holder.Split(':', 2) is not [("user" or "group") and var kind, not "" and var name] || holder.Any(char.IsControl))
+        if (holder.Split(':', 2) is not [("user" or "group" or "openid") and var kind, not "" and var name]
+            || holder.Any(char.IsControl))
         {
             throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                "role-holder-invalid", $"'{holder:holder}' is not user:NAME or group:NAME"));
+                "role-holder-invalid", $"'{holder:holder}' is not user:NAME, group:NAME or openid:GROUP"));
         }
 
-        if (role is not null || Roles.All(given => given.Holder != holder))
+        if (kind != "openid" && (role is not null || Roles.All(given => given.Holder != holder)))
         {
             holder = $"{kind}:{HostUsers.Spelling(kind, name)}";
         }
@@ -158,7 +194,12 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
 
     private static Credential Read((string Name, JsonNode Value) entry) => new(
         entry.Name, ContractJson.Read<TokenView>(entry.Value.At("grant")!.ToJsonString()), entry.Value.IsTrueAt("session"),
-        entry.Value.TextAt("token"), entry.Value.TextAt("source"));
+        entry.Value.TextAt("token"), entry.Value.TextAt("source"))
+    {
+        Vouched = entry.Value.At("openid") is { } user
+            ? new VouchedUser(user.TextAt("issuer") ?? "", user.TextAt("name") ?? "", user.TextsAt("groups"))
+            : null,
+    };
 
     private IEnumerable<Credential> All() => Book.All(Secrets).Select(Read);
 
@@ -169,7 +210,7 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
         else Book.Set(Secrets + digest, value, end);
     }
 
-    private TokenView Add(TokenView grant, bool isSession, string? token, string? source)
+    private TokenView Add(TokenView grant, bool isSession, string? token, string? source, VouchedUser? user = null)
     {
         var secret = IssuedTokens.NewSecret();
         var value = new JsonObject
@@ -179,6 +220,11 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
             ["token"] = token,
             ["source"] = source,
         };
+        if (user is not null)
+        {
+            value["openid"] = new JsonObject { ["issuer"] = user.Issuer, ["name"] = user.Name, ["groups"] = user.Groups.ToJson() };
+        }
+
         Store(IssuedTokens.Digest(secret), value, grant.Expires, isSession);
         return grant with { Secret = secret };
     }

@@ -10,7 +10,7 @@ namespace Mainstay.Node.Api;
 /// The operations that the node agent answers without a worker: sessions, tokens, roles and the like.
 /// </summary>
 internal sealed class AgentOperations(
-    HostPaths paths, Callers callers, TaskBoard tasks, OtherClusters clusters, TimeProvider clock)
+    HostPaths paths, Callers callers, TaskBoard tasks, OtherClusters clusters, Func<string, bool> isUnderAcls, TimeProvider clock)
 {
     // A test compares these names with the operations whose execution is ApiExecution.Agent.
     private static readonly Dictionary<string, Handler> s_handlers = new(StringComparer.Ordinal)
@@ -29,6 +29,11 @@ internal sealed class AgentOperations(
         ["roles"] = (agent, _) => Task.FromResult(ApiAnswer.Of(agent._credentials.Roles)),
         ["setRole"] = (agent, request) => agent.SetRoleAsync(request),
         ["removeRole"] = (agent, request) => agent.RemoveRoleAsync(request),
+        ["openId"] = (agent, _) => Task.FromResult(ApiAnswer.Of(agent._openId.Masked)),
+        ["setOpenId"] = (agent, request) => agent.SetOpenIdAsync(request),
+        ["removeOpenId"] = (agent, _) => agent.RemoveOpenIdAsync(),
+        ["acknowledgements"] = (agent, _) => Task.FromResult(ApiAnswer.Of(agent._acknowledgements.All)),
+        ["acknowledge"] = (agent, request) => agent.AcknowledgeAsync(request),
         ["audit"] = (agent, _) => agent.ReadAuditAsync(),
         ["clusters"] = (agent, request) => agent.ListClustersAsync(request),
         ["addCluster"] = (agent, request) => agent.AddClusterAsync(request),
@@ -37,6 +42,8 @@ internal sealed class AgentOperations(
 
     private readonly Credentials _credentials = new(paths, clock);
     private readonly AuditLog _audit = new(paths, clock);
+    private readonly OpenIdSettings _openId = new(paths, clock);
+    private readonly Acknowledgements _acknowledgements = new(paths, clock);
 
     private delegate Task<ApiAnswer> Handler(AgentOperations agent, ApiRequest request);
 
@@ -109,6 +116,42 @@ internal sealed class AgentOperations(
         foreach (var scope in ApiScopes.All) ApiScopes.Demand(request.Caller.View.Scopes, scope, action);
         _credentials.SetRole(request.Name, role: null);
         return ShareAsync();
+    }
+
+    // Whoever chooses the provider can sign in with any role that a group has.
+    private async Task<ApiAnswer> SetOpenIdAsync(ApiRequest request)
+    {
+        var action = Message.Of("api-setting-provider", "setting the OpenID Connect provider");
+        foreach (var scope in ApiScopes.All) ApiScopes.Demand(request.Caller.View.Scopes, scope, action);
+        await DemandNoAclsAsync(request, action);
+        var provider = _openId.Unmask(await request.ReadAsync<OpenIdProvider>());
+        using var client = new OpenIdClient(provider, clock);
+        await client.DiscoverAsync(request.Aborted);
+        _openId.Set(provider);
+        return await ShareAsync(provider.Issuer);
+    }
+
+    private Task<ApiAnswer> RemoveOpenIdAsync()
+    {
+        _openId.Set(provider: null);
+        _credentials.RemoveVouchedSessions();
+        return ShareAsync();
+    }
+
+    private async Task<ApiAnswer> AcknowledgeAsync(ApiRequest request)
+    {
+        await DemandNoAclsAsync(request, Message.Of("incidents-subject", "the list of incidents"));
+        var acknowledgement = await request.ReadAsync<IncidentAcknowledgement>();
+        _acknowledgements.Add(acknowledgement with { User = request.Caller.View.Name });
+        return await ShareAsync($"{acknowledgement.Node ?? "all"} {DateTimeOffset.FromUnixTimeMilliseconds(acknowledgement.Detected):u}");
+    }
+
+    private async Task DemandNoAclsAsync(ApiRequest request, Message what)
+    {
+        if (!await Background.RunAsync(() => isUnderAcls(request.Caller.View.User))) return;
+        throw new ApiException(ApiCodes.AclDenied, Message.Of(
+            "api-superuser-only-under-acls",
+            $"while access control lists are on, {what:what} is allowed for {HostPermissions.Superuser:user} only"));
     }
 
     private async Task<ApiAnswer> ReadAuditAsync() => ApiAnswer.Of(await Background.RunAsync(_audit.OfCluster));

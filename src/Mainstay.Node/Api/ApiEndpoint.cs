@@ -168,6 +168,10 @@ internal sealed class ApiEndpoint(
         {
             order = order with { Change = await request.ReadAsync<ChangeRequest>() };
         }
+        else if (request.Operation.Body is not null)
+        {
+            order = order with { Body = await request.ReadTextAsync() };
+        }
 
         // A read of the past replays the recording, which takes as long as a plan.
         var execution = request.Arguments.ContainsKey("at") ? ApiExecution.Plan : request.Operation.Execution;

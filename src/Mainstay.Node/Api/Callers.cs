@@ -49,8 +49,16 @@ internal sealed class Callers(
     public Caller? Find(HttpContext context)
     {
         if ((Bearer(context) ?? context.Request.Cookies[ApiOperation.Cookie]) is not { } secret) return null;
-        if (_credentials.Find(secret) is not { } credential || Present(credential.Grant) is not { } view) return null;
+        if (_credentials.Find(secret) is not { } credential) return null;
         var source = NodeRoutes.Source(context)?.ToString() ?? credential.Source ?? "local";
+        if (credential.Vouched is { } vouched)
+        {
+            if (_credentials.RoleOf(vouched) is not { } role) return null;
+            var grant = credential.Grant;
+            return new Caller(credential, new SessionView(grant.Name, grant.User, role, ApiScopes.Of(role), grant.Expires), source);
+        }
+
+        if (Present(credential.Grant) is not { } view) return null;
         return IsAccountUsable(credential, source) ? new Caller(credential, view, source) : null;
     }
 
@@ -61,7 +69,7 @@ internal sealed class Callers(
         return Find(context);
     }
 
-    /// <summary>Begins a session. Another way to prove who one is, such as OpenID Connect, is another method here.</summary>
+    /// <summary>Begins a session for a password or a token.</summary>
     public async Task<SessionView> SignInAsync(HttpContext context, SignInRequest request)
     {
         var source = NodeRoutes.Source(context)
@@ -78,31 +86,63 @@ internal sealed class Callers(
         }
 
         throttle.Succeeded(source);
-        var seconds = int.TryParse(settings["PCSD_SESSION_LIFETIME"], out var set) && set > 0 ? set : UsualSessionSeconds;
-        var end = Math.Min(grant.Expires ?? long.MaxValue, clock.GetUtcNow().AddSeconds(seconds).ToUnixTimeMilliseconds());
+        var end = Math.Min(grant.Expires ?? long.MaxValue, SessionEnd());
         var session = _credentials.AddSession(grant with { Expires = end }, token, $"{source}");
         auditor.Add(view.Name, $"{source}", $"sign in by {request.Method}", TaskStates.Succeeded);
         await Background.RunAsync(_credentials.Book.Share);
         return view with { Expires = end, Secret = session.Secret };
     }
 
-    /// <summary>The same for the page's form, so that a password never reaches the process of the interface.</summary>
+    /// <summary>Begins a session for a user of the OpenID Connect provider.</summary>
+    /// <returns>The session's secret; null if none of the user's groups has a role.</returns>
+    public async Task<string?> SignInAsync(VouchedUser user, string source)
+    {
+        const string Action = "sign in by openid";
+        await CaughtUp;
+
+        // The prefix keeps the provider from naming a user of the hosts, such as hacluster.
+        var name = OpenIdProvider.Prefix + user.Name;
+        if (_credentials.RoleOf(user) is not { } role)
+        {
+            auditor.Add(name, source, $"{Action}: none of these groups has a role: {string.Join(", ", user.Groups)}", ApiCodes.NotSignedIn);
+            return null;
+        }
+
+        var session = _credentials.AddSession(new TokenView(name, name, role, ApiScopes.Of(role), SessionEnd()), user, source);
+        auditor.Add(name, source, Action, TaskStates.Succeeded);
+        await Background.RunAsync(_credentials.Book.Share);
+        return session.Secret;
+    }
+
+    /// <summary>Gives a browser its session, and sends it to the first page.</summary>
+    public static void Admit(HttpResponse response, string secret)
+    {
+        response.Cookies.Append(
+            ApiOperation.Cookie, secret, new CookieOptions { HttpOnly = true, Secure = true, SameSite = SameSiteMode.Lax });
+        response.StatusCode = StatusCodes.Status303SeeOther;
+        response.Headers.Location = WebProxyEndpoint.Root;
+    }
+
+    /// <summary>Sends a browser back to the sign-in page, which explains the reason.</summary>
+    public static void TurnAway(HttpResponse response, string reason)
+    {
+        response.StatusCode = StatusCodes.Status303SeeOther;
+        response.Headers.Location = $"{WebProxyEndpoint.SignIn}?failed={Uri.EscapeDataString(reason)}";
+    }
+
+    /// <summary>Begins a session for the page's form, so that a password never reaches the process of the interface.</summary>
     public async Task SignInByFormAsync(HttpContext context)
     {
         var form = await context.Request.ReadFormAsync(context.RequestAborted);
-        context.Response.StatusCode = StatusCodes.Status303SeeOther;
         try
         {
             var session = await SignInAsync(
                 context, new SignInRequest(form["method"].ToString(), form["user"], form["password"], form["token"]));
-            context.Response.Cookies.Append(
-                ApiOperation.Cookie, session.Secret!, new CookieOptions { HttpOnly = true, Secure = true, SameSite = SameSiteMode.Lax });
-            context.Response.Headers.Location = WebProxyEndpoint.Root;
+            Admit(context.Response, session.Secret!);
         }
         catch (ApiException refusal)
         {
-            context.Response.Headers.Location =
-                $"{WebProxyEndpoint.SignIn}?failed={Uri.EscapeDataString(FailureOf(refusal.Problem))}";
+            TurnAway(context.Response, FailureOf(refusal.Problem));
         }
     }
 
@@ -128,6 +168,12 @@ internal sealed class Callers(
 
     private static ApiException Refusal(Message message, string reason) =>
         new([ApiReport.Of("error", ApiCodes.NotSignedIn, message).WithParameter("reason", reason)]);
+
+    private long SessionEnd()
+    {
+        var seconds = int.TryParse(settings["PCSD_SESSION_LIFETIME"], out var set) && set > 0 ? set : UsualSessionSeconds;
+        return clock.GetUtcNow().AddSeconds(seconds).ToUnixTimeMilliseconds();
+    }
 
     // Root makes tokens that act as hacluster. Many sites lock the password of that user once the cluster is set up.
     private bool IsAccountUsable(Credential credential, string source)

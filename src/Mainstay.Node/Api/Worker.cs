@@ -10,12 +10,6 @@ internal sealed class Worker : IDisposable
 {
     private readonly Process _process;
 
-    /// <summary>Starts one.</summary>
-    public Worker(HostPaths paths, WorkOrder order)
-        : this(Prepare(paths), order)
-    {
-    }
-
     /// <summary>Starts a prepared program as one.</summary>
     public Worker(ProcessStartInfo start, WorkOrder order)
     {
@@ -26,6 +20,15 @@ internal sealed class Worker : IDisposable
 
     /// <summary>How a worker is started on a host.</summary>
     public static ProcessStartInfo Prepare(HostPaths paths) => HostProgram.Prepare("mainstay", ["api", "serve"], paths);
+
+    /// <summary>How a worker is started that stays as long as a page is open. It collects its garbage after each 4 MB.</summary>
+    public static ProcessStartInfo PrepareLongRunning(HostPaths paths)
+    {
+        var start = Prepare(paths);
+        start.Environment["DOTNET_GCgen0size"] = "0x400000";
+        start.Environment["DOTNET_GCgen0MaxBudget"] = "0x400000";
+        return start;
+    }
 
     /// <summary>The failure of one that has ended without its last word.</summary>
     public static ApiException Ended() => new(ApiCodes.Internal, Message.Of(

@@ -29,6 +29,7 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
         ["whyNode"] = Answering(handler => WhyViews.OfNode(handler.Session, handler.Name, handler["at"])),
         ["whyResource"] =
             Answering(handler => WhyViews.OfResource(handler.Session, handler.Name, handler["node"], handler["at"])),
+        ["activity"] = Answering(handler => ActivityViews.Of(handler.Session, handler.Name)),
         ["configuration"] = Answering(handler => handler.Configuration()),
         ["export"] = Answering(handler => ExportedConfiguration.Of(handler.Session, masksSecrets: true)),
         ["options"] = Answering(handler => SettingViews.Options(handler.Session)),
@@ -42,6 +43,12 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
         ["revisions"] = Answering(handler => RevisionViews.List(handler.Session, handler["limit"])),
         ["revision"] = Answering(handler => RevisionViews.One(handler.Session, handler.Name)),
         ["incidents"] = Answering(handler => RecordedIncidents.Read(handler.Session, handler["from"], handler["to"])),
+        ["placements"] = Answering(handler => RecordedIncidents.ReadPlacements(handler.Session, handler["from"], handler["to"])),
+        ["logs"] = Answering(handler => MemberViews.Logs(handler.Session, handler["search"], handler["node"])),
+        ["checkHosts"] = Answering(handler => MemberViews.Check(handler.Session, handler.Body<HostCheckRequest>())),
+        ["routines"] = Answering(handler => UpkeepViews.Routines(handler.Session)),
+        ["makeReport"] = Answering(handler => UpkeepViews.MakeReport(handler.Session, handler["from"], handler["to"])),
+        ["makeBackup"] = Answering(handler => UpkeepViews.MakeBackup(handler.Session, handler.Body<BackupRequest>())),
         ["commands"] = Answering(handler => handler.Session.Commands.All),
         ["whatIf"] = Answering(handler => handler.PreviewNodeFailure()),
         ["preview"] = Answering(handler => handler.Preview(handler.Order.Change!)),
@@ -82,6 +89,8 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
 
     private static Handling Answering<T>(Func<OrderHandler, T> read) =>
         new(typeof(T), handler => handler.Answer(read(handler)));
+
+    private T Body<T>() => ContractJson.Read<T>(order.Body ?? "");
 
     private void Answer<T>(T value) => sink.SendResult(value);
 

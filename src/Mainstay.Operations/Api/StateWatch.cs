@@ -65,7 +65,7 @@ internal sealed class StateWatch(ApiSession session, OperationContext process, I
 
     private async Task ListenAsync()
     {
-        (bool HasConfiguration, bool HasRing)? knownOutage = null;
+        (bool HasConfiguration, bool HasRing, OrderlyStop? Stop)? knownOutage = null;
         while (true)
         {
             try
@@ -78,7 +78,7 @@ internal sealed class StateWatch(ApiSession session, OperationContext process, I
             {
                 // The last known state needs a replay, so it is read again only if the kind of outage has changed.
                 var ringSocket = LocalRing.SocketPath(session.Context, option: null);
-                var outage = (File.Exists(session.Paths.CorosyncConf), File.Exists(ringSocket));
+                var outage = (File.Exists(session.Paths.CorosyncConf), File.Exists(ringSocket), new StopNote(session.Paths).Read());
                 if (outage != knownOutage) MarkStale();
                 knownOutage = outage;
             }

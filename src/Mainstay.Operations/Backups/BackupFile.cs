@@ -57,9 +57,7 @@ public sealed class BackupFile
     public static void Write(string path, ClusterBackup backup, string passphrase, bool overwrites)
     {
         RequireReplaceable(path);
-        var content = backup.ToJson();
-        var file = new BackupFile(path, new byte[content.Length + Overhead]);
-        file.Encrypt(content, passphrase);
+        var file = Encrypted(path, backup, passphrase);
         var partial = $"{path}.partial-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
         try
         {
@@ -75,6 +73,30 @@ public sealed class BackupFile
         finally
         {
             HostFile.Delete(partial);
+        }
+    }
+
+    /// <summary>The bytes of a backup's file. They have been decrypted once for a test.</summary>
+    public static byte[] Seal(string name, ClusterBackup backup, string passphrase)
+    {
+        var file = Encrypted(name, backup, passphrase);
+        file.Open(passphrase);
+        return file._bytes;
+    }
+
+    /// <summary>Refuses a passphrase that is too weak for a new backup, or that no restore could read from a line.</summary>
+    public static void CheckNewPassphrase(string passphrase)
+    {
+        const int LengthMin = 12;
+        if (passphrase.Length < LengthMin)
+        {
+            throw CommandFailure.Of(
+                "passphrase-too-short", $"the passphrase is too short: use at least {LengthMin:limit} characters");
+        }
+
+        if (passphrase.AsSpan().ContainsAny('\n', '\r'))
+        {
+            throw CommandFailure.Of("passphrase-has-lines", "the passphrase has a line break: use one line");
         }
     }
 
@@ -96,6 +118,14 @@ public sealed class BackupFile
         }
 
         return ClusterBackup.Parse(content, _path);
+    }
+
+    private static BackupFile Encrypted(string path, ClusterBackup backup, string passphrase)
+    {
+        var content = backup.ToJson();
+        var file = new BackupFile(path, new byte[content.Length + Overhead]);
+        file.Encrypt(content, passphrase);
+        return file;
     }
 
     // A rename would also replace a device, or a link such as /dev/stdout.

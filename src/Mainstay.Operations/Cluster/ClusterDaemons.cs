@@ -144,9 +144,12 @@ public sealed class ClusterDaemons(HostSession session)
         return [.. managers.Where(answer => answer.Failure is not null), .. StopPart(Succeeded(managers), "corosync")];
     }
 
+    private string StoppingUser =>
+        session.Environment(StopNote.CallerVariable) ?? session.Environment("SUDO_USER") ?? Environment.UserName;
+
     private List<PeerAnswer<string>> StopPart(IReadOnlyList<string> nodes, string part) => Do(
         nodes,
-        HostCall.Of("cluster_stop", ("component", part), ("force", "1")),
+        HostCall.Of("cluster_stop", ("component", part), ("force", "1"), ("for", StoppingUser)),
         host => Report.Info("hosts-stopping", $"{host:host}: Stopping Cluster ({part:part})..."));
 
     private List<PeerAnswer<string>> Do(IReadOnlyList<string> nodes, HostCall call, Func<string, Report> done)

@@ -42,7 +42,6 @@ public sealed class ClusterReport(HostSession session)
     /// <exception cref="CommandFailure">The file exists, and <paramref name="overwrites"/> is false.</exception>
     public void Write(string file, ReportScope scope, bool overwrites = false)
     {
-        var peers = session.Peers;
         if (File.Exists(file) && !overwrites)
         {
             throw CommandFailure.Of(
@@ -51,7 +50,13 @@ public sealed class ClusterReport(HostSession session)
                 ReportCategory.AlreadyExists);
         }
 
-        var hosts = scope.Hosts.Count > 0 ? scope.Hosts : peers.Members;
+        HostFile.Write(file, Pack(scope, isBzip2: file.EndsWith(Bzip2Ending, StringComparison.Ordinal)));
+    }
+
+    /// <summary>The bytes of the archive.</summary>
+    public byte[] Pack(ReportScope scope, bool isBzip2)
+    {
+        var hosts = scope.Hosts.Count > 0 ? scope.Hosts : session.Peers.Members;
         var files = new List<ArchiveFile>();
         foreach (var answer in Peers.Each(hosts, host => FetchPart(host, scope)))
         {
@@ -66,8 +71,7 @@ public sealed class ClusterReport(HostSession session)
             }
         }
 
-        var isBzip2 = file.EndsWith(Bzip2Ending, StringComparison.Ordinal);
-        HostFile.Write(file, ReportArchive.Pack(files, isBzip2));
+        return ReportArchive.Pack(files, isBzip2);
     }
 
     /// <summary>Packs the part of this host, which its node agent sends to the host that collects the report.</summary>

@@ -35,6 +35,19 @@ public static class RoutinePlan
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
+    /// <summary>How a routine stands, in one word.</summary>
+    /// <param name="record">The routine.</param>
+    /// <param name="isDriven">Whether its process lives; null if that is unknown.</param>
+    public static string Condition(RoutineRecord record, bool? isDriven) => record.State switch
+    {
+        RoutineState.Finished => "finished",
+        RoutineState.Aborted => "aborted",
+        RoutineState.Stopped => "stopped",
+        _ when isDriven is null => "unknown",
+        _ when isDriven == false => "interrupted",
+        _ => record.IsAborting ? "aborting" : "running",
+    };
+
     /// <summary>What happens in a step.</summary>
     public static Message Describe(RoutineStep step) => step switch
     {

@@ -111,10 +111,11 @@ public sealed class ObjectTests : IDisposable
     {
         var group = _api.Read("groups/g").ToJsonString();
 
-        // The constraint on the group would lose its effect.
-        Assert.Equal(422, Status(() => _api.Put("clones/k", $"{{'group':{group}}}")));
+        // A constraint on the group would lose its effect, so the clone takes it over.
+        var cloned = _api.Put("clones/k", $"{{'group':{group}}}");
+        Assert.Contains(cloned.Reports, report => report.Detail?.Code == "clone-takes-constraints");
+        Assert.Contains("location home k 10: n2", _api.Text);
         _api.Delete("constraints/locations/home");
-        _api.Put("clones/k", $"{{'group':{group}}}");
         Assert.Contains("clone k g", _api.Text);
         Assert.Equal(WriteOutcome.Changed, _api.Put("clones/k?force", $"{{'group':{group},'promotable':true}}").Outcome);
         Assert.Contains("promotable=true", _api.Text);

@@ -56,13 +56,17 @@ public sealed class PreviewTests : IDisposable
     [InlineData("=primitive c Dummy op monitor interval=10s\nlocation l c 5: n1\nproperty batch-limit=3")]
     [InlineData("=location home g 50: n3\nprimitive a Dummy params state=/run/y")]
     [InlineData("=primitive c Dummy op monitor interval=10s\ngroup g a b c")]
-    [InlineData("=clone many g")]
-    [InlineData("=group g a")]
-    public void The_commands_to_copy_make_the_same_configuration(string change)
+    [InlineData("=clone many g", false)]
+    [InlineData("=group g a", false)]
+    public void The_commands_to_copy_make_the_same_configuration(string change, bool hasPcs = true)
     {
         var preview = _api.Preview(Change(change));
         Assert.Equal(TaskStates.Succeeded, _api.Start(Change(change)).State);
-        foreach (var script in new[] { preview.Pcs, preview.Crm })
+
+        // pcs could move resources between containers only by replacing the whole configuration.
+        Assert.Equal(hasPcs, preview.Pcs.Length > 0);
+        string[] scripts = hasPcs ? [preview.Pcs, preview.Crm] : [preview.Crm];
+        foreach (var script in scripts)
         {
             using var other = new ApiConsole();
             Assert.NotEqual(_api.Text, other.Text);

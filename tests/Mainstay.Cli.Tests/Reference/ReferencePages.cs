@@ -56,8 +56,8 @@ internal static class ReferencePages
         _ => operation.Path.Split('/')[1] switch
         {
             "openapi.json" or "session" or "clusters" => "access",
-            "commands" or "previews" or "tasks" => "changes",
-            "history" or "revisions" or "incidents" => "history",
+            "commands" or "previews" or "tasks" or "routines" or "host-checks" or "backups" => "changes",
+            "history" or "revisions" or "incidents" or "logs" or "reports" => "history",
             _ => "state",
         },
     };

@@ -61,7 +61,7 @@ internal sealed class DemoConsole(ToolContext context, DemoLayout layout, DemoCl
                 }
 
                 timeline.Say($"power on {node.Name}");
-                node.PowerOn();
+                PowerOn(node);
                 break;
             case ["daemon", var name] when Find(name) is { } node:
                 timeline.Alarm($"manager of {node.Name} killed");
@@ -77,6 +77,20 @@ internal sealed class DemoConsole(ToolContext context, DemoLayout layout, DemoCl
             default:
                 context.Out.WriteLine(Help);
                 break;
+        }
+    }
+
+    // The cluster may fence a node while it boots. That must not end the demo.
+    private void PowerOn(DemoNode node)
+    {
+        try
+        {
+            node.PowerOn();
+        }
+        catch (DemoFailedException failure)
+        {
+            node.CutPower();
+            timeline.Alarm($"{failure.Message}; type 'on {node.Name}' to try again");
         }
     }
 

@@ -1,10 +1,10 @@
+using Mainstay.Operations.Backups;
+
 namespace Mainstay.Cli.Text.Hosts;
 
 /// <summary>Gets the passphrase of a backup from a file, the terminal or a pipe. It is never an argument.</summary>
 internal static class PassphrasePrompt
 {
-    private const int LengthMin = 12;
-
     /// <summary>The passphrase of an existing backup.</summary>
     public static string Read(ToolContext context, string? file)
     {
@@ -17,12 +17,7 @@ internal static class PassphrasePrompt
     public static string ReadNew(ToolContext context, string? file)
     {
         var passphrase = Read(context, file);
-        if (passphrase.Length < LengthMin)
-        {
-            throw CommandFailure.Of(
-                "passphrase-too-short", $"the passphrase is too short: use at least {LengthMin:limit} characters");
-        }
-
+        BackupFile.CheckNewPassphrase(passphrase);
         if (file is null && context.IsTyped && Ask(context, "Passphrase again: ") != passphrase)
         {
             throw CommandFailure.Of("passphrases-differ", "the two passphrases differ: run the command again");

@@ -8,15 +8,7 @@ namespace Mainstay.Cli.Text.Hosts;
 /// <param name="isDriven">Whether its process lives; null if that is unknown.</param>
 internal sealed class RoutineText(RoutineRecord record, bool? isDriven)
 {
-    private string State => record.State switch
-    {
-        RoutineState.Finished => "finished",
-        RoutineState.Aborted => "aborted",
-        RoutineState.Stopped => "stopped",
-        _ when isDriven is null => "unknown",
-        _ when isDriven == false => "interrupted",
-        _ => record.IsAborting ? "aborting" : "running",
-    };
+    private string State => RoutinePlan.Condition(record, isDriven);
 
     /// <summary>The progress for a person.</summary>
     public IEnumerable<string> Lines()

@@ -26,26 +26,38 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
         var draft = new DraftCib(before);
         var future = new PlannedFuture(session, _script.Reports, before, request.Assumptions ?? []);
         var start = Shown(before);
-        var worded = ModelSteps(draft, future);
+        _script.Edit(draft);
+        if (_script.HasEdits) pcs = ChangeWords.Pcs(session, start, Shown(draft.Cib), andThen: pcs);
+        var worded = ModelSteps(draft, future, start);
         var edited = Shown(draft.Cib);
-        var beforeText = draft.Cib;
+        var beforeRemovals = _script.HasEdits ? before : draft.Cib;
         _script.Load(draft);
         var after = Shown(draft.Cib);
-        if (_script.Text is not null) pcs += ChangeWords.Pcs(session, edited, after);
+        if (_script.Text is not null) pcs = ChangeWords.Pcs(session, edited, after, first: pcs);
         _crm.Append(ChangeWords.Crm(session, worded, after));
         if (session.Source is CibLiveSource live) live.Try(before, PlannedFuture.WithStatusOf(draft.Cib, before));
-        var moves = future.Finish(future.StopRemoved(beforeText, draft.Cib));
+        var moves = future.Finish(future.StopRemoved(beforeRemovals, draft.Cib));
+        var deletesResources = StopBeforeRemoval.Removed(before, draft.Cib).Count > 0;
         return new ChangePreview(
             ApiSession.VersionOf(before.Root!),
             _isPredicted,
-            CanTakeBack: _script.IsOneEdit,
-            moves,
+            CanTakeBack: _script.IsOneEdit && !deletesResources,
+            WithServices(moves, draft.Cib, before),
             _script.Reports,
             _script.Output,
             Difference: DifferenceViews.Lines(session, start, after),
             pcs,
             _crm.ToString(),
             File: _script.IsOneEdit ? ChangeWords.File(session, start, after) : null);
+    }
+
+    // A resource that the change deletes is only in the earlier configuration.
+    private static List<PlannedMove> WithServices(IEnumerable<PlannedMove> moves, params XDocument[] configurations)
+    {
+        var services = configurations.SelectMany(CibTree.Resources)
+            .DistinctBy(CibTree.Id, StringComparer.Ordinal)
+            .ToDictionary(CibTree.Id, resource => CibTree.Id(CibTree.Outermost(resource)), StringComparer.Ordinal);
+        return [.. moves.Select(move => move.Action == "fence" ? move : move with { Service = services.GetValueOrDefault(move.Subject) })];
     }
 
     private static bool NeedsPermission(CheckedStep step) =>
@@ -89,9 +101,9 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
 
     /// <summary>Models all steps. An edit without a command in crm is worded later, by its definitions.</summary>
     /// <returns>The configuration that the commands of crm have reached.</returns>
-    private XDocument ModelSteps(DraftCib draft, PlannedFuture future)
+    private XDocument ModelSteps(DraftCib draft, PlannedFuture future, XDocument start)
     {
-        var worded = Shown(draft.Cib);
+        var worded = start;
         foreach (var step in _script.Steps)
         {
             var words = session.Commands.CrmScript(step);

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
+using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Api.Changes;
@@ -198,18 +199,20 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         var before = session.Source.Read();
         if (!_hasBegun) _script.CheckVersion(before);
         var draft = new DraftCib(before);
+        _script.Edit(draft);
         foreach (var step in steps) _script.Run(step, draft);
         List<string>? defined = null;
         if (isLast && _script.HasDefinitions)
         {
-            var edited = draft.Cib;
+            var edited = _script.HasEdits ? before : draft.Cib;
             _script.Load(draft);
             defined = [.. new ObjectChanges(edited, draft.Cib).Names];
         }
 
         var edit = new WrittenEdit(before, draft.Cib, defined);
         if (agreed is not null) RefuseMoreThan(agreed, edit);
-        var mayRemove = request.Prune || request.Undo is not null;
+        if (agreed is not null && _script.HasEdits) RefuseOverwriting(agreed, edit);
+        var mayRemove = request.Prune || request.Undo is not null || _script.HasEdits;
         if (mayRemove && WriteStop(edit)) return edit with { IsOnlyStop = true };
         if (request.TakeBackAfter is { } seconds)
         {
@@ -231,6 +234,18 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
             + $"disabled, and nothing was removed; apply the file again");
     }
 
+    // An edit replaces a whole object, so it would undo what somebody has changed in that object during the stop.
+    private static void RefuseOverwriting(WrittenEdit agreed, WrittenEdit edit)
+    {
+        var written = new ObjectChanges(edit.Before, edit.After).Altered.Select(CrmObject.Name);
+        var overtaken = new ObjectChanges(agreed.Before, edit.Before).Names.Intersect(written, StringComparer.Ordinal).ToList();
+        if (overtaken.Count == 0) return;
+        throw CommandFailure.Of(
+            "edit-overtaken",
+            $"somebody changed {Message.Join(ListStyle.Commas, overtaken):names} while the resources stopped: they stay "
+            + $"disabled, and nothing else was changed; make the change again");
+    }
+
     /// <summary>
     /// Disables the resources that an edit removes, unless that is done. Says whether it has written.
     /// </summary>
@@ -246,6 +261,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         if (session.Source is CibLiveSource live) live.Try(edit.Before, edit.After);
         var stopped = string.Join(", ", StopBeforeRemoval.ToStop(edit.Before, edit.After));
         if (request.Prune) _task.Summary = $"stop before pruning {stopped}";
+        if (_script.HasEdits && _task.Summary.Length == 0) _task.Summary = $"stop before deleting {stopped}";
         _stop.Write(edit.Before, stopping);
         return true;
     }

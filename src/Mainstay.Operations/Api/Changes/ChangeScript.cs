@@ -29,6 +29,7 @@ internal sealed class ChangeScript
         var steps = (request.Steps ?? []).Select(session.Commands.Resolve);
         Steps = [.. steps.Select(step => request.Force ? step.With("force", isGiven: true) : step)];
         Text = string.IsNullOrWhiteSpace(request.Text) ? null : request.Text.TrimStart('\uFEFF');
+        CheckEdits();
         if (request.Undo is not null && (Text is not null || Steps.Count > 0))
         {
             throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
@@ -48,8 +49,11 @@ internal sealed class ChangeScript
     /// <summary>The definitions.</summary>
     public string? Text { get; }
 
-    /// <summary>Whether the change writes definitions, from a text or from an earlier revision.</summary>
-    public bool HasDefinitions => Text is not null || _request.Undo is not null;
+    /// <summary>Whether the change writes or deletes typed objects.</summary>
+    public bool HasEdits => _request.Edits?.Count > 0;
+
+    /// <summary>Whether the change writes definitions: typed ones, those of a text, or those of an earlier revision.</summary>
+    public bool HasDefinitions => HasEdits || Text is not null || _request.Undo is not null;
 
     /// <summary>The reports until now.</summary>
     public List<ApiReport> Reports { get; } = [];
@@ -81,6 +85,7 @@ internal sealed class ChangeScript
             ApiScopes.Demand(_session.Scopes, ApiScopes.Configure, Message.Of("change-by-undo", "an undo"));
         }
 
+        if (HasEdits) ApiScopes.Demand(_session.Scopes, ApiScopes.Configure, Message.Of("object-writing", "writing an object"));
         if (Text is null) return;
         ApiScopes.Demand(_session.Scopes, ApiScopes.Configure, Message.Of("change-by-text", "a change by text"));
     }
@@ -155,6 +160,14 @@ internal sealed class ChangeScript
         Rewind(reportCount, outputLength);
     }
 
+    /// <summary>Makes the typed edits on a draft.</summary>
+    public void Edit(DraftCib draft)
+    {
+        if (!HasEdits) return;
+        AuthorizeText();
+        Reports.AddRange(EditList.Apply(_session, _request.Edits!, draft, _request.Force));
+    }
+
     /// <summary>
     /// Puts the definitions into a draft: what they name is made or replaced, and the rest stays or is pruned.
     /// </summary>
@@ -180,6 +193,22 @@ internal sealed class ChangeScript
         StrictChecks.CheckSchema(before, draft.Cib);
         Reports.AddRange(StrictChecks.CheckFencing(_session, before, draft.Cib, _request.Force));
         if (pruning.EnablesFencing && !_request.Force) RequireFenceDevice(draft);
+    }
+
+    private void CheckEdits()
+    {
+        if (_request.Edits is not { Count: > 0 } edits) return;
+        if (edits.Count > StepsMax || edits.Any(edit => edit is null))
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "change-too-many-edits", $"a change may have up to {StepsMax:limit} edits, and each must be an object"));
+        }
+
+        if (Text is not null || _request.Undo is not null || !Steps.All(step => step.IsDraftable))
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "edits-with-other-work", "edits can be combined only with steps that edit the configuration and delete no resource"));
+        }
     }
 
     // The load checks nothing if the removal is the only change.

@@ -42,28 +42,59 @@ internal static class ChangeWords
     }
 
     /// <summary>
-    /// The commands of pcs for the objects that a text has added. pcs cannot replace an object, so <c>cibadmin</c>
-    /// replaces those that the text has altered.
+    /// The commands of pcs that turn one configuration into another. pcs cannot replace an object, so <c>cibadmin</c>
+    /// replaces the altered ones. There is no script if resources change their containers: only a replacement of the
+    /// whole configuration could do that, and it would also undo the later changes of others.
     /// </summary>
-    public static string Pcs(ApiSession session, XDocument before, XDocument after)
+    /// <param name="session">The caller.</param>
+    /// <param name="before">The first configuration.</param>
+    /// <param name="after">The second one.</param>
+    /// <param name="first">Commands that come before these.</param>
+    /// <param name="andThen">Commands that come after these.</param>
+    public static string Pcs(ApiSession session, XDocument before, XDocument after, string first = "", string andThen = "")
     {
         var changes = new ObjectChanges(before, after);
         var altered = changes.Altered.Select(Whole).Distinct().ToList();
         var added = changes.Added.FindAll(element => !element.AncestorsAndSelf().Any(altered.Contains));
         var outermost = added.Where(element => CibTree.Parent(element) is null).Concat(altered);
-        if (outermost.Any(element => IsRegrouped(changes, element)))
-        {
-            // When resources change their containers, only the whole configuration can be replaced in one valid step.
-            return $"cibadmin --replace --scope configuration --xml-text {Xml(CibTree.Configuration(after))}\n";
-        }
+        var releasesMembers = changes.Removed.Exists(element => CrmObject.WithMembers(element).Except(changes.Removed).Any());
+        if (releasesMembers || outermost.Any(element => IsRegrouped(changes, element))) return "";
 
+        var removed = changes.Removed.Where(element => !element.Ancestors().Any(changes.Removed.Contains)).ToList();
+        var replaced = removed.FindAll(element => IsReplaced(changes, element));
         List<ShellStatement> statements =
         [
+            .. removed.OrderByDescending(CrmObject.Rank).Where(element => !CibTree.IsResource(element)).Select(Deletion),
+            .. removed.Where(CibTree.IsResource).Except(replaced).Select(Deletion),
             .. altered.Where(CibTree.IsResource).Select(Replacement),
             .. Creation(session, after, added),
             .. altered.Where(element => !CibTree.IsResource(element)).Select(Replacement),
+            .. replaced.Select(Deletion),
         ];
-        return string.Concat(statements.Select(statement => statement.Text.TrimEnd() + "\n"));
+        return first + string.Concat(statements.Select(statement => statement.Text.TrimEnd() + "\n")) + andThen;
+    }
+
+    // The deletion of a resource takes its constraints with it. If they are to name a new resource, the deletion must come last.
+    private static bool IsReplaced(ObjectChanges changes, XElement removed)
+    {
+        if (!CibTree.IsResource(removed) || CibTree.Parent(removed) is not null) return false;
+        var newNames = changes.Added.Where(CibTree.IsResource).Select(CrmObject.Name).ToList();
+        var keepsNames = CrmObject.WithMembers(removed).Select(CrmObject.Name).Intersect(newNames, StringComparer.Ordinal).Any();
+        return !keepsNames && changes.Altered.Exists(element => !CibTree.IsResource(element));
+    }
+
+    private static ShellStatement Deletion(XElement element)
+    {
+        var id = ShellScript.Words([CrmObject.Name(element)]);
+        return new ShellStatement(CrmObject.Section(element) switch
+        {
+            "resources" when CibTree.IsFenceDevice(element) => $"pcs stonith delete {id}",
+            "resources" when CibTree.IsResource(element) => $"pcs resource delete {id}",
+            "constraints" => $"pcs constraint delete {id}",
+            "tags" => $"pcs tag delete {id}",
+            "alerts" => $"pcs alert delete {id}",
+            _ => $"cibadmin --delete --xml-text {Xml(new XElement(element.Name, element.Attribute("id")))}",
+        });
     }
 
     private static XElement Whole(XElement element) =>
@@ -87,7 +118,7 @@ internal static class ChangeWords
         var old = changes.Old(element);
         var members = element.DescendantsAndSelf().Where(CibTree.IsResource).ToList();
         if (members.Exists(member => changes.Old(member) is { } was && CibTree.Outermost(was) != old)) return true;
-        var oldMembers = (old?.Descendants() ?? []).Where(CibTree.IsResource);
+        var oldMembers = (old?.Descendants() ?? []).Where(CibTree.IsResource).Except(changes.Removed);
         return oldMembers.Any(was => !members.Exists(member => member.Id() == was.Id()));
     }
 

@@ -9,7 +9,6 @@ public sealed class IncidentTracker(string observer)
 {
     private readonly List<Incident> _all = [];
     private readonly List<Incident> _open = [];
-    private readonly HashSet<RecordedPlace> _places = [];
     private readonly Dictionary<string, long> _lastHeard = new(StringComparer.Ordinal);
 
     // The loss and the fencing of a node belong to one incident, whichever comes first.
@@ -21,6 +20,9 @@ public sealed class IncidentTracker(string observer)
 
     /// <summary>The incidents, the oldest first.</summary>
     public IEnumerable<IncidentView> Incidents => _all.Select(incident => incident.ToView());
+
+    /// <summary>Where the resources serve, and have served.</summary>
+    public PlaceLog Places { get; } = new();
 
     /// <summary>Whether the tracker has to be told when the cluster comes to rest.</summary>
     public bool AwaitsRest => _hasNodeJustLeft || Recovering is not null;
@@ -56,7 +58,7 @@ public sealed class IncidentTracker(string observer)
     {
         foreach (var incident in _open) incident.IsOutOfSight = !incident.IsOver;
         _open.Clear();
-        _places.Clear();
+        Places.RemoveAll();
         _byNode.Clear();
         _absent.Clear();
         _lastHeard.Clear();
@@ -67,6 +69,7 @@ public sealed class IncidentTracker(string observer)
     public void Take(Trace trace, long time)
     {
         _now = time;
+        Places.Now = time;
         var node = trace.Node ?? observer;
         var detail = trace.Detail;
         switch (detail.Code)
@@ -83,7 +86,7 @@ public sealed class IncidentTracker(string observer)
                 break;
             case "event-node-left":
                 _hasNodeJustLeft = true;
-                _places.RemoveWhere(place => place.Node == node);
+                Places.RemoveAll(node);
                 break;
             case "event-node-joined":
                 _absent.Remove(node);
@@ -144,7 +147,7 @@ public sealed class IncidentTracker(string observer)
         // A failed attempt to fence a member is not the cause of a loss that comes after the cluster has rested.
         if (_absent.Add(node) && _byNode.GetValueOrDefault(node) is { IsRecovering: false }) _byNode.Remove(node);
         var incident = OfNode(kind, node, cause);
-        foreach (var place in _places.Where(place => place.Node == node).ToList()) Interrupt(place, incident);
+        foreach (var place in Places.Present.Where(place => place.Node == node).ToList()) Interrupt(place, incident);
     }
 
     private void LoseQuorum(Message detail)
@@ -222,7 +225,7 @@ public sealed class IncidentTracker(string observer)
         var operation = detail.ValueOf("operation");
 
         // The cluster ignores a failed notification, and a probe on a node that lacks the software.
-        var isHarmlessProbe = operation == "monitor" && !_places.Contains(place)
+        var isHarmlessProbe = operation == "monitor" && !Places.Contains(place)
             && ResultCode(detail) is "op-result-not-installed" or "op-result-invalid-parameter";
         if (operation == "notify" || isHarmlessProbe) return;
 
@@ -234,26 +237,26 @@ public sealed class IncidentTracker(string observer)
         if (operation == "stop") _byNode[place.Node] = incident;
 
         var promoted = place with { IsPromoted = true };
-        if (operation == "promote" || _places.Contains(promoted)) Interrupt(promoted, incident);
-        if (operation == "start" || _places.Contains(place)) Interrupt(place, incident);
+        if (operation == "promote" || Places.Contains(promoted)) Interrupt(promoted, incident);
+        if (operation == "start" || Places.Contains(place)) Interrupt(place, incident);
     }
 
     private void Serve(RecordedPlace place, long? since)
     {
-        _places.Add(place);
+        Places.Add(place);
         foreach (var incident in _open) incident.EndOutage(place, since);
     }
 
     private void Leave(RecordedPlace place, Incident? incident)
     {
-        if (_places.Remove(place) && incident is not null) Interrupt(place, incident);
+        if (Places.Remove(place) && incident is not null) Interrupt(place, incident);
     }
 
     // A clone still serves while another of its instances runs.
     private void Interrupt(RecordedPlace place, Incident incident)
     {
-        _places.Remove(place);
-        if (_places.Any(other => other.Resource == place.Resource && other.IsPromoted == place.IsPromoted)) return;
+        Places.Remove(place);
+        if (Places.Present.Any(other => other.Resource == place.Resource && other.IsPromoted == place.IsPromoted)) return;
         if (!_open.Exists(open => open.Awaits(place))) incident.BeginOutage(place, _now);
     }
 }

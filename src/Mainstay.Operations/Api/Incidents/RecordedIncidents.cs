@@ -13,6 +13,7 @@ public sealed class RecordedIncidents
     private readonly long _from;
     private readonly IncidentTracker _tracker;
     private readonly List<Message> _problems;
+    private readonly List<UnrecordedSpan> _gaps = [];
     private long? _lastSeen;
     private long _position;
 
@@ -28,20 +29,10 @@ public sealed class RecordedIncidents
     public static IncidentList Read(ApiSession session, string? from, string? to)
     {
         session.DemandNoAcls(Message.Of("incidents-subject", "the list of incidents"));
-        var begin = from is null ? 0 : RecordedPast.TimeOf(from);
-        var end = to is null ? long.MaxValue : RecordedPast.TimeOf(to);
-        if (end < begin)
-        {
-            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
-                "incidents-span-reversed", "'to' lies before 'from': swap the two times"));
-        }
-
+        var (begin, end) = Period(from, to, usualBegin: 0);
         var problems = new List<Message>();
         var recording = FindRecording(session, problems);
-        var reader = new RecordedIncidents(recording.Node, begin, problems);
-        foreach (var segment in recording.Since(begin)) reader.Play(segment);
-        if (new LocalHost(session.Paths).Status() is null) reader.NoteGap(session.Now);
-
+        var reader = Replay(session, recording, begin, problems);
         var incidents = reader._tracker.Incidents
             .Where(incident => incident.Detected >= begin && incident.Detected <= end);
         return new IncidentList(
@@ -50,6 +41,36 @@ public sealed class RecordedIncidents
             Math.Max(begin, recording.Segments[0].Start.WallMs),
             [.. incidents.Reverse()],
             [.. problems.Distinct().Select(problem => ApiReport.Of("warning", "remark", problem))]);
+    }
+
+    /// <summary>Where the resources ran between two moments; by default in the last day.</summary>
+    public static PlacementHistory ReadPlacements(ApiSession session, string? from, string? to)
+    {
+        session.DemandNoAcls(Message.Of("history-subject", "the past"));
+        var (begin, end) = Period(from, to, usualBegin: session.Now - TimeSpan.MillisecondsPerDay);
+        var recording = FindRecording(session, []);
+        var reader = Replay(session, recording, begin, []);
+        end = Math.Min(end, session.Now);
+        begin = Math.Min(end, Math.Max(begin, recording.Segments[0].Start.WallMs));
+        var gaps = reader._gaps.Select(gap => new UnrecordedSpan(Math.Max(gap.From, begin), Math.Min(gap.To, end)));
+        return new PlacementHistory(begin, end, reader._tracker.Places.Spans(begin, end), [.. gaps.Where(gap => gap.From < gap.To)]);
+    }
+
+    private static (long Begin, long End) Period(string? from, string? to, long usualBegin)
+    {
+        var begin = from is null ? usualBegin : RecordedPast.TimeOf(from);
+        var end = to is null ? long.MaxValue : RecordedPast.TimeOf(to);
+        if (end >= begin) return (begin, end);
+        throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+            "incidents-span-reversed", "'to' lies before 'from': swap the two times"));
+    }
+
+    private static RecordedIncidents Replay(ApiSession session, NodeRecording recording, long begin, List<Message> problems)
+    {
+        var reader = new RecordedIncidents(recording.Node, begin, problems);
+        foreach (var segment in recording.Since(begin)) reader.Play(segment);
+        if (new LocalHost(session.Paths).Status() is null) reader.NoteGap(session.Now);
+        return reader;
     }
 
     private static NodeRecording FindRecording(ApiSession session, List<Message> problems)
@@ -142,6 +163,7 @@ public sealed class RecordedIncidents
     {
         var time = step.Step.Now.WallMs;
         _lastSeen = time;
+        _tracker.Places.Now = time;
         foreach (var trace in step.Outputs.OfType<Trace>())
         {
             // A node that takes over the state of others has not seen how that state came about.
@@ -153,13 +175,17 @@ public sealed class RecordedIncidents
         if (_tracker.AwaitsRest && views.GetStatus().IsIdle) _tracker.Rest();
     }
 
-    private void FindRunning(IManagerViews views, long time) =>
+    private void FindRunning(IManagerViews views, long time)
+    {
+        _tracker.Places.Now = time;
         _tracker.Find(RecordedPlace.AllOf(new CibMoment(views.GetBriefCib().Clone(), time, [])));
+    }
 
     private void NoteGap(long until)
     {
         _tracker.LoseSight();
         if (_lastSeen is not { } since || until < _from) return;
+        _gaps.Add(new UnrecordedSpan(since, until));
         _problems.Add(Message.Of(
             "incidents-gap",
             $"{_node:node} recorded nothing from {Time(since):from} to {Time(until):to}: ask another node about "

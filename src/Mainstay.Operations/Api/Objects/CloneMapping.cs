@@ -51,10 +51,30 @@ internal sealed class CloneMapping : ObjectMapping<CloneDefinition>
         }
 
         ContainerMembers.Arrange(draft, element, [member]);
+        TakeOverConstraints(draft, element, CibTree.Id(member));
     }
 
     /// <inheritdoc/>
     public override void Delete(ObjectDraft draft, XElement element) => ContainerMembers.Delete(draft, element);
+
+    // The scheduler ignores a constraint that names the member of a clone, so cloning would silently switch it off.
+    private static void TakeOverConstraints(ObjectDraft draft, XElement clone, string member)
+    {
+        if (CibTree.FindResource(draft.Before, member) is not { } old || CibTree.Parent(old) is not null) return;
+        var changed = new List<string>();
+        foreach (var constraint in CibTree.Configuration(draft.Cib).Elements("constraints").Elements())
+        {
+            var references = CibTree.ResourceReferences(constraint).Where(side => side.Value == member).ToList();
+            references.ForEach(reference => reference.Value = CibTree.Id(clone));
+            if (references.Count > 0) changed.Add(CibTree.Id(constraint));
+        }
+
+        if (changed.Count == 0) return;
+        draft.Warnings.Add(Report.Warning(
+            "clone-takes-constraints",
+            $"these constraints now name the clone '{CibTree.Id(clone):clone}' in place of '{member:id}': "
+            + $"{Message.Join(ListStyle.Commas, changed):constraints}"));
+    }
 
     private static string? PromotableText(XElement clone) => PairSets.Meta(clone).Read()?.GetValueOrDefault(Promotable);
 

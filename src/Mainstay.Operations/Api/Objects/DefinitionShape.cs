@@ -13,6 +13,14 @@ internal static class DefinitionShape
         throw Invalid(Message.Of("definition-needs-one-of", $"the object needs exactly one of {names:members}"));
     }
 
+    /// <summary>Refuses a definition that has another name than the object.</summary>
+    public static void RequireName(ObjectDefinition definition, string name)
+    {
+        if (definition.Id is not { } id || id == name) return;
+        throw Invalid(Message.Of(
+            "object-id-differs", $"the body has the id '{id:id}', but the path has '{name:name}': a PUT does not rename"));
+    }
+
     /// <summary>The value of a member that this form of the definition needs.</summary>
     public static T Required<T>(string name, T? value)
         where T : class =>

@@ -28,6 +28,7 @@ public abstract class ObjectRequest
         DefinitionKind.OperationDefault => Using(SettingMapping.Defaults("op_defaults")),
         DefinitionKind.NodeAttribute => Using(SettingMapping.NodeAttributes(node)),
         DefinitionKind.Alert => Using(new AlertMapping()),
+        DefinitionKind.Tag => Using(new TagMapping()),
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
@@ -37,6 +38,9 @@ public abstract class ObjectRequest
 
     /// <summary>Carries an order out and sends its answer.</summary>
     public abstract void Serve(ApiSession session, ApiOperation operation, WorkOrder order, IAnswerSink sink);
+
+    /// <summary>Makes an edit on a draft.</summary>
+    internal abstract void Apply(ObjectDraft draft, ObjectEdit edit);
 
     private static Typed<T> Using<T>(ObjectMapping<T> mapping)
         where T : ObjectDefinition => new(mapping);
@@ -65,6 +69,26 @@ public abstract class ObjectRequest
             {
                 sink.SendResult<IReadOnlyList<T>>(Read(session, name: null));
             }
+        }
+
+        internal override void Apply(ObjectDraft draft, ObjectEdit edit)
+        {
+            var element = mapping.Find(draft.Cib, edit.Name);
+            if (edit.Definition is null)
+            {
+                mapping.Delete(draft, element ?? throw NotFound(edit.Name));
+                return;
+            }
+
+            if (edit.IsNew && element is not null)
+            {
+                throw new ApiException(ApiCodes.AlreadyExists, Message.Of(
+                    "object-not-new", $"'{edit.Name:id}' already exists: choose another name"));
+            }
+
+            var definition = ContractJson.ReadDefinition<T>(edit.Definition.ToJsonString());
+            DefinitionShape.RequireName(definition, edit.Name);
+            mapping.Update(draft, element ?? mapping.Create(draft, edit.Name), definition);
         }
 
         private List<T> Read(ApiSession session, string? name)

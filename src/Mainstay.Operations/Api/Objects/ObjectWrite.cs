@@ -22,13 +22,7 @@ internal sealed class ObjectWrite<T>(
     /// <summary>Creates the object, or gives it another definition.</summary>
     public WriteResult Put(T definition)
     {
-        if (definition.Id is { } id && id != _name)
-        {
-            throw DefinitionShape.Invalid(Message.Of(
-                "object-id-differs",
-                $"the body has the id '{id:id}', but the path has '{_name:name}': a PUT does not rename"));
-        }
-
+        DefinitionShape.RequireName(definition, _name);
         return Run((draft, element) => mapping.Update(draft, element ?? mapping.Create(draft, _name), definition));
     }
 

@@ -53,6 +53,7 @@ internal static class ClusterViews
             Nodes = [.. nodes.Select(Node)],
             Resources = resources,
             Fencing = cib.Fencing,
+            Tickets = [.. state.Tickets.Select(ticket => new TicketView(ticket.Key, ticket.Value.IsGranted, ticket.Value.IsStandby))],
         };
     }
 
@@ -83,9 +84,17 @@ internal static class ClusterViews
             Condition = "down",
             HasQuorum = false,
             Problems = problems,
+            Stopped = StopAfter(session, last),
             Health = null,
             Nodes = view.Nodes.Count > 0 ? view.Nodes : [.. (conf?.NodeNames ?? []).Select(UnknownNode)],
         };
+    }
+
+    // If a daemon has run since the note was written, something else has ended the cluster.
+    private static OrderlyStop? StopAfter(ApiSession session, CibMoment? last)
+    {
+        if (new LocalHost(session.Paths).Ring.IsRunning || new StopNote(session.Paths).Read() is not { } stop) return null;
+        return last?.Time > stop.Time ? null : stop;
     }
 
     private static ApiReport DaemonDown(ApiSession session, bool showsLog)
@@ -117,7 +126,10 @@ internal static class ClusterViews
         node.ActiveResources.Count(resource => resource.Variant == ResourceVariant.Primitive),
         node.Attributes.Where(pair => pair.Key is not ['#', ..]).ToDictionary(
             pair => pair.Key, pair => SecretMask.Hide(pair.Key, pair.Value), StringComparer.Ordinal),
-        node.Kind != NodeKind.Cluster);
+        node.Kind != NodeKind.Cluster)
+    {
+        IsUp = node.Online,
+    };
 
     private static string State(ClusterNode node) => node switch
     {
@@ -146,6 +158,7 @@ internal static class ClusterViews
             Nodes(primitives.Where(primitive => primitive.CurrentRole == Role.Promoted)))
         {
             UnknownOn = LostNodes(primitives),
+            FailedOn = Nodes(primitives.Where(primitive => primitive.IsFailed && !primitive.ActiveNodes.Any(IsLost))),
         });
         var members = instances.SelectMany(instance => instance.Children)
             .GroupBy(member => ResourceStatus.BaseId(member.Id), StringComparer.Ordinal);

@@ -58,7 +58,10 @@ internal static class ConfigurationViews
         Pairs(element.Elements(PairSyntax.Parameters).Append(element)),
         Pairs(element.Elements(PairSyntax.Meta)),
         Resources(element),
-        [.. Parts(element)]);
+        [.. Parts(element)])
+    {
+        Utilization = Pairs(element.Elements("utilization")),
+    };
 
     private static Dictionary<string, string> Attributes(XElement element) => element.Attributes()
         .ToDictionary(attribute => attribute.Name.ToString(), attribute => attribute.Value, StringComparer.Ordinal);
@@ -81,7 +84,10 @@ internal static class ConfigurationViews
         {
             var attributes = Attributes(part);
             if (part.Name == "rule") attributes["expression"] = RuleText.Expression(part);
-            yield return new ConfiguredPart(part.Name.LocalName, attributes);
+            yield return new ConfiguredPart(part.Name.LocalName, attributes)
+            {
+                Resources = [.. part.Elements("resource_ref").Select(CibTree.Id)],
+            };
         }
     }
 

@@ -42,7 +42,27 @@ internal static class SettingViews
             .Select(View);
         if (isFenceAgent) settings = settings.Concat(Of(ResourceOptionTable.Fencing(all: false), section: null));
         var distinct = settings.DistinctBy(setting => setting.Name, StringComparer.Ordinal);
-        return new AgentView(name, metadata.ShortDescription.Trim(), [.. distinct]);
+        return new AgentView(name, metadata.ShortDescription.Trim(), [.. distinct])
+        {
+            Description = metadata.LongDescription.Trim(),
+            Operations = [.. metadata.Actions.Where(IsAdvised).Select(View).DistinctBy(advice => (advice.Name, advice.Role))],
+        };
+    }
+
+    // A deeper monitor fails unless the service is set up for it.
+    private static bool IsAdvised(AgentAction action) =>
+        action is { Name: "start" or "stop" or "monitor" or "promote" or "demote" or "notify", Depth: "" or "0" };
+
+    private static AdvisedOperation View(AgentAction action)
+    {
+        var role = action.Role.ToLowerInvariant() switch
+        {
+            "promoted" or "master" => "promoted",
+            "unpromoted" or "slave" => "unpromoted",
+            _ => null,
+        };
+        var interval = action is { Name: "monitor", Interval.Length: > 0 } ? action.Interval : null;
+        return new AdvisedOperation(action.Name, interval, action.Timeout.Length > 0 ? action.Timeout : null, role);
     }
 
     private static SettingView View(AgentParameter parameter) => new(
@@ -53,7 +73,10 @@ internal static class SettingViews
         parameter.Options,
         parameter.IsRequired,
         IsSecret: parameter.Type == "string" && SecretMask.IsSecret(parameter.Name, ""),
-        parameter.ShortDescription.Trim());
+        parameter.ShortDescription.Trim())
+    {
+        Description = parameter.LongDescription.Trim(),
+    };
 
     private static IEnumerable<AgentId> All(IAgentCatalog catalog) =>
         from standard in catalog.Standards().Select(AgentId.ParseStandard)

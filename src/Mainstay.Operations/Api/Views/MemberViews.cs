@@ -1,0 +1,69 @@
+using Mainstay.Api;
+using Mainstay.Hosts.Calls;
+using Mainstay.Operations.Local;
+
+namespace Mainstay.Operations.Api.Views;
+
+/// <summary>Questions that all nodes answer about their own hosts. They work while the cluster is down.</summary>
+internal static class MemberViews
+{
+    private const int NeedsMax = 50;
+    private static readonly HostOptions s_options = new() { RequestTimeout = TimeSpan.FromSeconds(10) };
+
+    /// <summary>The newest lines that contain all words of a search.</summary>
+    /// <param name="session">The caller.</param>
+    /// <param name="search">The words.</param>
+    /// <param name="node">The only node to ask, or null for all.</param>
+    public static ClusterLog Logs(ApiSession session, string? search, string? node)
+    {
+        session.DemandNoAcls(Message.Of("logs-subject", "reading the logs"));
+        using var hosts = LocalCluster.Open(session.Context, s_options);
+        var nodes = NodesOf(session).FindAll(name => node is null || name == node);
+        if (nodes.Count == 0)
+        {
+            throw new ApiException(ApiCodes.NotFound, Message.Of("api-node-not-found", $"there is no node '{node:id}'"));
+        }
+
+        var answers = Peers.Each(nodes, name => Ask<LogEntry>(hosts, name, HostCall.Of(LogCall.Name, ("search", search ?? ""))));
+
+        // The log of the node agent repeats the audit log.
+        var seesAudit = session.Scopes.Contains(ApiScopes.Access, StringComparer.Ordinal);
+        var lines = answers.SelectMany(answer => (answer.Value ?? []).Select(line => line with { Node = answer.Name }))
+            .Where(line => seesAudit || line.Daemon != "mainstay-node")
+            .OrderBy(line => line.Time)
+            .Reverse()
+            .ToList();
+        var missing = answers.Select(answer => answer.Problem).OfType<Message>().Select(problem =>
+            ApiReport.Of("warning", ApiCodes.Unreachable, Message.Of("logs-lack-host", $"a log is missing: {problem:problem}")));
+        return new ClusterLog([.. lines.Take(LogCall.LinesMax)], lines.Count > LogCall.LinesMax, [.. missing]);
+    }
+
+    /// <summary>Whether each node has what a planned service needs.</summary>
+    public static IReadOnlyList<HostCheckResult> Check(ApiSession session, HostCheckRequest request)
+    {
+        session.DemandNoAcls(Message.Of("host-checks-subject", "checking the hosts"));
+        if (request.Needs.Count > NeedsMax || request.Needs.Any(need => need is null))
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "host-checks-too-many", $"a check may have up to {NeedsMax:limit} needs, and each must be an object"));
+        }
+
+        using var hosts = LocalCluster.Open(session.Context, s_options);
+        var call = HostCall.Of(NeedsCall.Name, ("request", ContractJson.Write(request)));
+        var results = new List<HostCheckResult>();
+        foreach (var answer in Peers.Each(NodesOf(session), name => Ask<HostCheckResult>(hosts, name, call)))
+        {
+            if (answer.Problem is { } problem) results.Add(new HostCheckResult(answer.Name, IsMet: null, problem));
+            else results.AddRange(answer.Value!.Select(result => result with { Node = answer.Name }));
+        }
+
+        return results;
+    }
+
+    private static List<string> NodesOf(ApiSession session) => [.. session.Paths.ReadConf()?.NodeNames ?? [session.Paths.Name]];
+
+    private static IReadOnlyList<T> Ask<T>(HostSession hosts, string node, HostCall call) =>
+        hosts.Peers.CallIfKnown(node, call) is { } answer
+            ? ContractJson.Read<IReadOnlyList<T>>(answer)
+            : throw new HostException(Message.Of("agent-lacks-call", "its node agent runs an earlier release: upgrade it"));
+}
