@@ -23,6 +23,7 @@ packages=(
     pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates
     prometheus prometheus-hacluster-exporter                                       # the reader of our metrics, and their reference
     chromium fonts-dejavu-core                                                     # the browser of the interface's tests
+    sqlite3 libcbor0.8 libconfig9 libhoel1.4 libiddawc1.1 liboath0 libulfius2.7    # what the OpenID Connect provider loads
     shellcheck flake8 mypy                                                         # eng/lint.sh
 )
 
@@ -30,7 +31,7 @@ missing=()
 for package in "${packages[@]}"; do
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
 done
-[ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/sbd.deb ] || exit 0
+[ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/sbd.deb ] || [ ! -e /opt/mainstay-lab/usr/bin/glewlwyd ] || exit 0
 
 # Debian starts services on installation unless this policy says no.
 if [ ! -e /usr/sbin/policy-rc.d ]; then
@@ -46,6 +47,10 @@ trap 'rm -rf "$download"' EXIT
 chown _apt "$download"
 (cd "$download" && apt-get download -qq openssh-server)
 dpkg-deb --extract "$download"/openssh-server_*.deb /opt/mainstay-lab
+
+# The browser tests start this OpenID Connect provider themselves. Its package would enable a service with a known password.
+(cd "$download" && apt-get download -qq glewlwyd)
+dpkg-deb --extract "$download"/glewlwyd_*.deb /opt/mainstay-lab
 
 # These would change what every lab host looks like, so only the tests that need them install them on their hosts.
 mkdir -p /opt/mainstay-lab/packages

@@ -113,7 +113,7 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
 
     (cd "$tree/out/web" && rm -f createdump libclrgc*.so libcoreclrtraceptprovider.so libmscord*.so Microsoft.VisualBasic*.dll \
         Microsoft.AspNetCore.{Identity,Server.IIS,Server.HttpSys,Mvc}*.dll Microsoft.Extensions.Identity.*.dll \
-        System.{Data,Transactions,Net.Mail,Net.HttpListener,Private.DataContract,Threading.Tasks.Dataflow}*.dll)
+        System.{Transactions,Net.Mail,Net.HttpListener,Private.DataContract,Threading.Tasks.Dataflow}*.dll)
     mv "$tree/begun" "$tree/built"
 fi
 

@@ -14,5 +14,8 @@ public abstract class ConfigurationPart : LivePart
 
     protected Task EditAsync(string title, params ChangeStep[] steps) => EditAsync(ChangeForm.Of(title, steps));
 
+    protected Task DeleteAsync(DefinitionKind kind, string id) =>
+        EditAsync(ChangeForm.Of($"{T("Delete")}: {id}", [ObjectEdit.Delete(kind, id)]));
+
     protected override async Task LoadAsync() => Configuration = await Api.GetAsync<ConfigurationView>("/configuration");
 }

@@ -13,6 +13,7 @@ public sealed class LiveFeed : IDisposable
     public LiveFeed(ApiClient api, TimeProvider clock)
     {
         Api = api;
+        Incidents = new IncidentCache(this, clock);
         var cancellation = _end.Token;
         _ = Task.Run(() => FollowAsync(clock, cancellation), cancellation);
     }
@@ -20,7 +21,18 @@ public sealed class LiveFeed : IDisposable
     /// <summary>After a new state, and after a failure. Events come with the state that they lead to.</summary>
     public event EventHandler? Changed;
 
+    /// <summary>After each event, on the feed's own thread.</summary>
+    public event EventHandler<ClusterEventArgs>? Happened;
+
     public ApiClient Api { get; }
+
+    public IncidentCache Incidents { get; }
+
+    /// <summary>When the last event came, or when events may have been missed.</summary>
+    public long LastEventAt { get; private set; }
+
+    /// <summary>The same for the events that can begin an incident.</summary>
+    public long LastTroubleAt { get; private set; }
 
     /// <summary>Ends with the first state or failure.</summary>
     public Task Ready => _ready.Task;
@@ -53,13 +65,21 @@ public sealed class LiveFeed : IDisposable
                 Session = await Api.GetAsync<SessionView>("/session", cancellation);
                 await foreach (var item in Api.EventsAsync(cancellation))
                 {
-                    if (item is EventView happened) Add(happened);
-                    if (item is ClusterView state) Publish(state, failure: null);
+                    var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
+                    if (item is EventView happened) Add(happened, now);
+                    if (item is not ClusterView state) continue;
+                    var mayHaveMissedEvents = Failure is not null || (State.Condition != "" && state.Condition != State.Condition);
+                    if (mayHaveMissedEvents) LastEventAt = LastTroubleAt = now;
+                    Publish(state, failure: null);
                 }
             }
             catch (Exception error) when (!cancellation.IsCancellationRequested)
             {
-                Publish(State, ProblemOf(error));
+                var problem = ProblemOf(error);
+
+                // A user who has lost the right to read must not go on seeing the last state.
+                if (problem.Code == ApiCodes.AclDenied) Events = [];
+                Publish(problem.Code == ApiCodes.AclDenied ? new ClusterView { Node = State.Node } : State, problem);
                 await Task.Delay(s_retry, clock, cancellation);
             }
         }
@@ -71,10 +91,13 @@ public sealed class LiveFeed : IDisposable
         return refusal.Problem;
     }
 
-    private void Add(EventView happened)
+    private void Add(EventView happened, long now)
     {
         Events = [happened, .. Events.Take(EventsMax - 1)];
         Count++;
+        LastEventAt = now;
+        if (happened.Severity != "info" || happened.Kind is "node" or "fencing" or "quorum") LastTroubleAt = now;
+        Happened?.Invoke(this, new ClusterEventArgs(happened));
     }
 
     private void Publish(ClusterView state, ApiProblem? failure)
@@ -84,4 +107,10 @@ public sealed class LiveFeed : IDisposable
         _ready.TrySetResult();
         Changed?.Invoke(this, EventArgs.Empty);
     }
+}
+
+/// <summary>An event of the cluster, for the handlers of <see cref="LiveFeed.Happened"/>.</summary>
+public sealed class ClusterEventArgs(EventView happened) : EventArgs
+{
+    public EventView Event => happened;
 }

@@ -29,10 +29,20 @@ public abstract class Part : ComponentBase
 
     protected string Time(long time) => time <= 0 ? "" : $"{Visitor.Local(time):yyyy-MM-dd HH:mm:ss}";
 
+    /// <summary>A time, without the date if it is of the day of the state.</summary>
+    protected string ShortTime(long time) =>
+        Visitor.Local(time).Date == Visitor.Local(State.Time).Date ? $"{Visitor.Local(time):HH:mm:ss}" : Time(time);
+
     /// <summary>Only to leave out what would be refused: the API decides.</summary>
     protected bool May(string scope) => Visitor.Feed.Session.Scopes.Contains(scope, StringComparer.Ordinal);
 
     protected Task OfferAsync(string title, params ChangeStep[] steps) => Visitor.OfferAsync(ChangeForm.Of(title, steps));
+
+    /// <summary>Runs commands that only read, and shows what they print.</summary>
+    protected Task ShowAsync(string title, params ChangeStep[] steps) =>
+        Visitor.OfferAsync(ChangeForm.Of(title, steps) with { RunsAtOnce = true });
+
+    protected Task EditAsync(DefinitionKind kind, string id) => Visitor.EditAsync(editors => editors.EditAsync(kind, id));
 
     protected async Task<bool> TryAsync(Func<Task> request)
     {

@@ -29,7 +29,8 @@ builder.Services.AddRazorComponents().AddInteractiveServerComponents().AddHubOpt
 });
 builder.Services.Configure<KeyManagementOptions>(keys =>
     (keys.XmlRepository, keys.XmlEncryptor) = (new MemoryKeys(), new NullXmlEncryptor()));
-builder.Services.AddScoped<DialogService>().AddScoped<Visitor>().AddSingleton(TimeProvider.System).AddSingleton<LiveFeeds>();
+builder.Services.AddScoped<DialogService>().AddScoped<TooltipService>();
+builder.Services.AddScoped<Visitor>().AddSingleton(TimeProvider.System).AddSingleton<LiveFeeds>();
 builder.Services.AddSingleton(_ => ApiClient.ConnectLocally(apiSocket));
 
 await using var application = builder.Build();

@@ -19,6 +19,8 @@ public sealed class Visitor(LiveFeeds feeds, DialogService dialogs) : IDisposabl
 
     public LiveFeed Feed { get; private set; } = null!;
 
+    public CollectedChanges Collected { get; } = new();
+
     public Task BeginAsync(string secret)
     {
         (_secret, Feed) = (secret, feeds.Take(secret));
@@ -37,10 +39,25 @@ public sealed class Visitor(LiveFeeds feeds, DialogService dialogs) : IDisposabl
         Acted?.Invoke(this, EventArgs.Empty);
     }
 
+    /// <summary>Opens a form that needs the definition of an object first.</summary>
+    public async Task EditAsync(Func<Editors, Task<ChangeForm>> make)
+    {
+        // The version is taken before the definition is read, so a change in between is a conflict and is not lost.
+        var state = Feed.State;
+        try
+        {
+            await OfferAsync(await make(new Editors(Feed.Api, Words, state, Collected)), state.Version);
+        }
+        catch (ApiException refusal)
+        {
+            await OpenAsync<Parts.Reports>(Words.T("Edit"), (nameof(Parts.Reports.Items), refusal.Problem.Reports));
+        }
+    }
+
     public Task OpenAsync<T>(string title, params (string Name, object? Value)[] parameters)
         where T : Microsoft.AspNetCore.Components.ComponentBase => dialogs.OpenAsync<T>(
             title, parameters.ToDictionary(one => one.Name, one => one.Value, StringComparer.Ordinal),
-            new DialogOptions { Width = "min(56rem, 100vw)", AutoFocusFirstElement = false, CloseAriaLabel = Words.T("Close") });
+            new DialogOptions { Width = "min(60rem, 100vw)", AutoFocusFirstElement = false, CloseAriaLabel = Words.T("Close") });
 
     public void Dispose()
     {

@@ -20,21 +20,19 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await page.VisitAsync("constraints");
         await page.PressAsync("Edit: r");
         await Expect(page.Locator("[data-rule]")).ToContainTextAsync("holds now for: node2");
-        await page.Field("Rule *").FillAsync("#uname eqq node3");
-        await Expect(page.Locator("[data-rule] [data-code=rule-invalid]")).ToContainTextAsync("eqq");
-        await page.Field("Rule *").FillAsync("#uname eq node3");
+        await page.Field("Value").FillAsync("node3");
         await Expect(page.Locator("[data-rule]")).ToContainTextAsync("holds now for: node3");
-        await page.Field("Score *").FillAsync("much");
+        await page.Field("Score").FillAsync("much");
         await page.PressAsync("Preview");
-        await Expect(page.Modal().GetByRole(AriaRole.Alert)).ToContainTextAsync("much");
+        await Expect(page.Modal().GetByRole(AriaRole.Alert).First).ToContainTextAsync("much");
         await page.CheckAsync();
         Assert.Equal(version, (await demo.Api().GetAsync<ClusterView>("/state")).Version);
 
-        await page.Field("Score *").FillAsync("500");
+        await page.Field("Score").FillAsync("500");
         await page.PressAsync("Preview");
         await Expect(page.Modal()).ToContainTextAsync(new Regex(@"node1 → node3.*\+500 on node3", RegexOptions.Singleline));
         await page.ApplyAsync();
-        await Expect(page.GetByRole(AriaRole.Table)).ToContainTextAsync("500: #uname eq node3");
+        await Expect(page.GetByRole(AriaRole.Table)).ToContainTextAsync("web prefers a node where #uname eq node3 (score 500).");
         await demo.UntilAsync(state => Demo.Place(state) == "node3");
     }
 
@@ -46,7 +44,7 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         {
             await page.VisitAsync("constraints");
             await page.PressAsync("Edit: " + Home);
-            await page.Field("Score *").FillAsync(score);
+            await page.Field("Score").FillAsync(score);
             await page.PressAsync("Preview");
             await Expect(page.Button("Apply")).ToBeVisibleAsync();
         }
@@ -55,12 +53,12 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await bob.PressAsync("Apply");
         await Expect(bob.Modal()).ToContainTextAsync("Somebody else has changed the configuration");
         await Expect(bob.Modal().Locator(".difference")).ToContainTextAsync($"+location {Home} web 20: node1");
-        await Expect(ann.GetByRole(AriaRole.Table)).ToContainTextAsync("web 20: node1");
+        await Expect(ann.GetByRole(AriaRole.Table)).ToContainTextAsync("web prefers node1 (score 20).");
 
         await bob.PressAsync("Preview on the new version");
         await Expect(bob.Modal().Locator(".difference")).ToContainTextAsync($"-location {Home} web 20: node1");
         await bob.ApplyAsync();
-        await Expect(ann.GetByRole(AriaRole.Table)).ToContainTextAsync("web 30: node1");
+        await Expect(ann.GetByRole(AriaRole.Table)).ToContainTextAsync("web prefers node1 (score 30).");
     }
 
     [Fact]
@@ -88,12 +86,14 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await page.Field("Name *").FillAsync("second");
         await page.Field("Kind").SelectOptionAsync("other");
         await page.Field("Agent *").FillAsync("stonith:fence_mainstay_process");
+        await page.PressAsync("Continue");
         await page.Field("directory *").FillAsync(folder + "/nowhere");
         await page.PressAsync("Preview");
         await Expect(page.Modal().GetByRole(AriaRole.Alert).First).ToContainTextAsync("device 'second' reports that node1 is off, but it runs");
         await page.Field("directory *").FillAsync(folder);
         await page.PressAsync("Preview");
         await Expect(page.Locator("[data-output]")).ToContainTextAsync("node2: power is on");
+        await page.OpenTabAsync("Commands");
         var download = await page.RunAndWaitForDownloadAsync(() => page.GetByRole(AriaRole.Link, new() { Name = "Download" }).ClickAsync());
         Assert.StartsWith("primitive second stonith:fence_mainstay_process", await File.ReadAllTextAsync((await download.PathAsync())!));
         await page.ApplyAsync();
@@ -139,26 +139,31 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await Expect(page.Locator("h1")).ToHaveTextAsync(overview);
         (string Path, string Loaded)[] pages =
         [
-            ("", ".chip"), ("nodes", "tbody"), ("resources", "tbody"), ("constraints", "tbody"), ("fencing", "tbody"), ("network", "tbody"),
+            ("", "[data-cell]"), ("nodes", "tbody"), ("resources", "tbody"), ("constraints", "tbody"), ("fencing", "tbody"), ("network", ".rz-chart svg"),
             ("properties", "tbody"), ("access", "td code"), ("alerts", "h1"), ("history", ".timeline"), ("simulator", "select"), ("wizards", ".panel"),
-            ("clusters", "[data-cluster]"),
+            ("clusters", "[data-cluster]"), ("logs", "td code"), ("routines", ".panel"), ("changes", "tbody"), ("backup", "form"),
         ];
         Assert.Equal(pages.Length, await page.Locator("nav a").CountAsync());
         foreach (var (path, loaded) in pages)
         {
             await page.VisitAsync(path);
             await Expect(page.Locator(loaded).First).ToBeVisibleAsync();
+            await page.ShootAsync($"page-{path}-{locale}");
             await page.CheckAsync();
         }
 
         await page.VisitAsync("resources");
         await page.Locator("select").SelectOptionAsync("graph");
-        await Expect(page.Locator(".graph .order")).ToHaveCountAsync(1);
+        await Expect(page.Locator("[data-graph] a")).ToHaveCountAsync(2);
         await page.CheckAsync();
-        await page.Locator(".graph a[href$=address]").ClickAsync();
+        await page.Locator(".graph a[href$=web]").ClickAsync();
+        await page.Locator("tbody a[href$=address]").ClickAsync();
         await Expect(page.Locator(".why")).ToContainTextAsync(locale == "en-US" ? "runs on node1" : "在 node1 上运行");
         await page.CheckAsync();
-        await page.ShootAsync("why-" + locale);
+        await page.GetByRole(AriaRole.Tab).Nth(1).ClickAsync();
+        await Expect(page.GetByRole(AriaRole.Tabpanel).Locator("tbody")).ToContainTextAsync("node1");
+        await page.ShootAsync("operations-" + locale);
+        await page.CheckAsync();
         await page.VisitAsync("nodes");
         await page.GetByRole(AriaRole.Link, new() { Name = "node1" }).ClickAsync();
         await Expect(page.Locator("main")).ToContainTextAsync("<img src=x");

@@ -33,7 +33,9 @@ public sealed class Demo : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _demo = Process.Start(new ProcessStartInfo(s_program, ["demo", "--interactive", "--directory", _folder.FullName]) { UseShellExecute = false, RedirectStandardInput = true, RedirectStandardOutput = true })!;
+        var start = new ProcessStartInfo(s_program, ["demo", "--interactive", "--directory", _folder.FullName]) { UseShellExecute = false, RedirectStandardInput = true, RedirectStandardOutput = true };
+        start.Environment["OCF_ROOT"] = $"/usr/lib/ocf:{Path.Combine(Repository.Root, "tests", "Mainstay.Browser.Tests", "ocf")}";
+        _demo = Process.Start(start)!;
         for (var told = ""; !told.Contains("Your turn");)
         {
             var line = await _demo.StandardOutput.ReadLineAsync() ?? throw new InvalidOperationException("the demo has ended:\n" + told);
@@ -67,8 +69,12 @@ public sealed class Demo : IAsyncLifetime
         await RunAsync("cibadmin", "--replace", "--scope", "configuration", "--xml-text", _configuration);
         if ((await Api().GetAsync<ClusterView>("/state")).Problems.Count > 0) await RunAsync("resource cleanup");
         await RunAsync("status wait", "60");
-        await UntilAsync(state => state is { IsBusy: false, Problems: [] } && Place(state) == "node1");
+        var calm = await UntilAsync(state => state is { IsBusy: false, Problems: [] } && Place(state) == "node1");
+        await Api().PostAsync<IncidentAcknowledgement, SharedChange>("/incidents/acknowledgements", new(calm.Node, calm.Time));
     }
+
+    /// <summary>Adds definitions, and does not wait for their success.</summary>
+    public Task<TaskView> DefineAsync(string text) => Api().RunAsync(new ChangeRequest { Version = "*", Text = text });
 
     public static string? Place(ClusterView state) => state.Resources.FirstOrDefault(one => one.Id == "web") is { State: "started", Nodes: [var node] } ? node : null;
 

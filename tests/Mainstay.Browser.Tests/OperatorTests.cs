@@ -40,7 +40,8 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         var page = await demo.SignInAsync();
         await page.EvaluateAsync("window.isSamePage = true");
         await page.PressAsync("What if it dies?: node1");
-        var planned = page.Modal().GetByRole(AriaRole.Row).Filter(new() { HasTextRegex = new Regex(@"move\s*server") });
+        await Expect(page.Modal().Locator(".verdict")).ToContainTextAsync("Everything would run again.");
+        var planned = page.Locator("[data-plan=web] summary");
         await Expect(planned).ToContainTextAsync("node1 → ");
         var successor = Regex.Match(await planned.InnerTextAsync(), @"→ (node\d)").Groups[1].Value;
         await page.CloseDialogAsync();
@@ -48,23 +49,23 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         await demo.TypeAsync("off node1");
         try
         {
-            await Expect(page.Locator($"[data-card={successor}] .chip.good").Filter(new() { HasText = "server" })).ToBeVisibleAsync();
+            await Expect(page.Locator($"[data-cell='web/{successor}'][data-condition=running]")).ToBeVisibleAsync();
             await Expect(page.Locator("[data-node=node1]")).ToContainTextAsync("offline");
             await Expect(page.Locator("header")).ToContainTextAsync("warning");
-            await page.ShootAsync("overview");
         }
         finally
         {
             await demo.TypeAsync("on node1");
         }
 
-        await Expect(page.Locator("[data-card=node1] .chip.good").Filter(new() { HasText = "server" })).ToBeVisibleAsync();
+        await Expect(page.Locator("[data-cell='web/node1'][data-condition=running]")).ToBeVisibleAsync();
         await page.VisitAsync("fencing");
         await page.Button("Why: node1").First.ClickAsync();
         await Expect(page.Modal().Locator(".why")).ToContainTextAsync(new Regex("node1.*fenc"));
         await page.CloseDialogAsync();
 
         await page.VisitAsync("history");
+        await Expect(page.Locator($"[data-lane=web] [data-node-bar={successor}]").Last).ToBeAttachedAsync();
         await page.Field("Filter").FillAsync("start operation for server on " + successor);
         await Expect(page.GetByRole(AriaRole.Table, new() { Name = "Events" }).Locator("tbody tr").First).ToContainTextAsync("start operation for server on " + successor);
         await page.GetByRole(AriaRole.Button, new() { NameRegex = new Regex("^From: ") }).First.ClickAsync();
@@ -80,7 +81,9 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         await demo.RunAsync("resource defaults update", "resource-stickiness=100");
         var page = await demo.SignInAsync(options: new() { Permissions = ["clipboard-read", "clipboard-write"] });
         await page.VisitAsync("resources");
-        await TabToAsync(page, page.Button("Move: web"));
+        await TabToAsync(page, page.Field("Select: web"));
+        await page.Keyboard.PressAsync("Space");
+        await TabToAsync(page, page.Button("Move: web"), "Shift+Tab");
         await page.Keyboard.PressAsync("Enter");
         await TabToAsync(page, page.Field("Node *"));
         await page.Keyboard.PressAsync("ArrowDown");
@@ -89,9 +92,11 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         await Expect(page.Modal().GetByRole(AriaRole.Heading, new() { Name = "What will happen" })).ToBeFocusedAsync();
         await Expect(page.Modal()).ToContainTextAsync("node1 → node3");
         await page.CheckAsync();
-        await page.ShootAsync("preview");
         Assert.Equal("node1", Demo.Place(await demo.Api().GetAsync<ClusterView>("/state")));
 
+        await page.Keyboard.PressAsync("Tab");
+        await page.Keyboard.PressAsync("End");
+        await page.Keyboard.PressAsync("Enter");
         await TabToAsync(page, page.Button("Copy: pcs"));
         await page.Keyboard.PressAsync("Enter");
         await Expect(page.Button("Copy: pcs")).ToHaveTextAsync("Copied");
@@ -99,6 +104,7 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         await TabToAsync(page, page.Button("Apply"));
         await page.Keyboard.PressAsync("Enter");
         await Expect(page.Locator("[data-task=succeeded]")).ToBeVisibleAsync();
+        await Expect(page.Locator("[data-plan=web][data-outcome=Done]")).ToBeVisibleAsync();
         await page.Keyboard.PressAsync("Escape");
         await Expect(page.Modal()).ToHaveCountAsync(0);
         await Expect(page.Locator("[data-place=web]")).ToHaveTextAsync("node3");
@@ -148,9 +154,9 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         var page = await demo.SignInAsync();
         await page.VisitAsync("nodes");
         await page.PressAsync("Stop all nodes");
-        await Expect(page.Modal()).ToContainTextAsync("server");
+        await Expect(page.Modal()).ToContainTextAsync(new Regex("will stop .*web"));
         await page.ApplyAsync();
-        await Expect(page.Locator("main")).ToContainTextAsync(new Regex("mainstay-ring does not answer on node3.*last known state", RegexOptions.Singleline));
+        await Expect(page.Locator("main")).ToContainTextAsync(new Regex("demo stopped the cluster on node3 at.*last known state", RegexOptions.Singleline));
         await page.ReloadAsync();
         await page.UntilLiveAsync();
         await page.VisitAsync("resources");
@@ -165,10 +171,10 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         await Expect(page.Locator("[data-resource=server]")).ToContainTextAsync("started");
     }
 
-    private static async Task TabToAsync(IPage page, ILocator target)
+    private static async Task TabToAsync(IPage page, ILocator target, string key = "Tab")
     {
         await Expect(target).ToBeVisibleAsync();
-        for (var presses = 0; presses < 60 && !await target.EvaluateAsync<bool>("one => one === document.activeElement"); presses++) await page.Keyboard.PressAsync("Tab");
+        for (var presses = 0; presses < 60 && !await target.EvaluateAsync<bool>("one => one === document.activeElement"); presses++) await page.Keyboard.PressAsync(key);
         await Expect(target).ToBeFocusedAsync();
     }
 }

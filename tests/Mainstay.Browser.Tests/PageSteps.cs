@@ -29,6 +29,24 @@ internal static class PageSteps
 
     public static ILocator Field(this IPage page, string label) => page.GetByLabel(label, new() { Exact = true }).Last;
 
+    public static ILocator Entry(this IPage page, string name) => page.GetByRole(AriaRole.Group, new() { Name = name, Exact = true });
+
+    public static Task OpenTabAsync(this IPage page, string name) => page.GetByRole(AriaRole.Tab, new() { Name = name, Exact = true }).Last.ClickAsync();
+
+    /// <summary>One of the overview's three questions: <c>running</c>, <c>resilience</c> or <c>lately</c>.</summary>
+    public static ILocator Answer(this IPage page, string question) => page.Locator($"[data-question={question}] .verdict");
+
+    /// <summary>Checks and photographs the page in a wide window and in that of a phone.</summary>
+    public static async Task CheckBothWidthsAsync(this IPage page, string name)
+    {
+        foreach (var (width, height) in new[] { (390, 844), (1400, 900) })
+        {
+            await page.SetViewportSizeAsync(width, height);
+            await page.ShootAsync($"{name}-{width}");
+            await page.CheckAsync();
+        }
+    }
+
     /// <summary>Applies what is previewed, and closes the dialog.</summary>
     public static async Task ApplyAsync(this IPage page)
     {
@@ -48,7 +66,7 @@ internal static class PageSteps
     {
         await page.EvaluateAsync("Promise.allSettled(document.getAnimations().map(one => one.finished))");
         var result = await page.RunAxe(new AxeRunOptions { RunOnly = new() { Type = "tag", Values = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"] } });
-        Assert.True(result.Violations.Length == 0, string.Join('\n', result.Violations.Select(one => $"{page.Url}: {one.Help}: {one.Nodes[0].Html}")));
+        Assert.True(result.Violations.Length == 0, string.Join('\n', result.Violations.Select(one => $"{page.Url}: {one.Help}: {one.Nodes[0].Html} {one.Nodes[0].Any.FirstOrDefault()?.Message}")));
         Assert.NotEmpty(result.Passes);
         Assert.True(await page.EvaluateAsync<bool>("document.documentElement.scrollWidth <= innerWidth"), $"{page.Url} is wider than the window");
     }
@@ -57,6 +75,7 @@ internal static class PageSteps
     public static async Task ShootAsync(this IPage page, string name)
     {
         if (Environment.GetEnvironmentVariable("MAINSTAY_SCREENSHOTS") is not { } folder) return;
+        await page.EvaluateAsync("document.fonts.ready");
         await page.ScreenshotAsync(new() { Path = Path.Combine(folder, name + ".png"), Animations = ScreenshotAnimations.Disabled });
     }
 }

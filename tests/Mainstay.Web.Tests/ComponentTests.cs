@@ -43,6 +43,10 @@ public sealed class ComponentTests : BunitContext
         {
             Problems = [ApiReport.Of("warning", "operation-failed",
                 Message.Of("no-such-code", $"{"a":resource}: {Markup:reason}"))],
+            Health = state.Health! with
+            {
+                Findings = [Finding("operation-failed", HealthSeverity.Warning, Message.Verbatim(Markup)) with { Resource = "a" }],
+            },
             Fencing = [new FencingView("fencing:1", "n1", "reboot", "failed", Markup, Markup, Markup, Markup, 1, 2)],
         });
         Services.GetRequiredService<NavigationManager>().NavigateTo(address);
@@ -53,13 +57,14 @@ public sealed class ComponentTests : BunitContext
 
     [Theory]
     [InlineData("viewer", "Why")]
-    [InlineData("operator", "Why Stop Move")]
-    [InlineData("admin", "Add a resource Define as text Why Stop Move")]
+    [InlineData("operator", "Start, Stop, Clean up, Move, Why")]
+    [InlineData("admin", "Add a resource, Define as text, Start, Stop, Clean up, Move, Make a group, Delete, Why, Edit")]
     public async Task A_role_sees_the_buttons_that_it_may_use(string role, string buttons)
     {
         _cluster.Role = role;
         await BeginAsync();
-        Assert.Equal(buttons, string.Join(' ', Render<ResourcesPage>().FindAll(".rz-button").Select(button => button.TextContent.Trim()).Distinct()));
+        var labels = Render<ResourcesPage>().FindAll(".rz-button").Select(button => button.GetAttribute("aria-label")!.Split(':')[0]);
+        Assert.Equal(buttons, string.Join(", ", labels.Distinct()));
     }
 
     [Fact]
@@ -112,15 +117,71 @@ public sealed class ComponentTests : BunitContext
     }
 
     [Fact]
-    public async Task The_form_of_an_agent_sends_only_what_was_changed()
+    public async Task The_form_of_an_agent_changes_only_what_was_typed()
     {
         await BeginAsync();
-        var definition = (await _cluster.Client.GetAsync<ConfigurationView>("/configuration")).Objects.First(one => one.Id == "a");
-        var dialog = Dialog(new ResourceForms(Visitor.Words, Visitor.Feed.State).Parameters(Visitor.Feed.State.Resources.First(one => one.Id == "a"), definition));
+        var dialog = Dialog(await Editors().EditAsync(DefinitionKind.Resource, "a"));
         dialog.WaitForAssertion(() => Assert.Equal(FileCluster.Markup, Input(dialog, "fake").GetAttribute("value")));
         await Input(dialog, "op_sleep").InputAsync("2");
         await dialog.Find("form").SubmitAsync();
-        Assert.Equal("pcs resource update a op_sleep=2\n", dialog.Find("[data-script=pcs] pre").TextContent);
+        var removed = Assert.Single(dialog.FindAll(".difference .error")).TextContent;
+        Assert.Equal(removed[1..].TrimEnd() + " op_sleep=2", Assert.Single(dialog.FindAll(".difference .good")).TextContent[1..].TrimEnd());
+    }
+
+    [Fact]
+    public async Task The_short_name_of_an_agent_gives_its_parameters_and_its_advised_operations()
+    {
+        await BeginAsync();
+        var dialog = Dialog(await Editors().NewResourceAsync());
+        await Input(dialog, "Name *").InputAsync("page");
+        await Input(dialog, "Agent *").InputAsync("HttpServer");
+        dialog.WaitForAssertion(() => Assert.Equal("number", dialog.FindAll("input").First(input => input.PreviousElementSibling!.TextContent.StartsWith("port", StringComparison.Ordinal)).GetAttribute("type")));
+        await dialog.Find("input[type=number]").InputAsync("8080");
+        await dialog.Find("form").SubmitAsync();
+        Assert.Matches("(?s)primitive page ocf:mainstay:HttpServer.*port=8080.*op monitor", dialog.Find(".difference").TextContent);
+    }
+
+    [Fact]
+    public async Task A_wizard_stays_at_a_step_that_a_host_fails_until_the_user_insists()
+    {
+        await BeginAsync();
+        var dialog = Dialog(new ServiceForms(Visitor.Words, Visitor.Feed.State).Nfs());
+        await Input(dialog, "Device *").InputAsync("/dev/nowhere");
+        await Input(dialog, "Mount point *").InputAsync("/srv/nfs");
+        await dialog.Find("form").SubmitAsync();
+        Assert.Contains("/dev/nowhere does not exist", dialog.Find("[data-check=error]").TextContent);
+        Assert.Contains("/srv/nfs is not in /etc/fstab", dialog.Find("[data-check=good]").TextContent);
+        Assert.DoesNotContain("Clients *", dialog.Markup);
+
+        await dialog.Find(".check input").ChangeAsync(true);
+        await dialog.Find("form").SubmitAsync();
+        Assert.Contains("Clients *", dialog.Markup);
+    }
+
+    [Theory]
+    [InlineData("link-down", HealthArea.Link)]
+    [InlineData("device-vote-missing", HealthArea.QuorumDevice)]
+    public async Task A_cut_link_and_a_dead_arbiter_are_problems_on_the_first_screen(string code, HealthArea area)
+    {
+        var finding = Finding(code, HealthSeverity.Warning, Message.Verbatim("it is broken")) with { Area = area };
+        await BeginAsync(state => state with
+        {
+            Health = new HealthReport(HealthSeverity.Warning, [finding], [], InspectedAt: 1),
+            Problems = [ApiReport.Of("warning", code, finding.Summary)],
+        });
+        Assert.Contains("it is broken", Render<OverviewPage>().Find($"[data-finding={code}]").TextContent);
+        Assert.Equal("warning", Render<TopBar>().Find(".rz-badge").TextContent.Trim());
+    }
+
+    [Fact]
+    public async Task The_fencing_page_says_that_watchdogs_fence_the_nodes()
+    {
+        await BeginAsync(state => state with
+        {
+            Resources = [],
+            Health = state.Health! with { Fencing = [new NodeFencingView("n1", CanBeFenced: true, ["watchdog"], ProvenAt: null)] },
+        });
+        Assert.Matches("(?s)n1.*yes.*its own watchdog.*watchdogs fence them", Render<FencingPage>().Markup);
     }
 
     [Fact]
@@ -130,7 +191,7 @@ public sealed class ComponentTests : BunitContext
         var (page, before) = (Render<SimulatorPage>(), _cluster.Text);
         await Input(page, "What *").InputAsync("n2");
         await page.Find("form").SubmitAsync();
-        Assert.Matches(@"move\s*a\s*n2 → n1", page.Find("tbody").TextContent);
+        Assert.Matches(@"g\s*move\s*n2 → n1", page.Find("[data-plan=g] summary").TextContent);
         await page.Find("textarea").ChangeAsync("location never g -inf: n1");
         await Button(page, "Simulate").ClickAsync();
         Assert.Contains("a would not run", page.Find("[data-code=would-not-run]").TextContent);
@@ -140,23 +201,18 @@ public sealed class ComponentTests : BunitContext
     [Fact]
     public async Task Problems_are_shown_in_chinese_by_their_codes()
     {
-        var offline = ApiReport.Of("warning", "node-offline",
-            Message.Of("problem-node-offline", $"{"n2":node} is offline."));
-        var unknown = ApiReport.Of("error", "not-found", Message.Verbatim("as it is"));
-        await BeginAsync(state => state with { Problems = [offline, unknown] });
+        var offline = Finding("node-offline", HealthSeverity.Warning, Message.Of("problem-node-offline", $"{"n2":node} is offline."));
+        var unknown = Finding("other", HealthSeverity.Critical, Message.Verbatim("as it is"));
+        await BeginAsync(state => state with { Health = state.Health! with { Findings = [offline, unknown] } });
         Visitor.Words = new Words("zh");
-        Assert.Equal(["n2 离线。", "as it is"], Render<OverviewPage>().FindAll(".report > span:first-child").Select(report => report.TextContent));
+        var summaries = Render<OverviewPage>().FindAll("[data-finding] > div > span:not(.unseen)");
+        Assert.Equal(["n2 离线。", "as it is"], summaries.Select(summary => summary.TextContent));
     }
 
-    [Fact]
-    public void The_graph_puts_what_starts_later_to_the_right_and_survives_a_loop()
-    {
-        static ConfiguredObject Link(string kind, string id, params string[] resources) => new(id, kind, "", null!, null!, null!, resources, []);
-        List<ResourceView> resources = [.. "a b c g x y".Split(' ').Select(id => new ResourceView(id, "primitive", null, null, "started", true, [], []))];
-        var layout = new GraphLayout(resources, [Link("group", "g", "a", "b"), Link("order", "o", "g", "c"), Link("order", "l", "x", "y", "x")]);
-        Assert.Equal(["a", "b", "c"], layout.Boxes.Where(box => box.Y == 0).OrderBy(box => box.X).Select(box => box.Resource.Id));
-        Assert.Equal(5, layout.Boxes.DistinctBy(box => (box.X, box.Y)).Count());
-    }
+    private static HealthFinding Finding(string code, HealthSeverity severity, Message summary) =>
+        new(code, severity, HealthArea.Cluster, summary) { Command = "mainstay health", Node = "n2" };
+
+    private Editors Editors() => new(_cluster.Client, Visitor.Words, Visitor.Feed.State, Visitor.Collected);
 
     private static IElement Button(IRenderedComponent<IComponent> part, string text) => part.FindAll("button").First(button => button.TextContent.Trim() == text);
 

@@ -72,13 +72,15 @@ internal sealed class FileCluster : HttpMessageHandler
         var operation = ApiOperation.All.First(one => one.Method == request.Method.Method && one.Matches(segments));
         if (operation.Name == "events") return new HttpResponseMessage { Content = new StreamContent(_events.Reader.AsStream()) };
         var arguments = operation.Query.Where(name => query[name] is not null).ToDictionary(name => name, name => query[name]!);
-        arguments["name"] = Uri.UnescapeDataString(segments[^1] is "why" or "what-if" ? segments[1] : segments[^1]);
-        var change = request.Content is null ? null : ContractJson.Read<ChangeRequest>(await request.Content.ReadAsStringAsync(cancellationToken));
+        foreach (var (name, segment) in operation.PathParameters()) arguments[name] = Uri.UnescapeDataString(segments[segment]);
+        var body = request.Content is null ? null : await request.Content.ReadAsStringAsync(cancellationToken);
+        var change = operation.Body == typeof(ChangeRequest) ? ContractJson.Read<ChangeRequest>(body!) : null;
+        var order = new WorkOrder(operation.Name, arguments, "hacluster", ApiScopes.Of(Role), change) { Body = body };
         var answer = operation.Name switch
         {
             "session" => "result " + ContractJson.Write(new SessionView("ann", "ann", Role, ApiScopes.Of(Role), null)),
-            "tasks" or "roles" or "tokens" or "audit" or "clusters" => "result []",
-            _ => Run(["api", "serve"], ContractJson.Write(new WorkOrder(operation.Name, arguments, "hacluster", ApiScopes.Of(Role), change))).Output,
+            "tasks" or "roles" or "tokens" or "audit" or "clusters" or "openId" or "acknowledgements" => "result []",
+            _ => Run(["api", "serve"], ContractJson.Write(order)).Output,
         };
         var last = answer.TrimEnd().Split('\n')[^1].Split(' ', 2);
         return new HttpResponseMessage(last[0] == "problem" ? HttpStatusCode.BadRequest : HttpStatusCode.OK) { Content = new StringContent(last[1], Encoding.UTF8, "application/json") };

@@ -1,26 +1,16 @@
 namespace Mainstay.Web.Forms;
 
-public enum FieldKind
+/// <summary>A tab of a form, or a step of a wizard.</summary>
+public sealed record FormSection(string Title)
 {
-    Text,
-    Secret,
-    Lines,
+    /// <summary>What the nodes must have for the answers in this section.</summary>
+    public Func<FormValues, IEnumerable<HostNeed>>? Needs { get; init; }
 
-    /// <summary>An expression, with the nodes that it holds for below it.</summary>
-    Rule,
+    /// <summary>What is wrong with the answers in this section, given the resources that exist.</summary>
+    public Func<FormValues, IReadOnlyList<ResourceDefinition>, IEnumerable<string>>? Objections { get; init; }
 
-    /// <summary>The name of an installed agent: a fence agent where the field is called <c>device</c>.</summary>
-    Agent,
-}
-
-/// <summary>A field. With choices it takes only those; suggestions are only offered.</summary>
-public sealed record FormField(string Name, string Label, bool IsRequired = false, string? Help = null, FieldKind Kind = FieldKind.Text)
-{
-    public IEnumerable<string>? Choices { get; init; }
-
-    public Func<string, string>? Named { get; init; }
-
-    public IEnumerable<string>? Suggestions { get; init; }
+    /// <summary>For a wizard: commands that check the answers before the next step.</summary>
+    public Func<FormValues, ChangeRequest>? Check { get; init; }
 }
 
 /// <summary>
@@ -28,15 +18,35 @@ public sealed record FormField(string Name, string Label, bool IsRequired = fals
 /// </summary>
 public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormField>> Fields, Func<FormValues, ChangeRequest> Change)
 {
-    public IReadOnlyDictionary<string, string> Initial { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
+    /// <summary>The first values. A dialog works on a copy.</summary>
+    public FormValues Initial { get; init; } = new();
+
+    public IReadOnlyList<FormSection> Sections { get; init; } = [new("")];
+
+    /// <summary>Whether the sections are steps, and not tabs.</summary>
+    public bool IsWizard { get; init; }
+
+    /// <summary>Whether the change only edits the configuration, so that it can be applied together with others.</summary>
+    public bool CanCollect { get; init; }
+
+    /// <summary>Whether the commands only read, so that they need no preview.</summary>
+    public bool RunsAtOnce { get; init; }
 
     public string? Introduction { get; init; }
 
     /// <summary>Stands above the preview.</summary>
     public string? Warning { get; init; }
 
-    /// <summary>The agent whose parameters are asked for after the fields.</summary>
+    /// <summary>The agent whose parameters are asked for after the fields of <see cref="AgentSection"/>.</summary>
     public Func<FormValues, string>? Agent { get; init; }
+
+    public int AgentSection { get; init; }
+
+    /// <summary>Fills in further values when the user has chosen an agent.</summary>
+    public Action<FormValues, AgentView>? AgentChosen { get; init; }
+
+    /// <summary>The rule whose matching nodes are shown below the fields, in the syntax of pcs; empty for none.</summary>
+    public Func<FormValues, string>? Rule { get; init; }
 
     /// <summary>A step that has to pass in the preview.</summary>
     public Func<FormValues, ChangeStep>? Test { get; init; }
@@ -44,27 +54,34 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     /// <summary>Another change, where the preview shows that the first would not do.</summary>
     public Func<FormValues, ChangePreview, ChangeRequest?>? Instead { get; init; }
 
+    /// <summary>The time of the configuration that the answers are based on, if that is earlier than the dialog.</summary>
+    public long? BasedOn { get; init; }
+
+    /// <summary>Is called when the change is in the configuration to stay.</summary>
+    public Action? Written { get; init; }
+
     /// <summary>The name under which it is offered as a file for <c>mainstay apply</c>.</summary>
     public string? FileName { get; init; }
 
     public static ChangeForm Of(string title, params ChangeStep[] steps) => new(title, _ => [], _ => Steps(steps));
 
+    public static ChangeForm Of(string title, IEnumerable<ObjectEdit> edits) =>
+        new(title, _ => [], _ => Edits(edits)) { CanCollect = true };
+
     public static ChangeRequest Steps(params IEnumerable<ChangeStep> steps) => new() { Steps = [.. steps] };
 
     public static ChangeRequest Step(string command, params IEnumerable<string> arguments) => Steps(ChangeStep.Of(command, arguments));
 
-    /// <summary>Any object as its text, for what no form has a field for.</summary>
-    public static ChangeForm OfText(Words words, string title, string text) => new ChangeForm(
-        title,
-        _ => [new("text", words.T("Definition"), true, words.T("Use the syntax of crm configure. ****** keeps a secret unchanged."),
-            FieldKind.Lines)],
-        values => new ChangeRequest { Text = values["text"] }).With(("text", text));
+    public static ChangeRequest Edits(params IEnumerable<ObjectEdit> edits) => new() { Edits = [.. edits] };
 
-    /// <summary>The same with first values; a missing one is left out.</summary>
-    public ChangeForm With(params IEnumerable<(string Name, string? Value)> values) => this with
+    /// <summary>Any object as its text, for what no form has a field for.</summary>
+    public static ChangeForm OfText(Words words, string title, string text)
     {
-        Initial = Initial.Concat(values.Where(one => one.Value is not null).Select(one => KeyValuePair.Create(one.Name, one.Value!)))
-            .GroupBy(pair => pair.Key, StringComparer.Ordinal)
-            .ToDictionary(same => same.Key, same => same.Last().Value, StringComparer.Ordinal),
-    };
+        var help = words.T("Use the syntax of crm configure. ****** keeps a secret unchanged.");
+        var field = new FormField("text", words.T("Definition"), IsRequired: true, help, FieldKind.Lines);
+        return new ChangeForm(title, _ => [field], values => new ChangeRequest { Text = values["text"] }).With(("text", text));
+    }
+
+    /// <summary>The same with further first values; a missing one is left out.</summary>
+    public ChangeForm With(params IEnumerable<(string Name, string? Value)> values) => this with { Initial = Initial.Copy().With(values) };
 }

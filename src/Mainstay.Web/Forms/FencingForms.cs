@@ -1,6 +1,6 @@
 namespace Mainstay.Web.Forms;
 
-/// <summary>Fence devices by their kind, and levels.</summary>
+/// <summary>Fence devices by their kind, levels, and sbd.</summary>
 public sealed class FencingForms(Words words, ClusterView state) : FormKit(words, state)
 {
     private const string Other = "other";
@@ -17,9 +17,15 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
         (Other, T("Another agent"), []),
     ];
 
+    private FormField Disks =>
+        FormField.List("disks", T("Disks"), _ => [new("name", T("Disk"), IsRequired: true) { Placeholder = "/dev/disk/by-id/…" }]);
+
     public ChangeForm Device()
     {
         string Agent(FormValues values) => values["kind"] == Other ? values.Word("device") : "stonith:" + values["kind"];
+
+        // Another agent is chosen from those that are installed, and it can be one that is built in.
+        static IEnumerable<HostNeed> Needs(FormValues values) => values["kind"] == Other ? [] : [new(HostNeedKind.Program, values["kind"])];
         var agent = new FormField("device", T("Agent"), IsRequired: true, Kind: FieldKind.Agent);
         var owner = Node() with { Help = T("A management board controls only its own machine: create one device for each node.") };
         var targets = new FormField(
@@ -36,7 +42,7 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
                 },
                 .. values["kind"] == Other ? [agent] : Array.Empty<FormField>(),
                 IsBoard(values) ? owner : targets,
-                .. Kinds.First(kind => kind.Agent == values["kind"]).Parameters.Select(Parameter),
+                .. In(1, Kinds.First(kind => kind.Agent == values["kind"]).Parameters.Select(Parameter)),
             ],
             values => ChangeForm.Steps(
                 ChangeStep.Of(
@@ -45,24 +51,106 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
                 ChangeStep.Of("property set", "stonith-enabled=true")))
         {
             Introduction = T("The preview logs in to the device and asks for the power state of each node. It does not switch any node."),
+            Sections = [new(T("Device")) { Needs = Needs }, new(T("Login"))],
+            IsWizard = true,
             Agent = Agent,
+            AgentSection = 1,
             Test = values => ChangeStep.Of("stonith test", [values.Word("id"), .. Targets(values).Select(one => one.Split(':')[0])]),
             FileName = "fencing.crm",
         }.With(("kind", Kinds[0].Agent), ("targets", string.Join(' ', NodeNames)));
     }
 
-    public ChangeForm Level() => new ChangeForm(
-        T("Add a level"),
-        _ =>
-        [
-            Node(), new("level", T("Level"), true, T("Level 1 is tried first.")),
-            new("devices", T("Devices"), true, T("All devices of a level must succeed."))
+    /// <summary>A fencing level. It has no id if it is new.</summary>
+    public ChangeForm Level(FenceLevelDefinition level)
+    {
+        var target = level switch { { NodePattern: not null } => "pattern", { Attribute: not null } => "attribute", _ => "" };
+        return new ChangeForm(TitleOf(level.Id, T("Add a level")), values => [.. NameIfNew(level.Id), .. LevelFields(values)], values =>
+        {
+            string? IfChosen(string choice, string field) => values["target"] == choice ? values.Word(field) : null;
+            var edited = new FenceLevelDefinition(
+                int.TryParse(values["index"], out var index) ? index : 0,
+                values.Names("devices"),
+                IfChosen("", "node"),
+                IfChosen("pattern", "pattern"),
+                IfChosen("attribute", "attribute"),
+                IfChosen("attribute", "value"));
+            return ChangeForm.Edits(Put(DefinitionKind.FenceLevel, level.Id, values, edited));
+        })
+        {
+            Initial = new FormValues().WithNames("devices", level.Devices).With(
+                ("target", target),
+                ("index", $"{level.Index}"),
+                ("node", level.Node),
+                ("pattern", level.NodePattern),
+                ("attribute", level.Attribute),
+                ("value", level.Value)),
+            CanCollect = true,
+        };
+    }
+
+    public ChangeForm EnableSbd()
+    {
+        var disks = Disks with { Help = T("Give up to three disks that all nodes share. Without a disk, only the watchdogs fence.") };
+        return new ChangeForm(
+            T("Switch sbd on"),
+            _ =>
+            [
+                disks,
+                new("watchdog", T("Watchdog device")) { Placeholder = "/dev/watchdog" },
+                new("SBD_WATCHDOG_TIMEOUT", T("Timeout of the watchdog in seconds"), Kind: FieldKind.Number),
+            ],
+            values => ChangeForm.Step("stonith sbd enable", [.. DiskPairs(values), .. values.Pairs("watchdog", "SBD_WATCHDOG_TIMEOUT")]))
+        {
+            Sections = [new("") { Needs = DiskNeeds }],
+        };
+    }
+
+    public ChangeForm InitializeSbd() => new(
+        T("Initialize sbd disks"),
+        _ => [Disks],
+        values => ChangeForm.Steps(ChangeStep.Of("stonith sbd device setup", DiskPairs(values)).With("yes")))
+    {
+        Initial = new FormValues().WithNames("disks", [""]),
+        Sections = [new("") { Needs = DiskNeeds }],
+        Warning = T("This overwrites the beginning of each disk. Any data on these disks is lost."),
+    };
+
+    private static IEnumerable<string> DiskPairs(FormValues values) => values.Names("disks").Select(disk => "device=" + disk);
+
+    private static IEnumerable<HostNeed> DiskNeeds(FormValues values) =>
+        values.Names("disks").Select(disk => new HostNeed(HostNeedKind.Path, disk));
+
+    private IEnumerable<FormField> LevelFields(FormValues values)
+    {
+        var target = new FormField("target", T("Applies to"))
+        {
+            Choices = ["", "pattern", "attribute"],
+            Named = choice => choice switch
             {
-                Suggestions = State.Resources.Where(one => one.Kind == "fence-device").Select(one => one.Id),
+                "pattern" => T("names that match a pattern"),
+                "attribute" => T("nodes with an attribute"),
+                _ => T("one node"),
             },
-        ],
-        values => ChangeForm.Step("stonith level add", [values.Word("level"), values["node"], .. values.Words("devices")]))
-        .With(("level", "1"));
+        };
+        FormField[] targetFields = values["target"] switch
+        {
+            "pattern" => [new("pattern", T("Regular expression"), IsRequired: true)],
+            "attribute" => [new("attribute", T("Attribute"), IsRequired: true), new("value", T("Value"), IsRequired: true)],
+            _ => [Node()],
+        };
+        var device = new FormField("name", T("Device"), IsRequired: true)
+        {
+            Choices = State.Resources.Where(resource => resource.Kind == "fence-device").Select(resource => resource.Id),
+        };
+        return
+        [
+            target,
+            .. targetFields,
+            new("index", T("Level"), IsRequired: true, T("Level 1 is tried first."), FieldKind.Number),
+            FormField.List("devices", T("Devices"), _ => [device])
+                with { IsOrdered = true, Help = T("All devices of a level must succeed.") },
+        ];
+    }
 
     // A board answers "on" whichever node is asked for, so no test shows that it was given another's: fencing that one would then switch
     // off the wrong machine, and succeed.

@@ -9,18 +9,60 @@ public abstract class FormKit(Words words, ClusterView state)
 
     protected IEnumerable<string> NodeNames => state.Nodes.Select(node => node.Name);
 
+    protected IEnumerable<string> ResourceNames => state.Resources.Select(resource => resource.Id);
+
+    /// <summary>Puts fields into a tab or a step.</summary>
+    protected static IEnumerable<FormField> In(int section, params IEnumerable<FormField> fields) =>
+        fields.Select(field => field with { Section = section });
+
+    /// <summary>The edit of an object that the form creates, if it has no id yet, or else changes.</summary>
+    protected static ObjectEdit Put<T>(DefinitionKind kind, string? presentId, FormValues values, T definition)
+        where T : ObjectDefinition
+    {
+        var bare = (T)(definition with { Id = null, Version = null });
+        return ObjectEdit.Put(kind, presentId ?? values.Word("id"), bare) with { IsNew = presentId is null };
+    }
+
     protected string T(string text, params object?[] values) => words.T(text, values);
 
     protected FormField Name(string field = "id") => new(field, T("Name"), IsRequired: true);
 
+    /// <summary>The field for the name, which only a new object has.</summary>
+    protected FormField[] NameIfNew(string? presentId) => presentId is null ? [Name()] : [];
+
+    protected string TitleOf(string? presentId, string ofNew) => presentId is null ? ofNew : $"{T("Edit")}: {presentId}";
+
     protected FormField Node(string field = "node") => new(field, T("Node"), IsRequired: true) { Choices = NodeNames };
 
-    protected FormField Resource(string field, string label) =>
-        new(field, label, IsRequired: true) { Suggestions = state.Resources.Select(one => one.Id) };
+    protected FormField Resource(string field, string label) => new(field, label, IsRequired: true) { Suggestions = ResourceNames };
 
     protected FormField Choice(string field, string label, params string[] choices) =>
         new(field, label) { Choices = choices, Named = choice => T(choice) };
 
-    protected FormField PairLines(string field, string label) =>
-        new(field, label, Help: T("Enter one name=value per line."), Kind: FieldKind.Lines);
+    /// <summary>A choice among the members of an enum, or of none.</summary>
+    protected FormField Choice<TEnum>(string field, string label)
+        where TEnum : struct, Enum =>
+        Choice(field, label, [.. Enum.GetValues<TEnum>().Select(member => FormValues.TextOf<TEnum>(member)!).Prepend("")]);
+
+    protected FormField YesOrNo(string field, string label) => new(field, label)
+    {
+        Choices = ["", "true", "false"],
+        Named = choice => choice switch { "true" => T("yes"), "false" => T("no"), _ => T("default") },
+    };
+
+    protected FormField ResourceList(string field, string label) =>
+        FormField.List(field, label, _ => [Resource("name", T("Resource"))]);
+
+    /// <summary>A list of names and values. A known name gives its value a type and a help.</summary>
+    protected FormField PairList(string field, string label, IReadOnlyList<SettingView>? known = null) =>
+        FormField.List(field, label, row => PairFields(row, known));
+
+    private FormField[] PairFields(FormValues row, IReadOnlyList<SettingView>? known)
+    {
+        var name = Name("name") with { Suggestions = known?.Select(setting => setting.Name) };
+        var value = known?.FirstOrDefault(setting => setting.Name == row.Word("name")) is { } match
+            ? FormField.Of(match, "value", words) with { Label = T("Value") }
+            : new FormField("value", T("Value"));
+        return [name, value];
+    }
 }

@@ -1,10 +1,20 @@
 namespace Mainstay.Web.Forms;
 
-/// <summary>Making, changing and moving resources.</summary>
+/// <summary>Moving, banning, renaming and deleting resources.</summary>
 public sealed class ResourceForms(Words words, ClusterView state) : FormKit(words, state)
 {
     /// <summary>The first word of the commands for a resource.</summary>
     public static string GroupOf(ResourceView resource) => resource.Kind == "fence-device" ? "stonith" : "resource";
+
+    /// <summary>The collection that has a resource; null for a bundle, which has none.</summary>
+    public static DefinitionKind? KindOf(ResourceView resource) => resource.Kind switch
+    {
+        "primitive" => DefinitionKind.Resource,
+        "fence-device" => DefinitionKind.FenceDevice,
+        "group" => DefinitionKind.Group,
+        "clone" or "promotable" => DefinitionKind.Clone,
+        _ => null,
+    };
 
     /// <summary>A move leaves no constraint behind, unless the resource would go back without one; then the preview says so.</summary>
     public ChangeForm Move(ResourceView resource)
@@ -27,48 +37,61 @@ public sealed class ResourceForms(Words words, ClusterView state) : FormKit(word
         }.With(("node", targets.FirstOrDefault()));
     }
 
-    public ChangeForm Ban(ResourceView resource) => new ChangeForm(
-        $"{T("Ban")}: {resource.Id}",
-        _ => [Node(), new("lifetime", T("For how long"), Help: T(
-            "PT30M means 30 minutes. If you leave it empty, the constraint stays until you clear it."))],
-        values => ChangeForm.Step("resource ban", [resource.Id, values["node"], .. values.Pairs("lifetime")]))
-        .With(("node", resource.Nodes.ElementAtOrDefault(0)));
-
-    public ChangeForm Create() => new ChangeForm(
-        T("Add a resource"),
-        values =>
-        [
-            Name(),
-            Choice("kind", T("Kind"), "primitive", "clone", "promotable"),
-            .. values["kind"] != "primitive" ? Array.Empty<FormField>()
-                : [new("group", T("Group")) { Suggestions = State.Resources.Where(one => one.Kind == "group").Select(one => one.Id) }],
-            new("agent", T("Agent"), IsRequired: true, Kind: FieldKind.Agent),
-        ],
-        values =>
-        {
-            var (id, kind) = (values.Word("id"), values["kind"]);
-            return ChangeForm.Steps(
-            [
-                ChangeStep.Of("resource create", [id, values.Word("agent"), .. values.GivenParameters]),
-                .. kind != "primitive" ? [ChangeStep.Of("resource " + kind, id)]
-                    : values.Words("group").Select(group => ChangeStep.Of("resource group add", group, id)),
-            ]);
-        })
+    public ChangeForm Ban(ResourceView resource)
     {
-        Agent = values => values.Word("agent"),
-        FileName = "resource.crm",
-    }.With(("kind", "primitive"));
-
-    /// <summary>Only what is changed is sent, so a masked secret stays what it is.</summary>
-    public ChangeForm Parameters(ResourceView resource, ConfiguredObject definition) => new ChangeForm(
-        $"{T("Parameters")}: {resource.Id}",
-        _ => [PairLines("meta", T("Meta attributes to set"))],
-        values => ChangeForm.Steps(new[]
+        var lifetime = new FormField("lifetime", T("For how long"))
         {
-            ChangeStep.Of($"{GroupOf(resource)} update", [resource.Id, .. values.ChangedParameters]),
-            ChangeStep.Of($"{GroupOf(resource)} meta", [resource.Id, .. values.Lines("meta")]),
-        }.Where(step => step.Arguments!.Count > 1)))
+            Choices = ["", "PT5M", "PT30M", "PT2H", "P1D"],
+            Named = choice => choice switch
+            {
+                "PT5M" => T("{0} minutes", 5),
+                "PT30M" => T("{0} minutes", 30),
+                "PT2H" => T("{0} hours", 2),
+                "P1D" => T("{0} hours", 24),
+                _ => T("until you clear it"),
+            },
+        };
+        return new ChangeForm(
+            $"{T("Ban")}: {resource.Id}",
+            _ => [Node(), lifetime],
+            values => ChangeForm.Step("resource ban", [resource.Id, values["node"], .. values.Pairs("lifetime")]))
+        {
+            CanCollect = true,
+        }.With(("node", resource.Nodes.ElementAtOrDefault(0)));
+    }
+
+    public ChangeForm Rename(ResourceView resource) => new ChangeForm(
+        $"{T("Rename")}: {resource.Id}",
+        _ => [Name()],
+        values => ChangeForm.Step("crm", "configure", "rename", resource.Id, values.Word("id")))
     {
-        Agent = resource.Agent is { } agent ? _ => agent : null,
-    }.With(definition.Parameters.Select(pair => (FormValues.Parameter + pair.Key, (string?)pair.Value)));
+        Introduction = T("Stop the resource first. The constraints follow the new name."),
+    }.With(("id", resource.Id));
+
+    /// <summary>The same verb for several resources.</summary>
+    public ChangeForm Command(string title, string verb, IReadOnlyList<ResourceView> resources)
+    {
+        var steps = resources.Select(resource => ChangeStep.Of($"{GroupOf(resource)} {verb}", resource.Id));
+        return ChangeForm.Of($"{title}: {Words.Names(resources.Select(resource => resource.Id))}", [.. steps]) with
+        {
+            CanCollect = verb is "enable" or "disable" or "manage" or "unmanage" or "clear",
+        };
+    }
+
+    public ChangeForm Delete(IReadOnlyList<ResourceView> resources)
+    {
+        // A member goes with its group or clone, and would be missing at its own turn.
+        var ids = resources.Select(resource => resource.Id).ToHashSet(StringComparer.Ordinal);
+        var parents = State.Resources.DistinctBy(resource => resource.Id, StringComparer.Ordinal)
+            .ToDictionary(resource => resource.Id, resource => resource.Parent, StringComparer.Ordinal);
+        bool GoesWithParent(string id) => parents.GetValueOrDefault(id) is { } parent && (ids.Contains(parent) || GoesWithParent(parent));
+        var outermost = resources.Where(resource => !GoesWithParent(resource.Id)).ToList();
+        if (outermost.Exists(resource => KindOf(resource) is null)) return Command(T("Delete"), "delete", outermost);
+        var edits = outermost.ConvertAll(resource => ObjectEdit.Delete(KindOf(resource)!.Value, resource.Id));
+        return ChangeForm.Of($"{T("Delete")}: {Words.Names(outermost.Select(resource => resource.Id))}", edits);
+    }
+
+    /// <summary>Removes a group or a clone, and keeps its members.</summary>
+    public static ChangeForm Dissolve(string title, ResourceView container) => ChangeForm.Of(
+        $"{title}: {container.Id}", [ObjectEdit.Delete(KindOf(container)!.Value, container.Id) with { KeepMembers = true }]);
 }

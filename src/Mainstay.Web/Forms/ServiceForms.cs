@@ -13,16 +13,37 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
         new("fstype", T("File system type"), true) { Suggestions = ["ext4", "xfs", "btrfs"] },
     ];
 
+    private FormField DrbdResource =>
+        new("drbd_resource", T("DRBD resource"), IsRequired: true, T("The name of the mirror in /etc/drbd.d."));
+
+    private FormSection AddressStep => new(T("Address"))
+    {
+        Needs = values => [new(HostNeedKind.FreeAddress, values.Word("address").Split('/')[0])],
+    };
+
+    private FormSection DiskStep => new(T("Disk"))
+    {
+        Needs = values => [new(HostNeedKind.Path, values.Word("device")), new(HostNeedKind.NotInFstab, values.Word("directory"))],
+        Objections = DiskObjections,
+    };
+
+    // DRBD mirrors between two nodes. In a larger cluster, the user has to name them.
+    private FormField[] MirrorNodes => State.Nodes.Count <= 2
+        ? []
+        : [Node("first") with { Label = T("First node of the mirror") }, Node("second") with { Label = T("Second node of the mirror") }];
+
     // The agent of nginx advises deeper monitors too, which fail unless the server is set up for them.
     public ChangeForm WebServer() => new ChangeForm(
         T("Web server with an address"),
-        _ => [Name(), Address, Choice("server", T("Server"), "apache", "nginx"), new("configfile", T("Configuration file"))],
+        _ => [Name(), Choice("server", T("Server"), "apache", "nginx"), new("configfile", T("Configuration file")), .. In(1, Address)],
         values => Group(
             values,
             Ip(values),
             Create(values, "server", values["server"], [.. values.Pairs("configfile"), "op", "monitor", "interval=10s", "timeout=30s"])))
     {
         Introduction = T("An address that moves with the web server. The server must be installed on all nodes, and not start at boot."),
+        Sections = [new(T("Server")) { Needs = WebServerNeeds }, AddressStep],
+        IsWizard = true,
         FileName = "web.crm",
     }.With(("id", "www"), ("server", "apache"));
 
@@ -33,14 +54,21 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
             [values.Word("id"), "ocf:heartbeat:Filesystem", .. values.Pairs("device", "directory", "fstype")]))
     {
         Introduction = T("A shared disk that is mounted on one node at a time. It must not be in /etc/fstab."),
+        Sections = [DiskStep],
+        IsWizard = true,
         FileName = "filesystem.crm",
     }.With(("id", "data"), ("fstype", "ext4"));
 
     // The address comes last and goes first, so that no client hears from a server without its export.
     public ChangeForm Nfs() => new ChangeForm(
         T("NFS server"),
-        _ => [Name(), .. Disk, Address, new("clientspec", T("Clients"), true, "192.0.2.0/24"), new("options", T("Export options")),
-            new("fsid", "fsid", true)],
+        _ =>
+        [
+            Name(),
+            .. Disk,
+            .. In(1, new("clientspec", T("Clients"), true, "192.0.2.0/24"), new("options", T("Export options")), new("fsid", "fsid", true)),
+            .. In(2, Address),
+        ],
         values => Group(
             values,
             Create(values, "disk", "Filesystem", values.Pairs("device", "directory", "fstype")),
@@ -51,6 +79,8 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
             Ip(values)))
     {
         Introduction = T("Exports the folder export of a shared disk, under an address that moves with it. Make that folder first."),
+        Sections = [DiskStep, new(T("Export")) { Needs = _ => Software("exportfs", "nfs-server") }, AddressStep],
+        IsWizard = true,
         FileName = "nfs.crm",
     }.With(("id", "nfs"), ("fstype", "ext4"), ("options", "rw,sync"), ("fsid", "1"));
 
@@ -58,11 +88,12 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
         T("Database with primary and standby"),
         _ =>
         [
-            Name(), Address, new("programs", T("Folder of pg_ctl"), true) { Suggestions = PostgresPrograms.Folders() },
+            Name(), new("programs", T("Folder of pg_ctl"), true) { Suggestions = PostgresPrograms.Folders() },
             new("pgdata", T("Data folder"), true),
             new("repuser", T("User for replication"), true),
             Choice("rep_mode", T("Replication"), "sync", "async")
                 with { Help = T("With async a failover can lose the last transactions.") },
+            .. In(1, Address),
         ],
         values =>
         {
@@ -87,9 +118,110 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
         })
     {
         Introduction = T("PostgreSQL, with an address on the primary. Every node needs a copy of the data, made with pg_basebackup."),
+        Sections = [new(T("Database")) { Needs = PostgresNeeds }, AddressStep],
+        IsWizard = true,
         FileName = "database.crm",
     }.With(("id", "db"), ("programs", PostgresPrograms.Folders().FirstOrDefault("/usr/bin")),
         ("pgdata", "/var/lib/pgsql/data"), ("repuser", "postgres"), ("rep_mode", "sync"));
+
+    public ChangeForm Drbd() => new ChangeForm(
+        T("Mirrored disk with DRBD"),
+        _ => [Name(), DrbdResource, .. MirrorNodes, .. In(1, Disk)],
+        values => OnMirror(values, Group(values, Files(values))))
+    {
+        Introduction = T("A file system on a disk that DRBD mirrors between two nodes. Create the mirror and its file system first."),
+        Sections = [new("DRBD") { Needs = DrbdNeeds }, DiskStep with { Needs = MountPointNeeds }],
+        IsWizard = true,
+        FileName = "drbd.crm",
+    }.With(("id", "data"), ("fstype", "ext4"));
+
+    public ChangeForm MariaDb() => new ChangeForm(
+        "MariaDB",
+        values =>
+        [
+            Name(),
+            new("binary", T("Server program"), IsRequired: true) { Suggestions = ["/usr/sbin/mariadbd", "/usr/libexec/mariadbd"] },
+            new("config", T("Configuration file"), IsRequired: true) { Suggestions = ["/etc/mysql/my.cnf", "/etc/my.cnf"] },
+            .. In(1, DrbdResource with { IsRequired = false, Help = T("Leave it empty if the nodes share the disk.") }),
+            .. In(1, values.Optional("drbd_resource") is null ? [] : MirrorNodes),
+            .. In(1, [.. Disk, new("datadir", T("Data folder"), IsRequired: true, T("This folder must lie below the mount point."))]),
+            .. In(2, Address),
+        ],
+        values =>
+        {
+            string[] parameters = [.. values.Pairs("binary", "config", "datadir"), $"log={values.Word("datadir").TrimEnd('/')}/error.log"];
+            var group = Group(values, Files(values), Ip(values), Create(values, "server", "mysql", parameters));
+            return values.Optional("drbd_resource") is null ? group : OnMirror(values, group);
+        })
+    {
+        Introduction = T("MariaDB with an address, on a shared disk or on DRBD. Copy the data folder to that disk first."),
+        Sections = [new(T("Server")) { Needs = MariaDbNeeds }, DiskStep with { Needs = StorageNeeds }, AddressStep],
+        IsWizard = true,
+        FileName = "mariadb.crm",
+    }.With(("id", "mariadb"), ("binary", "/usr/sbin/mariadbd"), ("config", "/etc/mysql/my.cnf"), ("fstype", "ext4"));
+
+    private static IEnumerable<HostNeed> Software(string programs, params string[] units) =>
+        units.Select(unit => new HostNeed(HostNeedKind.NotAtBoot, unit)).Prepend(new HostNeed(HostNeedKind.Program, programs));
+
+    private static IEnumerable<HostNeed> Paths(params string?[] paths) =>
+        paths.OfType<string>().Select(path => new HostNeed(HostNeedKind.Path, path));
+
+    private static IEnumerable<HostNeed> WebServerNeeds(FormValues values)
+    {
+        var software = values["server"] == "nginx" ? Software("nginx", "nginx") : Software("apache2 httpd httpd2", "apache2", "httpd");
+        return software.Concat(Paths(values.Optional("configfile")));
+    }
+
+    private static IEnumerable<HostNeed> PostgresNeeds(FormValues values) =>
+        Paths(values.Word("programs").TrimEnd('/') + "/pg_ctl", values.Word("pgdata")).Append(new(HostNeedKind.NotAtBoot, "postgresql"));
+
+    private static IEnumerable<HostNeed> MariaDbNeeds(FormValues values) =>
+        Paths(values.Word("binary"), values.Word("config")).Append(new(HostNeedKind.NotAtBoot, "mariadb"));
+
+    private static IEnumerable<HostNeed> DrbdNeeds(FormValues values) =>
+        Software("drbdadm", "drbd").Concat(Paths($"/etc/drbd.d/{values.Word("drbd_resource")}.res"));
+
+    private static IEnumerable<HostNeed> MountPointNeeds(FormValues values) => [new(HostNeedKind.NotInFstab, values.Word("directory"))];
+
+    private IEnumerable<string> DiskObjections(FormValues values, IReadOnlyList<ResourceDefinition> resources)
+    {
+        var device = values.Word("device");
+        var mounts = resources.Where(resource => resource.Agent == "ocf:heartbeat:Filesystem");
+        foreach (var mount in mounts.Where(mount => mount.Parameters?.GetValueOrDefault("device") == device))
+        {
+            yield return T("{0} mounts {1} already. Two resources could mount it on two nodes, and destroy its data.", mount.Id, device);
+        }
+
+        var mountPoint = values.Word("directory").TrimEnd('/') + "/";
+        if (values.Optional("datadir") is { } folder && !(folder + "/").StartsWith(mountPoint, StringComparison.Ordinal))
+        {
+            yield return T("The data folder is not below the mount point, so each node would use other data.");
+        }
+    }
+
+    // The device of a mirror exists only while DRBD runs.
+    private static IEnumerable<HostNeed> StorageNeeds(FormValues values) =>
+        MountPointNeeds(values).Concat(values.Optional("drbd_resource") is null ? Paths(values.Word("device")) : DrbdNeeds(values));
+
+    private static ChangeStep Files(FormValues values) =>
+        Create(values, "files", "Filesystem", values.Pairs("device", "directory", "fstype"));
+
+    // The group runs only on DRBD's primary, and starts after the promotion.
+    private ChangeRequest OnMirror(FormValues values, ChangeRequest group)
+    {
+        var disk = Id(values, "disk");
+        var mirror = Id(values, "mirror");
+        var strangers = MirrorNodes.Length == 0 ? [] : NodeNames.Except([values["first"], values["second"]], StringComparer.Ordinal);
+        return ChangeForm.Steps(
+        [
+            ChangeStep.Of("resource create", [disk, "ocf:linbit:drbd", .. values.Pairs("drbd_resource")]),
+            ChangeStep.Of("resource promotable", disk, mirror, "meta", "promoted-max=1", "clone-max=2", "notify=true"),
+            .. strangers.Select(node => ChangeStep.Of("constraint location", mirror, "avoids", node)),
+            .. group.Steps!,
+            ChangeStep.Of("constraint colocation add", values.Word("id"), "with", "Promoted", mirror, "score=INFINITY"),
+            ChangeStep.Of("constraint order", "promote", mirror, "then", "start", values.Word("id")),
+        ]);
+    }
 
     private static string Id(FormValues values, string part) => $"{values.Word("id")}-{part}";
 

@@ -5,33 +5,42 @@ public sealed class SettingForms(Words words, ClusterView state) : FormKit(words
 {
     public ChangeForm Option(string command, SettingView option) => new ChangeForm(
         $"{T("Edit")}: {option.Name}",
-        _ =>
-        [
-            new("value", option.Name, Help: $"{T(option.Help)} {T("Leave it empty to use the default.")}")
+        _ => [FormField.Of(option, "value", Words) with { Help = $"{T(option.Help)} {T("Leave it empty to use the default.")}" }],
+        values => ChangeForm.Step(command, $"{option.Name}={values.Word("value")}"))
+    {
+        CanCollect = true,
+    }.With(("value", option.Value));
+
+    /// <summary>An alert. It has no id if it is new.</summary>
+    public ChangeForm Alert(AlertDefinition alert)
+    {
+        var recipients = alert.Recipients?.Select(recipient => new FormValues { Origin = recipient }.With(("value", recipient.Value)));
+        return new ChangeForm(
+            TitleOf(alert.Id, T("Add an alert")),
+            _ =>
+            [
+                .. NameIfNew(alert.Id),
+                new("path", T("Program"), IsRequired: true, T("The program must be installed on all nodes.")),
+                FormField.List("recipients", T("Recipients"), _ => [new("value", T("Recipient"), IsRequired: true)]),
+                PairList("parameters", T("Parameters")),
+                PairList("meta", T("Meta attributes")),
+            ],
+            values => ChangeForm.Edits(Put(DefinitionKind.Alert, alert.Id, values, alert with
             {
-                Choices = option.Type == "boolean" ? ["", "true", "false"] : option.Choices.Count > 0 ? option.Choices.Prepend("") : null,
-            },
-        ],
-        values => ChangeForm.Step(command, $"{option.Name}={values.Word("value")}")).With(("value", option.Value));
-
-    public ChangeForm Alert() => new(
-        T("Add an alert"),
-        _ =>
-        [
-            Name(), new("path", T("Program"), true, T("The program must be installed on all nodes.")),
-            new("value", T("Recipient")), PairLines("options", T("Parameters")),
-        ],
-        values => ChangeForm.Steps(
-        [
-            ChangeStep.Of("alert create",
-                [.. values.Pairs("id", "path"), .. values.Lines("options") is { Length: > 0 } pairs ? pairs.Prepend("options") : []]),
-            .. values.Pairs("value").Select(recipient => ChangeStep.Of("alert recipient add", values.Word("id"), recipient)),
-        ]));
-
-    public ChangeForm Recipient(string alert) => new(
-        $"{T("Add a recipient")}: {alert}",
-        _ => [new("value", T("Recipient"), true)],
-        values => ChangeForm.Step("alert recipient add", [alert, .. values.Pairs("value")]));
+                Path = values.Word("path"),
+                Recipients = values.Items("recipients", RecipientOf),
+                Parameters = values.Map("parameters"),
+                Meta = values.Map("meta"),
+            })))
+        {
+            Initial = new FormValues().With(("path", alert.Path))
+                .WithRows("recipients", recipients)
+                .WithMap("parameters", alert.Parameters)
+                .WithMap("meta", alert.Meta),
+            Sections = [new("") { Needs = values => [new(HostNeedKind.Path, values.Word("path"))] }],
+            CanCollect = true,
+        };
+    }
 
     /// <summary>A permission of a role, which is made if it is new.</summary>
     public ChangeForm Permission(IReadOnlyList<string> roles) => new ChangeForm(
@@ -52,4 +61,7 @@ public sealed class SettingForms(Words words, ClusterView state) : FormKit(words
         values => holders.Any(one => one.Id == values.Word("id") && one.Kind == "acl_group" == (values["kind"] == "group"))
             ? ChangeForm.Step("acl role assign", values["role"], "to", values["kind"], values.Word("id"))
             : ChangeForm.Step($"acl {values["kind"]} create", values.Word("id"), values["role"])).With(("kind", "user"));
+
+    private static RecipientDefinition RecipientOf(FormValues row) =>
+        (row.Origin as RecipientDefinition ?? new RecipientDefinition("")) with { Value = row["value"] };
 }

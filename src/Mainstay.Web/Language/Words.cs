@@ -25,6 +25,23 @@ public sealed class Words(string language)
         return values.Length == 0 ? pattern : string.Format(CultureInfo.InvariantCulture, pattern, values);
     }
 
+    /// <summary>A few names as a part of a sentence. Of a long list, only the first names and their number remain.</summary>
+    public string Names(IEnumerable<string> names, int shownMax = 4)
+    {
+        var all = names.Distinct(StringComparer.Ordinal).ToList();
+        if (all.Count > shownMax) all = [.. all[..(shownMax - 1)], T("{0} more", all.Count - shownMax + 1)];
+        return Of(Message.Join(ListStyle.And, all));
+    }
+
+    /// <summary>A duration in the unit that suits it.</summary>
+    public string Duration(long milliseconds) => milliseconds switch
+    {
+        < 1000 => T("{0} ms", milliseconds),
+        < 120_000 => T("{0} s", Math.Round(milliseconds / 1000.0, 1)),
+        < 7_200_000 => T("{0} minutes", milliseconds / 60_000),
+        _ => T("{0} hours", milliseconds / 3_600_000),
+    };
+
     /// <summary>A message in this language.</summary>
     public string Of(Message message) =>
         language == Chinese ? MessageTranslator.Chinese.Translate(message) : message.Text;

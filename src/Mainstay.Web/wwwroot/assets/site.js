@@ -1,5 +1,5 @@
 // @ts-check
-// What only the browser can do: preferences, the clipboard, and finding the node again.
+// What only the browser can do: preferences, the clipboard, downloads, and finding the node again.
 'use strict';
 
 /** @param {string} name @param {string | number} value */
@@ -42,6 +42,17 @@ new MutationObserver(() => {
     const first = controls.find(control => control?.checkVisibility() && !control.matches(':disabled'));
     if (first instanceof HTMLElement) first.focus();
 }).observe(document.body, { childList: true, subtree: true });
+
+/** Saves a file that the page has streamed to the browser. @param {string} name @param {any} stream */
+async function saveFile(name, stream) {
+    const link = document.createElement('a');
+    link.href = URL.createObjectURL(new Blob([await stream.arrayBuffer()]));
+    link.download = name;
+    link.click();
+    URL.revokeObjectURL(link.href);
+}
+
+Reflect.set(window, 'saveFile', saveFile);
 
 /** @type {any} */
 const blazor = Reflect.get(window, 'Blazor');

@@ -1,0 +1,254 @@
+using Mainstay.Web.Forms;
+using Mainstay.Web.Summaries;
+using Microsoft.AspNetCore.Components;
+using Radzen;
+
+namespace Mainstay.Web.Parts;
+
+/// <summary>The way of every change: the form, the preview, and the progress of the task.</summary>
+public sealed partial class ChangeDialog
+{
+    private const int TrialSeconds = 120;
+
+    // The doubtful checks of a wizard's earlier steps, which the preview repeats.
+    private readonly Dictionary<int, List<HostCheckResult>> _skipped = [];
+    private FormValues _values = null!;
+    private AgentLookup _agents = null!;
+    private ChangeRequest _change = new();
+    private ChangePreview? _preview;
+    private TaskView? _task;
+    private PlanProgress _progress = new();
+    private List<HostCheckResult> _checks = [];
+    private ElementReference _top;
+    private int _section;
+    private long _seen;
+    private string _theirs = "";
+    private string _checkOutput = "";
+    private string? _version;
+    private bool _isBusy;
+    private bool _isForced;
+    private bool _isOnTrial;
+    private bool _needsFocus;
+    private bool _hasFailedCheck;
+    private bool _skipsCheck;
+    private bool _wasOvertaken;
+    private IReadOnlyList<string> _created = [];
+
+    [Parameter]
+    public required ChangeForm Form { get; set; }
+
+    /// <summary>The version of the configuration that the form was filled from.</summary>
+    [Parameter]
+    public string? Version { get; set; }
+
+    [Inject]
+    public required DialogService Dialogs { get; set; }
+
+    private bool HasFields => Form.Agent is not null || Form.Fields(_values).Any();
+
+    private bool HasNextStep => Form.IsWizard && _section < Form.Sections.Count - 1;
+
+    private List<HostCheckResult> Doubts =>
+        [.. _skipped.Values.SelectMany(checks => checks), .. _checks.Where(check => check.IsMet != true)];
+
+    private bool ShowsDifferenceFirst => _wasOvertaken && _change.Edits?.Count > 0;
+
+    // A wizard creates its resources. Once they are stored, the user has to edit them in their own forms.
+    private bool CanReturnToForm => HasFields && _task switch
+    {
+        { State: TaskStates.TakenBack } => true,
+        { State: TaskStates.Failed } => _task.Version is null || !Form.IsWizard,
+        _ => false,
+    };
+
+    private string SubmitText
+    {
+        get
+        {
+            if (HasNextStep) return T("Continue");
+            return Problem?.Code == ApiCodes.VersionConflict ? T("Preview on the new version") : T("Preview");
+        }
+    }
+
+    public void Dispose() => Visitor.Feed.Happened -= OnHappened;
+
+    protected override async Task OnInitializedAsync()
+    {
+        _values = Form.Initial.Copy();
+        _agents = new AgentLookup(Api, Form, _values);
+        _seen = Form.BasedOn ?? State.Time;
+        _version = Version is "" ? null : Version;
+        Visitor.Feed.Happened += OnHappened;
+        if (Form.RunsAtOnce) await AskAsync(() => StartAsync(Form.Change(_values)));
+        else if (!HasFields) await SubmitAsync();
+    }
+
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (!_needsFocus || _preview is null || _task is not null) return;
+        _needsFocus = false;
+        await _top.FocusAsync();
+    }
+
+    private void OnHappened(object? sender, ClusterEventArgs arguments)
+    {
+        var happened = arguments.Event;
+        _progress.Take(happened);
+        if (_task is not null && happened.Kind is "resource" or "fencing") _ = InvokeAsync(StateHasChanged);
+    }
+
+    private Task SubmitAsync() => AskAsync(async () =>
+    {
+        await _agents.UpdateAsync();
+        var isSound = await CheckAsync(Form.IsWizard ? [Form.Sections[_section]] : Form.Sections);
+        _hasFailedCheck = Form.IsWizard && !isSound;
+        if (_hasFailedCheck && !_skipsCheck) return;
+        if (!HasNextStep)
+        {
+            await PreviewAsync();
+            return;
+        }
+
+        _skipped[_section] = _checks.FindAll(check => check.IsMet != true);
+        GoTo(_section + 1);
+    });
+
+    private void GoTo(int section)
+    {
+        _section = section;
+        _hasFailedCheck = false;
+        _skipsCheck = false;
+    }
+
+    /// <summary>Checks the hosts for the answers in some sections. A check that cannot be made is no failure.</summary>
+    private async Task<bool> CheckAsync(IReadOnlyList<FormSection> sections)
+    {
+        _checks = [];
+        _checkOutput = "";
+        if (sections is [{ Check: { } commands }])
+        {
+            var task = await Api.RunAsync(commands(_values));
+            _checkOutput = string.Join('\n', task.Reports.Select(Words.Of).Prepend(task.Output)).Trim();
+            return task.State == TaskStates.Succeeded;
+        }
+
+        List<HostNeed> needs = [.. sections.SelectMany(section => section.Needs?.Invoke(_values) ?? [])];
+        if (needs.Count == 0) return true;
+        try
+        {
+            _checks = [.. await Api.PostAsync<HostCheckRequest, IReadOnlyList<HostCheckResult>>("/host-checks", new(needs))];
+        }
+        catch (ApiException refusal)
+        {
+            var reason = refusal.Problem.Reports[0].Detail ?? Message.Verbatim(refusal.Message);
+            _checks = [new HostCheckResult(State.Node, IsMet: null, reason)];
+        }
+
+        await AddObjectionsAsync(sections);
+        return _checks.TrueForAll(check => check.IsMet != false);
+    }
+
+    private async Task AddObjectionsAsync(IReadOnlyList<FormSection> sections)
+    {
+        if (sections is not [{ Objections: { } objections }]) return;
+        var resources = await Api.GetAsync<IReadOnlyList<ResourceDefinition>>("/configuration/resources");
+        _checks.AddRange(objections(_values, resources).Select(text => new HostCheckResult("", IsMet: false, Message.Verbatim(text))));
+    }
+
+    // What a failed task has already created is changed by the next attempt.
+    private ChangeRequest Answers()
+    {
+        var change = Form.Change(_values);
+        var edits = change.Edits?.Select(edit => _created.Contains(edit.Name, StringComparer.Ordinal) ? edit with { IsNew = false } : edit);
+        return change with { Edits = edits?.ToList() };
+    }
+
+    private async Task PreviewAsync()
+    {
+        _change = Answers() with { Version = _version, Force = _isForced };
+
+        // A test belongs to the preview alone: the change stays one edit, which can be taken back.
+        var output = "";
+        if (Form.Test is { } test) output = (await Api.PreviewAsync(_change with { Steps = [.. _change.Steps!, test(_values)] })).Output;
+        var preview = await Api.PreviewAsync(_change);
+        if (Form.Instead?.Invoke(_values, preview) is { } other)
+        {
+            _change = _change with { Steps = other.Steps };
+            preview = await Api.PreviewAsync(_change) with { Reports = preview.Reports };
+        }
+
+        _preview = preview with { Output = preview.Output + output };
+        _needsFocus = true;
+    }
+
+    private Task CollectAsync() => AskAsync(async () =>
+    {
+        await _agents.UpdateAsync();
+        var change = Answers();
+
+        if (Visitor.Collected.ComesBeforeCommand(change, new ResourceTree(State.Resources)))
+        {
+            var advice = T("An earlier collected action would run after this edit. Apply the collected changes first.");
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Verbatim(advice));
+        }
+
+        // The preview finds a mistake while its form is still open.
+        await Api.PreviewAsync(Visitor.Collected.Combine(change) with { Version = _version, Force = _isForced });
+        var title = change.Edits is [{ IsNew: true } created, ..] ? $"{Form.Title}: {created.Name}" : Form.Title;
+        Visitor.Collected.Add(new CollectedChange(title, change, _version) { BasedOn = _seen });
+        Dialogs.Close();
+    });
+
+    private Task ApplyAsync() => AskAsync(() =>
+    {
+        int? seconds = _isOnTrial && _preview!.CanTakeBack ? TrialSeconds : null;
+        return StartAsync(_change with { Version = _preview!.Version, TakeBackAfter = seconds });
+    });
+
+    private async Task StartAsync(ChangeRequest change)
+    {
+        _progress = new PlanProgress();
+        Follow(await Api.PostAsync<ChangeRequest, TaskView>("/tasks", change));
+    }
+
+    private void Follow(TaskView task)
+    {
+        _task = task;
+        var isStored = task.Version is not null && !_isOnTrial;
+        if (isStored || task.State == TaskStates.Succeeded) Form.Written?.Invoke();
+    }
+
+    private async Task AskAsync(Func<Task> request)
+    {
+        // The second click of a double click is on its way before the button is disabled.
+        if (_isBusy || _task is not null) return;
+        _isBusy = true;
+        if (!await TryAsync(request)) _preview = null;
+        if (Problem is { Code: ApiCodes.VersionConflict } conflict)
+        {
+            _version = conflict.Reports[0].Parameters.GetValueOrDefault("present", State.Version);
+            _wasOvertaken = true;
+            _theirs = "";
+            await TryAsync(async () => _theirs = (await Api.GetAsync<DifferenceView>($"/history/difference?from={_seen}")).Configuration);
+            Problem = conflict;
+        }
+
+        _isBusy = false;
+    }
+
+    private void ReturnToForm()
+    {
+        var task = _task!;
+        if (task.Version is not null) _created = [.. _created, .. (_change.Edits ?? []).Select(edit => edit.Name)];
+        _version = task.Version ?? _version;
+        Problem = new ApiProblem(task.State, "", [.. task.Reports.Where(report => report.Severity != "info")]);
+        _task = null;
+        _preview = null;
+    }
+
+    private void Back()
+    {
+        if (HasFields) _preview = null;
+        else Dialogs.Close();
+    }
+}

@@ -1,0 +1,77 @@
+namespace Mainstay.Web.Summaries;
+
+/// <summary>A time in which a service ran on a node.</summary>
+public sealed record ServiceBar(string Node, long From, long To);
+
+/// <summary>A row of the time line. The instances of a clone lie above each other in it.</summary>
+public sealed record ServiceLane(string Service, bool IsPromoted, bool IsClone, IReadOnlyList<ServiceBar> Bars);
+
+/// <summary>Turns the spans of primitives into the bars of services.</summary>
+public static class ServiceLanes
+{
+    /// <summary>One lane for each service, and another for the promoted role. Lanes with interruptions come first.</summary>
+    public static List<ServiceLane> Of(PlacementHistory history, ResourceTree tree)
+    {
+        var spans = history.Spans.ToLookup(span => (Resource: span.Resource.Split(':')[0], span.IsPromoted));
+        var lanes = new List<ServiceLane>();
+        foreach (var service in tree.Services)
+        {
+            var members = tree.PrimitivesOf(service).ToList();
+
+            // A member that is switched off is no outage of its group.
+            if (members.Exists(member => member.State != "disabled")) members.RemoveAll(member => member.State == "disabled");
+            var isClone = service.Kind is "clone" or "promotable" or "bundle";
+            lanes.Add(new ServiceLane(service.Id, IsPromoted: false, isClone, Common(members.Select(member => spans[(member.Id, false)]))));
+            if (service.Kind != "promotable") continue;
+            var promoted = members.Select(member => spans[(member.Id, true)]).Where(role => role.Any());
+            lanes.Add(new ServiceLane(service.Id, IsPromoted: true, IsClone: false, Common(promoted)));
+        }
+
+        var deleted = spans.Where(resource => tree.Find(resource.Key.Resource) is null)
+            .Select(resource => new ServiceLane(resource.Key.Resource, resource.Key.IsPromoted, IsClone: false, Merged(resource)));
+        return [.. lanes.OrderByDescending(lane => IsInterrupted(lane, history.To)), .. deleted];
+    }
+
+    private static bool IsInterrupted(ServiceLane lane, long end) => lane.Bars.Count == 0 || lane.Bars.Any(bar => bar.To < end);
+
+    // A group serves only while all its members do.
+    private static List<ServiceBar> Common(IEnumerable<IEnumerable<PlacementSpan>> members) =>
+        members.Select(Merged).DefaultIfEmpty([]).Aggregate(Intersection);
+
+    private static List<ServiceBar> Merged(IEnumerable<PlacementSpan> spans)
+    {
+        var bars = new List<ServiceBar>();
+        foreach (var span in spans.OrderBy(span => span.Node, StringComparer.Ordinal).ThenBy(span => span.From))
+        {
+            if (bars is [.., var last] && last.Node == span.Node && span.From <= last.To)
+            {
+                bars[^1] = last with { To = Math.Max(last.To, span.To) };
+            }
+            else
+            {
+                bars.Add(new ServiceBar(span.Node, span.From, span.To));
+            }
+        }
+
+        return bars;
+    }
+
+    // Both lists are sorted by node and time.
+    private static List<ServiceBar> Intersection(List<ServiceBar> first, List<ServiceBar> second)
+    {
+        var common = new List<ServiceBar>();
+        var inFirst = 0;
+        var inSecond = 0;
+        while (inFirst < first.Count && inSecond < second.Count)
+        {
+            var (left, right) = (first[inFirst], second[inSecond]);
+            var byNode = string.CompareOrdinal(left.Node, right.Node);
+            var overlap = new ServiceBar(left.Node, Math.Max(left.From, right.From), Math.Min(left.To, right.To));
+            if (byNode == 0 && overlap.From < overlap.To) common.Add(overlap);
+            if (byNode < 0 || (byNode == 0 && left.To < right.To)) inFirst++;
+            else inSecond++;
+        }
+
+        return common;
+    }
+}
