@@ -7,21 +7,17 @@ internal static class Probe
         const paint = () => new Promise(done => requestAnimationFrame(() => setTimeout(() => done(performance.now()))));
         const until = test => new Promise(done => new MutationObserver((_, observer) => { if (test()) { observer.disconnect(); done(); } })
             .observe(document, { subtree: true, childList: true, attributes: true, characterData: true }));
-        let arrived;
-        window.WebSocket = class extends WebSocket {
-            constructor(...given) { super(...given); this.addEventListener('message', one => { if (one.data.byteLength > 100) arrived = one.timeStamp; }); }
-        };
-        const content = () => document.querySelector('main').textContent;
+        const stateOfFirstGroup = () => document.querySelector('[data-service=g1], [data-place=g1]')?.closest('tr').textContent ?? '';
         window.probe = {
             painted: Promise.all([
-                until(() => document.querySelector('[data-card], [data-place]')).then(paint),
+                until(() => document.querySelector('[data-cell], [data-place]')).then(paint),
                 new Promise(done => new PerformanceObserver(list => done(list.getEntries()[0].startTime)).observe({ type: 'paint', buffered: true })),
             ]).then(times => Math.max(...times)),
             live: until(() => document.querySelector('[data-live]')).then(paint),
+            stateOfFirstGroup,
             arm() {
-                const before = content();
-                this.updated = until(() => content() !== before).then(() => Promise.all([arrived, paint()]))
-                    .then(([message, time]) => [time - message, performance.timeOrigin + time]);
+                const before = stateOfFirstGroup();
+                this.updated = until(() => stateOfFirstGroup() !== before).then(paint).then(time => performance.timeOrigin + time);
             },
         };
         """;
