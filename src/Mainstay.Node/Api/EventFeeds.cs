@@ -99,7 +99,7 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
 
             if (!_feeds.TryGetValue(order.User, out var feed))
             {
-                _feeds[order.User] = feed = new Feed(new Worker(Worker.PrepareLongRunning(paths), order));
+                _feeds[order.User] = feed = new Feed(new Worker(Worker.Prepare(paths), order));
                 _ = Task.Run(() => PumpAsync(order.User, feed), CancellationToken.None);
             }
 

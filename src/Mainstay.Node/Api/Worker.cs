@@ -19,14 +19,14 @@ internal sealed class Worker : IDisposable
     }
 
     /// <summary>How a worker is started on a host.</summary>
-    public static ProcessStartInfo Prepare(HostPaths paths) => HostProgram.Prepare("mainstay", ["api", "serve"], paths);
-
-    /// <summary>How a worker is started that stays as long as a page is open. It collects its garbage after each 4 MB.</summary>
-    public static ProcessStartInfo PrepareLongRunning(HostPaths paths)
+    public static ProcessStartInfo Prepare(HostPaths paths)
     {
-        var start = Prepare(paths);
-        start.Environment["DOTNET_GCgen0size"] = "0x400000";
-        start.Environment["DOTNET_GCgen0MaxBudget"] = "0x400000";
+        var start = HostProgram.Prepare("mainstay", ["api", "serve"], paths);
+
+        // Several workers run at once. Their nursery begins small, and grows only if much of it survives.
+        // A native binary reads these numbers as hexadecimal, and ignores one that begins with 0x.
+        start.Environment["DOTNET_GCgen0size"] = "200000";
+        start.Environment["DOTNET_GCRegionSize"] = "100000";
         return start;
     }
 
