@@ -29,6 +29,7 @@ try
     var settings = new AgentSettings(host.Paths, Environment.GetEnvironmentVariable);
     await using var server = new NodeServer(host, settings, new SystemAccounts(), TimeProvider.System, Console.Error);
     await server.StartAsync();
+    using var trimmer = new MemoryTrimmer(TimeProvider.System);
     _ = Task.Run(() => NodeUpkeep.RunAsync(host, Console.Error));
     await server.WaitForSignalAsync();
     return 0;

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Mainstay.Api;
 using Mainstay.Client;
+using Mainstay.Hosts;
 using Mainstay.Operations.Api.Views;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
@@ -24,6 +25,7 @@ internal sealed class StateWatch(ApiSession session, OperationContext process, I
     /// <summary>Watches the cluster until the input ends.</summary>
     public Task RunAsync()
     {
+        using var trimmer = new MemoryTrimmer(TimeProvider.System);
         _ = Task.Run(ListenAsync);
         var end = Task.Factory.StartNew(
             process.In.ReadToEnd, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
