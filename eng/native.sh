@@ -46,12 +46,14 @@ export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=2000 DOTNET_gcServer=0 DO
 
 # Usage: native build|publish PROJECT [OPTION...]
 native() {
-    local verb=$1 project=$2 fixed=()
+    local verb=$1 project=$2 fixed=() aim=Speed
     shift 2
     # Half of a tool's time went into placing its type tables. At a fixed address the linker does that; daemons keep a random one.
     [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
+    # All pages of the web interface's program end up in memory, and it spends its time waiting for the API.
+    [ "$project" != Web ] || aim=Size
     dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" "${fixed[@]}" "$@" \
-        -p:PublishAot=true -p:CppCompilerAndLinker="$tree/${compiler##*/}" "${linking[@]}" -p:OptimizationPreference=Speed
+        -p:PublishAot=true -p:CppCompilerAndLinker="$tree/${compiler##*/}" "${linking[@]}" -p:OptimizationPreference="$aim"
 }
 
 # With --sysroot alone, Debian's gcc still links against its own glibc. A wrapper adds the other options.
@@ -80,12 +82,8 @@ publish() {
     for project in "$@"; do native publish "$project" --no-build -o "$tree/out" || return 1; done
 }
 
-# The web interface cannot be machine code: it takes its runtime along, without the parts that it never loads.
-web() {
-    local verb=$1
-    shift
-    dotnet "$verb" "$tree/src/Mainstay.Web" "${options[@]}" -p:PublishReadyToRun=true -p:PublishTrimmed=true "$@"
-}
+# With --no-build, the SDK would compile the project again and leave out its translations.
+publish_web() { native publish Web --no-restore -p:BuildProjectReferences=false -o "$tree/out/web"; }
 
 # The stamp names the sysroot, because the build would not notice another one and would keep the old programs.
 if [ -e "$tree/built" ] && [ "$(cat "$tree/built")" != "$sysroot" ]; then rm -rf "$tree"; fi
@@ -100,20 +98,16 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
 
     # The projects share their libraries, so they are built one after the other. Compiling a program to machine code leaves
     # a processor idle for much of its time, so that step runs in two lanes of about equal length.
-    for project in Cli Manager Node Simulator Ring Qdevice; do quietly native build "$project"; done
-    quietly web build
-    publish Cli Simulator Qdevice &
+    for project in Cli Manager Node Simulator Ring Qdevice Web; do quietly native build "$project"; done
+    publish Cli Simulator Node Qdevice &
     first_lane=$!
-    { publish Manager Node Ring && web publish --no-build -o "$tree/out/web"; } &
+    { publish_web && publish Manager Ring; } &
     second_lane=$!
     failed=0
     wait "$first_lane" || failed=1
     wait "$second_lane" || failed=1
     [ "$failed" = 0 ] || exit 1
 
-    (cd "$tree/out/web" && rm -f createdump libclrgc*.so libcoreclrtraceptprovider.so libmscord*.so Microsoft.VisualBasic*.dll \
-        Microsoft.AspNetCore.{Identity,Server.IIS,Server.HttpSys,Mvc}*.dll Microsoft.Extensions.Identity.*.dll \
-        System.{Transactions,Net.Mail,Net.HttpListener,Private.DataContract,Threading.Tasks.Dataflow}*.dll)
     mv "$tree/begun" "$tree/built"
 fi
 
@@ -131,5 +125,6 @@ for program in mainstay mainstay-{ring,manager,node,qdevice,qnetd,sim}; do
     mv "$folder/.$program.new" "$folder/$program"
 done
 rm -rf "$folder/web"
-cp -r "$tree/out/web" "$folder/web"
+mkdir "$folder/web"
+cp -r "$tree/out/web/mainstay-web" "$tree/out/web/wwwroot" "$folder/web/"
 [ "$folder" != "$PWD/artifacts/bin" ] || touch "$folder/.native" "$folder/.built"

@@ -79,7 +79,9 @@ rm -rf "$stages"
 for arch in "${architectures[@]}"; do
     stage "$arch"
     build_formats "$arch"
-    python3 eng/package/sbom.py "$version" "$stages/$arch/common/usr/lib/mainstay/web/mainstay-web.deps.json" \
+    native=artifacts/native-$arch
+    [ "$arch" != "$(uname -m)" ] || native=artifacts/native
+    python3 eng/package/sbom.py "$version" "$arch" "$native/artifacts/build/obj/Mainstay.Web/project.assets.json" \
         >"$out/mainstay-$version-linux-$arch.cdx.json"
 done
 rm -rf "$stages"

@@ -1,8 +1,8 @@
 """Prints the bill of materials of Mainstay's packages, in the CycloneDX 1.5 format.
 
-Usage: sbom.py VERSION DEPS_JSON
+Usage: sbom.py VERSION ARCH ASSETS_JSON
 
-The libraries come from the lock files of the programs. DEPS_JSON is the web interface's, which names the .NET runtime.
+The libraries come from the lock files of the programs. ASSETS_JSON is from a native build, and names the .NET runtime.
 """
 import base64
 import json
@@ -15,6 +15,10 @@ SOURCES = Path(__file__).resolve().parents[2] / "src"
 
 # These packages check or compile the code, and nothing of them is in the programs.
 BUILD_TOOLS = ("Meziantou.Analyzer", "Microsoft.CodeAnalysis.", "Microsoft.NET.ILLink.")
+
+# The runtimes that are linked into a native binary.
+RUNTIMES = ("Microsoft.NETCore.App.Runtime.NativeAOT", "Microsoft.AspNetCore.App.Runtime")
+RUNTIME_IDENTIFIERS = {"x86_64": "linux-x64", "aarch64": "linux-arm64"}
 
 Component = dict[str, object]
 
@@ -49,18 +53,21 @@ def libraries() -> list[Component]:
     ]
 
 
-def runtimes(deps_file: Path) -> list[Component]:
-    entries = json.loads(deps_file.read_text(encoding="utf-8"))["libraries"]
-    packs = [key.removeprefix("runtimepack.").split("/") for key in entries if key.startswith("runtimepack.")]
-    if not packs:
-        sys.exit(f"sbom.py: {deps_file} names no runtime, so it is not of a self-contained build")
-    return [component("framework", name, version) for name, version in sorted(packs)]
+def runtimes(arch: str, assets_file: Path) -> list[Component]:
+    frameworks = json.loads(assets_file.read_text(encoding="utf-8"))["project"]["frameworks"].values()
+    names = [f"{runtime}.{RUNTIME_IDENTIFIERS[arch]}" for runtime in RUNTIMES]
+    downloads = [pack for framework in frameworks for pack in framework.get("downloadDependencies", [])]
+    packs = [pack for pack in downloads if pack["name"] in names]
+    if len(packs) != len(names):
+        sys.exit(f"sbom.py: {assets_file} lacks one of {', '.join(names)}, so it is not of a native build")
+    # A version is written as the range [10.0.1, 10.0.1].
+    return [component("framework", pack["name"], pack["version"].strip("[]").split(",")[0]) for pack in packs]
 
 
 def main() -> None:
-    if len(sys.argv) != 3:
+    if len(sys.argv) != 4:
         sys.exit(__doc__)
-    components = runtimes(Path(sys.argv[2])) + libraries()
+    components = runtimes(sys.argv[2], Path(sys.argv[3])) + libraries()
     product = {
         "type": "application",
         "bom-ref": "mainstay",

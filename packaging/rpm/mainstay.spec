@@ -14,7 +14,6 @@ Packager:       The Mainstay developers <developers@mainstay.invalid>
 AutoReqProv:    no
 
 Requires:       libc.so.6(GLIBC_%{glibc})(64bit)
-Requires:       libstdc++.so.6()(64bit)
 Requires:       libgcc_s.so.1()(64bit)
 Requires:       libpam.so.0()(64bit)
 Requires:       libsystemd.so.0()(64bit)

@@ -81,6 +81,11 @@ internal sealed class WebProcess : IDisposable
         };
         start.Environment.Remove("NOTIFY_SOCKET");
         start.Environment["DOTNET_EnableDiagnostics"] = "0";
+
+        // glibc would keep free memory in a pool for each thread, and .NET would keep 32 buffers of each size for each processor.
+        start.Environment["MALLOC_ARENA_MAX"] = "1";
+        start.Environment["DOTNET_SYSTEM_BUFFERS_SHAREDARRAYPOOL_MAXPARTITIONCOUNT"] = "1";
+        start.Environment["DOTNET_SYSTEM_BUFFERS_SHAREDARRAYPOOL_MAXARRAYSPERPARTITION"] = "2";
         if (Environment.IsPrivilegedProcess && _paths.AreUsual && _accounts.GroupsOf(User).Count > 0)
         {
             HostProgram.Require("chown", User, folder);

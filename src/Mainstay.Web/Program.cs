@@ -1,5 +1,7 @@
+using Mainstay.Hosts;
 using Mainstay.Web;
 using Mainstay.Web.Frame;
+using Microsoft.AspNetCore.Components.Server;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.DataProtection.XmlEncryption;
 using Radzen;
@@ -21,6 +23,9 @@ builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
 builder.Logging.SetMinimumLevel(LogLevel.Warning).AddFilter("Microsoft.AspNetCore.Antiforgery", LogLevel.None)
     .AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
 builder.Services.AddRouting().AddResponseCompression(compression => compression.MimeTypes = ["text/css", "text/javascript"]);
+
+// A page whose browser has gone keeps its memory for three minutes, in case the browser comes back.
+builder.Services.Configure<CircuitOptions>(circuits => circuits.DisconnectedCircuitMaxRetained = 10);
 builder.Services.AddRazorComponents().AddInteractiveServerComponents().AddHubOptions(hub =>
 {
     // A page that has lost its node must say so soon: what it shows is not true any more.
@@ -29,7 +34,7 @@ builder.Services.AddRazorComponents().AddInteractiveServerComponents().AddHubOpt
 });
 builder.Services.Configure<KeyManagementOptions>(keys =>
     (keys.XmlRepository, keys.XmlEncryptor) = (new MemoryKeys(), new NullXmlEncryptor()));
-builder.Services.AddScoped<DialogService>().AddScoped<TooltipService>();
+builder.Services.AddScoped<DialogService, NativeDialogService>().AddScoped<TooltipService>();
 builder.Services.AddScoped<Visitor>().AddSingleton(TimeProvider.System).AddSingleton<LiveFeeds>();
 builder.Services.AddSingleton(_ => ApiClient.ConnectLocally(apiSocket));
 
@@ -42,6 +47,7 @@ application.UseRouting().UseAntiforgery();
 application.MapRazorComponents<Page>().AddInteractiveServerRenderMode(server => server.DisableWebSocketCompression = true);
 await application.StartAsync();
 Console.WriteLine("ready");
+using var trimmer = new MemoryTrimmer(TimeProvider.System);
 
 // The agent holds the other end: this process does not outlive it.
 var orphaned = Task.Factory.StartNew(Console.In.ReadToEnd, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);

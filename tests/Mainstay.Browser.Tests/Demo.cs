@@ -17,6 +17,7 @@ public sealed class Demo : IAsyncLifetime
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("demo-");
     private readonly Dictionary<string, Uri> _addresses = [];
     private readonly Dictionary<string, HttpClient> _connections = [];
+    private readonly HashSet<string> _reportedFaults = [];
     private Process _demo = null!;
     private IPlaywright? _playwright;
     private IBrowser? _browser;
@@ -57,6 +58,7 @@ public sealed class Demo : IAsyncLifetime
         _demo.StandardInput.Close();
         await _demo.WaitForExitAsync();
         _demo.Dispose();
+        RequireNoFaultOfTheInterface();
         _folder.Delete(recursive: true);
     }
 
@@ -64,6 +66,7 @@ public sealed class Demo : IAsyncLifetime
     public async Task ResetAsync()
     {
         foreach (var context in _browser?.Contexts.ToList() ?? []) await context.CloseAsync();
+        RequireNoFaultOfTheInterface();
         if ((await Api().GetAsync<ClusterView>("/state")).Condition != "running") await RunAsync("cluster start", "node1", "node2", "node3");
         await UntilAsync(state => state is { HasQuorum: true, IsBusy: false });
         await RunAsync("cibadmin", "--replace", "--scope", "configuration", "--xml-text", _configuration);
@@ -143,4 +146,14 @@ public sealed class Demo : IAsyncLifetime
     }
 
     public async Task<IPage> SignInAsync(string node = "node3", BrowserNewContextOptions? options = null) => await (await OpenAsync(node, options)).SignInAsync();
+
+    /// <summary>Code that the native binary lacks can fail without a trace on the page. So the logs of the tests until now are read.</summary>
+    private void RequireNoFaultOfTheInterface()
+    {
+        var lines = _addresses.Keys.SelectMany(node => File.ReadLines(Path.Combine(Folder, node, "mainstay-node.log")));
+        var faults = lines.Where(line => Regex.IsMatch(line, @"Unhandled exception|System\.(NotSupported|PlatformNotSupported|MissingMethod|TypeLoad)Exception|missing (native code|metadata)")).ToList();
+        var fresh = faults.Except(_reportedFaults).ToList();
+        _reportedFaults.UnionWith(fresh);
+        Assert.True(fresh.Count == 0, "an earlier test has met a fault of the interface:\n" + string.Join('\n', fresh));
+    }
 }

@@ -1,7 +1,14 @@
+using System.Linq.Expressions;
+
 namespace Mainstay.Web.Summaries;
 
 /// <summary>One measurement of a link, for the chart.</summary>
-public sealed record LatencySample(DateTime Time, double Milliseconds);
+public sealed record LatencySample(DateTime Time, double Milliseconds)
+{
+    /// <summary>The chart sorts its samples by reflection. A native binary has that code only because this expression names it.</summary>
+    public static Expression<Func<IEnumerable<LatencySample>, IEnumerable<LatencySample>>> Sorting =>
+        samples => samples.OrderBy(sample => sample.Time).AsQueryable().OrderBy(sample => sample.Time);
+}
 
 /// <summary>The last minutes of one link. The counters of the ring would also count the time in which the peer was off.</summary>
 public sealed class LinkWindow

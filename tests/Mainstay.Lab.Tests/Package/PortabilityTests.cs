@@ -16,7 +16,7 @@ public sealed partial class PortabilityTests
         var folder = Path.Combine(Repository.Root, "artifacts", "native", "out");
 
         var symbols =
-            Run("sh", "-c", $"cd '{folder}' && objdump -T $(ls mainstay* | grep -vF .) web/mainstay-web web/*.so");
+            Run("sh", "-c", $"cd '{folder}' && objdump -T $(ls mainstay* | grep -vF .) web/mainstay-web");
 
         var needed = GlibcVersion().Matches(symbols).Select(match => Version.Parse(match.Groups["version"].Value));
         Assert.InRange(needed.Max()!, new Version(2, 17), new Version(2, 28));
