@@ -32,7 +32,14 @@ public sealed record FailCountView(string Resource, string Node, string Count, s
 /// <param name="To">Its end.</param>
 /// <param name="Spans">The times in which a resource served on a node.</param>
 /// <param name="Unknown">The times in which this node recorded nothing.</param>
-public sealed record PlacementHistory(long From, long To, IReadOnlyList<PlacementSpan> Spans, IReadOnlyList<UnrecordedSpan> Unknown);
+public sealed record PlacementHistory(long From, long To, IReadOnlyList<PlacementSpan> Spans, IReadOnlyList<UnrecordedSpan> Unknown)
+{
+    /// <summary>The primitives that were created, or put into their group or clone, while the node recorded.</summary>
+    public IReadOnlyList<ServiceJoin> Joins { get; init; } = [];
+}
+
+/// <summary>The time since which a primitive is a part of its present service.</summary>
+public sealed record ServiceJoin(string Resource, long Time);
 
 /// <summary>A time in which a primitive served on a node. A promoted instance has one span for each role.</summary>
 public sealed record PlacementSpan(string Resource, string Node, bool IsPromoted, long From, long To);

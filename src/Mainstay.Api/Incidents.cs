@@ -47,7 +47,11 @@ public sealed record IncidentFencing(long? Requested, long? Ended, string Outcom
 /// <param name="To">The node on which it runs again; null if the recording has none.</param>
 /// <param name="DurationMs">The time until it ran again; null if it does not, or if the recording cannot tell.</param>
 public sealed record ServiceOutage(
-    string Resource, bool IsPromoted, string From, long Began, string? To, long? DurationMs);
+    string Resource, bool IsPromoted, string From, long Began, string? To, long? DurationMs)
+{
+    /// <summary>Whether the resource was deleted before it ran again.</summary>
+    public bool IsDeleted { get; init; }
+}
 
 /// <summary>The values of <see cref="IncidentView.Kind"/>.</summary>
 public static class IncidentKinds
@@ -73,6 +77,9 @@ public static class IncidentStates
 {
     /// <summary>All interrupted resources ran again.</summary>
     public const string Recovered = "recovered";
+
+    /// <summary>An interrupted resource was deleted. All others ran again.</summary>
+    public const string Closed = "closed";
 
     /// <summary>At the end of the recording, the cluster was still at work or a resource did not run.</summary>
     public const string Open = "open";

@@ -49,6 +49,7 @@ internal static class IncidentText
         {
             { DurationMs: { } duration } => $"{outage.To}, without service for {Seconds(duration)} after detection",
             { To: not null } => $"{outage.To}, time without service unknown",
+            { IsDeleted: true } => "deleted before it ran again",
             _ when state == IncidentStates.Unknown => "unknown, because this node did not see the end",
             _ => "not seen running again",
         };

@@ -13,6 +13,7 @@ public static class ServiceLanes
     public static List<ServiceLane> Of(PlacementHistory history, ResourceTree tree)
     {
         var spans = history.Spans.ToLookup(span => (Resource: span.Resource.Split(':')[0], span.IsPromoted));
+        var joined = history.Joins.ToDictionary(join => join.Resource, join => join.Time, StringComparer.Ordinal);
         var lanes = new List<ServiceLane>();
         foreach (var service in tree.Services)
         {
@@ -21,7 +22,18 @@ public static class ServiceLanes
             // A member that is switched off is no outage of its group.
             if (members.Exists(member => member.State != "disabled")) members.RemoveAll(member => member.State == "disabled");
             var isClone = service.Kind is "clone" or "promotable" or "bundle";
-            lanes.Add(new ServiceLane(service.Id, IsPromoted: false, isClone, Common(members.Select(member => spans[(member.Id, false)]))));
+            var running = Running([.. members.Select(member => member.Id)], id => spans[(id, false)], joined);
+            lanes.Add(new ServiceLane(service.Id, IsPromoted: false, isClone, running));
+
+            // What a member did before it joined is no part of the service's lane, and must not be hidden.
+            var founded = members.Select(member => joined.GetValueOrDefault(member.Id)).DefaultIfEmpty().Min();
+            foreach (var member in members.Where(member => joined.GetValueOrDefault(member.Id) > founded))
+            {
+                var own = spans[(member.Id, false)];
+                if (!own.Any(span => span.From < joined[member.Id])) continue;
+                lanes.Add(new ServiceLane(member.Id, IsPromoted: false, IsClone: false, Merged(own)));
+            }
+
             if (service.Kind != "promotable") continue;
             var promoted = members.Select(member => spans[(member.Id, true)]).Where(role => role.Any());
             lanes.Add(new ServiceLane(service.Id, IsPromoted: true, IsClone: false, Common(promoted)));
@@ -33,6 +45,20 @@ public static class ServiceLanes
     }
 
     private static bool IsInterrupted(ServiceLane lane, long end) => lane.Bars.Count == 0 || lane.Bars.Any(bar => bar.To < end);
+
+    // A member cannot be missed in the time before it joined the group, so it counts as running wherever the oldest member ran.
+    private static List<ServiceBar> Running(
+        List<string> members, Func<string, IEnumerable<PlacementSpan>> spansOf, Dictionary<string, long> joined)
+    {
+        if (members.MinBy(joined.GetValueOrDefault) is not { } oldest) return [];
+        return Common(members.Select(member =>
+        {
+            var since = joined.GetValueOrDefault(member);
+            if (since == joined.GetValueOrDefault(oldest)) return spansOf(member);
+            var before = spansOf(oldest).Where(span => span.From < since).Select(span => span with { To = Math.Min(span.To, since) });
+            return spansOf(member).Concat(before);
+        }));
+    }
 
     // A group serves only while all its members do.
     private static List<ServiceBar> Common(IEnumerable<IEnumerable<PlacementSpan>> members) =>

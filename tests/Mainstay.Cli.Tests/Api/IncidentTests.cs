@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Manager.Core;
 using Mainstay.Operations.Api.Incidents;
@@ -45,6 +46,30 @@ public sealed class IncidentTests
         OnN2("node-lost");
         Result("promote web n1 ok");
         Assert.Equal(new ServiceOutage("web", true, "n2", 1000, "n1", 1000), Assert.Single(Only.Outages));
+    }
+
+    [Fact]
+    public void An_incident_is_closed_and_not_recovered_when_its_resource_is_deleted()
+    {
+        Result("start bad n1 error");
+        _tracker.Rest();
+        Assert.Equal(IncidentStates.Open, Only.State);
+
+        _tracker.Forget("bad");
+        Result("start bad n1 ok");
+        Assert.Equal(IncidentStates.Closed, Only.State);
+        Assert.True(Assert.Single(Only.Outages) is { IsDeleted: true, To: null });
+    }
+
+    [Fact]
+    public void A_primitive_joins_a_service_when_it_is_created_or_moved()
+    {
+        static XDocument Cib(string resources) => XDocument.Parse($"<cib><configuration><resources>{resources}</resources></configuration></cib>");
+        var log = new MembershipLog();
+        Assert.Empty(log.Take(Cib("<group id='g'><primitive id='a'/></group><primitive id='b'/><primitive id='x'/>"), 10));
+        Assert.Empty(log.Take(Cib("<group id='g'><primitive id='a'/><primitive id='b'/></group><primitive id='x'/>"), 20));
+        Assert.Equal(["x"], log.Take(Cib("<group id='g'><primitive id='a'/><primitive id='b'/><primitive id='c'/></group>"), 30));
+        Assert.Equal([new("b", 20), new("c", 30)], log.Joins);
     }
 
     [Fact]

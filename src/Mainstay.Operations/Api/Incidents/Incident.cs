@@ -20,14 +20,14 @@ internal sealed class Incident(string kind, string node, Message cause, long det
 
     /// <summary>Whether the cluster is at rest, and all resources run again.</summary>
     public bool IsOver => !IsRecovering
-        && _outages.TrueForAll(outage => outage.To is not null)
+        && !_outages.Exists(IsOpen)
         && (HasNodeReturned || _fencing is not [.., { Outcome: "failed" or "unknown" }]);
 
     /// <summary>Whether the node has joined again, so that it needs no fencing any more.</summary>
     public bool HasNodeReturned { get; set; }
 
     /// <summary>Whether a resource has not come back yet.</summary>
-    public bool Awaits(string resource) => _outages.Exists(outage => outage.Resource == resource && outage.To is null);
+    public bool Awaits(string resource) => _outages.Exists(outage => outage.Resource == resource && IsOpen(outage));
 
     /// <summary>Whether a resource has not come back yet in one role.</summary>
     public bool Awaits(RecordedPlace place) => IndexOfOpen(place) >= 0;
@@ -54,6 +54,16 @@ internal sealed class Incident(string kind, string node, Message cause, long det
         _outages[index] = outage with { To = place.Node, DurationMs = duration };
     }
 
+    /// <summary>Gives up waiting for a resource that was deleted.</summary>
+    public void Forget(string resource)
+    {
+        foreach (var (index, outage) in _outages.Index().ToList())
+        {
+            var isOfResource = Scheduler.ResourceStatus.BaseId(outage.Resource) == resource;
+            if (isOfResource && IsOpen(outage)) _outages[index] = outage with { IsDeleted = true };
+        }
+    }
+
     /// <summary>Notes a further failure.</summary>
     public void AddSetback(Message setback)
     {
@@ -76,12 +86,15 @@ internal sealed class Incident(string kind, string node, Message cause, long det
     public IncidentView ToView() =>
         new(kind, State(), node, cause, detected, LastHeard, [.. _fencing], [.. _outages], [.. _setbacks]);
 
+    private static bool IsOpen(ServiceOutage outage) => outage is { To: null, IsDeleted: false };
+
     private string State()
     {
         if (IsOutOfSight) return IncidentStates.Unknown;
-        return IsOver ? IncidentStates.Recovered : IncidentStates.Open;
+        if (!IsOver) return IncidentStates.Open;
+        return _outages.Exists(outage => outage.IsDeleted) ? IncidentStates.Closed : IncidentStates.Recovered;
     }
 
     private int IndexOfOpen(RecordedPlace place) => _outages.FindIndex(outage =>
-        outage.To is null && outage.Resource == place.Resource && outage.IsPromoted == place.IsPromoted);
+        IsOpen(outage) && outage.Resource == place.Resource && outage.IsPromoted == place.IsPromoted);
 }

@@ -38,6 +38,12 @@ public sealed class IncidentTracker(string observer)
         foreach (var place in places) Serve(place, since: null);
     }
 
+    /// <summary>Notes that a primitive was deleted, so that it will not run again.</summary>
+    public void Forget(string resource)
+    {
+        foreach (var incident in _open) incident.Forget(resource);
+    }
+
     /// <summary>Notes that the cluster has nothing to do. Later stops are no part of an earlier failure.</summary>
     public void Rest()
     {

@@ -12,6 +12,7 @@ public sealed class RecordedIncidents
     private readonly string _node;
     private readonly long _from;
     private readonly IncidentTracker _tracker;
+    private readonly MembershipLog _memberships = new();
     private readonly List<Message> _problems;
     private readonly List<UnrecordedSpan> _gaps = [];
     private long? _lastSeen;
@@ -53,7 +54,10 @@ public sealed class RecordedIncidents
         end = Math.Min(end, session.Now);
         begin = Math.Min(end, Math.Max(begin, recording.Segments[0].Start.WallMs));
         var gaps = reader._gaps.Select(gap => new UnrecordedSpan(Math.Max(gap.From, begin), Math.Min(gap.To, end)));
-        return new PlacementHistory(begin, end, reader._tracker.Places.Spans(begin, end), [.. gaps.Where(gap => gap.From < gap.To)]);
+        return new PlacementHistory(begin, end, reader._tracker.Places.Spans(begin, end), [.. gaps.Where(gap => gap.From < gap.To)])
+        {
+            Joins = [.. reader._memberships.Joins],
+        };
     }
 
     private static (long Begin, long End) Period(string? from, string? to, long usualBegin)
@@ -141,6 +145,7 @@ public sealed class RecordedIncidents
             if (start.Position > 0) FindRunning(replay.Views, start.WallMs);
         }
 
+        TakeConfiguration(replay.Views, start.WallMs);
         var nodes = start.Nodes;
         foreach (var step in reader.ReadSteps())
         {
@@ -169,10 +174,17 @@ public sealed class RecordedIncidents
             // A node that takes over the state of others has not seen how that state came about.
             if (trace.Detail.Code == "event-state-received") _tracker.LoseSight();
             if (trace.Detail.Code is "event-state-received" or "event-node-joined") FindRunning(views, time);
+            if (trace.Detail.Code is "event-state-received" or "event-configuration-changed") TakeConfiguration(views, time);
             _tracker.Take(WithoutSecrets(trace, views), time);
         }
 
         if (_tracker.AwaitsRest && views.GetStatus().IsIdle) _tracker.Rest();
+    }
+
+    private void TakeConfiguration(IManagerViews views, long time)
+    {
+        if (views.GetConfiguration() is not { } configuration) return;
+        foreach (var deleted in _memberships.Take(configuration.Xml, time)) _tracker.Forget(deleted);
     }
 
     private void FindRunning(IManagerViews views, long time)
