@@ -70,6 +70,33 @@ public sealed class SummaryTests : IDisposable
     }
 
     [Fact]
+    public async Task A_group_has_no_outage_in_the_time_before_a_member_joined_it()
+    {
+        PlacementSpan[] spans = [new("a", "n1", false, 0, 20), new("a", "n2", false, 30, 100), new("b", "n2", false, 55, 100)];
+        var history = new PlacementHistory(0, 100, spans, []) { Joins = [new("b", 50)] };
+        var lane = ServiceLanes.Of(history, await TreeAsync()).Single(found => found.Service == "g");
+        Assert.Equal([new("n1", 0, 20), new("n2", 30, 50), new("n2", 55, 100)], lane.Bars);
+    }
+
+    [Fact]
+    public async Task The_outage_of_a_resource_stays_visible_after_it_has_joined_a_group()
+    {
+        PlacementSpan[] spans = [new("a", "n1", false, 0, 100), new("b", "n1", false, 0, 10), new("b", "n1", false, 30, 100)];
+        var history = new PlacementHistory(0, 100, spans, []) { Joins = [new("b", 50)] };
+        var lane = ServiceLanes.Of(history, await TreeAsync()).Single(found => found.Service == "b");
+        Assert.Equal([new("n1", 0, 10), new("n1", 30, 100)], lane.Bars);
+    }
+
+    [Fact]
+    public void A_verdict_does_not_promise_a_blocked_action()
+    {
+        PlannedMove[] moves = [new("stop", "a", "n1", null, IsBlocked: false, []), new("start", "a", null, "n1", IsBlocked: true, [])];
+        ApiReport[] reports = [ApiReport.Of("warning", "would-lose-quorum", Message.Verbatim(""))];
+        var preview = new ChangePreview("0.1", true, false, moves, reports, "", "", "", "", null);
+        Assert.Equal(new Verdict("error", "The cluster would lose its quorum.", "The cluster will stop a."), new PlanVerdict(preview, new Words("en")).OfFailure());
+    }
+
+    [Fact]
     public void An_action_is_ticked_off_only_by_its_own_last_operation()
     {
         static EventView Result(string operation, string node, string severity) => new(1, "resource", severity, "", node, "a")

@@ -59,6 +59,9 @@ public sealed class ClusterForecast
     /// <summary>The actions that are planned again and again.</summary>
     public IReadOnlyList<GraphAction> RemainingActions { get; }
 
+    /// <summary>Whether the remaining actions never begin, because they wait for one that cannot be carried out.</summary>
+    public bool IsStuck { get; internal init; }
+
     /// <summary>Plans and carries out transitions until nothing is left that can be done.</summary>
     /// <param name="cib">The CIB in the form of the newest schema; not changed.</param>
     /// <param name="options">The circumstances.</param>

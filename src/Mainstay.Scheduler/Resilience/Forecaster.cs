@@ -19,6 +19,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
     private readonly List<string> _fenced = [];
     private readonly List<string> _unfenced = [];
     private long _steps;
+    private bool _hasIdled;
 
     public ClusterForecast Run()
     {
@@ -76,6 +77,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
         var execution = new SimulatedExecution(next, plan.State, options.Planning.Now);
         execution.Run(graph, _defects.Failures(Work(graph)));
         var done = execution.Results.Where(result => result.IsSuccess).Select(result => result.Action).ToList();
+        _hasIdled = execution.Results.All(result => result.Action.Kind == GraphActionKind.PseudoEvent);
         var status = new SimulatedStatus(next, options.Planning.Now, plan.State.Work);
         new ManagerBookkeeping(status).Apply(done);
         if (interruptions is not null) PromotionAssumption.DeleteScoresOfStopped(status, done);
@@ -107,6 +109,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
             Unfenced = _unfenced,
             Doubts = [.. _doubts.DistinctBy(doubt => doubt.Text, StringComparer.Ordinal)],
             Steps = _steps,
+            IsStuck = _hasIdled && Work(graph).Any(),
         };
     }
 

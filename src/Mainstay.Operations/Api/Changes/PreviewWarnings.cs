@@ -42,6 +42,14 @@ internal sealed class PreviewWarnings(List<ApiReport> reports)
     {
         foreach (var doubt in forecast.Doubts) Doubt(doubt);
         if (forecast.RemainingActions is not [var action, ..]) return;
+        if (forecast.IsStuck)
+        {
+            Doubt(Message.Of(
+                "preview-stuck",
+                $"{action.Key:action} on {action.NodeName:node} would wait for an action that the cluster cannot carry out"));
+            return;
+        }
+
         Doubt(Message.Of(
             "preview-unsettled",
             $"the cluster would plan {action.Key:action} on {action.NodeName:node} in an endless loop"));
