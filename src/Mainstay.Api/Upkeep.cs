@@ -30,7 +30,11 @@ public sealed record RoutineProgress(
 /// <param name="Passphrase">The passphrase that encrypts it.</param>
 /// <param name="Include">Further files and folders to save from each node.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record BackupRequest(string Passphrase, IReadOnlyList<string>? Include = null);
+public sealed record BackupRequest(string Passphrase, IReadOnlyList<string>? Include = null)
+{
+    /// <summary>Whether to leave out the nodes that do not answer.</summary>
+    public bool? SkipOffline { get; init; }
+}
 
 /// <summary>A file that the node has made for the caller. The node keeps no copy.</summary>
 /// <param name="FileName">A name for it.</param>

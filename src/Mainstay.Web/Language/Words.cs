@@ -54,9 +54,8 @@ public sealed class Words(string language)
     {
         if (report.Detail is not { } detail) return report.Message;
 
-        // The English of a report can say more than its detail, such as the option that overrides it.
-        var translated = Of(detail);
-        return translated == detail.Text ? report.Message : translated;
+        // The message would add the command line's option that overrides it, for which a page has its own control.
+        return Of(detail);
     }
 
     private static Dictionary<string, string> ReadChinesePageTexts()

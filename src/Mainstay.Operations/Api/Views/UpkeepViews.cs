@@ -40,7 +40,7 @@ internal static class UpkeepViews
         if (from is not null) scope = scope with { From = MomentOf(from) };
         if (to is not null) scope = scope with { To = MomentOf(to) };
         var name = $"report-{session.Context.Now:yyyyMMdd-HHmmss}{ClusterReport.GzipEnding}";
-        return Make(session, name, (context, hosts) =>
+        return Make(session, name, new HostOptions(), (context, hosts) =>
         {
             var archive = new ClusterReport(hosts).Pack(scope, isBzip2: false);
             context.Emit(ClusterReport.Written(name, scope));
@@ -54,7 +54,7 @@ internal static class UpkeepViews
         session.DemandNoAcls(Message.Of("backup-subject", "making a backup"));
         BackupFile.CheckNewPassphrase(request.Passphrase);
         var name = $"cluster-{session.Context.Now:yyyyMMdd-HHmmss}.backup";
-        return Make(session, name, (context, hosts) =>
+        return Make(session, name, new HostOptions { SkipOffline = request.SkipOffline == true }, (context, hosts) =>
         {
             var included = Objects.DefinitionShape.Items("include", request.Include);
             var backup = new BackupCreation(context, hosts).Collect(included);
@@ -69,7 +69,7 @@ internal static class UpkeepViews
         return DateTimeOffset.FromUnixTimeMilliseconds(time).ToLocalTime();
     }
 
-    private static ArchiveView Make(ApiSession session, string name, Func<OperationContext, HostSession, byte[]> make)
+    private static ArchiveView Make(ApiSession session, string name, HostOptions options, Func<OperationContext, HostSession, byte[]> make)
     {
         var reports = new List<Report>();
         var context = new ApiContext(session.Context.Environment)
@@ -78,7 +78,7 @@ internal static class UpkeepViews
             Clock = session.Context.Clock,
             ReportSink = reports,
         };
-        using var hosts = LocalCluster.Open(context, new HostOptions());
+        using var hosts = LocalCluster.Open(context, options);
         var content = make(context, hosts);
         if (content.Length > ArchiveSizeMax)
         {
