@@ -232,6 +232,25 @@ public sealed class FormTests : IDisposable
     }
 
     [Fact]
+    public async Task A_collected_resource_can_be_moved_in_its_group_and_a_collected_clone_can_be_named()
+    {
+        var collected = new CollectedChanges();
+        var editors = new Editors(_cluster.Client, s_words, await StateAsync(), collected);
+        void Collect(ChangeForm form, string answers) => collected.Add(new CollectedChange("", (form.AsEdits ?? form.Change)(Filled(form, answers)), "0.1"));
+        Collect(await editors.NewResourceAsync(), "id=c|agent=ocf:mainstay:Dummy|group=g");
+        Collect(await editors.EditAsync(DefinitionKind.Group, "g"), "members.1.name=c|members.2.name=b");
+        Collect(await editors.NewResourceAsync(), "id=d|agent=ocf:mainstay:Dummy|group=fresh");
+        Collect(await editors.NewResourceAsync(), "id=e|agent=ocf:mainstay:Dummy|group=fresh");
+        Collect(await editors.NewResourceAsync(), "id=k|agent=ocf:mainstay:Dummy|kind=clone");
+        var constraint = editors.NewConstraint();
+        Assert.Contains("k-clone", constraint.Fields(constraint.Initial).Single(field => field.Name == "resource").Suggestions!);
+        Collect(constraint, "type=order|id=first|resource=k-clone|other=fresh");
+
+        await ApplyAsync(new ChangeForm("", _ => [], _ => collected.Combine()), "");
+        Assert.All(["group g a c b", "group fresh d e", "clone k-clone k", "k-clone fresh"], line => Assert.Contains(line, _cluster.Text));
+    }
+
+    [Fact]
     public async Task A_new_object_does_not_replace_one_of_the_same_name()
     {
         var form = await (await EditorsAsync()).NewResourceAsync();

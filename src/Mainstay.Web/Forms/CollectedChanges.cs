@@ -24,6 +24,11 @@ public sealed class CollectedChanges
         .Select(edit => Find<ResourceDefinition>(DefinitionKind.Resource, edit.Name))
         .OfType<ResourceDefinition>();
 
+    /// <summary>The names of the groups that the changes create.</summary>
+    public IEnumerable<string> NewGroups => Edits
+        .Where(edit => edit is { Kind: DefinitionKind.Group, IsNew: true } && !Deletes(edit.Kind, edit.Name))
+        .Select(edit => edit.Name);
+
     /// <summary>The version of the configuration on which the first change was made.</summary>
     public string? Version => _changes.Count > 0 ? _changes[0].Version : null;
 
@@ -55,6 +60,12 @@ public sealed class CollectedChanges
         var edited = (change.Edits ?? []).Select(edit => tree.ServiceOf(edit.Name));
         return named.Select(tree.ServiceOf).Intersect(edited, StringComparer.Ordinal).Any();
     }
+
+    /// <summary>The names of the resources, groups and clones that the changes create.</summary>
+    public IEnumerable<string> NewNames => Edits
+        .Where(edit => edit is { Kind: DefinitionKind.Resource or DefinitionKind.Group or DefinitionKind.Clone, IsNew: true })
+        .Where(edit => !Deletes(edit.Kind, edit.Name))
+        .Select(edit => edit.Name);
 
     public bool Deletes(DefinitionKind kind, string id) => Last(kind, id) is { Definition: null };
 

@@ -6,8 +6,10 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
     public async Task<ChangeForm> NewResourceAsync(string? copyOf = null)
     {
         var original = copyOf is null ? null : await ReadAsync<ResourceDefinition>(DefinitionKind.Resource, copyOf);
-        return new PrimitiveForms(words, state, await MetaOptionsAsync()).Create(original);
+        return new PrimitiveForms(words, state, await MetaOptionsAsync()).Create(original, await GroupsAsync());
     }
+
+    public ChangeForm NewConstraint(string? resource = null) => Constraints().Create(resource);
 
     public async Task<ChangeForm> NewGroupAsync(IEnumerable<string> members)
     {
@@ -27,7 +29,7 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
     /// <summary>The form of an existing object.</summary>
     public async Task<ChangeForm> EditAsync(DefinitionKind kind, string id)
     {
-        var constraints = new ConstraintForms(words, state);
+        var constraints = Constraints();
         return kind switch
         {
             DefinitionKind.Resource => (await PrimitivesAsync()).Edit(await ReadAsync<ResourceDefinition>(kind, id)),
@@ -50,11 +52,23 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
     private async Task<ChangeForm> LocationAsync(string id)
     {
         var location = await ReadAsync<LocationDefinition>(DefinitionKind.Location, id);
-        if (location is not { Node: null, Rule: null }) return new ConstraintForms(words, state).Edit(location);
+        if (location is not { Node: null, Rule: null }) return Constraints().Edit(location);
         var configuration = await api.GetAsync<ConfigurationView>("/configuration");
         var text = configuration.Objects.FirstOrDefault(found => found is { Kind: "location" } && found.Id == id)?.Text;
         return ChangeForm.OfText(words, $"{words.T("Edit")}: {id}", text ?? "");
     }
+
+    private ConstraintForms Constraints() => new(words, state) { CollectedNames = collected.NewNames };
+
+    private async Task<List<GroupDefinition>> GroupsAsync()
+    {
+        var stored = await api.GetAsync<IReadOnlyList<GroupDefinition>>("/configuration/groups");
+        var created = collected.NewGroups.Select(id => collected.Find<GroupDefinition>(DefinitionKind.Group, id)!);
+        return [.. stored.Where(group => !IsDeleted(group.Id!)).Concat(created).Select(Current)];
+    }
+
+    private bool IsDeleted(string group) => collected.Deletes(DefinitionKind.Group, group)
+        || state.Resources.Any(found => found.Id == group && found.Parent is { } clone && collected.Deletes(DefinitionKind.Clone, clone));
 
     private async Task<PrimitiveForms> PrimitivesAsync() => new(words, state, await MetaOptionsAsync());
 

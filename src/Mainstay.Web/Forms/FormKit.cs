@@ -3,13 +3,16 @@ namespace Mainstay.Web.Forms;
 /// <summary>What the forms of one subject share: words, and the names in the cluster as it was when the form was opened.</summary>
 public abstract class FormKit(Words words, ClusterView state)
 {
+    /// <summary>The resources that exist only in collected changes.</summary>
+    public IEnumerable<string> CollectedNames { get; init; } = [];
+
     protected Words Words => words;
 
     protected ClusterView State => state;
 
     protected IEnumerable<string> NodeNames => state.Nodes.Select(node => node.Name);
 
-    protected IEnumerable<string> ResourceNames => state.Resources.Select(resource => resource.Id);
+    protected IEnumerable<string> ResourceNames => state.Resources.Select(resource => resource.Id).Concat(CollectedNames);
 
     /// <summary>Puts fields into a tab or a step.</summary>
     protected static IEnumerable<FormField> In(int section, params IEnumerable<FormField> fields) =>

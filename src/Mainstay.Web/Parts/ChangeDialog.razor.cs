@@ -156,16 +156,16 @@ public sealed partial class ChangeDialog
     }
 
     // What a failed task has already created is changed by the next attempt.
-    private ChangeRequest Answers()
+    private ChangeRequest Answers(Func<FormValues, ChangeRequest> read)
     {
-        var change = Form.Change(_values);
+        var change = read(_values);
         var edits = change.Edits?.Select(edit => _created.Contains(edit.Name, StringComparer.Ordinal) ? edit with { IsNew = false } : edit);
         return change with { Edits = edits?.ToList() };
     }
 
     private async Task PreviewAsync()
     {
-        _change = Answers() with { Version = _version, Force = _isForced };
+        _change = Answers(Form.Change) with { Version = _version, Force = _isForced };
 
         // A test belongs to the preview alone: the change stays one edit, which can be taken back.
         var output = "";
@@ -184,7 +184,14 @@ public sealed partial class ChangeDialog
     private Task CollectAsync() => AskAsync(async () =>
     {
         await _agents.UpdateAsync();
-        var change = Answers();
+
+        // After a conflict, the definitions that the form has read are older than the version on which they would be collected.
+        var change = Answers(_wasOvertaken ? Form.Change : Form.AsEdits ?? Form.Change);
+        if (_wasOvertaken && (change.Edits ?? []).Any(edit => !edit.IsNew))
+        {
+            var advice = T("This form is older than the configuration. Preview and apply it by itself, or open it again.");
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Verbatim(advice));
+        }
 
         if (Visitor.Collected.ComesBeforeCommand(change, new ResourceTree(State.Resources)))
         {
