@@ -11,6 +11,9 @@ public sealed class AgentLookup(ApiClient api, ChangeForm form, FormValues value
     /// <summary>The agents of the node, once they are known.</summary>
     public IReadOnlyList<string> Installed { get; private set; } = [];
 
+    /// <summary>The agents that share the short name which was typed; empty unless there are several.</summary>
+    public IReadOnlyList<string> Candidates { get; private set; } = [];
+
     /// <summary>Why the agent has no description.</summary>
     public ApiProblem? Problem { get; private set; }
 
@@ -18,8 +21,7 @@ public sealed class AgentLookup(ApiClient api, ChangeForm form, FormValues value
     public static string? Resolve(string typed, IReadOnlyList<string> installed)
     {
         if (installed.Contains(typed, StringComparer.Ordinal)) return typed;
-        var matches = installed.Where(name => name.EndsWith(":" + typed, StringComparison.OrdinalIgnoreCase)).ToList();
-        return matches is [var only] ? only : null;
+        return Matches(typed, installed).ToList() is [var only] ? only : null;
     }
 
     /// <summary>Ends when <see cref="FormValues.Agent"/> fits the present values.</summary>
@@ -30,8 +32,12 @@ public sealed class AgentLookup(ApiClient api, ChangeForm form, FormValues value
         return _describing = DescribeAsync(typed);
     }
 
+    private static IEnumerable<string> Matches(string shortName, IReadOnlyList<string> installed) =>
+        installed.Where(name => name.EndsWith(":" + shortName, StringComparison.OrdinalIgnoreCase));
+
     private async Task DescribeAsync(string typed)
     {
+        Candidates = [];
         values.Agent = null;
         Problem = null;
         try
@@ -39,7 +45,13 @@ public sealed class AgentLookup(ApiClient api, ChangeForm form, FormValues value
             var isChosen = form.Fields(values).Any(field => field.Kind == FieldKind.Agent);
             if (isChosen) Installed = await (_listing ??= api.GetAsync<IReadOnlyList<string>>("/agents"));
             var name = isChosen ? Resolve(typed, Installed) : typed;
-            if (name is null || typed != _typed) return;
+            if (typed != _typed) return;
+            if (name is null)
+            {
+                Candidates = [.. Matches(typed, Installed)];
+                return;
+            }
+
             var agent = await api.GetAsync<AgentView>("/agents/" + ApiClient.Escape(name));
             if (typed == _typed) Take(agent);
         }

@@ -34,10 +34,27 @@ document.addEventListener('click', async event => {
     }
 });
 
+/** The control on the page that had the focus last. @type {HTMLElement | null} */
+let lastControl = null;
+document.addEventListener('focusin', event => {
+    if (event.target instanceof HTMLElement && !event.target.closest('.rz-dialog')) lastControl = event.target;
+});
+document.addEventListener('pointerdown', event => {
+    if (event.target instanceof Element && !event.target.closest('.rz-dialog-wrapper')) lastControl = null;
+});
+
+// When a dialog closes or a button goes, the browser forgets the place of the keyboard.
+function restoreFocus() {
+    if (!lastControl || document.activeElement !== document.body) return;
+    const target = lastControl.isConnected ? lastControl : document.getElementById('main');
+    target?.focus({ preventScroll: true });
+}
+
 // The focus stays in an open dialog, also when its button goes. The components would set it half a second late, into somebody's typing.
 new MutationObserver(() => {
     const dialog = document.querySelector('.rz-dialog');
-    if (!dialog || dialog.contains(document.activeElement)) return;
+    if (!dialog) return restoreFocus();
+    if (dialog.contains(document.activeElement)) return;
     const controls = [...dialog.querySelectorAll('.rz-dialog-content :is(input, select, textarea, [tabindex])'), dialog.querySelector('button')];
     const first = controls.find(control => control?.checkVisibility() && !control.matches(':disabled'));
     if (first instanceof HTMLElement) first.focus();
