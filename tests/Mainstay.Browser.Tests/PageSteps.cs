@@ -55,6 +55,14 @@ internal static class PageSteps
         await page.CloseDialogAsync();
     }
 
+    /// <summary>The component begins to listen for the key a moment after it has opened.</summary>
+    public static async Task PressEscapeAsync(this IPage page)
+    {
+        using var limit = new CancellationTokenSource(Demo.Patience);
+        while (await page.Modal().CountAsync() > 0 && !limit.IsCancellationRequested) await page.Keyboard.PressAsync("Escape");
+        await Expect(page.Modal()).ToHaveCountAsync(0);
+    }
+
     public static async Task CloseDialogAsync(this IPage page)
     {
         await page.PressAsync("Close");

@@ -86,11 +86,14 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         Assert.True(count.Success, query.Output);
         await Expect(page.GetByRole(AriaRole.Table, new() { Name = "Fail counts" })).ToContainTextAsync(new Regex($@"server\s*node1\s*{count.Groups[1]}\s*INFINITY"));
         await Expect(page.GetByRole(AriaRole.Tabpanel)).ToContainTextAsync(new Regex(@"monitor every 1 s\s*\d+ ms\s*failed"));
+        await SortByEachColumnAsync(page);
 
         await page.VisitAsync("logs");
         await page.Field("Words to search for").FillAsync("MONITOR server not running");
         await page.PressAsync("Search");
         await Expect(page.Locator("td code").Filter(new() { HasNotText = "server" })).ToHaveCountAsync(0);
+        await page.CheckBothWidthsAsync("logs");
+        await SortByEachColumnAsync(page);
         foreach (var node in new[] { "node1", "node2", "node3" })
         {
             await Expect(page.Locator("tbody tr").Filter(new() { HasTextRegex = new Regex($@"\d\s*{node}\s*mainstay-manager") }).First).ToBeVisibleAsync();
@@ -98,9 +101,86 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_collected_member_does_not_undo_what_somebody_else_has_changed_in_its_group()
+    {
+        var page = await demo.SignInAsync();
+        await page.VisitAsync("resources");
+        await page.PressAsync("Add a resource");
+        await page.Field("Name *").FillAsync("mail");
+        await page.Field("Group").FillAsync("web");
+        await page.Field("Agent *").FillAsync("mainstay:Dummy");
+        await demo.RunAsync("resource meta", "server", "owner=other");
+        await page.PressAsync("Collect");
+        await Expect(page.Button("Preview on the new version")).ToBeVisibleAsync();
+        await page.PressAsync("Collect");
+        await page.PressAsync("Preview all");
+        await Expect(page.Modal().Locator(".verdict")).ToContainTextAsync("The cluster will start mail.");
+        await page.ApplyAsync();
+        Assert.Matches("(?s)owner=other.*group web address server mail", (await demo.Api().GetAsync<ConfigurationExport>("/configuration/export")).Text);
+    }
+
+    [Fact]
+    public async Task The_keyboard_keeps_its_place_when_a_dialog_closes()
+    {
+        var page = await demo.SignInAsync();
+        await page.VisitAsync("resources");
+        await page.Button("Edit: web").PressAsync("Enter");
+        await Expect(page.Modal().Locator(":focus")).ToHaveCountAsync(1);
+        await page.PressEscapeAsync();
+        await Expect(page.Button("Edit: web")).ToBeFocusedAsync();
+    }
+
+    [Fact]
+    public async Task The_incident_of_a_deleted_resource_is_closed_and_leads_to_the_time_line()
+    {
+        await demo.RunAsync("node standby", "node2", "node3");
+        var page = await demo.SignInAsync();
+        await demo.DefineAsync("primitive bad ocf:mainstay:Dummy params fail_start_on=node1");
+        var card = page.Locator("[data-incident]");
+        await Expect(card).ToContainTextAsync("bad does not run again yet.");
+        await demo.RunAsync("resource delete", "bad");
+        await Expect(card).ToContainTextAsync("bad was deleted before it ran again.");
+        await Expect(card).ToContainTextAsync("closed");
+        await card.GetByRole(AriaRole.Link, new() { Name = "Time line" }).ClickAsync();
+        await Expect(page.Locator("[data-lane=web] [data-node-bar]").First).ToBeAttachedAsync();
+    }
+
+    [Fact]
+    public async Task The_chart_of_the_links_is_drawn()
+    {
+        var page = await demo.SignInAsync();
+        await page.VisitAsync("network");
+        await Expect(page.Locator(".rz-chart .rz-line-series path").First).ToHaveAttributeAsync("d", new Regex(@"M .* L "));
+    }
+
+    [Fact]
+    public async Task A_backup_can_leave_out_a_node_that_is_off()
+    {
+        var page = await demo.SignInAsync();
+        await demo.TypeAsync("off node2");
+        try
+        {
+            await demo.UntilAsync(state => state.Nodes.Any(node => node is { Name: "node2", State: "offline" }));
+            await page.VisitAsync("backup");
+            await page.Field("Passphrase *").FillAsync("a long passphrase");
+            await page.Field("Passphrase again *").FillAsync("a long passphrase");
+            await page.PressAsync("Download a backup");
+            await Expect(page.GetByRole(AriaRole.Alert).First).ToContainTextAsync("node2");
+            await page.GetByLabel("Leave out nodes that do not answer").CheckAsync();
+            var backup = await page.RunAndWaitForDownloadAsync(() => page.PressAsync("Download a backup"));
+            Assert.Contains("is intact", (await Demo.ToolAsync(["backup", "verify", (await backup.PathAsync())!], "a long passphrase\n", [])).Output);
+        }
+        finally
+        {
+            await demo.TypeAsync("on node2");
+            await demo.UntilAsync(state => state.Nodes.All(node => node.State == "online"));
+        }
+    }
+
+    [Fact]
     public async Task A_drill_that_the_hosts_refuse_says_why_and_keeps_its_form()
     {
-        // The demo's nodes have no systemd. The lab's script rolling.txt has a routine that runs.
+        // The demo's nodes have no systemd. RealHostTests follows a routine that runs.
         var page = await demo.SignInAsync();
         await page.VisitAsync("routines");
         await page.CheckBothWidthsAsync("routines");
@@ -132,5 +212,20 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         while (await archive.GetNextEntryAsync() is { } entry) names.Add(entry.Name);
         Assert.Superset(new HashSet<string> { "report/node1/cib.xml", "report/node3/mainstay-manager.log" }, names.ToHashSet());
         Assert.Contains(await demo.Api().GetAsync<IReadOnlyList<AuditEntry>>("/audit"), entry => entry.Action == "POST /api/v1/backups");
+    }
+
+    // In a native binary, each type of a column could lack its code.
+    private static async Task SortByEachColumnAsync(IPage page)
+    {
+        var headers = await page.Locator(".sortable th").AllAsync();
+        Assert.NotEmpty(headers);
+        foreach (var header in headers)
+        {
+            await header.Locator(".rz-column-title").ClickAsync();
+            await Expect(header).ToHaveAttributeAsync("aria-sort", "ascending");
+        }
+
+        await page.Locator(".sortable [role=grid]").PressAsync("ArrowDown");
+        await Expect(page.Locator(".sortable .rz-state-focused")).Not.ToHaveCountAsync(0);
     }
 }
