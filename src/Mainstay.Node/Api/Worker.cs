@@ -24,9 +24,8 @@ internal sealed class Worker : IDisposable
         var start = HostProgram.Prepare("mainstay", ["api", "serve"], paths);
 
         // Several workers run at once. Their nursery begins small, and grows only if much of it survives.
-        // A native binary reads these numbers as hexadecimal, and ignores one that begins with 0x.
-        start.Environment["DOTNET_GCgen0size"] = "200000";
-        start.Environment["DOTNET_GCRegionSize"] = "100000";
+        // A native binary reads the number as hexadecimal, and ignores it if it begins with 0x.
+        start.Environment["DOTNET_GCgen0size"] = "400000";
         return start;
     }
 
