@@ -12,6 +12,10 @@ internal sealed class MemoryBench(IBrowser browser, DemoCluster cluster)
     public async Task RunAsync(TimeSpan duration)
     {
         await cluster.StartAsync(groups: 10);
+
+        // The demo's web server is a service that the node runs, and no part of the node's own memory.
+        await cluster.RunAsync("constraint", "location", "web", "avoids", "node3");
+        await cluster.SettleAsync();
         Print("no browser", cluster.Processes());
         var pages = new List<IPage>();
         while (pages.Count < Browsers) pages.Add(await Visit.SignInAsync(browser, cluster));
@@ -58,7 +62,7 @@ internal sealed class MemoryBench(IBrowser browser, DemoCluster cluster)
         {
             var processes = cluster.Processes();
             if (processes.Sum(process => process.Pss) > _peak.Sum(process => process.Pss)) _peak = processes;
-            await Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None);
+            await Task.Delay(TimeSpan.FromMilliseconds(250), CancellationToken.None);
         }
     }
 }
