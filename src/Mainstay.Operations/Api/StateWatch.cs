@@ -1,7 +1,6 @@
 using System.Threading.Channels;
 using Mainstay.Api;
 using Mainstay.Client;
-using Mainstay.Hosts;
 using Mainstay.Operations.Api.Views;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
@@ -25,12 +24,17 @@ internal sealed class StateWatch(ApiSession session, OperationContext process, I
     /// <summary>Watches the cluster until the input ends.</summary>
     public Task RunAsync()
     {
-        using var trimmer = new MemoryTrimmer(TimeProvider.System);
         _ = Task.Run(ListenAsync);
         var end = Task.Factory.StartNew(
             process.In.ReadToEnd, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        PublishUntil(end);
+        return end;
+    }
 
-        // The loop stays on this thread, which has the stack that the scheduler needs.
+    // The loop stays on the caller's thread, which has the stack that the scheduler needs.
+    private void PublishUntil(Task end)
+    {
+        using var trimmer = new MemoryTrimmer(TimeProvider.System);
         var published = "";
         var survey = new BackgroundSurvey(session.Context, MarkStale);
         while (!end.IsCompleted)
@@ -61,8 +65,6 @@ internal sealed class StateWatch(ApiSession session, OperationContext process, I
             Task.WaitAny(Task.WhenAll(pause, next), end);
             limit.Cancel();
         }
-
-        return end;
     }
 
     private async Task ListenAsync()
