@@ -1,0 +1,92 @@
+using System.Text.RegularExpressions;
+
+namespace Mainstay.Browser.Tests;
+
+/// <summary>What the demo's nodes cannot do. <c>lab/fixtures/vm-wizards.sh</c> prepares two emulated hosts, and runs these tests.</summary>
+public sealed class RealHostTests : IAsyncLifetime
+{
+    private const float PatienceMs = 400_000;
+    private IPlaywright _playwright = null!;
+    private IBrowser _browser = null!;
+    private IPage _page = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        _playwright = await Playwright.CreateAsync();
+        _browser = await _playwright.Chromium.LaunchAsync(new() { ExecutablePath = "/usr/bin/chromium" });
+        SetDefaultExpectTimeout(PatienceMs);
+        _page = await _browser.NewPageAsync(new() { IgnoreHTTPSErrors = true, ViewportSize = new() { Width = 1400, Height = 900 } });
+        _page.SetDefaultTimeout(PatienceMs / 4);
+        await _page.GotoAsync(Environment.GetEnvironmentVariable("MAINSTAY_HOST_PAGE")!);
+        await _page.SignInAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _page.ShootAsync("real-hosts-end");
+        await _browser.DisposeAsync();
+        _playwright.Dispose();
+    }
+
+    [Fact(Explicit = true)]
+    public async Task The_wizards_start_MariaDB_on_DRBD_and_a_mirrored_disk()
+    {
+        await _page.VisitAsync("wizards");
+        await _page.PressAsync("Begin: MariaDB");
+        await _page.PressAsync("Continue");
+        await _page.Field("DRBD resource").FillAsync("db");
+        await FillDiskAsync("/dev/drbd0", "/srv/db");
+        await _page.Field("Data folder *").FillAsync("/srv/db/mysql");
+        await _page.PressAsync("Continue");
+        await _page.Field("Address of the service *").FillAsync("10.77.0.100/24");
+        await PreviewAndApplyAsync("mariadb");
+
+        await _page.PressAsync("Begin: Mirrored disk with DRBD");
+        await _page.Field("DRBD resource *").FillAsync("missing");
+        await _page.PressAsync("Continue");
+        await Expect(_page.Modal()).ToContainTextAsync("/etc/drbd.d/missing.res");
+        await _page.Field("DRBD resource *").FillAsync("files");
+        await _page.PressAsync("Continue");
+        await FillDiskAsync("/dev/drbd1", "/srv/files");
+        await PreviewAndApplyAsync("data");
+
+        await _page.VisitAsync("");
+        await Expect(_page.Answer("running")).ToContainTextAsync("Yes");
+        await Expect(_page.Locator("[data-condition=promoted]")).ToHaveCountAsync(2);
+        await _page.ShootAsync("real-hosts-overview");
+    }
+
+    [Fact(Explicit = true)]
+    public async Task A_rolling_restart_is_followed_to_its_end()
+    {
+        await _page.VisitAsync("routines");
+        await _page.PressAsync("Begin: Rolling restart");
+        await _page.PressAsync("Preview");
+        await _page.PressAsync("Apply");
+        await _page.CloseDialogAsync();
+        await Expect(_page.Locator("[data-routine=running]")).ToBeVisibleAsync();
+        await Expect(_page.Locator(".checks")).ToContainTextAsync(new Regex(@"n\d:\s*step \d+ of \d+"));
+        await _page.ShootAsync("real-hosts-routine");
+        await Expect(_page.Locator(".checks")).ToContainTextAsync(new Regex(@"n\d:\s*done"));
+        await Expect(_page.Locator("[data-routine]:not([data-routine=running])")).ToBeVisibleAsync();
+        await Expect(_page.Locator("[data-routine]")).ToHaveTextAsync("finished");
+    }
+
+    private async Task FillDiskAsync(string device, string mountPoint)
+    {
+        await _page.Field("Device *").FillAsync(device);
+        await _page.Field("Mount point *").FillAsync(mountPoint);
+    }
+
+    private async Task PreviewAndApplyAsync(string service)
+    {
+        await _page.PressAsync("Preview");
+        await Expect(_page.Locator($"[data-plan={service}]")).ToContainTextAsync("start");
+        await _page.ShootAsync("real-hosts-preview-" + service);
+        await _page.PressAsync("Apply");
+        var task = _page.Modal().Locator("[data-task=succeeded], [data-task=failed]");
+        await Expect(task).ToBeVisibleAsync();
+        Assert.True(await task.GetAttributeAsync("data-task") == "succeeded", await _page.Modal().InnerTextAsync());
+        await _page.CloseDialogAsync();
+    }
+}
