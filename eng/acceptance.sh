@@ -21,7 +21,7 @@ labs=/srv/lab-acceptance-$$
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-dnf takeover-zypper
     booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
-    vm-watchdog vm-watchdog-drivers vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards
+    vm-watchdog vm-watchdog-drivers vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
     sim-cluster sim-ring sim-quorum sim-predictions

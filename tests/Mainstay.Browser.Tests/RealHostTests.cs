@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Mainstay.Browser.Tests;
 
-/// <summary>What the demo's nodes cannot do. <c>lab/fixtures/vm-wizards.sh</c> prepares two emulated hosts, and runs these tests.</summary>
+/// <summary>What the demo's nodes cannot do. <c>lab/fixtures/vm-wizards.sh</c> and <c>vm-situations.sh</c> prepare emulated hosts, and run these tests.</summary>
 public sealed class RealHostTests : IAsyncLifetime
 {
     private const float PatienceMs = 400_000;
@@ -72,6 +72,40 @@ public sealed class RealHostTests : IAsyncLifetime
         await Expect(_page.Locator("[data-routine]")).ToHaveTextAsync("finished");
     }
 
+    [Fact(Explicit = true)]
+    public async Task A_link_is_added_in_its_form()
+    {
+        await _page.VisitAsync("network");
+        await _page.PressAsync("Add a link");
+        await _page.Field("Address of n1 *").FillAsync("10.78.0.1");
+        await _page.Field("Address of n2 *").FillAsync("10.78.0.2");
+        await _page.PressAsync("Preview");
+        await ApplyAsync();
+        await Expect(_page.GetByRole(AriaRole.Table, new() { Name = "Links" })).ToContainTextAsync(new Regex(@"10\.78\.0\.2\s*connected"));
+        await Expect(_page.Locator(".figures")).ToContainTextAsync("3 / 3");
+    }
+
+    [Fact(Explicit = true)]
+    public async Task The_fencing_page_names_the_watchdogs_that_fence_the_nodes()
+    {
+        await _page.VisitAsync("fencing");
+        var nodes = _page.GetByRole(AriaRole.Table, new() { Name = "How each node is fenced" });
+        await Expect(nodes).ToContainTextAsync(new Regex(@"n1\s*yes\s*its own watchdog.*n2\s*yes\s*its own watchdog", RegexOptions.Singleline));
+        await Expect(_page.Locator("main")).ToContainTextAsync("The nodes' watchdogs fence them.");
+        await _page.CheckBothWidthsAsync("real-hosts-watchdogs");
+    }
+
+    [Fact(Explicit = true)]
+    public async Task A_cut_link_and_a_dead_arbiter_are_each_a_problem()
+    {
+        await Expect(_page.Locator("[data-finding=link-down]")).ToBeVisibleAsync();
+        await Expect(_page.Locator("[data-finding=device-vote-missing]")).ToBeVisibleAsync();
+        await Expect(_page.Answer("running")).ToContainTextAsync("Yes");
+        await Expect(_page.Answer("resilience")).ToContainTextAsync(new Regex(@"No(?!thing)|At risk"));
+        await Expect(_page.Locator("header")).Not.ToContainTextAsync("healthy");
+        await _page.CheckBothWidthsAsync("real-hosts-link-and-arbiter");
+    }
+
     private async Task FillDiskAsync(string device, string mountPoint)
     {
         await _page.Field("Device *").FillAsync(device);
@@ -83,6 +117,11 @@ public sealed class RealHostTests : IAsyncLifetime
         await _page.PressAsync("Preview");
         await Expect(_page.Locator($"[data-plan={service}]")).ToContainTextAsync("start");
         await _page.ShootAsync("real-hosts-preview-" + service);
+        await ApplyAsync();
+    }
+
+    private async Task ApplyAsync()
+    {
         await _page.PressAsync("Apply");
         var task = _page.Modal().Locator("[data-task=succeeded], [data-task=failed]");
         await Expect(task).ToBeVisibleAsync();

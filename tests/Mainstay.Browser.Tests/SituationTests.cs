@@ -4,7 +4,7 @@ namespace Mainstay.Browser.Tests;
 
 /// <summary>
 /// What the first screen says of a cluster with 40 resources when something is wrong. <see cref="OpenIdTests"/> has the
-/// situation of a user without rights.
+/// situation of a user without rights, and <see cref="RealHostTests"/> has those with watchdogs, links and an arbiter.
 /// </summary>
 [Collection("demo")]
 public sealed class SituationTests(Demo demo) : IAsyncLifetime
