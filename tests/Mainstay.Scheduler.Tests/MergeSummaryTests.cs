@@ -49,6 +49,38 @@ public sealed class MergeSummaryTests
         Assert.InRange(large / small, 4, 8 * 9 / 6 * 1.25);
     }
 
+    [Theory]
+    [InlineData("INFINITY", "100", 0)]
+    [InlineData("INFINITY", "INFINITY", 0)]
+    [InlineData("100", "0", 0)]
+    [InlineData("100", "100", 0)]
+    [InlineData("INFINITY", "100", 1)]
+    [InlineData("100", "100", 1)]
+    public void Work_grows_like_the_length_of_a_running_loop(string score, string stickiness, int branches)
+    {
+        const int Length = 64;
+        double small = Plan(RunningRing(Length, score, stickiness, branches)).State.Work.Total;
+        double large = Plan(RunningRing(8 * Length, score, stickiness, branches)).State.Work.Total;
+
+        // Quadratic work would grow 64 times.
+        Assert.InRange(large / small, 4, 8 * 9.0 / 6 * 1.25);
+    }
+
+    [Fact]
+    public void Sums_of_running_loops_with_branches_give_the_scores_of_following_each() => Compare(seed =>
+    {
+        var random = new Sequence(seed);
+        int length = 2 + random.Next(30);
+        var cluster = RunningRing(length, random.Pick("INFINITY", "100"), random.Pick("1", "100", "400000", "INFINITY"), random.Next(3));
+        for (int i = random.Next(6); i > 0; i--)
+        {
+            string score = random.Pick("INFINITY", "-INFINITY", "50", "-50", "-700000", "700000");
+            cluster.Location($"r{random.Next(length)}", $"n{1 + random.Next(3)}", score);
+        }
+
+        return cluster;
+    });
+
     [Fact]
     public void A_loop_of_four_thousand_is_planned_with_little_work()
     {
@@ -65,6 +97,26 @@ public sealed class MergeSummaryTests
         var cluster = new TestCluster(3);
         for (int i = 0; i < length; i++) cluster.Primitive($"r{i}");
         for (int i = 0; i < length; i++) cluster.Colocation($"r{i}", $"r{(i + 1) % length}", "INFINITY");
+        return cluster;
+    }
+
+    /// <summary>A loop that runs on one node. Each member has further dependents outside the loop, on either side of its name.</summary>
+    private static TestCluster RunningRing(int length, string score, string stickiness, int branches)
+    {
+        var cluster = new TestCluster(3);
+        for (int i = 0; i < length; i++)
+        {
+            cluster.Primitive($"r{i}", $"resource-stickiness={stickiness}");
+            cluster.Running($"r{i}", "n2");
+            cluster.Colocation($"r{i}", $"r{(i + 1) % length}", score);
+            foreach (string branch in new[] { $"a{i}", $"z{i}" }.Take(branches))
+            {
+                cluster.Primitive(branch, $"resource-stickiness={stickiness}");
+                cluster.Running(branch, "n2");
+                cluster.Colocation(branch, $"r{i}", score);
+            }
+        }
+
         return cluster;
     }
 

@@ -1,96 +1,102 @@
-using NodeChange = Mainstay.Scheduler.MergeSummaries.NodeChange;
+using System.Numerics;
 
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// A loop of colocations in which each resource has one dependent, the next (spec/scheduler-placement.md section 8.9): whoever asks one of
-/// them is told by all, beginning with that one. Sums of neighbours are kept in a binary tree, so that neither a question nor a change of
-/// one resource's scores goes round the loop.
+/// The sums of a loop of colocations (spec/scheduler-placement.md section 8.9). A primary that asks one member hears all members,
+/// beginning with that one. A binary tree keeps the sums of neighbours, so neither a question nor a change goes round the loop.
 /// </summary>
 internal sealed class MergeLoop
 {
     private readonly ClusterState _state;
-    private readonly List<ClusterResource> _members;
-    private readonly MergeSummaries.Kind _kind;
+    private readonly List<DependentGraph.Vertex> _members;
+    private readonly List<int> _stalePlaces;
 
-    // The sum below place i is that of the places 2i and 2i + 1; the members are from _leaves on. Null where it is to be made anew.
-    private readonly Sum?[] _sums;
+    // Index i holds the stretch of the indexes 2i and 2i + 1. The members begin at _leaves. Null marks what has to be summed again.
+    private readonly Stretch?[] _tree;
     private readonly int _leaves;
 
-    /// <summary>A loop.</summary>
-    /// <param name="state">The cluster.</param>
-    /// <param name="members">The resources, each followed by its dependent, the last one by the first.</param>
-    /// <param name="kind">What becomes of their scores.</param>
-    public MergeLoop(ClusterState state, List<ClusterResource> members, MergeSummaries.Kind kind)
+    /// <summary>The member at which the walk that is under way has entered the loop, as last seen.</summary>
+    private int _entry;
+
+    public MergeLoop(ClusterState state, List<DependentGraph.Vertex> members)
     {
         _state = state;
         _members = members;
-        _kind = kind;
-        _leaves = (int)System.Numerics.BitOperations.RoundUpToPowerOf2((uint)members.Count);
-        _sums = new Sum?[2 * _leaves];
+        _stalePlaces = [.. Enumerable.Range(0, members.Count)];
+        _leaves = (int)BitOperations.RoundUpToPowerOf2((uint)members.Count);
+        _tree = new Stretch?[2 * _leaves];
+        Array.Fill(_tree, Stretch.Empty, _leaves + members.Count, _leaves - members.Count);
     }
 
-    /// <summary>The scores of a member changed.</summary>
+    /// <summary>The members whose own part has to be set before the next question.</summary>
+    public IEnumerable<DependentGraph.Vertex> StaleMembers => _stalePlaces.Select(place => _members[place]);
+
+    /// <summary>The members whose sum of the whole loop is kept elsewhere.</summary>
+    public List<DependentGraph.Vertex> Askers { get; } = [];
+
+    /// <summary>The scores of a member have changed, or those of its dependents outside the loop.</summary>
     public void Changed(int place)
     {
-        for (int i = place + _leaves; i > 0 && _sums[i] is not null; i /= 2) _sums[i] = null;
+        if (_tree[place + _leaves] is not null) _stalePlaces.Add(place);
+        for (int i = place + _leaves; i > 0 && _tree[i] is not null; i /= 2) _tree[i] = null;
     }
 
-    /// <summary>
-    /// What all members say, beginning with one of them; null if nothing. False if that depends on the primary, or if the one before is
-    /// being followed, so that some have been heard already.
-    /// </summary>
-    public bool TrySum(int first, out NodeChange[]? changes)
+    public void Refresh(Func<DependentGraph.Vertex, Stretch> partOf)
     {
-        changes = null;
-        if (_members[first == 0 ? _members.Count - 1 : first - 1].Placement.IsMerging) return false;
-        var sum = Sum.Nothing;
-        if (!TryAdd(ref sum, 1, 0, _leaves, first, _members.Count) || !TryAdd(ref sum, 1, 0, _leaves, 0, first)) return false;
-        changes = sum.Changes;
-        return true;
+        foreach (int place in _stalePlaces) _tree[place + _leaves] = partOf(_members[place]);
+        _stalePlaces.Clear();
     }
 
-    // Adds the members from..to, as far as they are among the places begin..(begin + length) below a place of the tree.
-    private bool TryAdd(ref Sum sum, int at, int begin, int length, int from, int to)
+    /// <summary>What all members add, beginning with one of them.</summary>
+    public MergeSum SumOfAll(int first) => Sum(first, end: first);
+
+    /// <summary>What the members add that the walk under way has not heard yet, beginning with one of them.</summary>
+    public MergeSum SumOfRest(int first)
     {
-        if (from >= begin + length || to <= begin) return true;
-        if (from <= begin && begin + length <= to)
+        if (!IsHeard(Before(first))) return SumOfAll(first);
+        if (!IsHeard(_entry) || IsHeard(Before(_entry)))
         {
-            sum = Join(sum, At(at));
-            return sum.IsUsable;
+            _entry = Before(first);
+            while (IsHeard(Before(_entry))) _entry = Before(_entry);
         }
 
-        int half = length / 2;
-        return TryAdd(ref sum, 2 * at, begin, half, from, to) && TryAdd(ref sum, (2 * at) + 1, begin + half, half, from, to);
+        return Sum(first, _entry);
     }
 
-    private Sum At(int at)
+    private int Before(int place) => (place == 0 ? _members.Count : place) - 1;
+
+    private bool IsHeard(int place) => _members[place].Resource.Placement.IsMerging;
+
+    private MergeSum Sum(int first, int end)
     {
-        if (_sums[at] is { } known) return known;
-        Sum made;
-        if (at < _leaves) made = Join(At(2 * at), At((2 * at) + 1));
-        else if (at - _leaves >= _members.Count) made = Sum.Nothing;
-        else made = new Sum(MergeSummaries.TryOwn(_state, _members[at - _leaves], _kind, out var own), own);
-        _sums[at] = made;
-        return made;
+        var stretch = first < end ? Range(first, end) : Join(Range(first, _members.Count), Range(0, end));
+        return stretch.Outward.Then(_state, stretch.Back);
     }
 
-    private Sum Join(Sum left, Sum right)
+    private Stretch Range(int first, int end)
     {
-        if (!left.IsUsable || (right.IsUsable && right.Changes is null)) return left;
-        if (!right.IsUsable || left.Changes is null) return right;
-        _state.Work.Scores += _state.NodeList.Count;
-        var changes = (NodeChange[])left.Changes.Clone();
-        return new Sum(MergeSummaries.TryAppend(changes, right.Changes!), changes);
+        var left = Stretch.Empty;
+        var right = Stretch.Empty;
+        for (int low = first + _leaves, high = end + _leaves; low < high; low /= 2, high /= 2)
+        {
+            if (low % 2 == 1) left = Join(left, At(low++));
+            if (high % 2 == 1) right = Join(At(--high), right);
+        }
+
+        return Join(left, right);
     }
 
-    private sealed class Sum(bool isUsable, NodeChange[]? changes)
+    private Stretch At(int index) => _tree[index] ??= Join(At(2 * index), At((2 * index) + 1));
+
+    private Stretch Join(Stretch earlier, Stretch later) =>
+        new(earlier.Outward.Then(_state, later.Outward), later.Back.Then(_state, earlier.Back));
+
+    /// <summary>What neighbouring members add.</summary>
+    /// <param name="Outward">What is heard before the rest of the loop.</param>
+    /// <param name="Back">The dependents outside the loop that are heard after the rest of the loop.</param>
+    internal sealed record Stretch(MergeSum Outward, MergeSum Back)
     {
-        public static Sum Nothing { get; } = new(true, null);
-
-        public bool IsUsable { get; } = isUsable;
-
-        /// <summary>By dense number of the node; null if nothing changes anywhere. Not changed once it is here.</summary>
-        public NodeChange[]? Changes { get; } = changes;
+        public static Stretch Empty { get; } = new(MergeSum.Nothing, MergeSum.Nothing);
     }
 }
