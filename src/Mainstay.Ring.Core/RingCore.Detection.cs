@@ -23,6 +23,18 @@ public sealed partial class RingCore
     /// <summary>Whether all members are known to run this implementation: what goes beyond the reference is on.</summary>
     public bool IsUniform { get; private set; }
 
+    /// <summary>The longest silence after which a member is still certain to be one.</summary>
+    public TimeSpan ToleratedPause => IsProbing ? _options.PeerPatience : _options.Totem.Token - _options.Totem.Hold;
+
+    /// <summary>The longest time from the failure of a host until the others give it up.</summary>
+    public TimeSpan DetectionTime =>
+        IsProbing ? _options.Totem.LateAfter + _options.PeerPatience : _options.Totem.Token + _options.Totem.Consensus;
+
+    /// <summary>The usual time for the token's way round the ring. Only the representative knows it; the others return zero.</summary>
+    public TimeSpan RotationTime => _totem.InstalledRing.Representative == Self ? _totem.Statistics.Tokens.MedianAbsence : TimeSpan.Zero;
+
+    private bool IsProbing => IsUniform && _contact is not null;
+
     /// <summary>Nodes that disturbed the ring too often and are not let in for a while, ascending.</summary>
     public IReadOnlyList<HeldOutNode> HeldOutAt(Instant now) => IsUniform ? _totem.HeldOutAt(now) : [];
 
@@ -61,11 +73,6 @@ public sealed partial class RingCore
             return formation < peers ? formation : peers;
         }
     }
-
-    /// <summary>The token of an idle ring is held for so long and goes round; soon after that it is late.</summary>
-    private static TimeSpan LateAfter(TotemOptions options) => options.Hold < options.TokenRetransmit
-        ? options.Hold + ((options.TokenRetransmit - options.Hold) / 4)
-        : options.TokenRetransmit;
 
     private void WatchPeers(Instant now, RingOutbox outbox)
     {

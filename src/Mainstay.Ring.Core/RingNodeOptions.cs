@@ -39,6 +39,11 @@ public sealed record RingNodeOptions
     /// </summary>
     public TimeSpan PeerPatience { get; init; } = TimeSpan.FromMilliseconds(3000);
 
+    /// <summary>
+    /// A shorter patience does not make the ring stricter with members that stall or lose packets. They are judged as with this one.
+    /// </summary>
+    public TimeSpan LeastJudgedPatience { get; init; } = TimeSpan.FromMilliseconds(3000);
+
     /// <summary>Keys of the configuration file, for the map.</summary>
     public IReadOnlyDictionary<string, CmapValue> Keys { get; init; } = new SortedDictionary<string, CmapValue>(StringComparer.Ordinal);
 
@@ -83,6 +88,9 @@ public sealed record RingNodeOptions
 
         // The coefficient is part of totem.Token already, so the count given here must not add it again.
         var options = TotemOptions.TryCreate(settings, 2, totem.Transport == RingTransport.Knet, found);
+        var patience = TimeSpan.FromMilliseconds(PatienceMs(configuration));
+        // Multicast has no probes, so a shorter hold would find no failure sooner.
+        if (totem.Transport != RingTransport.Udp) options = options?.WithPatience(patience);
         return options is null
             ? null
             : new RingNodeOptions
@@ -94,7 +102,7 @@ public sealed record RingNodeOptions
                 ConfigVersion = totem.ConfigVersion,
                 StoredRingSequence = storedRingSequence,
                 StoredExpectedVotes = storedExpectedVotes,
-                PeerPatience = TimeSpan.FromMilliseconds(PatienceMs(configuration)),
+                PeerPatience = patience,
                 Keys = KeysOf(configuration),
                 Addresses = AddressesOf(configuration),
             };

@@ -77,6 +77,9 @@ internal static class RingViews
     public static void AddDetection(SortedDictionary<string, long> counters, RingCore node, Instant now)
     {
         counters["totem.uniform"] = node.IsUniform ? 1 : 0;
+        counters["totem.tolerated_pause_ms"] = (long)node.ToleratedPause.TotalMilliseconds;
+        counters["totem.detection_ms"] = (long)node.DetectionTime.TotalMilliseconds;
+        counters["totem.rotation_us"] = (long)node.RotationTime.TotalMicroseconds;
         foreach (var held in node.HeldOutAt(now))
         {
             counters[$"{RingStatus.HeldOutPrefix}{held.Node}"] = (long)(held.Until - now).TotalMilliseconds;

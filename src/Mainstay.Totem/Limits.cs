@@ -42,6 +42,18 @@ public static class Limits
     /// </summary>
     public const uint StayAwakeMs = 20;
 
+    /// <summary>
+    /// A larger ring of Mainstay nodes holds its token as soon as all have all messages. A sender gets a held token about as soon as
+    /// one that goes round such a ring.
+    /// </summary>
+    public const int SmallRingMax = 5;
+
+    /// <summary>
+    /// A ring of Mainstay nodes holds its token for at most this part of the time for which a member may be silent. Nobody
+    /// notices a failure while the token is held.
+    /// </summary>
+    public const int HoldsPerPatience = 30;
+
     /// <summary>How long a node is held out at most, unless losing it once costs more than a quarter of that: five minutes.</summary>
     public const uint HoldOutMaxMs = 300_000;
 

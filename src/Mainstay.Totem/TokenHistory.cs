@@ -35,6 +35,26 @@ public sealed class TokenHistory
         }
     }
 
+    /// <summary>
+    /// Median time from a token's departure to its return; zero before the second. Only at the representative does it
+    /// leave out the time for which an idle ring holds the token.
+    /// </summary>
+    public TimeSpan MedianAbsence
+    {
+        get
+        {
+            var absences = new List<TimeSpan>(_count);
+            for (var age = 1; age < _count; age++)
+            {
+                var index = (_last + Length - age) % Length;
+                if (!_entries[index].Sent.IsNever) absences.Add(_entries[(index + 1) % Length].Received - _entries[index].Sent);
+            }
+
+            absences.Sort();
+            return absences.Count == 0 ? TimeSpan.Zero : absences[absences.Count / 2];
+        }
+    }
+
     /// <summary>Mean number of packets that waited to be sent when a token came.</summary>
     public uint MeanBacklog
     {

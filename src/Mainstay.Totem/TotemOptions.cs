@@ -20,6 +20,22 @@ public sealed record TotemOptions
     /// <summary>Time that the representative keeps the token of an idle ring.</summary>
     public required TimeSpan Hold { get; init; }
 
+    /// <summary>Takes the place of a longer <see cref="Hold"/> where all members run Mainstay. Null keeps Corosync's timing.</summary>
+    public TimeSpan? ShortHold { get; init; }
+
+    /// <summary>How long an idle ring of Mainstay nodes keeps its token.</summary>
+    public TimeSpan UniformHold => ShortHold < Hold ? ShortHold.Value : Hold;
+
+    /// <summary>When a ring of Mainstay nodes sends its token again. A token that is held for less time is missed sooner.</summary>
+    public TimeSpan UniformRetransmit => ShortHold < Hold
+        ? Shorter(TokenRetransmit, Longer(2 * UniformHold, Ms(TimerMinimumMs)))
+        : TokenRetransmit;
+
+    /// <summary>The time without a token after which a ring of Mainstay nodes probes its members.</summary>
+    public TimeSpan LateAfter => UniformHold < UniformRetransmit
+        ? UniformHold + ((UniformRetransmit - UniformHold) / 8)
+        : UniformRetransmit;
+
     /// <summary>Resend period of join messages.</summary>
     public required TimeSpan Join { get; init; }
 
@@ -162,6 +178,15 @@ public sealed record TotemOptions
             PacketSizeMax = (int)mtu - (2 * Limits.MessageHeaderSize),
         };
     }
+
+    /// <summary>These options for a ring whose members are given up after a silence of this length.</summary>
+    /// <param name="patience">The silence.</param>
+    public TotemOptions WithPatience(TimeSpan patience) =>
+        this with { ShortHold = Longer(patience / Limits.HoldsPerPatience, Ms(HoldMinimumMs)) };
+
+    private static TimeSpan Shorter(TimeSpan one, TimeSpan other) => one < other ? one : other;
+
+    private static TimeSpan Longer(TimeSpan one, TimeSpan other) => one > other ? one : other;
 
     private static uint Effective(uint? value, uint @default) => value is > 0 ? value.Value : @default;
 

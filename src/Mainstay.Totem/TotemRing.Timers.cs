@@ -64,7 +64,11 @@ public sealed partial class TotemRing
         }
     }
 
-    private void ArmTokenRetransmit() => _timers.Arm(TotemTimer.TokenRetransmit, _now + _options.TokenRetransmit);
+    private void ArmTokenRetransmit() =>
+        _timers.Arm(TotemTimer.TokenRetransmit, _now + (HasShortTimers ? _options.UniformRetransmit : _options.TokenRetransmit));
+
+    /// <summary>A node that is alone has nobody to miss.</summary>
+    private bool HasShortTimers => _options.ShortHold is not null && RingMembers.Count > 1 && IsUniform;
 
     private void WarnAboutToken()
     {

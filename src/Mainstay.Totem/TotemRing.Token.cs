@@ -5,6 +5,8 @@ namespace Mainstay.Totem;
 /// <content>The regular token (spec/totem.md section 4).</content>
 public sealed partial class TotemRing
 {
+    private const int VisitsBeforeEarlyHold = 3;
+
     private readonly RegularToken _token = new();
 
     private TokenSequence _lastTokenSequence;
@@ -12,6 +14,9 @@ public sealed partial class TotemRing
     private MessageSequence _lastTokenAru;
     private uint _aruUnchangedCount;
     private uint _sequenceUnchangedCount;
+
+    /// <summary>Visits in a row at which nothing was new and every member had every message.</summary>
+    private int _completeVisits;
 
     /// <summary>From when nothing new was ordered, as far as <see cref="StaysAwake"/> counts it.</summary>
     private Instant _quietFrom = Instant.Never;
@@ -81,6 +86,7 @@ public sealed partial class TotemRing
         _pausePending = false;
         _orderedBefore = _lastTokenMessageSequence;
         NoteIdleness(token.Sequence);
+        HoldEarly(token);
         var held = IsRepresentative
             ? _sequenceUnchangedCount > _options.SequenceUnchangedLimit
             : _sequenceUnchangedCount >= _options.SequenceUnchangedLimit;
@@ -171,6 +177,20 @@ public sealed partial class TotemRing
         && _now - _quietFrom < _options.StayAwake
         && _members.Count > 1
         && IsUniform;
+
+    /// <summary>
+    /// Skips the remaining idle rotations of a large ring once every member has every message. The representative must see that
+    /// on three visits in a row. Each other member has seen it in between, so none takes the token for moving when it is held.
+    /// </summary>
+    private void HoldEarly(RegularToken token)
+    {
+        var isComplete = _sequenceUnchangedCount > 0 && token.Aru == token.Sequence && token.RequestCount == 0;
+        _completeVisits = isComplete ? Math.Min(_completeVisits + 1, VisitsBeforeEarlyHold) : 0;
+        if (_completeVisits < (IsRepresentative ? VisitsBeforeEarlyHold : 1)) return;
+        if (_sequenceUnchangedCount > _options.SequenceUnchangedLimit) return;
+        if (State != TotemState.Operational || _members.Count <= Limits.SmallRingMax || !IsUniform) return;
+        _sequenceUnchangedCount = _options.SequenceUnchangedLimit + 1;
+    }
 
     /// <summary>Retransmissions and new messages (spec/totem.md section 4.1 steps 8 to 12).</summary>
     /// <returns>Messages sent.</returns>
@@ -374,7 +394,7 @@ public sealed partial class TotemRing
         if (isParked)
         {
             Rule(TotemRule.TokenHeld);
-            _timers.Arm(TotemTimer.Hold, _now + _options.Hold);
+            _timers.Arm(TotemTimer.Hold, _now + (HasShortTimers ? _options.UniformHold : _options.Hold));
         }
 
         if (_options.Heartbeat > TimeSpan.Zero && !isParked)
@@ -418,6 +438,7 @@ public sealed partial class TotemRing
         }
 
         _sequenceUnchangedCount = 0;
+        _completeVisits = 0;
         if (IsRepresentative && _tokenParked)
         {
             Rule(TotemRule.HoldCancelReleasedToken);

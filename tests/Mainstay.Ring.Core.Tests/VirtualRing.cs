@@ -64,7 +64,7 @@ internal sealed class VirtualRing
         Assert.Empty(problems);
         var options = new RingNodeOptions
         {
-            Totem = totem!,
+            Totem = totem!.WithPatience(TimeSpan.FromMilliseconds(300)),
             Self = new NodeId(id),
             Nodes = [.. _ids.Select(i => new NodeId(i))],
             Quorum = _quorum(id),
@@ -72,6 +72,7 @@ internal sealed class VirtualRing
             ConfigVersion = configVersion,
             ProcessId = _announces(id) ? 1000 + id : 0,
             PeerPatience = TimeSpan.FromMilliseconds(300),
+            LeastJudgedPatience = TimeSpan.FromMilliseconds(300),
             Addresses = new SortedDictionary<uint,
                 IReadOnlyList<string>>(_ids.ToDictionary(i => i, i => (IReadOnlyList<string>)[$"10.0.0.{i}"])),
         };

@@ -25,7 +25,7 @@ internal sealed class PeerWatch
     public const int UnansweredMax = 10;
 
     /// <summary>Probes in a row, the last of which may still be answered, of a member that the ring waits for.</summary>
-    public const int StallMin = 3;
+    public const int StallMin = 4;
 
     /// <summary>So often the token may be late within <see cref="CountPatiences"/> times the patience.</summary>
     public const int LateMax = 8;
@@ -52,6 +52,9 @@ internal sealed class PeerWatch
     private Peer[] _peers = [];
     private Instant _countSince;
     private int _lateCount;
+
+    /// <summary>The factor on all that a member must do before it counts as stalling or lossy.</summary>
+    private int _leniency = 1;
     private TimeSpan _lateAfter;
     private TimeSpan _period;
     private Instant _nextRound;
@@ -63,8 +66,10 @@ internal sealed class PeerWatch
     /// <summary>Times of a configuration.</summary>
     /// <param name="lateAfter">Since the last token: it is late then, and probing begins.</param>
     /// <param name="patience">A member that does not answer for so long is gone.</param>
-    public void Apply(TimeSpan lateAfter, TimeSpan patience)
+    /// <param name="leastJudged">See <see cref="RingNodeOptions.LeastJudgedPatience"/>.</param>
+    public void Apply(TimeSpan lateAfter, TimeSpan patience, TimeSpan leastJudged = default)
     {
+        _leniency = (int)Math.Max(1, (leastJudged.Ticks + patience.Ticks - 1) / patience.Ticks);
         _lateAfter = lateAfter;
         _period = patience / UnansweredMax;
     }
@@ -168,12 +173,12 @@ internal sealed class PeerWatch
         Peer? silent = null;
         foreach (var peer in _peers)
         {
-            if (peer.MostUnanswered < StallMin) continue;
+            if (peer.MostUnanswered < StallMin * _leniency) continue;
             if (silent is not null) return;
             silent = peer;
         }
 
-        if (silent is { Unanswered: >= StallMin } && _peers.Length > 1) _stalled.Enqueue(silent.Node);
+        if (silent is not null && silent.Unanswered >= StallMin * _leniency && _peers.Length > 1) _stalled.Enqueue(silent.Node);
     }
 
     /// <summary>
@@ -182,7 +187,7 @@ internal sealed class PeerWatch
     /// </summary>
     private void NoteLateness(Instant now, IPeerContact contact)
     {
-        if (_lateCount == 0 || now - _countSince > _period * UnansweredMax * CountPatiences)
+        if (_lateCount == 0 || now - _countSince > _period * UnansweredMax * CountPatiences * _leniency)
         {
             _countSince = now;
             _lateCount = 1;
@@ -190,7 +195,7 @@ internal sealed class PeerWatch
             return;
         }
 
-        if (++_lateCount <= LateMax) return;
+        if (++_lateCount <= LateMax * _leniency) return;
         _lateCount = 0;
         Peer? lossy = null;
         foreach (var peer in _peers)

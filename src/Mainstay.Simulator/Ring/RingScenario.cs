@@ -155,8 +155,9 @@ public sealed partial record RingScenario
     private static TotemOptions Derive(TotemSettings settings, int nodeCount)
     {
         var problems = new List<TotemProblem>();
-        return TotemOptions.TryCreate(settings, nodeCount, isKnet: false, problems)
+        var options = TotemOptions.TryCreate(settings, nodeCount, isKnet: false, problems)
             ?? throw new InvalidOperationException($"the drawn options are refused: {problems[0].Option} {problems[0].Message}");
+        return options.WithPatience(options.Token);
     }
 }
 

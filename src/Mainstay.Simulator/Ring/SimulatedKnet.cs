@@ -23,7 +23,7 @@ internal sealed class SimulatedKnet : IPeerContact, IDisposable
         BinaryPrimitives.WriteUInt32LittleEndian(seed[4..], incarnation);
         Transport = new KnetTransport(SettingsOf(scenario, id), seed);
         _isUniform = scenario.IsUniform;
-        Watch.Apply(LateAfter(scenario.Options), scenario.Options.Token);
+        Watch.Apply(scenario.Options.LateAfter, scenario.Options.Token);
         Formation.Apply(scenario.Options.Token, scenario.Options.Token + scenario.Options.Consensus);
     }
 
@@ -56,11 +56,6 @@ internal sealed class SimulatedKnet : IPeerContact, IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => Transport.Dispose();
-
-    /// <summary>As the daemon has it (docs/operations/ring.md, "Failure detection").</summary>
-    private static TimeSpan LateAfter(TotemOptions options) => options.Hold < options.TokenRetransmit
-        ? options.Hold + ((options.TokenRetransmit - options.Hold) / 4)
-        : options.TokenRetransmit;
 
     private static KnetSettings SettingsOf(RingScenario scenario, uint id)
     {

@@ -1,0 +1,94 @@
+using Mainstay.Ring.Core.Detection;
+using Mainstay.Totem;
+
+namespace Mainstay.Ring.Core.Tests;
+
+/// <summary>How long a ring of Mainstay nodes keeps its token, and what that means for a failure. The patience is 300 ms here.</summary>
+public sealed class HoldTests
+{
+    [Theory]
+    [InlineData(0)]
+    [InlineData(7)]
+    [InlineData(14)]
+    [InlineData(33)]
+    [InlineData(51)]
+    public void A_host_that_is_switched_off_is_given_up_within_the_reported_times(int phase)
+    {
+        var ring = Form(3);
+        ring.Run(500 + phase);
+        Assert.Equal(300, ring[1].ToleratedPause.TotalMilliseconds);
+        Assert.InRange(ring[1].DetectionTime.TotalMilliseconds, 300, 330);
+
+        ring.PowerOff(3);
+        var elapsed = ring.RunUntil(() => ring.Log(1).Concat(ring.Log(2)).Any(line => line.Contains("considered lost")), 2000);
+
+        Assert.InRange(elapsed, 300, ring[1].DetectionTime.TotalMilliseconds + 1);
+    }
+
+    [Fact]
+    public void A_ring_with_a_Corosync_member_keeps_Corosyncs_hold()
+    {
+        var uniform = TokensWithin(Form(3), 3000);
+        var mixed = TokensWithin(Form(3, announces: id => id != 2), 3000);
+
+        Assert.InRange(uniform, 2 * mixed, 4 * mixed);
+    }
+
+    [Fact]
+    public void A_large_ring_rests_soon_after_a_message()
+    {
+        var ring = Form(8);
+        ring.Join(2, client: 1, "group", pid: 7);
+        ring.Run(500);
+        var idle = TokensWithin(ring, 300);
+
+        ring.Send(2, client: 1, "news");
+        var busy = TokensWithin(ring, 300);
+
+        // Corosync's rule would send the token round 30 times.
+        Assert.Contains(ring.Events(2, 1), line => line.Contains("news"));
+        Assert.InRange(busy - idle, 1, 10);
+    }
+
+    [Theory]
+    [InlineData(300, true)]
+    [InlineData(3000, false)]
+    public void A_short_patience_does_not_make_a_short_stall_count(int leastJudgedMs, bool counts)
+    {
+        var watch = new PeerWatch();
+        watch.Apply(TimeSpan.FromMilliseconds(20), TimeSpan.FromMilliseconds(300), TimeSpan.FromMilliseconds(leastJudgedMs));
+        watch.SetPeers([new NodeId(2), new NodeId(3)]);
+
+        // Node 3 is silent for 200 ms, and then the token comes again.
+        for (var now = 20; now <= 200; now += 30)
+        {
+            watch.HandleTimeout(Instant.FromMilliseconds(now), Instant.Zero, new Answers(now), isForming: false);
+        }
+
+        watch.HandleTimeout(Instant.FromMilliseconds(230), Instant.FromMilliseconds(225), new Answers(230), isForming: false);
+
+        Assert.Equal(counts, watch.TryTakeStalled(out _));
+    }
+
+    private static long TokensWithin(VirtualRing ring, int milliseconds)
+    {
+        var before = ring[2].Statistics.TokensSent;
+        ring.Run(milliseconds);
+        return ring[2].Statistics.TokensSent - before;
+    }
+
+    private static VirtualRing Form(int size, Predicate<uint>? announces = null)
+    {
+        uint[] ids = [.. Enumerable.Range(1, size).Select(id => (uint)id)];
+        var ring = new VirtualRing(ids, announces: announces ?? (_ => true));
+        ring.RunUntilFormed(ids);
+        ring.Run(500);
+        return ring;
+    }
+
+    /// <summary>Only node 2 answers.</summary>
+    private sealed class Answers(int nowMs) : IPeerContact
+    {
+        public Instant LastHeard(NodeId node) => node.Value == 2 ? Instant.FromMilliseconds(nowMs) : Instant.Zero;
+    }
+}
