@@ -125,6 +125,7 @@ internal sealed partial class RingDaemon
                 Stop(output.Text ?? "terminated", output.Number == 0 ? 0 : _arguments.IsSupervised ? StayDownExitCode : FailedExitCode);
                 break;
             default:
+                if (output.Kind == RingOutputKind.QuorumChanged && _node.Quorum.Members.Count > 1) _ = _store.ReserveAhead();
                 _clients.Deliver(output);
                 _libraries.Deliver(output);
                 break;

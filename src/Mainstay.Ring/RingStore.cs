@@ -13,9 +13,19 @@ internal sealed class RingStore : IDisposable
     private const int SequenceSize = 8;
     private const int VotesSize = 4;
 
+    /// <summary>Each attempt at a new ring adds four, so this is enough for eight attempts.</summary>
+    private const ulong Reserve = 32;
+
     private readonly SafeFileHandle _sequenceFile;
     private readonly string _sequencePath;
     private readonly string _votesPath;
+    private readonly Errands _errands = new();
+    private readonly Lock _writing = new();
+
+    // The file has at least this number. It only rises while the daemon runs.
+    private ulong _onDisk;
+    private ulong _reservedFor;
+    private bool _isClosed;
 
     private RingStore(SafeFileHandle sequenceFile, string sequencePath, string votesPath)
     {
@@ -24,7 +34,7 @@ internal sealed class RingStore : IDisposable
         _votesPath = votesPath;
     }
 
-    /// <summary>The sequence found at the start; 0 where there was none.</summary>
+    /// <summary>The last sequence in use. At the start it is the one that was found, or 0.</summary>
     public ulong Sequence { get; private set; }
 
     /// <summary>The tracked expected votes found at the start; 0 where there were none.</summary>
@@ -59,7 +69,7 @@ internal sealed class RingStore : IDisposable
 
         try
         {
-            store.WriteSequence(store.Sequence);
+            store.Raise(store.Sequence);
             if (isNew) DurableFile.FlushDirectory(directory);
         }
         catch (IOException)
@@ -75,10 +85,27 @@ internal sealed class RingStore : IDisposable
     /// <exception cref="IOException">It is not stored; the caller must not use it. The message names the path and the reason.</exception>
     public void WriteSequence(ulong sequence)
     {
-        Span<byte> buffer = stackalloc byte[SequenceSize];
-        BinaryPrimitives.WriteUInt64LittleEndian(buffer, sequence);
-        Write(_sequenceFile, buffer, $"the ring id cannot be stored in {_sequencePath}");
+        if (sequence > Volatile.Read(ref _onDisk)) Raise(sequence);
         Sequence = sequence;
+    }
+
+    /// <summary>
+    /// Stores a higher sequence in the background, so that the next ring does not wait for the disk. A busy disk would delay a
+    /// failover, and could keep this node silent for longer than the others tolerate. After a crash the node skips the numbers between.
+    /// </summary>
+    /// <returns>A task that ends with the write. Nobody has to wait for it.</returns>
+    public Task ReserveAhead()
+    {
+        if (_reservedFor == Sequence) return Task.CompletedTask;
+        _reservedFor = Sequence;
+        var reserved = Sequence + Reserve;
+        var written = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _errands.Add(() =>
+        {
+            TryWrite(() => Raise(reserved));
+            written.SetResult();
+        });
+        return written.Task;
     }
 
     /// <summary>Stores the tracked expected votes durably.</summary>
@@ -94,7 +121,45 @@ internal sealed class RingStore : IDisposable
         if (isNew) DurableFile.FlushDirectory(Path.GetDirectoryName(Path.GetFullPath(_votesPath))!);
     }
 
-    public void Dispose() => _sequenceFile.Dispose();
+    /// <summary>Gives the unused numbers back, so that an orderly restart counts on as Corosync does.</summary>
+    public void Dispose()
+    {
+        _errands.Dispose();
+        lock (_writing)
+        {
+            if (!_isClosed && _onDisk > Sequence) TryWrite(() => Store(Sequence));
+            _isClosed = true;
+            _sequenceFile.Dispose();
+        }
+    }
+
+    private static void TryWrite(Action write)
+    {
+        try
+        {
+            write();
+        }
+        catch (IOException)
+        {
+            // The file still has a number that is high enough. The first write that is needed will report the fault.
+        }
+    }
+
+    private void Raise(ulong sequence)
+    {
+        lock (_writing)
+        {
+            if (!_isClosed && sequence >= _onDisk) Store(sequence);
+        }
+    }
+
+    private void Store(ulong sequence)
+    {
+        Span<byte> buffer = stackalloc byte[SequenceSize];
+        BinaryPrimitives.WriteUInt64LittleEndian(buffer, sequence);
+        Write(_sequenceFile, buffer, $"the ring id cannot be stored in {_sequencePath}");
+        Volatile.Write(ref _onDisk, sequence);
+    }
 
     private static void Write(SafeFileHandle file, ReadOnlySpan<byte> bytes, string refusal)
     {

@@ -36,6 +36,30 @@ public sealed partial class StorageTests
     }
 
     [Fact]
+    public async Task Reserved_numbers_need_no_write_and_an_orderly_end_gives_the_rest_back()
+    {
+        var folder = Directory.CreateTempSubdirectory("mainstay-ring-store-");
+        var file = Path.Combine(folder.FullName, "ringid_7");
+        using (var store = RingStore.Open(folder.FullName, 7))
+        {
+            store.WriteSequence(8);
+            await store.ReserveAhead();
+
+            // After a crash at any of these points, the node would begin above all numbers that it has used.
+            store.WriteSequence(12);
+            Assert.Equal(40ul, OnDisk());
+            store.WriteSequence(44);
+            Assert.Equal(44ul, OnDisk());
+            await store.ReserveAhead();
+        }
+
+        Assert.Equal(44ul, OnDisk());
+        folder.Delete(recursive: true);
+
+        ulong OnDisk() => BitConverter.ToUInt64(File.ReadAllBytes(file));
+    }
+
+    [Fact]
     public async Task A_full_disk_is_noticed_before_the_first_packet()
     {
         using var cluster = new DaemonCluster(1);
