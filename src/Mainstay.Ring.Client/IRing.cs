@@ -36,6 +36,12 @@ public interface IRing : IAsyncDisposable
     /// </summary>
     ValueTask MulticastAsync(ReadOnlyMemory<byte> payload, CancellationToken cancellationToken);
 
+    /// <summary>Multicasts several messages in their order. Messages that the daemon gets together can share packets.</summary>
+    async ValueTask MulticastAllAsync(IReadOnlyList<ReadOnlyMemory<byte>> payloads, CancellationToken cancellationToken)
+    {
+        foreach (var payload in payloads) await MulticastAsync(payload, cancellationToken).ConfigureAwait(false);
+    }
+
     /// <summary>A key of the daemon's configuration (<c>runtime.config.totem.token</c> ...) as text; null where there is none.</summary>
     Task<string?> GetSettingAsync(string key, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 

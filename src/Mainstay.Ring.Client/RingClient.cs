@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net.Sockets;
@@ -138,6 +139,26 @@ public sealed partial class RingClient : IRing
     }
 
     /// <inheritdoc/>
+    public async ValueTask MulticastAllAsync(IReadOnlyList<ReadOnlyMemory<byte>> payloads, CancellationToken cancellationToken)
+    {
+        if (payloads.Count < 2 || payloads.Any(payload => payload.Length is 0 or > RingProtocol.MessageSizeMax))
+        {
+            foreach (var payload in payloads) await MulticastAsync(payload, cancellationToken).ConfigureAwait(false);
+            return;
+        }
+
+        // The daemon takes the requests in their order, and has no reason to refuse one but not the last. One answer is enough.
+        var writer = new FrameWriter();
+        var earlier = new ArrayBufferWriter<byte>();
+        foreach (var payload in payloads.SkipLast(1))
+        {
+            earlier.Write(writer.Begin(FrameKind.Multicast, RingProtocol.Unanswered).Bytes(payload.Span).Finish());
+        }
+
+        await RequestAsync(w => w.Bytes(payloads[^1].Span), FrameKind.Multicast, earlier, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
     public async Task<string?> GetSettingAsync(string key, CancellationToken cancellationToken)
     {
         try
@@ -237,7 +258,11 @@ public sealed partial class RingClient : IRing
         }
     }
 
-    private async Task<Reply> RequestAsync(Action<FrameWriter> body, FrameKind kind, CancellationToken cancellationToken)
+    private Task<Reply> RequestAsync(Action<FrameWriter> body, FrameKind kind, CancellationToken cancellationToken) =>
+        RequestAsync(body, kind, earlierFrames: null, cancellationToken);
+
+    private async Task<Reply> RequestAsync(
+        Action<FrameWriter> body, FrameKind kind, ArrayBufferWriter<byte>? earlierFrames, CancellationToken cancellationToken)
     {
         var id = Interlocked.Increment(ref _lastRequest);
         if (id == RingProtocol.Unanswered) id = Interlocked.Increment(ref _lastRequest);
@@ -247,7 +272,7 @@ public sealed partial class RingClient : IRing
         {
             // After the entry is there: either the end of the connection sees it, or this sees the end.
             if (Volatile.Read(ref _end) is { } end) throw new RingException(_endError, end.Reason);
-            await SendAsync(body, kind, id, cancellationToken).ConfigureAwait(false);
+            await SendAsync(body, kind, id, earlierFrames, cancellationToken).ConfigureAwait(false);
             var reply = await completion.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
             return reply.Error == RingError.None ? reply : throw new RingException(reply.Error, reply.Refusal);
         }
@@ -257,7 +282,8 @@ public sealed partial class RingClient : IRing
         }
     }
 
-    private async Task SendAsync(Action<FrameWriter> body, FrameKind kind, uint id, CancellationToken cancellationToken)
+    private async Task SendAsync(
+        Action<FrameWriter> body, FrameKind kind, uint id, ArrayBufferWriter<byte>? earlierFrames, CancellationToken cancellationToken)
     {
         await _sending.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
@@ -265,6 +291,8 @@ public sealed partial class RingClient : IRing
             _writer.Begin(kind, id);
             body(_writer);
             var frame = _writer.FinishMemory();
+            earlierFrames?.Write(frame.Span);
+            frame = earlierFrames?.WrittenMemory ?? frame;
 
             // A frame that was begun must be finished: half a frame would garble all that follow.
             while (!frame.IsEmpty) frame = frame[await _socket.SendAsync(frame, SocketFlags.None, _closing.Token).ConfigureAwait(false)..];

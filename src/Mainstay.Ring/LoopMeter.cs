@@ -7,6 +7,7 @@ internal sealed class LoopMeter
 {
     private long _allocatedBefore;
     private bool _isMeasured;
+    private Instant _turnEnded;
 
     /// <summary>The longest time between two waits: nothing is read and sent meanwhile but what that turn does, microseconds.</summary>
     public long LongestTurnMicroseconds { get; private set; }
@@ -24,7 +25,9 @@ internal sealed class LoopMeter
     public TimeSpan NoteWakeup(Instant deadline, Instant now)
     {
         if (deadline.IsNever || now <= deadline) return TimeSpan.Zero;
-        var late = now - deadline;
+
+        // A core names a time in the past for work that is due at once. The loop cannot have woken before it began to wait.
+        var late = now - (deadline < _turnEnded ? _turnEnded : deadline);
         LatestWakeupMicroseconds = Math.Max(LatestWakeupMicroseconds, late.Ticks / TimeSpan.TicksPerMicrosecond);
         return late;
     }
@@ -33,6 +36,7 @@ internal sealed class LoopMeter
     public TimeSpan NoteTurn(Instant woke, Instant now)
     {
         Turns++;
+        _turnEnded = now;
         var allocated = GC.GetAllocatedBytesForCurrentThread();
         if (_isMeasured) AllocatedBytes += allocated - _allocatedBefore;
         _allocatedBefore = allocated;

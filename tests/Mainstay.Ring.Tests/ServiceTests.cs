@@ -117,6 +117,40 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    public void A_deadline_from_before_the_wait_is_no_late_wakeup()
+    {
+        var meter = new LoopMeter();
+        meter.NoteTurn(Instant.FromMilliseconds(9000), Instant.FromMilliseconds(9001));
+
+        Assert.Equal(TimeSpan.FromMilliseconds(2), meter.NoteWakeup(Instant.Zero, Instant.FromMilliseconds(9003)));
+    }
+
+    [Fact]
+    public async Task Messages_that_are_sent_together_arrive_in_order_and_share_packets()
+    {
+        const int Count = 300;
+        using var cluster = new DaemonCluster(2);
+        cluster.Start(1);
+        cluster.Start(2);
+        await using var ring = await cluster.ConnectAsync(1);
+        await DaemonCluster.UntilAsync<RingQuorumChange>(ring, change => change.Members.Count == 2);
+        await ring.JoinAsync("batch", Cancellation);
+        var before = await PacketsAsync();
+
+        await ring.MulticastAllAsync([.. Enumerable.Range(0, Count).Select(BitConverter.GetBytes)], Cancellation);
+
+        for (var number = 0; number < Count; number++)
+        {
+            var message = await DaemonCluster.UntilAsync<RingMessage>(ring, _ => true);
+            Assert.Equal(number, BitConverter.ToInt32(message.Payload.Span));
+        }
+
+        Assert.InRange(await PacketsAsync() - before, 1ul, Count / 3ul);
+
+        async Task<ulong> PacketsAsync() => (await ring.Statistics.GetAsync("stats.srp.mcast_tx", Cancellation)).ToUInt64();
+    }
+
+    [Fact]
     public async Task Votes_links_and_groups_are_told()
     {
         using var cluster = new DaemonCluster(2);

@@ -21,6 +21,9 @@ internal interface IRingListener
 internal sealed class RingSession(
     Func<CancellationToken, Task<IRing>> connect, string place, string group, IRingListener listener, ILogger logger)
 {
+    /// <summary>Messages that wait are handed to the ring together, until they have this size.</summary>
+    private const int BatchBytes = 32 * 1024;
+
     private Channel<ReadOnlyMemory<byte>> _outgoing = Channel.CreateUnbounded<ReadOnlyMemory<byte>>();
     private volatile IRing? _ring;
     private volatile bool _isLeaving;
@@ -112,14 +115,27 @@ internal sealed class RingSession(
         }
     }
 
+    private static List<ReadOnlyMemory<byte>> TakeBatch(ChannelReader<ReadOnlyMemory<byte>> outgoing)
+    {
+        var batch = new List<ReadOnlyMemory<byte>>();
+        var size = 0;
+        while (size < BatchBytes && outgoing.TryRead(out var payload))
+        {
+            batch.Add(payload);
+            size += payload.Length;
+        }
+
+        return batch;
+    }
+
     /// <summary>Sends until the session ends. Null, or the problem that has ended it.</summary>
     private async Task<string?> SendAsync(IRing ring, ChannelReader<ReadOnlyMemory<byte>> outgoing, CancellationToken ending)
     {
         try
         {
-            await foreach (var payload in outgoing.ReadAllAsync(ending).ConfigureAwait(false))
+            while (await outgoing.WaitToReadAsync(ending).ConfigureAwait(false))
             {
-                await ring.MulticastAsync(payload, ending).ConfigureAwait(false);
+                await ring.MulticastAllAsync(TakeBatch(outgoing), ending).ConfigureAwait(false);
             }
 
             return null;
