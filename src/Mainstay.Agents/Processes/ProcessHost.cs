@@ -22,6 +22,12 @@ internal sealed unsafe class ProcessHost : IDisposable
     private const int BusyAttemptsMax = 20;
     private const int BusyPauseMs = 5;
 
+    /// <summary>
+    /// Programs that have ended are reaped between so many starts. Each start has to close the descriptors of all programs that
+    /// are not reaped yet, so a long queue would otherwise take quadratic time.
+    /// </summary>
+    private const int CommandsPerTurnMax = 8;
+
     private readonly string _workingDirectory;
     private readonly Action<string> _warn;
     private readonly ConcurrentQueue<HostCommand> _commands = new();
@@ -102,7 +108,7 @@ internal sealed unsafe class ProcessHost : IDisposable
         PrepareThread();
         while (!_isDisposed)
         {
-            while (_commands.TryDequeue(out var command)) Execute(command);
+            for (var count = 0; count < CommandsPerTurnMax && _commands.TryDequeue(out var command); count++) Execute(command);
             WaitForEvents();
         }
 
@@ -215,8 +221,10 @@ internal sealed unsafe class ProcessHost : IDisposable
             if (child.InFd >= 0) fds[count++] = new PollFd { Fd = child.InFd, Events = POLLOUT };
         }
 
+        var timeoutMs = isPidFdMissing ? FallbackPollMs : -1;
+        if (!_commands.IsEmpty) timeoutMs = 0;
         int ready;
-        fixed (PollFd* first = fds) ready = poll(first, (nuint)count, isPidFdMissing ? FallbackPollMs : -1);
+        fixed (PollFd* first = fds) ready = poll(first, (nuint)count, timeoutMs);
         if (ready < 0) return;
         if (fds[0].Revents != 0) ReadWake();
         var next = 1;
