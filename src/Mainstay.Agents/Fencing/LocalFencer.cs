@@ -12,17 +12,18 @@ public sealed class LocalFencer
     private static readonly TimeSpan ListLifetime = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// How long a list that names the target is believed while it is read anew in the background. Safe, because the list only
-    /// says which device to try: a
-    /// device that no longer knows the node fails, and the next one is tried. The reference asks again each time, in the middle
-    /// of the recovery.
+    /// How long a list that names the target is believed. That is safe, because the list only says which device to try. A device
+    /// that no longer knows the node fails, and the next one is tried. Pacemaker asks again in the middle of the recovery.
     /// </summary>
     private static readonly TimeSpan ListTrust = TimeSpan.FromHours(1);
+
+    /// <summary>The list is read again in the background before it is too old to be believed.</summary>
+    private static readonly TimeSpan ListRenewal = TimeSpan.FromMinutes(50);
 
     /// <summary>
     /// When a new device is asked for its list, so that it is known before a node fails; late enough not to slow down a start.
     /// </summary>
-    private static readonly TimeSpan WarmUpDelay = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WarmUpDelay = TimeSpan.FromSeconds(3);
 
     private readonly AgentRuntime _runtime;
     private readonly FenceAgentRunner _agents;
@@ -155,6 +156,10 @@ public sealed class LocalFencer
 
             var result = await RunAttemptsAsync(device, request, command, metadata, timeout, cancellationToken);
             if (request.Action is "monitor" or "list" or "status" && result.Status == ExecutionStatus.Done) entry.IsVerified = true;
+
+            // The device may have failed because it no longer knows the target. The next attempt should know that.
+            var isRefused = request.Action is "off" or "reboot" && !result.IsSuccess && !cancellationToken.IsCancellationRequested;
+            if (isRefused && entry.Targets is not null) _ = ListTargetsAsync(entry, (int)ListLifetime.TotalMilliseconds);
             return result;
         }
         finally
@@ -169,9 +174,16 @@ public sealed class LocalFencer
         var metadata = await MetadataAsync(device, CancellationToken.None);
         if (device.CheckWith(metadata) != FenceTargetCheck.DynamicList) return;
         await Task.Delay(WarmUpDelay, _runtime.Time);
-        RegisteredDevice? entry;
-        lock (_gate) entry = _devices.Find(d => ReferenceEquals(d.Device, device));
-        if (entry is not null) await ListTargetsAsync(entry, (int)ListLifetime.TotalMilliseconds);
+        while (EntryOf(device) is { } entry)
+        {
+            await ListTargetsAsync(entry, (int)ListLifetime.TotalMilliseconds);
+            await Task.Delay(ListRenewal, _runtime.Time);
+        }
+    }
+
+    private RegisteredDevice? EntryOf(FenceDevice device)
+    {
+        lock (_gate) return _devices.Find(entry => ReferenceEquals(entry.Device, device));
     }
 
     /// <summary>Whether agent and parameters are equal. Only the configuration says what a device provides.</summary>
@@ -299,11 +311,8 @@ public sealed class LocalFencer
                 return await HasStatusAsync(device, target, timeoutMs, cancellationToken);
         }
 
-        if (entry.Targets is { } known && IsIn(known, device, target) && _runtime.Elapsed() - entry.TargetsAt < ListTrust)
-        {
-            if (_runtime.Elapsed() - entry.TargetsAt >= ListLifetime) _ = ListTargetsAsync(entry, timeoutMs);
-            return true;
-        }
+        // A device does one thing at a time, so even a list in the background would delay the fencing.
+        if (entry.Targets is { } known && IsIn(known, device, target) && _runtime.Elapsed() - entry.TargetsAt < ListTrust) return true;
 
         var targets = await ListTargetsAsync(entry, timeoutMs).WaitAsync(cancellationToken);
         if (targets is not null) return IsIn(targets, device, target);
