@@ -1,3 +1,4 @@
+using System.Text;
 using System.Xml.Linq;
 using Mainstay.Reports;
 
@@ -52,7 +53,7 @@ public sealed class CibDocument
         {
             if (!_isPacked) return _xml;
             _isPacked = false;
-            HistoryPacker.Expand(_xml.Root!, CibLimits.Default);
+            HistoryPacker.Expand(_xml.Root!);
             return _xml;
         }
     }
@@ -137,6 +138,34 @@ public sealed class CibDocument
             : Parse(bytes, source, limits);
     }
 
+    /// <summary>
+    /// Reads a document that Mainstay has printed. The result is that of <see cref="Parse(string, string?, CibLimits?)"/>, and
+    /// it takes less than half the time.
+    /// </summary>
+    /// <param name="text">The XML text.</param>
+    public static CibParseResult ParsePrinted(string text)
+    {
+        var plain = PlainReader.TryRead(Encoding.UTF8.GetBytes(text), CibLimits.Default, packsHistories: false);
+        return plain?.Root?.Is("cib") == true ? new CibParseResult(new CibDocument(plain), []) : Parse(text);
+    }
+
+    /// <summary>
+    /// Makes this document what <see cref="ParsePrinted"/> would return for its compact text, if that needs no parsing. That holds
+    /// for a document of elements and attributes alone. The caller must not use this object afterwards.
+    /// </summary>
+    /// <returns>The document, or null if its text has to be parsed.</returns>
+    public CibDocument? TryReuseAsPrinted()
+    {
+        if (_isPacked || _xml.FirstNode != _xml.LastNode || _xml.Declaration is not null) return null;
+        foreach (var node in _xml.DescendantNodes())
+        {
+            if (node is not XElement element || !CibElements.IsPrintedExactly(element)) return null;
+            element.MoveToFirstLine();
+        }
+
+        return new CibDocument(_xml);
+    }
+
     /// <summary>An empty configuration of the newest schema, version 0.0.0.</summary>
     public static CibDocument CreateEmpty() => new(new XDocument(new XElement(
         "cib",
@@ -176,6 +205,18 @@ public sealed class CibDocument
         _ => ConfigurationSections.Contains(name, StringComparer.Ordinal) ? $"/cib/configuration/{name}" : null,
     };
 
+    /// <summary>
+    /// Gives an empty <c>lrm_resources</c> of this document its content. The elements are made only if somebody asks for
+    /// <see cref="Xml"/>, <see cref="Root"/> or <see cref="Status"/>.
+    /// </summary>
+    /// <param name="resources">The element.</param>
+    /// <param name="histories">The histories in document order.</param>
+    public void PackHistories(XElement resources, IReadOnlyList<RecordedResource> histories)
+    {
+        resources.AddAnnotation(new ValueHistory(histories));
+        _isPacked = true;
+    }
+
     /// <summary>A deep copy; line numbers are kept.</summary>
     public CibDocument Clone()
     {
@@ -191,7 +232,7 @@ public sealed class CibDocument
 
     /// <summary>The XML text.</summary>
     /// <param name="style">Pretty (ends with a newline) or compact (does not).</param>
-    public string ToXml(CibPrintStyle style = CibPrintStyle.Pretty) => CibWriter.Print(Xml, style);
+    public string ToXml(CibPrintStyle style = CibPrintStyle.Pretty) => CibWriter.Print(_xml, style);
 
     private static CibParseResult FromRead(XmlReadResult read)
     {

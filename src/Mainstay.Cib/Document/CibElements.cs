@@ -43,8 +43,29 @@ public static class CibElements
     {
         if (line > 0)
         {
-            element.AddAnnotation(new SourceLine(line));
+            element.AddAnnotation(line == 1 ? SourceLine.First : new SourceLine(line));
         }
+    }
+
+    /// <summary>Gives an element the line that it has in a compact document.</summary>
+    internal static void MoveToFirstLine(this XElement element)
+    {
+        if (element.Annotation<SourceLine>() == SourceLine.First) return;
+        element.RemoveAnnotations<object>();
+        element.AddAnnotation(SourceLine.First);
+    }
+
+    /// <summary>Whether an element's tag is certain to be the same after it has been printed and parsed.</summary>
+    internal static bool IsPrintedExactly(XElement element)
+    {
+        if (element.Name.Namespace != XNamespace.None) return false;
+        for (var attribute = element.FirstAttribute; attribute is not null; attribute = attribute.NextAttribute)
+        {
+            if (attribute.IsNamespaceDeclaration || attribute.Name.Namespace != XNamespace.None) return false;
+            if (attribute.Value.AsSpan().ContainsAnyExceptInRange(' ', '~')) return false;
+        }
+
+        return true;
     }
 
     internal static void CopyLines(XElement from, XElement to)
@@ -60,5 +81,9 @@ public static class CibElements
         }
     }
 
-    private sealed record SourceLine(int Number);
+    private sealed record SourceLine(int Number)
+    {
+        /// <summary>All elements of a compact document stand in this line.</summary>
+        public static SourceLine First { get; } = new(1);
+    }
 }

@@ -29,6 +29,17 @@ public readonly record struct CibVersion(int AdminEpoch, int Epoch, int NumUpdat
         IntegerText.AtLeast(element.Value("epoch"), 0),
         IntegerText.AtLeast(element.Value("num_updates"), 0));
 
+    /// <summary>The version of a document that Mainstay has printed; 0.0.0 if the text is no CIB. Only its first tag is read.</summary>
+    /// <param name="xml">The document.</param>
+    public static CibVersion OfPrinted(string xml)
+    {
+        // The writer escapes this character in values, so the first one ends the tag.
+        var end = xml.IndexOf('>', StringComparison.Ordinal);
+        var beginsWithRoot = end > 0 && xml.StartsWith("<cib ", StringComparison.Ordinal) && xml[end - 1] != '/';
+        var root = beginsWithRoot ? CibDocument.Parse(xml[..end] + "/>").Document : null;
+        return (root ?? CibDocument.Parse(xml).Document)?.Version ?? default;
+    }
+
     /// <summary>Reads <c>A.E.N</c>.</summary>
     /// <param name="text">The text.</param>
     /// <param name="version">The version.</param>

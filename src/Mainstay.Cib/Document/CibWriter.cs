@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text;
 using System.Xml.Linq;
@@ -11,6 +12,10 @@ public static class CibWriter
 {
     // Agents and people give texts with control characters, which XML cannot hold: one of them must not spoil the whole document.
     private const char Replacement = '\ufffd';
+
+    // Nearly all values consist of these characters, which need no escape.
+    private static readonly SearchValues<char> Harmless =
+        SearchValues.Create(" #%+,-./0123456789:;=@ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz");
 
     /// <summary>Prints a document; the declaration is dropped, comments outside the root are kept.</summary>
     /// <param name="document">The document.</param>
@@ -91,6 +96,13 @@ public static class CibWriter
 
     private static void AppendElement(StringBuilder text, XElement element, CibPrintStyle style, int level)
     {
+        if (element.FirstNode is null && element.Annotation<PackedHistory>() is { } packed)
+        {
+            // The elements of one node's history are garbage before those of the next are made.
+            element = new XElement(element.Name, element.Attributes());
+            packed.ExpandInto(element);
+        }
+
         AppendOpenTag(text, element);
         if (element.FirstNode is null)
         {
@@ -145,6 +157,12 @@ public static class CibWriter
 
     internal static void AppendEscaped(StringBuilder text, string value, bool isAttribute)
     {
+        if (!value.AsSpan().ContainsAnyExcept(Harmless))
+        {
+            text.Append(value);
+            return;
+        }
+
         foreach (var character in value)
         {
             switch (character)

@@ -48,7 +48,7 @@ internal ref struct PlainReader
     }
 
     /// <summary>Reads the content of a packed history into its element.</summary>
-    public static void ReadInto(XElement parent, PackedHistory packed, CibLimits limits)
+    public static void ReadInto(XElement parent, TextHistory packed, CibLimits limits)
     {
         var reader = new PlainReader(packed.Text, packed.Start, packed.End, packed.Line, limits, packsHistories: false);
         bool isRead = reader.TryReadNodes(parent);
@@ -145,7 +145,7 @@ internal ref struct PlainReader
         int line = _scanner.Line;
         var history = new HistoryScanner(_bytes, start, line, _resources!, _limits.AttributeCountMax);
         if (!history.TryRead(out var resources, out var after)) return;
-        element.AddAnnotation(new PackedHistory(_bytes, start, after.Position, line, resources));
+        element.AddAnnotation(new TextHistory(_bytes, start, after.Position, line, resources));
         _scanner = after;
     }
 

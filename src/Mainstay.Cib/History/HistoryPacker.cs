@@ -11,13 +11,13 @@ internal static class HistoryPacker
     private const string ElementName = "lrm_resources";
 
     /// <summary>Replaces packed histories by their elements.</summary>
-    public static void Expand(XElement root, CibLimits limits)
+    public static void Expand(XElement root)
     {
         foreach (var element in root.Descendants(ElementName).ToList())
         {
             if (element.Annotation<PackedHistory>() is not { } packed) continue;
             element.RemoveAnnotations<PackedHistory>();
-            PlainReader.ReadInto(element, packed, limits);
+            packed.ExpandInto(element);
         }
     }
 

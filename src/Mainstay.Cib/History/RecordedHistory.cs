@@ -27,9 +27,7 @@ public sealed class RecordedResource
     /// <summary>The value of an attribute, or null.</summary>
     /// <param name="attribute">The attribute's name.</param>
     /// <returns>The value; the text is looked up at each call.</returns>
-    public string? Text(string attribute) => _source is XElement element
-        ? element.Value(attribute)
-        : PackedText.Value((byte[])_source, _position, attribute);
+    public string? Text(string attribute) => RecordedSource.Value(_source, _position, attribute);
 
     /// <summary>Whether the agent is this one; null stands for a part that is not given.</summary>
     /// <param name="agentClass">Agent standard.</param>
@@ -43,13 +41,15 @@ public sealed class RecordedResource
     /// <summary>A new element with the same attributes.</summary>
     /// <param name="name">The element's name.</param>
     /// <returns>The element, without content.</returns>
-    public XElement ToElement(string name)
-    {
-        if (_source is XElement element) return new XElement(name, element.Attributes());
-        var made = new XElement(name);
-        foreach (var (attribute, value) in PackedText.All((byte[])_source, _position)) made.Add(new XAttribute(attribute, value));
-        return made;
-    }
+    public XElement ToElement(string name) => RecordedSource.ToElement(_source, _position, name);
+
+    /// <summary>A history that is kept as values.</summary>
+    /// <param name="id">The name under which the history is kept.</param>
+    /// <param name="attributes">The attributes of its element.</param>
+    /// <param name="operations">The operations in document order.</param>
+    /// <returns>The history.</returns>
+    public static RecordedResource Of(string id, IRecordedAttributes attributes, RecordedOperation[] operations) =>
+        new(attributes, 0, null, id, operations);
 
     /// <summary>The histories of one <c>lrm_resources</c>, packed or not; resources without id are left out.</summary>
     /// <param name="resources">The element <c>lrm_resources</c>.</param>
@@ -82,25 +82,4 @@ public sealed class RecordedResource
             yield return new RecordedResource(element, 0, null, id, [.. operations]);
         }
     }
-}
-
-/// <summary>
-/// The content of one <c>lrm_resources</c> as text, instead of elements. It is an annotation of the element until somebody asks for the
-/// elements.
-/// </summary>
-internal sealed class PackedHistory(byte[] text, int start, int end, int line, List<RecordedResource> resources)
-{
-    public List<RecordedResource> Resources { get; } = resources;
-
-    /// <summary>The text of the whole document.</summary>
-    public byte[] Text { get; } = text;
-
-    /// <summary>Where the content begins, after the start tag.</summary>
-    public int Start { get; } = start;
-
-    /// <summary>Where the content ends, before the end tag.</summary>
-    public int End { get; } = end;
-
-    /// <summary>Line of the first byte of the content.</summary>
-    public int Line { get; } = line;
 }

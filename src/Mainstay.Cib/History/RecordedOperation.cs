@@ -10,7 +10,7 @@ public sealed class RecordedOperation
 {
     private const string LastFailureSuffix = "_last_failure_0";
 
-    // An XElement, or the UTF-8 text of the document with the position of the element's attributes.
+    // RecordedSource reads the attributes from these two fields.
     private readonly object _source;
     private readonly int _position;
 
@@ -54,9 +54,7 @@ public sealed class RecordedOperation
     /// <summary>The value of an attribute, or null.</summary>
     /// <param name="attribute">The attribute's name.</param>
     /// <returns>The value; the text is looked up at each call.</returns>
-    public string? Text(string attribute) => _source is XElement element
-        ? element.Value(attribute)
-        : PackedText.Value((byte[])_source, _position, attribute);
+    public string? Text(string attribute) => RecordedSource.Value(_source, _position, attribute);
 
     /// <summary>Whether two operations have the same value of an attribute.</summary>
     /// <param name="attribute">The attribute's name.</param>
@@ -88,6 +86,19 @@ public sealed class RecordedOperation
 
         return facts.IsComplete ? new RecordedOperation(element, 0, facts) : null;
     }
+
+    /// <summary>An operation that is kept as values.</summary>
+    /// <param name="attributes">All its attributes.</param>
+    /// <param name="numbers">The same values as those attributes have.</param>
+    /// <returns>The operation.</returns>
+    public static RecordedOperation Of(IRecordedAttributes attributes, in RecordedNumbers numbers)
+    {
+        var facts = Facts.None;
+        facts.Take(numbers);
+        return new RecordedOperation(attributes, 0, facts);
+    }
+
+    internal XElement ToElement() => RecordedSource.ToElement(_source, _position, "lrm_rsc_op");
 
     /// <summary>The operation whose attributes stand at a position of a text and were taken already.</summary>
     internal static RecordedOperation? Packed(byte[] text, int position, in Facts facts) =>
@@ -133,11 +144,22 @@ public sealed class RecordedOperation
                     SetExecutionStatus(IntegerText.TryReadLeading(value, out long execution) ? execution : -2);
                     break;
                 case "transition-key":
-                    TargetResult = RecordedKey.TryRead(value, out var key) ? key.TargetResult : -1;
+                    TargetResult = RecordedKey.ReadTarget(value);
                     break;
                 default:
                     break;
             }
+        }
+
+        public void Take(in RecordedNumbers numbers)
+        {
+            Take("id", numbers.Id);
+            Operation = numbers.Operation;
+            CallId = numbers.CallId;
+            TargetResult = RecordedKey.ReadTarget(numbers.TransitionKey);
+            SetInterval(numbers.IntervalMs);
+            SetExitStatus(numbers.ExitCode);
+            SetExecutionStatus(numbers.Status);
         }
 
         public void Take(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
@@ -179,6 +201,17 @@ public sealed class RecordedOperation
     }
 }
 
+/// <summary>The attributes of an operation that every reader needs.</summary>
+/// <param name="Id"><c>id</c>.</param>
+/// <param name="Operation"><c>operation</c>.</param>
+/// <param name="IntervalMs"><c>interval</c>.</param>
+/// <param name="CallId"><c>call-id</c>.</param>
+/// <param name="ExitCode"><c>rc-code</c>.</param>
+/// <param name="Status"><c>op-status</c>.</param>
+/// <param name="TransitionKey"><c>transition-key</c>.</param>
+public readonly record struct RecordedNumbers(
+    string Id, string Operation, long IntervalMs, int CallId, int ExitCode, int Status, string TransitionKey);
+
 /// <summary>A transition key, <c>ACTION:TRANSITION:TARGETRC:UUID</c> (spec/scheduler-history.md section 6).</summary>
 /// <param name="Transition">Number of the transition.</param>
 /// <param name="TargetResult">The exit status that means success.</param>
@@ -212,6 +245,16 @@ public readonly record struct RecordedKey(int Transition, int TargetResult, stri
         key = default;
         int separator = text?.IndexOf(';', StringComparison.Ordinal) ?? -1;
         return separator >= 0 && TryRead(text![(separator + 1)..], out key);
+    }
+
+    /// <summary>The target of a key, -1 if it is no key. It allocates nothing, because each recorded operation has a key.</summary>
+    internal static int ReadTarget(string key)
+    {
+        Span<Range> parts = stackalloc Range[4];
+        var text = key.AsSpan();
+        if (text.Split(parts, ':') < parts.Length || text[parts[3]].IsEmpty) return -1;
+        var hasNumbers = int.TryParse(text[parts[0]], out _) && int.TryParse(text[parts[1]], out _);
+        return hasNumbers && int.TryParse(text[parts[2]], out int target) ? target : -1;
     }
 
     /// <summary>The target of a key in UTF-8, -1 if it is no key.</summary>

@@ -63,7 +63,7 @@ internal sealed class ElementRule
 
     public string Name { get; }
 
-    public IReadOnlyList<AttributeRule> Attributes { get; }
+    public AttributeRule[] Attributes { get; }
 
     public List<ChildRule> Children { get; } = [];
 

@@ -150,7 +150,7 @@ internal sealed class ConfigurationStore
 
     private void Export(string xml)
     {
-        if (CibDocument.Parse(xml).Document is not { } document) return;
+        if (CibDocument.ParsePrinted(xml).Document is not { } document) return;
         document.Status?.Remove();
         DurableFile.Write(Path.Combine(_directory, "cib.xml"), Encoding.UTF8.GetBytes(document.ToXml()));
         DurableFile.Write(Path.Combine(_directory, "cib.xml.sig"), Encoding.ASCII.GetBytes(CibDigest.Version1(document.Root)));
