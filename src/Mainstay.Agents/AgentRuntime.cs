@@ -1,3 +1,4 @@
+using Mainstay.Agents.Addresses;
 using Mainstay.Agents.Processes;
 using Mainstay.Agents.Services;
 using Mainstay.Agents.Systemd;
@@ -21,6 +22,7 @@ public sealed class AgentRuntime : IAsyncDisposable
         Processes = new ProcessHost(options.WorkingDirectory, message => Log(AgentLogLevel.Warning, "agents", message));
         _systemd = new SystemdManager(message => Log(AgentLogLevel.Debug, "systemd", message));
         Catalog = new AgentCatalog(this);
+        Announcer = new AddressAnnouncer(Time, (resource, message) => Log(AgentLogLevel.Warning, resource, message));
     }
 
     /// <summary>The options given.</summary>
@@ -38,12 +40,18 @@ public sealed class AgentRuntime : IAsyncDisposable
     /// <summary>Notices the end of services; null where nobody watches them.</summary>
     internal ServiceWatch? Services { get; set; }
 
+    /// <summary>Notices the loss of addresses; null where nobody watches them.</summary>
+    internal AddressWatch? Addresses { get; set; }
+
+    internal AddressAnnouncer Announcer { get; }
+
     internal TimeProvider Time { get; } = TimeProvider.System;
 
     /// <summary>Stops the helper threads. Agents still running are left alone.</summary>
     public async ValueTask DisposeAsync()
     {
         Processes.Dispose();
+        Announcer.Dispose();
         await _systemd.DisposeAsync();
     }
 

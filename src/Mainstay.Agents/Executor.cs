@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Mainstay.Agents.Addresses;
 using Mainstay.Agents.Adoption;
 using Mainstay.Agents.Fencing;
 using Mainstay.Agents.Processes;
@@ -57,6 +58,7 @@ public sealed class Executor : IAsyncDisposable
             Timeout.InfiniteTimeSpan,
             Timeout.InfiniteTimeSpan);
         runtime.Systemd.UnitChanged = LookAt;
+        runtime.Addresses = new AddressWatch(LookAt, message => runtime.Log(AgentLogLevel.Warning, "addresses", message));
         if (runtime.Options.ServiceFile is { } file)
         {
             runtime.Services = new ServiceWatch(file, LookAt, message => runtime.Log(AgentLogLevel.Warning, "services", message));
@@ -123,6 +125,7 @@ public sealed class Executor : IAsyncDisposable
         await _loop;
         await _timer.DisposeAsync();
         Runtime.Services?.Dispose();
+        Runtime.Addresses?.Dispose();
         _results.Writer.TryComplete();
     }
 

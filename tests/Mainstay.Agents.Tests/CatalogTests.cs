@@ -40,7 +40,9 @@ public sealed class CatalogTests : IAsyncDisposable
         Assert.Equal(["mainstay", "test"], _shop.Runtime.Catalog.ListProviders());
         Assert.Equal(["A", "B"], await _shop.Runtime.Catalog.ListAgentsAsync(AgentStandard.Ocf, "test", CancellationToken.None));
         Assert.Empty(await _shop.Runtime.Catalog.ListAgentsAsync(AgentStandard.Ocf, "../test", CancellationToken.None));
-        Assert.Equal(["Dummy", "HttpServer"], await _shop.Runtime.Catalog.ListAgentsAsync(AgentStandard.Ocf, "mainstay", CancellationToken.None));
+        Assert.Equal(
+            ["Address", "Dummy", "HttpServer"],
+            await _shop.Runtime.Catalog.ListAgentsAsync(AgentStandard.Ocf, "mainstay", CancellationToken.None));
     }
 
     [Fact]

@@ -34,7 +34,7 @@ internal sealed class RestoreGuards(HostSession session, CorosyncConf ring, Chec
     public void CheckServiceAddresses(XDocument cib)
     {
         var addresses = cib.Descendants("primitive")
-            .Where(resource => resource.Text("type") is "IPaddr" or "IPaddr2" or "IPv6addr")
+            .Where(resource => resource.Text("type") is "Address" or "IPaddr" or "IPaddr2" or "IPv6addr")
             .Elements("instance_attributes").Elements("nvpair")
             .Where(pair => pair.Text("name") is "ip" or "ipv6addr")
             .Select(pair => pair.Text("value") ?? "")

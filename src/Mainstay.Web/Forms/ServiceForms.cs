@@ -228,9 +228,13 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
     private static ChangeStep Create(FormValues values, string part, string agent, IEnumerable<string> parameters) =>
         ChangeStep.Of("resource create", [Id(values, part), "ocf:heartbeat:" + agent, .. parameters]);
 
-    private static ChangeStep Ip(FormValues values) =>
-        Create(values, "address", "IPaddr2", values.Word("address").Split('/', 2)
-            .Zip(["ip=", "cidr_netmask="], (value, name) => name + value));
+    // A start fails on a node without carrier. Without the timeout, the reboot of a switch would ban all nodes for good.
+    private static ChangeStep Ip(FormValues values)
+    {
+        var parameters = values.Word("address").Split('/', 2).Zip(["ip=", "cidr_netmask="], (value, name) => name + value);
+        return ChangeStep.Of(
+            "resource create", [Id(values, "address"), "ocf:mainstay:Address", .. parameters, "meta", "failure-timeout=60s"]);
+    }
 
     // An NFS 4.1 client reclaims its locks only from a server with the same scope, which is the node's name by default.
     // The agent sets the scope as a host name, so it cannot contain the colons of an IPv6 address.

@@ -1,0 +1,103 @@
+using System.Buffers.Binary;
+using System.Collections.Concurrent;
+using System.ComponentModel;
+using System.Net.Sockets;
+
+namespace Mainstay.Agents.Addresses;
+
+/// <summary>Hears from the kernel when a watched address is deleted, or when its interface loses the carrier.</summary>
+/// <param name="changed">Gets the resource, whose monitor then decides.</param>
+/// <param name="warn">Takes what the log should say.</param>
+internal sealed class AddressWatch(Action<string> changed, Action<string> warn) : IDisposable
+{
+    // These are RTMGRP_LINK, RTMGRP_IPV4_IFADDR and RTMGRP_IPV6_IFADDR.
+    private const uint Groups = 0x1 | 0x10 | 0x100;
+    private const int DatagramSizeMax = 32 * 1024;
+
+    private readonly ConcurrentDictionary<string, HostAddress> _watched = new(StringComparer.Ordinal);
+    private readonly Lock _gate = new();
+    private Socket? _socket;
+    private bool _hasBegun;
+
+    public void Add(string resource, HostAddress address)
+    {
+        _watched[resource] = address;
+        lock (_gate)
+        {
+            if (_hasBegun) return;
+            _hasBegun = true;
+            Subscribe();
+        }
+    }
+
+    public void Remove(string resource) => _watched.TryRemove(resource, out _);
+
+    public void Dispose()
+    {
+        lock (_gate)
+        {
+            _hasBegun = true;
+            _socket?.Dispose();
+        }
+    }
+
+    private static bool Concerns(NetlinkMessage message, HostAddress watched) => message.Type switch
+    {
+        NetlinkType.DeleteAddress => watched.Address.Equals(HostAddress.Read(message)?.Address),
+        NetlinkType.NewLink => HostLink.Read(message) is { HasCarrier: false } link && link.Index == watched.LinkIndex,
+        _ => false,
+    };
+
+    private void Subscribe()
+    {
+        // This is the struct sockaddr_nl of netlink(7).
+        Span<byte> address = stackalloc byte[12];
+        BinaryPrimitives.WriteUInt16LittleEndian(address, SocketCalls.NetlinkFamily);
+        BinaryPrimitives.WriteUInt32LittleEndian(address[8..], Groups);
+        try
+        {
+            _socket = new Socket(SocketCalls.Open(SocketCalls.NetlinkFamily));
+            SocketCalls.Bind(_socket.SafeHandle, address);
+            _ = ListenAsync(_socket);
+        }
+        catch (Win32Exception error)
+        {
+            warn($"the kernel does not report changes of addresses, so only a monitor can detect them: {error.Message}");
+        }
+    }
+
+    private async Task ListenAsync(Socket socket)
+    {
+        var buffer = new byte[DatagramSizeMax];
+        while (true)
+        {
+            try
+            {
+                var size = await socket.ReceiveAsync(buffer.AsMemory());
+                foreach (var message in NetlinkMessage.ReadAll(buffer.AsMemory(0, size))) Report(message);
+            }
+            catch (SocketException error) when (error.SocketErrorCode == SocketError.NoBufferSpaceAvailable)
+            {
+                // The kernel has dropped events, and any of them may have mattered.
+                foreach (var resource in _watched.Keys) changed(resource);
+            }
+            catch (Exception error) when (error is SocketException or ObjectDisposedException)
+            {
+                if (!socket.SafeHandle.IsClosed && error is not SocketException { SocketErrorCode: SocketError.OperationAborted })
+                {
+                    warn($"changes of addresses are no longer reported, so only a monitor can detect them: {error.Message}");
+                }
+
+                return;
+            }
+        }
+    }
+
+    private void Report(NetlinkMessage message)
+    {
+        foreach (var (resource, address) in _watched)
+        {
+            if (Concerns(message, address)) changed(resource);
+        }
+    }
+}
