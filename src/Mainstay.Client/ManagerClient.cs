@@ -55,6 +55,15 @@ public sealed class ManagerClient
     public Task<string> GetBriefCibAsync(CancellationToken cancellationToken = default) =>
         _http.GetTextAsync("/v1/cib?brief", cancellationToken);
 
+    /// <summary>
+    /// The options, the defaults and the nodes, and at most one resource with its history. The answer may have more than that. It is
+    /// unfit for a plan, and for a write of whole sections.
+    /// </summary>
+    /// <param name="resource">The id of the resource; null for none.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public Task<string> GetCibExcerptAsync(string? resource, CancellationToken cancellationToken = default) =>
+        _http.GetTextAsync("/v1/cib?excerpt=" + Uri.EscapeDataString(resource ?? ""), cancellationToken);
+
     /// <summary>Changes the CIB. Returns when members with a quorum of votes have the change on disk.</summary>
     public Task<CibOperationResult> ApplyAsync(CibOperationRequest request, CancellationToken cancellationToken = default) =>
         PostAsync(

@@ -38,6 +38,12 @@ public sealed record ManagerStatus
     /// <summary>Why configuration changes cannot be stored on this node's disk; null while they can.</summary>
     public string? StorageError { get; init; }
 
+    /// <summary>The timeout of this node's watchdog in milliseconds; null unless the manager feeds one.</summary>
+    public int? WatchdogTimeoutMs { get; init; }
+
+    /// <summary>The latest reset after that watchdog's last feeding, in milliseconds; null if its driver is not known.</summary>
+    public int? WatchdogResetMs { get; init; }
+
     /// <summary>All known nodes, ascending by id.</summary>
     public IReadOnlyList<NodeStatus> Nodes { get; init; } = [];
 

@@ -2,7 +2,7 @@ namespace Mainstay.Hosts;
 
 /// <summary>
 /// Returns memory to the host after a burst of work. The runtime would keep it for the next burst, but the host's services need it more.
-/// A full collection stops all threads, so the ring daemon and the manager must not use this.
+/// A full collection stops all threads, so the ring daemon must not use this. The manager has a more careful one.
 /// </summary>
 public sealed class MemoryTrimmer : IDisposable
 {

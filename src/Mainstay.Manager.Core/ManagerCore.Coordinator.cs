@@ -253,7 +253,7 @@ public sealed partial class ManagerCore
         NodeEntries.Complete(document.Section("nodes"), leaving.Select(node => (node.Id, node.Name)));
         StartState.Apply(document.Section("nodes"), state);
         UnsupportedResources.Disable(document.Section("resources"));
-        _returned.Hide(document.Status);
+        _returned.Hide(document.PackedRoot.Element("status"));
         Scheduler.TransitionGraph graph;
         try
         {
@@ -332,7 +332,8 @@ public sealed partial class ManagerCore
 
     private void ArmDeadline(InFlightAction action)
     {
-        if (_state is not { } state) return;
+        // A member that becomes the coordinator begins all deadlines anew, so no other member needs any.
+        if (_state is not { } state || !IsCoordinator) return;
 
         // A result cannot arrive while the ring forms again, and a stop that is given up for lost gets a healthy node fenced.
         var ringPauseMs = _selfFencer.RingPauseMs;

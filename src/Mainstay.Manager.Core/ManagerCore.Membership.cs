@@ -240,7 +240,7 @@ public sealed partial class ManagerCore
     private CibVersion VersionOf(string xml)
     {
         // Every exchange asks for the version of the same revision, so the last answer is kept.
-        if (!ReferenceEquals(_versionOf.Xml, xml)) _versionOf = (xml, CibDocument.Parse(xml).Document?.Version ?? default);
+        if (!ReferenceEquals(_versionOf.Xml, xml)) _versionOf = (xml, CibVersion.OfPrinted(xml));
         return _versionOf.Version;
     }
 

@@ -51,6 +51,9 @@ public sealed record CoreStatus(
 
     /// <summary>Why there is no plan; null where there is one.</summary>
     public PlanningTrouble? PlanningTrouble { get; init; }
+
+    /// <summary>This node's watchdog.</summary>
+    public WatchdogFacts Watchdog { get; init; } = WatchdogFacts.None;
 }
 
 /// <summary>The scheduler fails: nothing is recovered.</summary>
@@ -121,6 +124,10 @@ public sealed partial class ManagerCore
     public CibDocument GetBriefCib() => _state is { } state ? ComposeCib(state, isBrief: true) : GetCib();
 
     /// <inheritdoc/>
+    public CibDocument GetCibExcerpt(string? resource) =>
+        _state is { } state ? ForTools(StatusView.ComposeExcerpt(state, resource), state) : GetCib();
+
+    /// <inheritdoc/>
     public CibDocument? GetConfiguration() => _state?.Configuration;
 
     /// <inheritdoc/>
@@ -162,6 +169,7 @@ public sealed partial class ManagerCore
             [.. state.Data.InFlight.Values.Select(action => new PendingView(action.Key, state.NodeName(action.NodeId), action.Since))])
         {
             FencingTroubles = FencingTroubles(state),
+            Watchdog = _selfFencer.Watchdog,
             PlanningTrouble = state.Data.PlanFailure is { } failure
                 ? new PlanningTrouble(failure.Node, failure.Count, failure.Since, failure.Reason)
                 : null,
@@ -211,9 +219,11 @@ public sealed partial class ManagerCore
         };
     }
 
-    private CibDocument ComposeCib(ReplicatedState state, bool isBrief)
+    private CibDocument ComposeCib(ReplicatedState state, bool isBrief) =>
+        ForTools(StatusView.Compose(state.Configuration, state.Version, state, forScheduler: false, isBrief: isBrief), state);
+
+    private CibDocument ForTools(CibDocument document, ReplicatedState state)
     {
-        var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: false, isBrief: isBrief);
 
         // Until the first quorum lets the cluster write its nodes down, tools see those of the ring.
         if (state.Data.Quorum is { IsCurrent: true, WasQuorate: false } && !state.MayWrite)

@@ -319,7 +319,11 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 outbox.Add(new AttributeAlert(written.NodeId, written.Node, written.Name, written.Value));
                 break;
             case Noted noted:
-                outbox.Add(new Trace(noted.Kind, noted.Detail, noted.Node, noted.Subject) { Level = noted.Level });
+                outbox.Add(new Trace(noted.Kind, noted.Detail, noted.Node, noted.Subject)
+                {
+                    Level = noted.Level,
+                    IsRoutine = noted.IsRoutine,
+                });
                 break;
             default:
                 break;

@@ -78,7 +78,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         _runtime = new AgentRuntime(agentOptions);
         var fencer = new LocalFencer(_runtime);
         _executor = new Executor(_runtime, fencer);
-        _agents = new AgentBridge(fencer, _executor, Loop, logger);
+        _agents = new AgentBridge(fencer, _executor, new FenceTimes(arguments.StateDirectory), Loop, logger);
         _alerts = new AlertDispatcher(
             new AlertRunner(_runtime, FindAlertUser, TimeProvider.System).RunAsync, TimeProvider.System, logger);
         _ring = new RingSession(connect, arguments.RunDirectory, RingInputs.Group, new RingInputs(Loop), logger);
@@ -123,6 +123,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 
         // An upgrade is no start of the node.
         if ((HandOver.Take(Arguments.RunDirectory, DateTime.UtcNow) ?? startState) is { } inherited) Loop.Post(inherited);
+        using var trimmer = new IdleTrimmer(TimeProvider.System);
         var alerting = Task.Run(_alerts.RunAsync);
         await _agents.AdoptAsync().ConfigureAwait(false);
         Task[] essential =
@@ -323,6 +324,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         {
             case TraceLevel.Error: _logger.Broken(kind, trace.Text); break;
             case TraceLevel.Warning: _logger.Degraded(kind, trace.Text); break;
+            case TraceLevel.Information when trace.IsRoutine && trace.Node != Identity.NodeName: break;
             default: _logger.Happened(kind, trace.Text); break;
         }
 

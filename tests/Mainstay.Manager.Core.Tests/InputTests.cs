@@ -18,5 +18,7 @@ public sealed class InputTests
 
     [Fact]
     public void What_can_be_read_takes_no_time_and_gives_no_outputs() =>
-        Assert.All(typeof(IManagerViews).GetMethods(), method => Assert.Empty(method.GetParameters()));
+        Assert.All(
+            typeof(IManagerViews).GetMethods().SelectMany(method => method.GetParameters()),
+            parameter => Assert.Equal(typeof(string), parameter.ParameterType));
 }

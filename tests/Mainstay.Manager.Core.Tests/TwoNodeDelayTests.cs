@@ -50,6 +50,16 @@ public sealed class TwoNodeDelayTests
     }
 
     [Fact]
+    public void A_failover_goal_sets_the_length_of_the_delay()
+    {
+        var cluster = Start(Configurations.Standard(2), nodes: 2, isTwoNode: true);
+        cluster[2].Input(cluster[2].Run, new RingTimingsInput(RingTimings.Default with { TwoNodeDelayMs = 1500 }));
+        cluster.RunFor(100);
+
+        Assert.InRange(TimeToFence(cluster, cluster[1]), 1500, 2500);
+    }
+
+    [Fact]
     public void A_node_that_is_still_on_the_ring_is_fenced_without_the_delay()
     {
         var cluster = Start(Configurations.Standard(2), nodes: 2, isTwoNode: true);

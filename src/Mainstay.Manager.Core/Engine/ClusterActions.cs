@@ -11,7 +11,7 @@ internal static class ClusterActions
     public static InFlightAction Dispatch(Step step, uint nodeId)
     {
         var action = step.Action;
-        var attributes = new OrdinalMap<string>();
+        var attributes = new SmallMap<string>();
         foreach (var (name, value) in action.Attributes) attributes[name] = value;
         foreach (var (name, value) in action.NumberedParameters) attributes[name] = value;
         return new InFlightAction
@@ -59,7 +59,8 @@ internal static class ClusterActions
     }
 
     /// <summary>A fencing request.</summary>
-    public static FenceStartCommand Fence(Step step, string operation, TransitionGraph graph, ReplicatedState state, long wallMs) => new(
+    public static FenceStartCommand Fence(
+        Step step, string operation, TransitionGraph graph, ReplicatedState state, int twoNodeDelayMs, long wallMs) => new(
         FencingOperation.PlannedPrefix + step.TransitionKey,
         Request: null,
         step.Action.NodeName ?? "",
@@ -68,17 +69,17 @@ internal static class ClusterActions
         "mainstay-manager",
         (int)Math.Clamp(Interval.Parse(graph.FencingTimeout, 60_000), 1000, int.MaxValue),
         ToleranceMs: 0,
-        DelayMs(step.Action, operation, state))
-    {
-        Time = wallMs,
-        Lineage = state.Data.Lineage,
-        DigestsAll = step.Action.Attribute("CRM_meta_digests_all"),
-        DigestsSecure = step.Action.Attribute("CRM_meta_digests_secure"),
-    };
+        DelayMs(step.Action, operation, state, twoNodeDelayMs))
+        {
+            Time = wallMs,
+            Lineage = state.Data.Lineage,
+            DigestsAll = step.Action.Attribute("CRM_meta_digests_all"),
+            DigestsSecure = step.Action.Attribute("CRM_meta_digests_secure"),
+        };
 
-    private static int DelayMs(GraphAction action, string operation, ReplicatedState state)
+    private static int DelayMs(GraphAction action, string operation, ReplicatedState state, int twoNodeDelayMs)
     {
         var byPriority = (int)Interval.Parse(action.Attribute("CRM_meta_priority_fencing_delay"));
-        return byPriority > 0 || operation == "on" ? byPriority : TwoNodeDelay.For(state, action.NodeName ?? "");
+        return byPriority > 0 || operation == "on" ? byPriority : TwoNodeDelay.For(state, action.NodeName ?? "", twoNodeDelayMs);
     }
 }

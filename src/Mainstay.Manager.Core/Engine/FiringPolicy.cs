@@ -58,6 +58,9 @@ internal sealed class FiringPolicy
     /// <summary>Whether the core replays a recording of release 0.2.0, which lacked some of these limits.</summary>
     public bool ReplaysOldRelease { get; init; }
 
+    /// <summary>See <see cref="TwoNodeDelay"/>.</summary>
+    public int TwoNodeDelayMs { get; init; } = TwoNodeDelay.DelayMs;
+
     /// <summary>
     /// Whether a node may get leave to shut down now. The plan stops nothing that is unmanaged, so it does not wait for a
     /// start that began before the maintenance did. If the node left, the cluster would never learn that the service runs.

@@ -30,7 +30,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// <summary>Takes over an action that this node's last manager began.</summary>
     public InFlightAction Adopt(RunAction run, long wallMs)
     {
-        var attributes = new OrdinalMap<string>();
+        var attributes = new SmallMap<string>();
         foreach (var (name, value) in run.Parameters) attributes[name] = value;
         var action = new InFlightAction
         {

@@ -355,7 +355,7 @@ internal sealed class TransitionEngine
                 break;
         }
 
-        firing.Commands.Add(ClusterActions.Fence(step, operation, run.Graph, firing.State, firing.WallMs));
+        firing.Commands.Add(ClusterActions.Fence(step, operation, run.Graph, firing.State, firing.Policy.TwoNodeDelayMs, firing.WallMs));
         _byFencing[FencingBackOff.Key(target, operation)] = step;
         run.Move(step, StepState.Fired);
         return true;

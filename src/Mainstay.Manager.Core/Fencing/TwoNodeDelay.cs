@@ -23,13 +23,13 @@ public static class TwoNodeDelay
     }
 
     /// <summary>How long the coordinator waits before it takes the target down; 0 where there is no race.</summary>
-    internal static int For(ReplicatedState state, string target)
+    internal static int For(ReplicatedState state, string target, int delayMs = DelayMs)
     {
         if (state.Directory.Count != 2) return 0;
         var peer = state.Directory.Values
             .FirstOrDefault(node => node.Name.Equals(target, StringComparison.OrdinalIgnoreCase));
         if (peer is null || peer.NodeId >= state.Coordinator) return 0;
-        return CanFenceBack(state, peer) && !IsReplaced(state.Configuration) ? DelayMs : 0;
+        return CanFenceBack(state, peer) && !IsReplaced(state.Configuration) ? delayMs : 0;
     }
 
     /// <summary>A quorum device or a tie breaker leaves quorum to one side, and the other side fences nobody.</summary>

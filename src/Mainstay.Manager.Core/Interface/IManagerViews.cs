@@ -29,6 +29,12 @@ public interface IManagerViews
     /// </summary>
     CibDocument GetBriefCib();
 
+    /// <summary>
+    /// The options, the defaults and the nodes with their attributes. With an id, also that resource, the group or clone around it,
+    /// and their histories. The result may have more than that. It is unfit for a plan, and for a write of whole sections.
+    /// </summary>
+    CibDocument GetCibExcerpt(string? resource);
+
     /// <summary>The configuration in force, without status; null before the first. No copy: it must not be changed.</summary>
     CibDocument? GetConfiguration();
 

@@ -127,6 +127,10 @@ public sealed record Trace(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public TraceLevel Level { get; init; }
 
+    /// <summary>Whether only the node concerned needs it in its log. It is true for a probe that has found nothing.</summary>
+    [JsonIgnore]
+    public bool IsRoutine { get; init; }
+
     /// <summary><see cref="Kind"/> as logs and events name it.</summary>
     [JsonIgnore]
     public string KindName => Kind.ToString().ToLowerInvariant();

@@ -54,6 +54,10 @@ public sealed record WatchdogFacts(WatchdogState State, int TimeoutMs, long? Hel
 /// <param name="DeviceSyncTimeoutMs"><c>quorum.device.sync_timeout</c>; 0 without a quorum device.</param>
 public sealed record RingTimings(long TokenMs, long ConsensusMs, long DeviceTimeoutMs = 0, long DeviceSyncTimeoutMs = 0)
 {
+    /// <summary><c>mainstay.two_node_delay</c>; null for <see cref="TwoNodeDelay.DelayMs"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? TwoNodeDelayMs { get; init; }
+
     /// <summary>Corosync's defaults for two nodes.</summary>
     public static RingTimings Default { get; } = new(3000, 3600);
 }

@@ -19,6 +19,8 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
 
     private long NowMs => replica.Now.MonotonicMs;
 
+    public RingTimings Timings => _timings;
+
     public void TakeTimings(RingTimings timings) => _timings = timings;
 
     public void ReadOption(ReplicatedState state) => _watchdogOption = SelfFencing.Option(replica.Options(state));

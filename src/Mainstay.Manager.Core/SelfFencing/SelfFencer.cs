@@ -30,6 +30,12 @@ internal sealed class SelfFencer
     /// <summary>What each node has last promised.</summary>
     public PromiseBook Promises => _promises;
 
+    /// <summary>The ring's timeouts as they were last reported.</summary>
+    public RingTimings Timings => _maker.Timings;
+
+    /// <summary>This node's watchdog as it was last reported.</summary>
+    public WatchdogFacts Watchdog => _watchdog;
+
     /// <summary>The nodes that were declared fenced.</summary>
     public FencingDeclarations Declarations { get; }
 

@@ -48,4 +48,7 @@ internal sealed record AttributeWritten(uint NodeId, string Node, string Name, s
 internal sealed record Noted(TraceTopic Kind, Message Detail, string? Node = null, string? Subject = null) : Effect
 {
     public TraceLevel Level { get; init; }
+
+    /// <summary>See <see cref="Trace.IsRoutine"/>.</summary>
+    public bool IsRoutine { get; init; }
 }

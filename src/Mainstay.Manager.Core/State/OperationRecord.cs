@@ -58,7 +58,7 @@ internal sealed class ResourceHistory
     public long? ShutdownLock { get; set; }
 
     /// <summary>Finished entries by id. What is in flight is in <see cref="StateSnapshot.InFlight"/>.</summary>
-    public OrdinalMap<OperationRecord> Entries { get; set; } = [];
+    public SmallMap<OperationRecord> Entries { get; set; } = [];
 }
 
 /// <summary>A transient attribute, private one or capacity.</summary>
@@ -94,7 +94,7 @@ internal sealed record InFlightAction
     /// <summary>Wall time of the dispatch, seconds since 1970.</summary>
     public long Since { get; init; }
 
-    public OrdinalMap<string> Attributes { get; init; } = [];
+    public SmallMap<string> Attributes { get; init; } = [];
 
     public string? Attribute(string name) => Attributes.TryGetValue(name, out var value) ? value : null;
 }

@@ -140,6 +140,7 @@ internal sealed partial class ReplicatedState
         if (result.IsChanged && result.Document.Status is { } status)
         {
             StatusReader.Read(status, Data);
+            ForgetMigrated();
             StatusChanged();
             Trigger();
         }
@@ -166,7 +167,8 @@ internal sealed partial class ReplicatedState
 
             if (result.IsChanged)
             {
-                document = WithoutStatus(result.Document);
+                document = result.Document;
+                RemoveStatus(document);
                 version = document.Version;
             }
 
@@ -181,6 +183,7 @@ internal sealed partial class ReplicatedState
         }
 
         durability.Prepared = new PreparedChange { Configuration = document.ToXml(CibPrintStyle.Compact), Requests = requests };
+        _lastPrepared = (durability.Prepared, document);
         NewGoal(effects);
     }
 
@@ -225,16 +228,25 @@ internal sealed partial class ReplicatedState
         set.Insert(index < 0 ? set.Count : index, id);
     }
 
+    /// <summary>A member that has prepared the change itself need not parse it. One that has joined meanwhile has only the text.</summary>
+    private CibDocument DocumentOf(PreparedChange prepared)
+    {
+        var own = ReferenceEquals(_lastPrepared.Change, prepared) ? _lastPrepared.Document : null;
+        _lastPrepared = default;
+        var document = own?.TryReuseAsPrinted() ?? CibDocument.ParsePrinted(prepared.Configuration).Document;
+        CoreInvariant.Check(document is not null, "a prepared configuration can be read");
+        return document;
+    }
+
     private void Commit(List<Effect> effects)
     {
         var durability = Data.Durability;
         if (durability.Prepared is { } prepared)
         {
             durability.Prepared = null;
-            var parsed = CibDocument.Parse(prepared.Configuration);
-            CoreInvariant.Check(parsed.Document is not null, "a prepared configuration can be read");
-            if (Data.FencingTroubles.Count > 0 && FencingSetup.HasChanged(_configuration, parsed.Document)) TryFencingAgain();
-            _configuration = parsed.Document;
+            var document = DocumentOf(prepared);
+            if (Data.FencingTroubles.Count > 0 && FencingSetup.HasChanged(_configuration, document)) TryFencingAgain();
+            _configuration = document;
             Data.Configuration = prepared.Configuration;
             Data.NumUpdates = _configuration.Version.NumUpdates;
             Trigger();
@@ -293,8 +305,12 @@ internal sealed partial class ReplicatedState
 
     private CibResult Evaluate(CibDocument document, CibVersion version, ConfigureCommand command)
     {
+        // The rules of access control may select by the status, so a limited user's change always needs it.
+        var user = LimitedUser(command, document);
         var needsTimes = command.SeesWords != true;
-        var full = StatusView.Compose(document, version, this, forScheduler: false, needsTimes: needsTimes);
+        var full = user is null && command.Changes.TrueForAll(StaysInConfiguration)
+            ? StatusView.ComposeWithoutStatus(document, version, this)
+            : StatusView.Compose(document, version, this, forScheduler: false, needsTimes: needsTimes);
         var requests = new List<CibRequest>();
         foreach (var change in command.Changes)
         {
@@ -317,7 +333,7 @@ internal sealed partial class ReplicatedState
             requests.Add(request);
         }
 
-        var result = CibOperations.ApplyAll(full, requests, Stamp(command), LimitedUser(command, document));
+        var result = CibOperations.ApplyAll(full, requests, Stamp(command), user);
         if (result.IsConfigurationChanged && !command.Changes.TrueForAll(IsImport)
             && UnsupportedResource.Added(full.Section("resources"), result.Document.Section("resources")) is [var refused, ..])
         {
@@ -326,6 +342,11 @@ internal sealed partial class ReplicatedState
 
         return result with { IsConfigurationChanged = result.IsConfigurationChanged || IsRootChanged(full, result.Document) };
     }
+
+    /// <summary>Whether a change can neither read nor write anything outside one section of the configuration.</summary>
+    private static bool StaysInConfiguration(CibChange change) =>
+        change is { XPath: null, Operation: "create" or "modify" or "delete" or "replace", Scope: { } scope }
+        && (scope == "configuration" || CibDocument.ConfigurationSections.Contains(scope, StringComparer.Ordinal));
 
     /// <summary>Whether a change brings a configuration from elsewhere: it does not build on one that was read here.</summary>
     private static bool IsImport(CibChange change) =>
@@ -412,13 +433,11 @@ internal sealed partial class ReplicatedState
         return new CibChanged(result.Document.Version.ToString(), result.IsChanged) { Warnings = warnings.Count > 0 ? warnings : null };
     }
 
-    private static CibDocument WithoutStatus(CibDocument document)
+    private static void RemoveStatus(CibDocument document)
     {
-        var copy = document.Clone();
-        copy.Status?.ReplaceWith(new XElement("status"));
-        copy.Root.Attribute("have-quorum")?.Remove();
-        copy.Root.Attribute("dc-uuid")?.Remove();
-        copy.Root.Attribute("no-quorum-panic")?.Remove();
-        return copy;
+        document.Status?.ReplaceWith(new XElement("status"));
+        document.Root.Attribute("have-quorum")?.Remove();
+        document.Root.Attribute("dc-uuid")?.Remove();
+        document.Root.Attribute("no-quorum-panic")?.Remove();
     }
 }

@@ -10,6 +10,8 @@ internal sealed partial class ReplicatedState
     private const string FailCountPrefix = "fail-count-";
     private const string LastFailurePrefix = "last-failure-";
 
+    private readonly NamePool _names = new();
+
     private void ApplyDispatch(DispatchCommand command, List<Effect> effects)
     {
         foreach (var action in command.Actions)
@@ -45,7 +47,8 @@ internal sealed partial class ReplicatedState
 
         var isFailed = IsFailed(record);
         if (action is null && IsSameResult(node, command)) return;
-        Record(node, command with { Record = InOrderWithMigrations(node, command) }, isFailed);
+        NoteMigration(command.ResourceId, record);
+        Record(node, _names.Share(command with { Record = InOrderWithMigrations(node, command) }), isFailed);
         FollowMigrations(node, command);
         StatusChanged();
 
@@ -67,7 +70,8 @@ internal sealed partial class ReplicatedState
         var isFound = record is { Operation: "monitor", IntervalMs: 0, Status: 0, ExitCode: 0 or 8 or 190 or 191 };
         var level = isFailed && !isFound ? TraceLevel.Warning : TraceLevel.Information;
         var text = OperationResultText.Of(command, node.Name);
-        effects.Add(new Noted(TraceTopic.Resource, text, node.Name, command.ResourceId) { Level = level });
+        var hasFoundNothing = !isFailed && record is { Operation: "monitor", IntervalMs: 0, ExitCode: 7 };
+        effects.Add(new Noted(TraceTopic.Resource, text, node.Name, command.ResourceId) { Level = level, IsRoutine = hasFoundNothing });
     }
 
     public static bool IsFailed(OperationRecord record)

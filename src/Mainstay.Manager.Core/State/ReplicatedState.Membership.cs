@@ -138,6 +138,7 @@ internal sealed partial class ReplicatedState
         // A manager that has just started knows nothing: all its resources are probed again.
         foreach (var (name, value) in hello.Attributes) node.Attributes[name] = value;
         foreach (var (resource, history) in hello.History) node.History[resource] = history;
+        ForgetMigrated();
         foreach (var action in hello.Pending) Data.InFlight[action.TransitionKey] = action;
     }
 

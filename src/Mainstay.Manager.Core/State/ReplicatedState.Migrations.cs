@@ -8,6 +8,26 @@ namespace Mainstay.Manager.Core;
 /// </content>
 internal sealed partial class ReplicatedState
 {
+    // It is derived from the histories, and null until it is needed. A name too many only costs time.
+    private HashSet<string>? _migrated;
+
+    /// <summary>The resources of which a history may hold a migration. A result for any other needs no look at the other nodes.</summary>
+    private HashSet<string> Migrated => _migrated ??= Data.Nodes.Values
+        .SelectMany(node => node.History)
+        .Where(pair => pair.Value.Entries.Values.Any(NamesMigration))
+        .Select(pair => pair.Key)
+        .ToHashSet(StringComparer.Ordinal);
+
+    private static bool NamesMigration(OperationRecord record) => record.MigrateSource is not null || record.MigrateTarget is not null;
+
+    private void NoteMigration(string resource, OperationRecord record)
+    {
+        if (NamesMigration(record)) Migrated.Add(resource);
+    }
+
+    /// <summary>Histories were replaced as a whole.</summary>
+    private void ForgetMigrated() => _migrated = null;
+
     private void OpenMigration(InFlightAction migration) =>
         (Data.Nodes[migration.NodeId].OpenMigrations ??= [])[migration.ResourceId] = migration;
 
@@ -33,7 +53,7 @@ internal sealed partial class ReplicatedState
         static bool Involves(OperationRecord entry, NodeRecord end) => entry.MigrateSource == end.Name || entry.MigrateTarget == end.Name;
 
         var record = command.Record;
-        if (!IsOneOffOnResource(record)) return record;
+        if (!IsOneOffOnResource(record) || !Migrated.Contains(command.ResourceId)) return record;
         foreach (var other in Data.Nodes.Values)
         {
             if (other == node || !other.History.TryGetValue(command.ResourceId, out var history)) continue;
@@ -52,9 +72,10 @@ internal sealed partial class ReplicatedState
     {
         if (!IsOneOffOnResource(command.Record)) return;
         var resource = command.ResourceId;
+        var mayEndMigration = command.Record.Operation == "monitor" && Migrated.Contains(resource);
         foreach (var source in Data.Nodes.Values)
         {
-            if (command.Record.Operation == "monitor") ForgetFinishedMigration(source, node, resource);
+            if (mayEndMigration) ForgetFinishedMigration(source, node, resource);
             if (source.OpenMigrations?.GetValueOrDefault(resource) is not { } migration) continue;
             if (IsSettled(source, migration, node, command.Record))
             {
@@ -130,6 +151,7 @@ internal sealed partial class ReplicatedState
         if (willTell || EntryOf(target, resource, "migrate_from")?.MigrateSource == source.Name) return;
 
         var key = $"{resource}_migrate_from_0";
+        Migrated.Add(resource);
         Put(history, key, new OperationRecord
         {
             Key = key,

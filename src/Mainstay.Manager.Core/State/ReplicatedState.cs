@@ -14,6 +14,7 @@ internal sealed partial class ReplicatedState
     private CibDocument? _optionsOf;
     private ClusterOptionValues? _options;
     private CibDocument _configuration;
+    private (PreparedChange? Change, CibDocument? Document) _lastPrepared;
 
     public ReplicatedState(CibDocument configuration, StoredConfiguration stored, SortedDictionary<uint, ListedNode> directory)
     {

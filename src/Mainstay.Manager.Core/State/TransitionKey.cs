@@ -8,16 +8,17 @@ internal readonly record struct TransitionKey(int Action, long Transition, int E
     public static bool TryParse(string? text, out TransitionKey key)
     {
         key = default;
-        var parts = text?.Split(':', 4);
-        if (parts is not { Length: 4 }
-            || !int.TryParse(parts[0], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var action)
-            || !long.TryParse(parts[1], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var transition)
-            || !int.TryParse(parts[2], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var expected))
+        Span<Range> parts = stackalloc Range[4];
+        var all = text.AsSpan();
+        if (all.Split(parts, ':') < parts.Length
+            || !int.TryParse(all[parts[0]], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var action)
+            || !long.TryParse(all[parts[1]], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var transition)
+            || !int.TryParse(all[parts[2]], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var expected))
         {
             return false;
         }
 
-        key = new TransitionKey(action, transition, expected, parts[3].TrimEnd());
+        key = new TransitionKey(action, transition, expected, all[parts[3]].TrimEnd().ToString());
         return true;
     }
 

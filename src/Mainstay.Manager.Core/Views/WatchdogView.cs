@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Xml.Linq;
 using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
@@ -10,7 +11,7 @@ internal static class WatchdogView
     public static CibDocument Decorate(CibDocument document, ReplicatedState state, PromiseBook promises)
     {
         if (SelfFencing.Option(state.TimelessOptions) == 0) return document;
-        foreach (var element in document.Status?.Elements("node_state") ?? [])
+        foreach (var element in document.PackedRoot.Elements("status").Elements("node_state"))
         {
             var name = element.Value("uname") ?? "";
             var (status, detail) = Judge(state, promises.Find(name), name);

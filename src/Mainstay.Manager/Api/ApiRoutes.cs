@@ -105,7 +105,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
 
     private async Task GetCibAsync(HttpContext context)
     {
-        var view = await ViewAsync(context, isBrief: context.Request.Query.ContainsKey("brief")).ConfigureAwait(false);
+        var view = await CallerView.OfAsync(daemon.Loop, Caller(context), ReaderFor(context.Request.Query)).ConfigureAwait(false);
         var document = Readable(view.Cib, context);
         var scope = context.Request.Query["scope"].ToString();
         if (scope.Length == 0)
@@ -118,6 +118,17 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
             ?? throw new RequestRefusedException(404, AnswerCodes.NoSuch, Message.Of(
                 "manager-section-missing", $"The CIB has no section '{scope:id}'."));
         await WriteXmlAsync(context, CibWriter.Print(section)).ConfigureAwait(false);
+    }
+
+    private static Func<IManagerViews, CibDocument> ReaderFor(IQueryCollection query)
+    {
+        if (query.TryGetValue("excerpt", out var given))
+        {
+            var resource = given.ToString();
+            return core => core.GetCibExcerpt(resource.Length > 0 ? resource : null);
+        }
+
+        return query.ContainsKey("brief") ? static core => core.GetBriefCib() : static core => core.GetCib();
     }
 
     private async Task ChangeCibAsync(HttpContext context)
@@ -151,7 +162,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
     /// <summary>The configuration, as far as the caller may read it.</summary>
     private async Task<CibDocument?> ConfigurationAsync(HttpContext context) => Caller(context).User is null
         ? await daemon.Loop.QueryAsync(core => core.GetConfiguration()).ConfigureAwait(false)
-        : (await ViewAsync(context).ConfigureAwait(false)).Cib;
+        : (await CallerView.OfAsync(daemon.Loop, Caller(context), static core => core.GetBriefCib()).ConfigureAwait(false)).Cib;
 
     private async Task GetStatusAsync(HttpContext context)
     {
@@ -208,7 +219,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
 
         if (update.Lifetime == AttributeLifetime.Permanent)
         {
-            var document = await daemon.Loop.QueryAsync(core => core.GetCib()).ConfigureAwait(false);
+            var document = await daemon.Loop.QueryAsync(core => core.GetCibExcerpt(resource: null)).ConfigureAwait(false);
             var edit = PermanentAttributes.Change(document, update, daemon.Identity.NodeName) with { User = Caller(context).Name };
             _ = await AskAsync<CibChanged>(context, id => new ChangeCib(id, edit, IsDryRun: false)).ConfigureAwait(false);
             return;
@@ -336,8 +347,9 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
         }
     }
 
-    private Task<CallerView> ViewAsync(HttpContext context, bool withPrivate = false, bool isBrief = true) =>
-        CallerView.OfAsync(daemon.Loop, Caller(context), withPrivate, isBrief);
+    /// <summary>A view to judge by. A caller without limits may see everything, so its view needs only the nodes.</summary>
+    private Task<CallerView> ViewAsync(HttpContext context, bool withPrivate = false) =>
+        CallerView.OfAsync(daemon.Loop, Caller(context), static core => core.GetCibExcerpt(resource: null), withPrivate);
 
     private static CibDocument Readable(CibDocument? document, HttpContext context) => document ?? throw Denied(context);
 

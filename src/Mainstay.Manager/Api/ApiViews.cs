@@ -19,6 +19,8 @@ internal static class ApiViews
         ExpectedVotes = status.ExpectedVotes,
         CibVersion = status.Version,
         StorageError = status.StorageError,
+        WatchdogTimeoutMs = status.Watchdog.State == WatchdogState.Armed ? status.Watchdog.TimeoutMs : null,
+        WatchdogResetMs = status.Watchdog.State == WatchdogState.Armed ? status.Watchdog.LatestResetMs : null,
         Nodes = [.. status.Nodes.Select(node => new NodeStatus
         {
             Id = node.Id,

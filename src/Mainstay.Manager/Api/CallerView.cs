@@ -35,15 +35,21 @@ internal sealed class CallerView
     /// <summary>Asks the core, between inputs.</summary>
     /// <param name="loop">The core's owner.</param>
     /// <param name="caller">The caller.</param>
-    /// <param name="withPrivate">Judge private attributes, too: they are in <see cref="Cib"/> then.</param>
-    /// <param name="isBrief">The brief CIB will do. Permissions are always judged on the whole one.</param>
-    public static async Task<CallerView> OfAsync(ManagerLoop loop, ApiCaller caller, bool withPrivate = false, bool isBrief = false)
+    /// <param name="read">Reads as much of the CIB as the answer needs.</param>
+    /// <param name="withPrivate">A limited caller's view has the private attributes too, so that they can be judged.</param>
+    public static async Task<CallerView> OfAsync(
+        ManagerLoop loop, ApiCaller caller, Func<IManagerViews, CibDocument> read, bool withPrivate = false)
     {
-        bool Limits(CibDocument? configuration) =>
-            caller.User is not null && (configuration is null || CibAcl.IsActive(configuration, Now()));
-        var cib = await loop.QueryAsync(core => withPrivate ? core.GetCibWithPrivateAttributes()
-            : isBrief && !Limits(core.GetConfiguration()) ? core.GetBriefCib() : core.GetCib()).ConfigureAwait(false);
+        var cib = await loop.QueryAsync(Read).ConfigureAwait(false);
         return new CallerView(cib, caller);
+
+        // Permissions are always judged on the whole CIB.
+        CibDocument Read(IManagerViews core)
+        {
+            var isLimited = caller.User is not null && (core.GetConfiguration() is not { } rules || CibAcl.IsActive(rules, Now()));
+            if (!isLimited) return read(core);
+            return withPrivate ? core.GetCibWithPrivateAttributes() : core.GetCib();
+        }
     }
 
     /// <summary>A stored revision: what the caller may read now and, if access control was on then, might have read then.</summary>

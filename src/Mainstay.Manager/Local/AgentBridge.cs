@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
@@ -8,10 +9,23 @@ using CoreCancel = Mainstay.Manager.Core.CancelAction;
 namespace Mainstay.Manager.Local;
 
 /// <summary>Runs the core's actions and devices with this node's agents and brings the results back to the loop.</summary>
-internal sealed class AgentBridge(LocalFencer fencer, Executor executor, ManagerLoop loop, ILogger logger)
+internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTimes fenceTimes, ManagerLoop loop, ILogger logger)
 {
+    /// <summary>
+    /// Each packet wakes every member, so the results of probes travel in batches. The more probes are still open, the longer
+    /// a batch may wait. The result of the last probe leaves at once.
+    /// </summary>
+    private static readonly TimeSpan s_waitPerOpenProbe = TimeSpan.FromMilliseconds(10);
+
+    private static readonly TimeSpan s_longestWait = TimeSpan.FromSeconds(1);
+
+    private int _openProbes;
+
     // Only the loop's thread uses this list.
     private IReadOnlyList<DeviceConfiguration> _registered = [];
+
+    private TimeSpan BatchPeriod =>
+        TimeSpan.FromTicks(Math.Min(s_waitPerOpenProbe.Ticks * Volatile.Read(ref _openProbes), s_longestWait.Ticks));
 
     /// <summary>
     /// Reports to the core what the node's last manager has left running. This must be the first input.
@@ -22,7 +36,13 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
         loop.Post(new AdoptedInput([.. adopted.Select(Describe)]));
     }
 
-    public void Run(RunAction action) => executor.Submit(new ResourceAction
+    public void Run(RunAction action)
+    {
+        if (IsProbe(action.Name, action.IntervalMs)) Interlocked.Increment(ref _openProbes);
+        Submit(action);
+    }
+
+    private void Submit(RunAction action) => executor.Submit(new ResourceAction
     {
         CallId = action.CallId,
         ResourceId = action.ResourceId,
@@ -45,24 +65,21 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
     {
         // A stop's digests need the meta-data too, though nobody asks the agent for them then.
         var known = new Dictionary<AgentId, AgentMetadata>();
-        await foreach (var result in executor.Results.ReadAllAsync(stopping).ConfigureAwait(false))
+        var batch = new List<CoreInput>();
+        var batchBegan = Stopwatch.GetTimestamp();
+        while (await ArrivesAsync(batch, batchBegan, stopping).ConfigureAwait(false))
         {
-            var metadata = result.Metadata ?? known.GetValueOrDefault(result.Action.Agent);
-            if (metadata is not null) known[result.Action.Agent] = metadata;
-            var outcome = new ActionOutcome
+            if (batch.Count == 0) batchBegan = Stopwatch.GetTimestamp();
+            var mayWait = Stopwatch.GetElapsedTime(batchBegan) < BatchPeriod;
+            while (executor.Results.TryRead(out var result))
             {
-                TransitionKey = result.Action.Tag,
-                ExitCode = result.ExitCode,
-                Status = (int)result.Status,
-                ExitReason = result.ExitReason,
-                LastChange = result.ResultChangeTime,
-                ExecTimeMs = result.ExecTimeMs,
-                QueueTimeMs = result.QueueTimeMs,
-                RestartParameters = RestartParameters(metadata),
-                ReloadAction = metadata?.ReloadAction,
-                PrivateParameters = metadata is null ? null : [.. metadata.PrivateParameters],
-            };
-            loop.Post(new ActionResultInput(outcome));
+                batch.Add(new ActionResultInput(OutcomeOf(result, known)));
+                mayWait &= MayWait(result);
+            }
+
+            if (mayWait) continue;
+            batch.ForEach(loop.Post);
+            batch.Clear();
         }
     }
 
@@ -89,10 +106,8 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
 
     public async Task FenceAsync(RunFence fence, CancellationToken stopping)
     {
-        if (_registered.FirstOrDefault(device => device.Id == fence.Device) is { } configured)
-        {
-            FencingDelayLog.Write(logger, fence, configured);
-        }
+        var configured = _registered.FirstOrDefault(device => device.Id == fence.Device);
+        if (configured is not null) FencingDelayLog.Write(logger, fence, configured);
 
         var result = await fencer.RunAsync(
             new DeviceCall
@@ -108,6 +123,19 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
         var reason = result.Reason.Length > 0 ? result.Reason : $"exit status {result.ExitStatus.ToString(CultureInfo.InvariantCulture)}";
         var outcome = new DeviceOutcome(result.IsSuccess, result.IsSuccess ? "" : reason);
         loop.Post(new FenceResultInput(fence.FenceId, fence.Attempt, outcome));
+        if (result.IsSuccess && fence.Action != "on" && configured is not null) RecordTime(configured, result.ExecTimeMs);
+    }
+
+    private void RecordTime(DeviceConfiguration device, int durationMs)
+    {
+        try
+        {
+            fenceTimes.Record(device.Id, new FenceRun(device.Agent, durationMs, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            logger.AgentSays(LogLevel.Warning, device.Id, $"the time of this fencing cannot be stored: {error.Message}");
+        }
     }
 
     /// <summary>
@@ -120,6 +148,56 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, Manager
         return answer.WaitAsync(stopping);
 
         bool IsMeant(FencingEntry entry) => entry.Id == fenceId && entry.State == "pending";
+    }
+
+    private static bool IsProbe(string name, int intervalMs) => name == "monitor" && intervalMs == 0;
+
+    /// <summary>Waits for a result, or for the end of a batch's time. It returns false when no more results can come.</summary>
+    private async Task<bool> ArrivesAsync(List<CoreInput> batch, long batchBegan, CancellationToken stopping)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        if (batch.Count > 0)
+        {
+            var left = BatchPeriod - Stopwatch.GetElapsedTime(batchBegan);
+            if (left <= TimeSpan.Zero) return true;
+            limit.CancelAfter(left + TimeSpan.FromMilliseconds(1));
+        }
+
+        try
+        {
+            return await executor.Results.WaitToReadAsync(limit.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
+        {
+            return true;
+        }
+    }
+
+    /// <summary>Counts the result. Only a probe that has found nothing may wait, and only while others are open.</summary>
+    private bool MayWait(ActionResult result)
+    {
+        if (!IsProbe(result.Action.Name, result.Action.IntervalMs)) return false;
+        var open = Interlocked.Decrement(ref _openProbes);
+        return open > 0 && result.ExitCode == OcfExitCode.NotRunning;
+    }
+
+    private static ActionOutcome OutcomeOf(ActionResult result, Dictionary<AgentId, AgentMetadata> known)
+    {
+        var metadata = result.Metadata ?? known.GetValueOrDefault(result.Action.Agent);
+        if (metadata is not null) known[result.Action.Agent] = metadata;
+        return new ActionOutcome
+        {
+            TransitionKey = result.Action.Tag,
+            ExitCode = result.ExitCode,
+            Status = (int)result.Status,
+            ExitReason = result.ExitReason,
+            LastChange = result.ResultChangeTime,
+            ExecTimeMs = result.ExecTimeMs,
+            QueueTimeMs = result.QueueTimeMs,
+            RestartParameters = RestartParameters(metadata),
+            ReloadAction = metadata?.ReloadAction,
+            PrivateParameters = metadata is null ? null : [.. metadata.PrivateParameters],
+        };
     }
 
     private static RunAction Describe(ResourceAction action) => new()

@@ -9,6 +9,7 @@ internal static class RingTimingsWatch
 {
     private const string TotemKeys = "runtime.config.totem.";
     private const string DeviceKeys = "quorum.device.";
+    private const string OwnKeys = "mainstay.";
     private const long DeviceTimeoutDefaultMs = 10_000;
     private const long DeviceSyncTimeoutDefaultMs = 30_000;
 
@@ -59,18 +60,23 @@ internal static class RingTimingsWatch
     /// <summary>Reads the timeouts after every change, until the connection ends.</summary>
     private static async Task FollowAsync(IRing ring, Action<RingTimings> take, CancellationToken stopping)
     {
-        var totem = await TrackAsync(ring, TotemKeys, stopping).ConfigureAwait(false);
-        var device = await TrackAsync(ring, DeviceKeys, stopping).ConfigureAwait(false);
+        var tracks = new List<RingMapTrack?>();
+        foreach (var prefix in new[] { TotemKeys, DeviceKeys, OwnKeys })
+        {
+            tracks.Add(await TrackAsync(ring, prefix, stopping).ConfigureAwait(false));
+        }
+
         var closed = ring.Events.ReadAllAsync(stopping).CountAsync(stopping).AsTask();
-        var totemChange = NextChangeAsync(totem, stopping);
-        var deviceChange = NextChangeAsync(device, stopping);
+        var changes = tracks.ConvertAll(track => NextChangeAsync(track, stopping));
         while (!closed.IsCompleted)
         {
             if (await ReadAsync(ring, stopping).ConfigureAwait(false) is { } timings) take(timings);
-            await Task.WhenAny(closed, totemChange, deviceChange).ConfigureAwait(false);
+            await Task.WhenAny([closed, .. changes]).ConfigureAwait(false);
             stopping.ThrowIfCancellationRequested();
-            if (totemChange.IsCompleted) totemChange = NextChangeAsync(totem, stopping);
-            if (deviceChange.IsCompleted) deviceChange = NextChangeAsync(device, stopping);
+            for (var i = 0; i < changes.Count; i++)
+            {
+                if (changes[i].IsCompleted) changes[i] = NextChangeAsync(tracks[i], stopping);
+            }
         }
     }
 
@@ -99,12 +105,17 @@ internal static class RingTimingsWatch
         if (await NumberAsync(TotemKeys + "token").ConfigureAwait(false) is not { } token) return null;
         if (await NumberAsync(TotemKeys + "consensus").ConfigureAwait(false) is not { } consensus) return null;
         var model = await ring.GetSettingAsync(DeviceKeys + "model", cancellationToken).ConfigureAwait(false);
-        if (model is null) return new RingTimings(token, consensus);
+        var delay = await NumberAsync(OwnKeys + "two_node_delay").ConfigureAwait(false);
+        var timings = new RingTimings(token, consensus) { TwoNodeDelayMs = delay <= int.MaxValue ? (int?)delay : null };
+        if (model is null) return timings;
 
         var timeout = await NumberAsync(DeviceKeys + "timeout").ConfigureAwait(false);
         var syncTimeout = await NumberAsync(DeviceKeys + "sync_timeout").ConfigureAwait(false);
-        return new RingTimings(
-            token, consensus, timeout ?? DeviceTimeoutDefaultMs, syncTimeout ?? DeviceSyncTimeoutDefaultMs);
+        return timings with
+        {
+            DeviceTimeoutMs = timeout ?? DeviceTimeoutDefaultMs,
+            DeviceSyncTimeoutMs = syncTimeout ?? DeviceSyncTimeoutDefaultMs,
+        };
 
         async Task<long?> NumberAsync(string key)
         {

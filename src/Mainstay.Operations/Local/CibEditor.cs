@@ -27,10 +27,17 @@ public sealed class CibEditor
 
     /// <summary>Reads the CIB that the environment names.</summary>
     /// <exception cref="CommandFailure">The CIB cannot be read.</exception>
-    public static CibEditor Open(OperationContext context)
+    public static CibEditor Open(OperationContext context) => Open(context, static source => source.Load());
+
+    /// <summary>Reads only the options, the defaults, the nodes and one resource. That is quick in a cluster of any size.</summary>
+    /// <exception cref="CommandFailure">The CIB cannot be read.</exception>
+    public static CibEditor OpenExcerpt(OperationContext context, string? resource = null) =>
+        Open(context, source => source.LoadExcerpt(resource));
+
+    private static CibEditor Open(OperationContext context, Func<CibSource, CibLoad> load)
     {
         var source = CibSource.Of(context);
-        var loaded = source.Load();
+        var loaded = load(source);
         var document = loaded.Document ?? throw loaded.ToFailure();
         if (source.Readable(document, context.Environment("CIB_user")) is null)
         {

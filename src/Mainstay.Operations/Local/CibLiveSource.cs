@@ -59,11 +59,16 @@ public sealed class CibLiveSource(OperationContext context, string? user) : CibS
         .Select(LocalManager.Describe);
 
     /// <inheritdoc/>
-    public override CibLoad Load()
+    public override CibLoad Load() => Await(_client.GetCibAsync(cancellationToken: context.Cancellation));
+
+    /// <inheritdoc/>
+    public override CibLoad LoadExcerpt(string? resource) => Await(_client.GetCibExcerptAsync(resource, context.Cancellation));
+
+    private static CibLoad Await(Task<string> answer)
     {
         try
         {
-            var text = _client.GetCibAsync(cancellationToken: context.Cancellation).GetAwaiter().GetResult();
+            var text = answer.GetAwaiter().GetResult();
             return CibLoad.OfParse(CibDocument.Parse(text, "the manager's CIB"));
         }
         catch (ManagerException error)

@@ -59,6 +59,10 @@ public abstract class CibSource
     /// <summary>Reads the CIB for single operations.</summary>
     public abstract CibLoad Load();
 
+    /// <summary>Reads at least the options, the defaults, the nodes and one resource, for single operations on those.</summary>
+    /// <param name="resource">The id of the resource; null for none.</param>
+    public virtual CibLoad LoadExcerpt(string? resource) => Load();
+
     /// <summary>What a user may read of it; the manager has filtered its answer already.</summary>
     /// <param name="document">The CIB as read.</param>
     /// <param name="user">The user to act as; absent = the caller.</param>

@@ -11,7 +11,7 @@ public static class AttributeValues
     /// <summary>The values that are set. There may be none.</summary>
     public static IReadOnlyList<NvPair> Read(OperationContext context, AttributeTarget target)
     {
-        if (!IsKeptByManager(context, target)) return target.Find(CibEditor.Open(context).Document);
+        if (!IsKeptByManager(context, target)) return target.Find(Open(context, target).Document);
         var values = LocalManager.Ask(
             context,
             (client, token) => client.GetAttributesAsync(target.Name, target.Node, AttributeLifetime.Transient, token));
@@ -46,7 +46,7 @@ public static class AttributeValues
             return;
         }
 
-        var editor = CibEditor.Open(context);
+        var editor = Open(context, target);
         var scope = target.Scope(editor.Document);
         var pairs = FindUnambiguous(context, editor, target);
         if (pairs.Count == 0)
@@ -69,7 +69,7 @@ public static class AttributeValues
             return;
         }
 
-        var editor = CibEditor.Open(context);
+        var editor = Open(context, target);
         var kind = target.Section is "nodes" or "status" ? "attribute" : "option";
         foreach (var pair in FindUnambiguous(context, editor, target))
         {
@@ -82,6 +82,11 @@ public static class AttributeValues
                 $"Deleted {target.Section:section} {kind:_}: id={id:id} name={pair.Name:name}"));
         }
     }
+
+    private static CibEditor Open(OperationContext context, AttributeTarget target) =>
+        target.Section is "crm_config" or "nodes" or "op_defaults" or "rsc_defaults"
+            ? CibEditor.OpenExcerpt(context)
+            : CibEditor.Open(context);
 
     // The manager of a running cluster keeps the transient attributes. It answers on every node what was set last.
     private static bool IsKeptByManager(OperationContext context, AttributeTarget target) =>

@@ -9,12 +9,12 @@ public sealed class ResourceSelection
 {
     private readonly string? _nodeName;
 
-    private ResourceSelection(OperationContext context, string id, string? nodeName)
+    private ResourceSelection(OperationContext context, CibEditor editor, string id, string? nodeName)
     {
         Context = context;
         Id = id;
         _nodeName = nodeName;
-        Editor = CibEditor.Open(context);
+        Editor = editor;
     }
 
     /// <summary>The caller.</summary>
@@ -64,11 +64,21 @@ public sealed class ResourceSelection
     public static ResourceSelection Open(OperationContext context, string? id, string? node = null) =>
         OpenOptional(context, RequireId(id), node);
 
+    /// <summary>Reads only the resource, with its group or clone. The selection knows no other resource and no constraint.</summary>
+    /// <exception cref="CommandFailure">The id is missing or unknown, or the CIB cannot be read.</exception>
+    public static ResourceSelection OpenAlone(OperationContext context, string? id, string? node = null)
+    {
+        var required = RequireId(id);
+        var selection = new ResourceSelection(context, CibEditor.OpenExcerpt(context, required), required, node);
+        _ = selection.Resource();
+        return selection;
+    }
+
     /// <summary>Reads the CIB for an operation that means all resources if the id is null.</summary>
     /// <exception cref="CommandFailure">The id is unknown, or the CIB cannot be read.</exception>
     public static ResourceSelection OpenOptional(OperationContext context, string? id, string? node = null)
     {
-        var selection = new ResourceSelection(context, id ?? "", node);
+        var selection = new ResourceSelection(context, CibEditor.Open(context), id ?? "", node);
         if (id is not null) _ = selection.Resource();
         return selection;
     }

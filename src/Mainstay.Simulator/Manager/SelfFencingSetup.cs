@@ -7,7 +7,7 @@ internal sealed record SelfFencingSetup
 {
     private static readonly SimDriver[] s_working = [SimDriver.Exact, SimDriver.NoWayOut, SimDriver.TestedTco];
     private static readonly int[] s_timeoutsMs = [5000, 5000, 10_000, 30_000];
-    private static readonly int[] s_tokensMs = [1000, 3000, 3000, 10_000, 30_000];
+    private static readonly int[] s_tokensMs = [1000, 3000, 300, 10_000, 30_000];
 
     /// <summary>The driver of each node.</summary>
     public required IReadOnlyList<SimDriver> Drivers { get; init; }
@@ -47,11 +47,12 @@ internal sealed record SelfFencingSetup
 
     public static int DrawTokenMs(Prng random) => s_tokensMs[random.Below(s_tokensMs.Length)];
 
-    /// <summary>The ring's timeouts for a token timeout, with Corosync's defaults for the rest.</summary>
+    /// <summary>The ring's timeouts for a token timeout, with Corosync's defaults or those of the smallest failover goal.</summary>
     public RingTimings TimingsFor(int tokenMs)
     {
         var timings = new RingTimings(tokenMs, tokenMs * 12 / 10);
-        return HasQuorumDevice ? timings with { DeviceTimeoutMs = 10_000, DeviceSyncTimeoutMs = 30_000 } : timings;
+        var deviceMs = tokenMs < 1000 ? 1250 : 10_000;
+        return HasQuorumDevice ? timings with { DeviceTimeoutMs = deviceMs, DeviceSyncTimeoutMs = 3 * deviceMs } : timings;
     }
 
     /// <summary>Equips a cluster that has not started yet.</summary>

@@ -29,10 +29,10 @@ internal sealed class ResourceCommand(GivenOptions options, NativeOutput output)
                 Clear();
                 break;
             case "set-parameter":
-                ParameterCommands.Set(Select(), options, output, command.Value);
+                ParameterCommands.Set(options.Has("recursive") ? Select() : SelectAlone(), options, output, command.Value);
                 break;
             case "delete-parameter":
-                ParameterCommands.Delete(Select(), options, command.Value);
+                ParameterCommands.Delete(SelectAlone(), options, command.Value);
                 break;
             case "delete":
                 Delete();
@@ -57,10 +57,10 @@ internal sealed class ResourceCommand(GivenOptions options, NativeOutput output)
         switch (command.Name)
         {
             case "get-parameter":
-                ParameterCommands.Get(Select(), options, output, command.Value);
+                ParameterCommands.Get(SelectAlone(), options, output, command.Value);
                 break;
             case "locate":
-                QueryCommands.Locate(Select(), output, options.Has("quiet"));
+                QueryCommands.Locate(SelectAlone(), output, options.Has("quiet"));
                 break;
             case "query-xml" or "query-xml-raw":
                 QueryCommands.PrintXml(Select(), output);
@@ -137,6 +137,8 @@ internal sealed class ResourceCommand(GivenOptions options, NativeOutput output)
     }
 
     private ResourceSelection Select() => ResourceSelection.Open(output.Context, options["resource"], options["node"]);
+
+    private ResourceSelection SelectAlone() => ResourceSelection.OpenAlone(output.Context, options["resource"], options["node"]);
 
     private ResourceSelection SelectOptional() =>
         ResourceSelection.OpenOptional(output.Context, options["resource"], options["node"]);

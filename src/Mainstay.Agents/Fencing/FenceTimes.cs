@@ -1,0 +1,50 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Mainstay.Agents.Fencing;
+
+/// <summary>The last real fencing that this host has carried out with a device.</summary>
+/// <param name="Agent">The device's agent. The time says nothing about another device of the same name.</param>
+/// <param name="DurationMs">How long the agent ran, without the delay before it.</param>
+/// <param name="Time">When it ended, in milliseconds since 1970.</param>
+public sealed record FenceRun(string Agent, int DurationMs, long Time);
+
+/// <summary>The file in which a host remembers how long its fence devices take. Its loss only makes those times unknown.</summary>
+/// <param name="stateDirectory">The manager's state directory.</param>
+public sealed class FenceTimes(string stateDirectory)
+{
+    private readonly string _file = Path.Combine(stateDirectory, "fence-times.json");
+    private readonly Lock _writing = new();
+
+    /// <summary>The runs by the id of the device. A file that is missing or damaged has none.</summary>
+    public Dictionary<string, FenceRun> Read()
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(File.ReadAllBytes(_file), FenceTimesJson.Default.DictionaryStringFenceRun) ?? [];
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
+        {
+            return [];
+        }
+    }
+
+    /// <summary>Replaces the run of a device.</summary>
+    /// <exception cref="IOException">The file cannot be written.</exception>
+    /// <exception cref="UnauthorizedAccessException">Likewise.</exception>
+    public void Record(string device, FenceRun run)
+    {
+        lock (_writing)
+        {
+            var runs = Read();
+            runs[device] = run;
+            var temporary = _file + ".new";
+            File.WriteAllBytes(temporary, JsonSerializer.SerializeToUtf8Bytes(runs, FenceTimesJson.Default.DictionaryStringFenceRun));
+            File.Move(temporary, _file, overwrite: true);
+        }
+    }
+}
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSerializable(typeof(Dictionary<string, FenceRun>))]
+internal sealed partial class FenceTimesJson : JsonSerializerContext;

@@ -1,0 +1,54 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>The part of a configuration that a question about nodes, options or one resource needs.</summary>
+/// <param name="Document">A copy with the options, the defaults, the nodes and the resources that are needed.</param>
+/// <param name="Primitives">The primitives whose histories are needed. Null stands for all.</param>
+internal sealed record ConfigurationExcerpt(CibDocument Document, HashSet<string>? Primitives)
+{
+    /// <summary>Takes the excerpt for a resource, or for none. It is the whole configuration where a part could mislead.</summary>
+    public static ConfigurationExcerpt Of(CibDocument configuration, string? resource)
+    {
+        var all = configuration.Section("resources")?.Elements() ?? [];
+        var kept = all.Where(top => IsAlwaysNeeded(top) || (resource is not null && Holds(top, resource))).ToList();
+        var sections = configuration.Configuration?.Elements() ?? [];
+        var root = new XElement(
+            "cib",
+            configuration.Root.Attributes(),
+            new XElement("configuration", sections.Select(section => Shorten(section, kept))));
+
+        // A reference may lead into a part that is left out, and a bundle has resources that no element names.
+        if (root.Descendants().Any(element => element.Is("bundle") || element.Value("id-ref") is not null))
+        {
+            return new ConfigurationExcerpt(configuration.Clone(), Primitives: null);
+        }
+
+        var primitives = kept.DescendantsAndSelf("primitive").Select(primitive => primitive.Id()).OfType<string>();
+        return new ConfigurationExcerpt(CibDocument.FromRoot(root), primitives.ToHashSet(StringComparer.Ordinal));
+    }
+
+    private static XElement? Shorten(XElement section, List<XElement> resources) => section.Name.LocalName switch
+    {
+        "crm_config" or "nodes" or "op_defaults" or "rsc_defaults" => section,
+        "resources" => new XElement(section.Name, resources),
+        "constraints" => new XElement(section.Name),
+        _ => null,
+    };
+
+    private static bool Holds(XElement top, string resource)
+    {
+        var configured = InstanceName.Base(resource);
+        return top.DescendantsAndSelf().Any(element => element.Id() is { } id && (id == resource || id == configured));
+    }
+
+    /// <summary>Templates complete other resources, and the rest define nodes.</summary>
+    private static bool IsAlwaysNeeded(XElement top) => top.DescendantsAndSelf().Any(element => element.Name.LocalName switch
+    {
+        "template" or "bundle" => true,
+        "primitive" => element.Value("type") == "remote",
+        "nvpair" => element.Value("name") == "remote-node",
+        _ => false,
+    });
+}

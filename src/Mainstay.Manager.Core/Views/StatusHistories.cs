@@ -1,0 +1,113 @@
+using System.Globalization;
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// The operation histories as the CIB shows them. They are most of a large CIB, so the view makes no XML. What it returns does
+/// not change with the state.
+/// </summary>
+/// <param name="state">The state.</param>
+/// <param name="forScheduler">See <see cref="StatusView.Compose"/>.</param>
+internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
+{
+    private ILookup<uint, InFlightAction>? _pending;
+    private HashSet<string>? _migrated;
+
+    /// <summary>Whether the histories are left out that only say that a probe has found nothing.</summary>
+    public bool IsBrief { get; init; }
+
+    /// <summary>The only primitives to show, by their configured ids. Null stands for all.</summary>
+    public HashSet<string>? Only { get; init; }
+
+    /// <summary>The histories of a node, sorted by resource.</summary>
+    public List<RecordedResource> Of(NodeRecord node)
+    {
+        if (Only is { Count: 0 }) return [];
+        _pending ??= state.Data.InFlight.Values
+            .Where(action => action.Task is not ("notify" or "cancel") && IsWanted(action.ResourceId))
+            .ToLookup(action => action.NodeId);
+        var pending = _pending[node.Id].ToLookup(action => action.ResourceId, StringComparer.Ordinal);
+
+        var shown = new List<RecordedResource>();
+        foreach (var (id, history) in node.History)
+        {
+            if (IsShown(id, history)) shown.Add(Resource(new ResourceAttributes(id, history), history.Entries.Values, pending[id], node));
+        }
+
+        var finishedCount = shown.Count;
+        foreach (var actions in pending)
+        {
+            if (node.History.TryGetValue(actions.Key, out var history) && IsShown(actions.Key, history)) continue;
+            shown.Add(Resource(new ResourceAttributes(actions.First()), [], actions, node));
+        }
+
+        if (shown.Count > finishedCount) shown.Sort(static (left, right) => string.CompareOrdinal(left.Id, right.Id));
+        return shown;
+    }
+
+    private static bool IsNeverSeen(ResourceHistory history) => history.ShutdownLock is null && history.Entries.Values.All(record =>
+        record is { Operation: "monitor", IntervalMs: 0, ExitCode: 7 } && !ReplicatedState.IsFailed(record));
+
+    private static bool IsMigration(string operation) => operation is "migrate_to" or "migrate_from";
+
+    private bool IsWanted(string id) => Only is null || Only.Contains(id) || Only.Contains(InstanceName.Base(id));
+
+    private bool IsShown(string id, ResourceHistory history) => IsWanted(id) && (!IsBrief || !IsNeverSeen(history) || HasMigrated(id));
+
+    // How a migration has ended is judged by what is known of its other node, so those resources keep all their probes.
+    private bool HasMigrated(string id)
+    {
+        _migrated ??= state.Data.Nodes.Values.SelectMany(node => node.History)
+            .Where(pair => pair.Value.Entries.Values.Any(record => IsMigration(record.Operation)))
+            .Select(pair => pair.Key)
+            .Concat(state.Data.InFlight.Values.Where(action => IsMigration(action.Task)).Select(action => action.ResourceId))
+            .ToHashSet(StringComparer.Ordinal);
+        return _migrated.Contains(id);
+    }
+
+    private RecordedResource Resource(
+        ResourceAttributes attributes, IList<OperationRecord> finished, IEnumerable<InFlightAction> pending, NodeRecord node)
+    {
+        var records = pending.Any() ? WithPending(finished, pending, node) : finished;
+        var operations = new RecordedOperation[records.Count];
+        for (var i = 0; i < operations.Length; i++) operations[i] = OperationAttributes.Describe(records[i]);
+        return RecordedResource.Of(attributes.Id, attributes, operations);
+    }
+
+    private List<OperationRecord> WithPending(IList<OperationRecord> finished, IEnumerable<InFlightAction> pending, NodeRecord node)
+    {
+        var records = new List<OperationRecord>(finished);
+        foreach (var action in pending)
+        {
+            var record = Pending(action, node.Name);
+            var replaced = forScheduler ? -1 : records.FindIndex(other => other.Id == record.Id);
+            if (replaced >= 0) records.RemoveAt(replaced);
+            records.Add(record);
+        }
+
+        return records;
+    }
+
+    private OperationRecord Pending(InFlightAction action, string node)
+    {
+        var key = $"{action.ResourceId}_{action.Task}_{action.IntervalMs.ToString(CultureInfo.InvariantCulture)}";
+        var replacesLast = action.IntervalMs == 0 && !IsMigration(action.Task) && !forScheduler;
+        return new OperationRecord
+        {
+            Id = replacesLast ? $"{action.ResourceId}_last_0" : key,
+            Key = key,
+            Operation = action.Task,
+            IntervalMs = action.IntervalMs,
+            TransitionKey = action.TransitionKey,
+            CallId = -1,
+            ExitCode = 193,
+            Status = -1,
+            Node = node,
+            LastChange = action.Since,
+            MigrateSource = action.Attribute("CRM_meta_migrate_source"),
+            MigrateTarget = action.Attribute("CRM_meta_migrate_target"),
+            Digest = OperationDigest.All(action.Attributes, action.IntervalMs),
+        };
+    }
+}

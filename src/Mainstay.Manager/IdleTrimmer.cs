@@ -1,0 +1,35 @@
+namespace Mainstay.Manager;
+
+/// <summary>
+/// Returns memory to the host after a burst of work, such as the probes of a large cluster. The runtime would keep it for ever.
+/// A full collection stops all threads for about as long as a plan takes, so it waits for a quiet moment.
+/// </summary>
+internal sealed class IdleTrimmer : IDisposable
+{
+    private const long GrowthMinBytes = 12 << 20;
+    private const long QuietBytesMax = 512 << 10;
+
+    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(1);
+
+    private readonly ITimer _timer;
+    private long _committedAfterTrim;
+    private long _allocated;
+
+    public IdleTrimmer(TimeProvider clock) => _timer = clock.CreateTimer(_ => TrimIfQuiet(), null, s_period, s_period);
+
+    public void Dispose() => _timer.Dispose();
+
+    private void TrimIfQuiet()
+    {
+        var allocatedBefore = _allocated;
+        _allocated = GC.GetTotalAllocatedBytes();
+        if (_allocated - allocatedBefore > QuietBytesMax) return;
+
+        // A collection costs time in proportion to the heap, so a large heap must grow by half first.
+        var growth = GC.GetGCMemoryInfo().TotalCommittedBytes - _committedAfterTrim;
+        if (growth < Math.Max(GrowthMinBytes, _committedAfterTrim / 2)) return;
+
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        _committedAfterTrim = GC.GetGCMemoryInfo().TotalCommittedBytes;
+    }
+}
