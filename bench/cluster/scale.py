@@ -1,0 +1,195 @@
+#!/usr/bin/env python3
+"""Measures what the administrator of a large running cluster waits for, and how much memory the cluster needs.
+
+Each run builds a new lab. It measures the cluster with 10 resources, and then with the full number. The agent is a few
+lines of shell that note where a resource runs. The times come from those notes, and not from the cluster's status.
+The script prints each run as a JSON object, and ends with a table of the medians. It needs root.
+"""
+import argparse
+import json
+import os
+import shutil
+import statistics
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from hosts import DEFAULT_PROGRAMS, Lab, absolute, spread, wait_for
+
+FEW_RESOURCES = 10
+COMMAND_REPEATS = 7
+AGENT_PATH = "/usr/lib/ocf/resource.d/scale/Tiny"
+AGENT = """#!/bin/sh
+state=/run/tiny-$OCF_RESOURCE_INSTANCE note=%s/$OCF_RESOURCE_INSTANCE
+case $1 in
+start) : >$state; read host </run/lab/node; echo $host >$note ;;
+stop) [ ! -e $state ] || rm -f $state $note ;;
+monitor) [ -e $state ] || exit 7 ;;
+meta-data) echo '<resource-agent name="Tiny"><version>1.1</version><parameters/><actions/></resource-agent>' ;;
+esac
+exit 0
+"""
+
+# Each row names a measurement, and the one with which it is compared.
+ROWS = [
+    ("all started, s", "all_started", "agents_alone"),
+    ("one configuration write, s", "write", "few_write"),
+    ("one resource disabled until it stops, s", "disable", "few_disable"),
+    ("`crm_resource --locate`, s", "locate", "few_locate"),
+    ("`crm_mon -1`, s", "status", "few_status"),
+    ("standby of one node, s", "standby", None),
+    ("power cut of one node, s", "power_off", None),
+    ("memory (PSS) of the median node, MiB", "median_memory", None),
+    ("memory (PSS) of the largest node, MiB", "largest_memory", None),
+]
+
+
+class Run:
+    """The measurements on one lab."""
+
+    def __init__(self, lab: Lab, resources: int, limit: int) -> None:
+        self.results: dict[str, float] = {}
+        self._lab = lab
+        self._resources = resources
+        self._limit = limit
+        self._notes = lab.folder.with_name(lab.folder.name + "-notes")
+
+    def install_agent(self) -> None:
+        shutil.rmtree(self._notes, ignore_errors=True)
+        self._notes.mkdir(parents=True)
+        (self._notes / "Tiny").write_text(AGENT % self._notes)
+        self._lab.command("exec", "all", "install", "-D", self._notes / "Tiny", AGENT_PATH)
+
+    def measure_agents_alone(self) -> None:
+        """Each host probes every resource, and starts and monitors its share of them, without a cluster."""
+        share = self._resources // len(self._lab.names)
+        call = f"OCF_RESOURCE_INSTANCE=alone$i {AGENT_PATH}"
+        script = (f"for i in $(seq {self._resources}); do {call} monitor; done; "
+                  f"for i in $(seq {share}); do {call} start; {call} monitor; done")
+        began = time.monotonic()
+        self._lab.command("exec", "all", "sh", "-c", script)
+        self.results["agents_alone"] = time.monotonic() - began
+
+    def measure_cluster(self) -> None:
+        # Pacemaker would throttle itself by the load of the whole machine.
+        self._lab.run("n1", "crm_attribute -n load-threshold -v 10000%")
+        self._lab.run("n1", "crm_attribute -t rsc_defaults -n resource-stickiness -v 100")
+        self._start_resources("few", FEW_RESOURCES)
+        self._measure_commands("few_", "few7")
+
+        self.results["all_started"] = self._start_resources("r", self._resources)
+        memory = [self._lab.daemon_memory_mib(host) for host in self._lab.names]
+        self.results["median_memory"] = statistics.median(memory)
+        self.results["largest_memory"] = max(memory)
+        self._measure_commands("", "r7")
+
+        resting, lost = self._lab.names[-2:]
+        standby = f"crm_attribute -N {resting} -l forever -n standby -v on"
+        self.results["standby"] = self._time_move(resting, lambda: self._lab.run("n1", standby))
+        self.results["power_off"] = self._time_move(lost, lambda: self._lab.command("poweroff", lost))
+
+    def _start_resources(self, prefix: str, count: int) -> float:
+        primitives = "".join(
+            f'<primitive id="{prefix}{number}" class="ocf" provider="scale" type="Tiny"><operations>'
+            f'<op id="{prefix}{number}-m" name="monitor" interval="60s" timeout="120s"/></operations></primitive>'
+            for number in range(count))
+        file = self._notes / "all.xml"
+        file.write_text(f'<resources><primitive id="fence" class="stonith" type="fence_lab"/>{primitives}</resources>')
+
+        began = time.monotonic()
+        self._lab.run("n1", f"cibadmin -R -o resources -x {file}")
+        wait_for("all resources to start", lambda: len(self._notes_of(prefix)) == count, self._limit)
+        seconds = time.monotonic() - began
+        self._lab.await_rest(self._limit)
+        time.sleep(3)
+        return seconds
+
+    def _measure_commands(self, prefix: str, resource: str) -> None:
+        self.results[prefix + "status"] = self._time_command("crm_mon -1")
+        self.results[prefix + "locate"] = self._time_command(f"crm_resource -r {resource} --locate")
+        self.results[prefix + "write"] = self._time_command(f"crm_attribute -t rsc_defaults -n note -v {prefix}$i")
+        self._lab.await_rest(self._limit)
+        self.results[prefix + "disable"] = statistics.median(self._time_disable(resource) for _ in range(3))
+
+    def _time_command(self, command: str) -> float:
+        """The median time of a command in n1, by that host's clock."""
+        script = (f"for i in $(seq {COMMAND_REPEATS}); do began=$EPOCHREALTIME; {command} >/dev/null || exit; "
+                  "echo $began $EPOCHREALTIME; done")
+        spans = (line.split() for line in self._lab.run("n1", script).splitlines())
+        return statistics.median(float(ended) - float(began) for began, ended in spans)
+
+    def _time_disable(self, resource: str) -> float:
+        time.sleep(0.5)
+        command = f"crm_resource -r {resource} --meta -p target-role -v Stopped >/dev/null"
+        shell = self._lab.start("n1", "bash", "-c", f"echo $EPOCHREALTIME; {command}")
+        wait_for(f"{resource} to stop", lambda: not (self._notes / resource).exists(), self._limit, pause=0.002)
+        ended = time.time()
+        began = float(shell.communicate()[0])
+        self._lab.run("n1", f"crm_resource -r {resource} --meta -d target-role")
+        self._lab.await_rest(self._limit)
+        return ended - began
+
+    def _time_move(self, host: str, cause: Callable[[], object]) -> float:
+        leaving = [note for note in self._notes_of("r") if _read(note) == host]
+        began = time.monotonic()
+        cause()
+        wait_for(f"all resources to leave {host}", lambda: all(_read(note) not in ("", host) for note in leaving),
+                 self._limit, pause=0.02)
+        seconds = time.monotonic() - began
+        self._lab.await_rest(self._limit)
+        return seconds
+
+    def _notes_of(self, prefix: str) -> list[Path]:
+        return [self._notes / name for name in os.listdir(self._notes) if name.startswith(prefix)]
+
+
+def _read(note: Path) -> str:
+    try:
+        return note.read_text().strip()
+    except FileNotFoundError:
+        return ""
+
+
+def measure(stack: str, options: argparse.Namespace) -> dict[str, float]:
+    with Lab(options.lab, options.hosts, boot_delay=60) as lab:
+        run = Run(lab, options.resources, options.limit)
+        run.install_agent()
+        run.measure_agents_alone()
+        if stack == "pacemaker":
+            lab.start_pacemaker()
+        else:
+            lab.start_mainstay(options.bin)
+        run.measure_cluster()
+        return run.results
+
+
+def print_table(title: str, runs: list[dict[str, float]]) -> None:
+    print(f"\n| {title} | measured | compared with | ratio |\n|---|---|---|---|")
+    for label, name, base in ROWS:
+        cells = [label, spread([run[name] for run in runs], digits=0 if "memory" in name else 3), "", ""]
+        if base is not None:
+            cells[2] = spread([run[base] for run in runs])
+            cells[3] = f"{statistics.median(run[name] / run[base] for run in runs):.1f}"
+        print(f"| {' | '.join(cells)} |")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--bin", type=absolute, default=DEFAULT_PROGRAMS, help="the result of eng/native.sh")
+    parser.add_argument("--lab", type=Path, default=Path("/srv/lab-scale"), help="the lab's folder (%(default)s)")
+    parser.add_argument("--hosts", type=int, default=16)
+    parser.add_argument("--resources", type=int, default=500)
+    parser.add_argument("--stacks", nargs="+", choices=["mainstay", "pacemaker"], default=["mainstay"])
+    parser.add_argument("--repeat", type=int, default=5)
+    parser.add_argument("--limit", type=int, default=600, help="seconds that one step may take (%(default)s)")
+    options = parser.parse_args()
+    for stack in options.stacks:
+        runs = []
+        for _ in range(options.repeat):
+            runs.append(measure(stack, options))
+            print(json.dumps({name: round(value, 3) for name, value in runs[-1].items()}), flush=True)
+        print_table(f"{stack}, {options.hosts} x {options.resources}", runs)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,110 @@
+#!/usr/bin/env python3
+"""Checks that a short failover time fences no healthy host.
+
+The script runs one cluster of three hosts for each setting, all at the same time. Two busy processes for each
+processor and a writer that syncs large blocks load the machine, and each link loses 1 % of its packets in each
+direction. A client in each cluster changes the configuration every second. The script fails if a membership changes.
+It needs root.
+"""
+import argparse
+import os
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+import settings
+from hosts import DEFAULT_PROGRAMS, Lab, LabError, absolute
+
+LOSS_PERCENT = 1
+WRITER = """while :; do
+    dd if=/dev/zero of="$0" bs=1M count=256 conv=fsync status=none
+    echo 256 >>"$0.mib"
+done"""
+
+
+@contextmanager
+def load(scratch: Path, niceness: int) -> Iterator[None]:
+    """Saturates the processors and the disk."""
+    commands = [["sh", "-c", "while :; do :; done"]] * (2 * len(os.sched_getaffinity(0)))
+    commands.append(["sh", "-c", WRITER, str(scratch)])
+    processes = [subprocess.Popen(["nice", "-n", str(niceness), *command]) for command in commands]
+    try:
+        yield
+    finally:
+        for process in processes:
+            process.kill()
+            process.wait()
+        scratch.unlink(missing_ok=True)
+
+
+def processor_ticks() -> tuple[int, int]:
+    """The idle time and the whole time of all processors."""
+    ticks = [int(field) for field in Path("/proc/stat").read_text().split()[1:9]]
+    return ticks[3] + ticks[4], sum(ticks)
+
+
+def memberships(lab: Lab) -> int:
+    return sum("A new membership" in line for host in lab.names for line in lab.log(host, "ring"))
+
+
+def longest_stall_ms(lab: Lab) -> float:
+    script = "mainstay ring status | awk '/loop.(turn|wakeup_late)_max_us/ { print $NF }'"
+    return max(int(value) for host in lab.names for value in lab.run(host, script).split()) / 1000
+
+
+def write_until(deadline: float, labs: list[Lab]) -> int:
+    """Returns the number of writes to each cluster."""
+    writes = 0
+    while time.monotonic() < deadline:
+        writes += 1
+        for lab in labs:
+            host = lab.names[writes % len(lab.names)]
+            try:
+                lab.run(host, f"crm_attribute -t rsc_defaults -n note -v {writes}")
+            except LabError as error:
+                print(f"{time.strftime('%T')} a change has failed: {error}", flush=True)
+        time.sleep(1)
+    return writes
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--bin", type=absolute, default=DEFAULT_PROGRAMS, help="the result of eng/native.sh")
+    parser.add_argument("--labs", default="/srv/lab-soak", help="the start of the labs' folder names (%(default)s)")
+    parser.add_argument("--settings", nargs="+", default=["goal=1.5s", "token=300"], help="token=MS or goal=TIME")
+    parser.add_argument("--minutes", type=float, default=60)
+    parser.add_argument("--nice", type=int, default=0, help="the niceness of the load (%(default)s)")
+    options = parser.parse_args()
+    scratch = Path(options.labs + "-disk")
+    written = scratch.with_name(scratch.name + ".mib")
+    written.write_text("")
+
+    with ExitStack() as cleanup:
+        labs = []
+        for number, setting in enumerate(options.settings):
+            lab = cleanup.enter_context(Lab(Path(f"{options.labs}-{number}"), 3))
+            settings.start_mainstay(lab, options.bin, setting)
+            lab.command("loss", "all", LOSS_PERCENT)
+            labs.append(lab)
+
+        before = [memberships(lab) for lab in labs]
+        idle_before, ticks_before = processor_ticks()
+        with load(scratch, options.nice):
+            writes = write_until(time.monotonic() + 60 * options.minutes, labs)
+        idle, ticks = processor_ticks()
+        changes = [memberships(lab) - earlier for lab, earlier in zip(labs, before)]
+
+        busy = 1 - (idle - idle_before) / (ticks - ticks_before)
+        gibibytes = sum(map(int, written.read_text().split())) / 1024
+        print(f"{options.minutes:g} minutes, processors {busy:.1%} busy, {gibibytes:.0f} GiB written, {writes} changes")
+        print("| setting | membership changes | longest stall of a ring daemon, ms |\n|---|---|---|")
+        for setting, lab, count in zip(options.settings, labs, changes):
+            print(f"| {setting} | {count} | {longest_stall_ms(lab):.0f} |")
+    return 1 if any(changes) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
