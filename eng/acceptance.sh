@@ -20,7 +20,7 @@ labs=/srv/lab-acceptance-$$
 
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-dnf takeover-zypper
-    booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
+    failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
     vm-watchdog vm-watchdog-drivers vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
@@ -151,6 +151,8 @@ run_part() {
     live) build_programs && live ;;
     agents) build_programs && "$root/lab/agents/compare.py" --bin "$programs" ;;
     predictions) build_package && LAB_DIR=$labs/$1 "$root/lab/predictions.py" --package "$MAINSTAY_PACKAGE" ;;
+    failover-goal) build_package && host_script failover-two-nodes.long ;;
+    failover-soak) build_programs && "$root/bench/cluster/soak.py" --labs "$labs/soak" ;;
     health) build_package && host_script health-faults.long ;;
     routines) build_package && routines ;;
     upgrade) build_package && build_earlier_package && routines --upgrade-from "$UPGRADE_FROM" ;;

@@ -119,4 +119,9 @@ public sealed record HealthReport(
     HealthSeverity Verdict,
     IReadOnlyList<HealthFinding> Findings,
     IReadOnlyList<NodeFencingView> Fencing,
-    long? InspectedAt);
+    long? InspectedAt)
+{
+    /// <summary>How long a failover would take. It is null for a file, a single node, or without an inspection.</summary>
+    [Description("How long a failover would take. It is absent for a single node, and without a current inspection.")]
+    public FailoverEstimate? Failover { get; init; }
+}

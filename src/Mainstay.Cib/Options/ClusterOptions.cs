@@ -79,7 +79,7 @@ public static class ClusterOptions
     public static ClusterOptionValues Read(
         CibDocument document, CibDateTime now, List<CibProblem>? problems = null, RecheckTime? recheck = null)
     {
-        var ids = new IdIndex(document.Configuration ?? document.Root);
+        var ids = IdIndex.OnDemand(document.Configuration ?? document.Root);
         return Read(document, new NvSets(ids, new RuleEvaluator(ids, problems)), now, problems, recheck);
     }
 

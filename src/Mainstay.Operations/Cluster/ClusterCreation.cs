@@ -97,7 +97,7 @@ public sealed class ClusterCreation(HostSession session, SetupChoices choices)
     private List<string> Holders(Checkup checkup, SetupPlan plan)
     {
         var same = checkup.Reports.FindAll(
-            host => host.Conf is { } text && !session.IsForced && WithoutIdentity(text) == plan.ToConf(null).Print());
+            host => host.Conf is { } text && !session.IsForced && WithoutIdentity(text) == WithoutIdentity(plan.ToConf(null).Print()));
         var fileCount = same.DistinctBy(host => host.Conf, StringComparer.Ordinal).Count();
         var keys = same.Where(host => host.RunsMainstay).Select(host => host.Facts.TextAt("key"));
         var areEqual = fileCount == 1 && keys.Distinct(StringComparer.Ordinal).Count() <= 1;

@@ -38,6 +38,9 @@ public sealed class SetupPlan
     /// </summary>
     public bool UsesWatchdog { get; set; }
 
+    /// <summary>The goal from which the timers are derived, in milliseconds; null for the default timers.</summary>
+    public long? FailoverGoalMs { get; set; }
+
     /// <summary>Whether the plan protects the ring's packets, which takes a key.</summary>
     public bool NeedsKey => IsKnet && Groups["crypto"].GetValueOrDefault("hash") != "none";
 
@@ -60,6 +63,7 @@ public sealed class SetupPlan
         var problems = new List<Report>();
         CheckOptions(problems);
         CheckNodes(problems);
+        if (FailoverGoalMs is not null) CheckGoal(problems);
         return problems;
     }
 
@@ -93,6 +97,11 @@ public sealed class SetupPlan
         }
 
         if (UsesWatchdog && quorum["two_node"] != "1") conf.Add("mainstay").Set("watchdog", "yes");
+        if (FailoverGoalMs is { } goalMs)
+        {
+            Failover.FailoverGoal.ForNewCluster(goalMs, Nodes.Count, isTwoNode: quorum["two_node"] == "1").WriteTo(conf, goalMs);
+        }
+
         var logging = conf.Add("logging");
         logging.Keys.AddRange(
             [new("to_logfile", "yes"), new("logfile", "/var/log/corosync/corosync.log"), new("to_syslog", "yes"), new("timestamp", "on")]);
@@ -137,6 +146,22 @@ public sealed class SetupPlan
                 problems.Add(Report.Error(
                     "broadcast-with-multicast", "A link uses either broadcast=1 or mcastaddr, not both"));
             }
+        }
+    }
+
+    private void CheckGoal(List<Report> problems)
+    {
+        var derived = Failover.FailoverTimers.RingKeys.Where(Groups["totem"].ContainsKey).ToList();
+        if (derived.Count > 0)
+        {
+            problems.Add(Report.Error(
+                "failover-goal-with-timers",
+                $"--failover-goal derives {OptionNames.Quoted(derived):options}: leave out either the goal or these totem options"));
+        }
+
+        if (Transport == "udp")
+        {
+            problems.Add(Report.Error("failover-goal-with-multicast", "--failover-goal needs the transport knet or udpu"));
         }
     }
 

@@ -55,6 +55,9 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
     /// <summary>Receives the doubts about the device's parameters.</summary>
     public Action<Report>? Warn { get; init; }
 
+    /// <summary>The longest time that a successful call of the test has taken, in milliseconds; null if there was none.</summary>
+    public int? SlowestAnswerMs { get; private set; }
+
     /// <summary>Runs the test.</summary>
     /// <exception cref="CommandFailure">A secret of the device cannot be read.</exception>
     public async Task<DeviceTestResult> RunAsync(IReadOnlyList<string> nodes)
@@ -69,6 +72,7 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
         }
 
         var login = await fencer.RunAsync(Call("monitor"), context.Cancellation);
+        NoteTime(login);
         if (!login.IsSuccess)
         {
             var refusal = Report.Error(
@@ -132,6 +136,7 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
         if (await catalog.IsGluePluginAsync(device.Agent, context.Cancellation)) return NodePower.UnknownToPlugin;
 
         var status = await fencer.RunAsync(Call("status") with { Target = node }, context.Cancellation);
+        NoteTime(status);
         if (status.IsSuccess) return NodePower.On;
         if (status.ExitStatus == PoweredOff && !isOnline(node)) return NodePower.Off;
 
@@ -147,6 +152,11 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
             "device-power-check-failed",
             $"device '{device.Id:device}' {problem:problem}; check the node's plug or name in pcmk_host_map"));
         return NodePower.Failed;
+    }
+
+    private void NoteTime(FenceResult result)
+    {
+        if (result.IsSuccess) SlowestAnswerMs = Math.Max(SlowestAnswerMs ?? 0, result.ExecTimeMs);
     }
 
     private DeviceCall Call(string action) => new() { DeviceId = device.Id, Action = action, TimeoutMs = TimeoutMs };

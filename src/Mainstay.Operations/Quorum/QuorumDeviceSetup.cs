@@ -157,7 +157,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
     }
 
     // All stop before any starts, because the arbiter refuses a client whose algorithm is not that of the others.
-    private void CommitAndRestart(RingChange change)
+    internal void CommitAndRestart(RingChange change)
     {
         RequireDispensable(change);
         change.Commit();

@@ -16,7 +16,7 @@ public static class DeviceCatalog
     public static List<EnabledFenceDevice> For(CibDocument configuration, string? node, long epochSeconds)
     {
         if (configuration.Configuration is not { } root || root.Element("resources") is not { } resources) return [];
-        var ids = new IdIndex(root);
+        var ids = IdIndex.OnDemand(root);
         var rules = new RuleEvaluator(ids);
         var sets = new NvSets(ids, rules);
         var now = new CibDateTime(epochSeconds);
@@ -24,6 +24,7 @@ public static class DeviceCatalog
         var devices = new List<EnabledFenceDevice>();
         foreach (var primitive in resources.Descendants("primitive"))
         {
+            if (primitive.Value("template") is null && primitive.Value("class") != "stonith") continue;
             // The primitive's own values come before those of its template.
             List<XElement> definitions = [primitive, .. templates[primitive.Value("template") ?? ""].Take(1)];
             if (definitions[^1].Value("class") != "stonith") continue;

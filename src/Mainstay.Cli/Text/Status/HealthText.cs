@@ -32,6 +32,12 @@ internal static class HealthText
             yield return $"{Indent}Run: {finding.Command}";
         }
 
+        if (report.Failover is { } failover)
+        {
+            yield return "";
+            foreach (var line in FailoverText.Lines(failover)) yield return line;
+        }
+
         if (report.Fencing.Count == 0) yield break;
         yield return "";
         yield return "Fencing:";

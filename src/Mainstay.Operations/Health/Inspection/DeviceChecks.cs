@@ -138,6 +138,9 @@ public sealed class DeviceChecks
             DigestOf(device),
             _context.Now.ToUnixTimeMilliseconds(),
             [.. result.Covered.Select(covered => covered.Node)],
-            result.Failures.Count == 0 ? null : Message.Join(ListStyle.Clauses, reasons));
+            result.Failures.Count == 0 ? null : Message.Join(ListStyle.Clauses, reasons))
+        {
+            AnswerMs = test.SlowestAnswerMs,
+        };
     }
 }

@@ -42,6 +42,9 @@ public sealed record HostInspection
     /// <summary>Whether the cluster uses DLM, and DLM could not have a node fenced from this host.</summary>
     public bool LacksDlmFencing { get; init; }
 
+    /// <summary>What decides the time of a failover. It is null if the host runs an earlier release, or Corosync.</summary>
+    public Failover.HostTiming? Timing { get; init; }
+
     /// <summary>Why the manager cannot store the configuration.</summary>
     public string? StorageError { get; init; }
 
@@ -65,7 +68,11 @@ public sealed record BrokenLink(int Number, string Peer, string Address);
 /// <param name="Covered">The nodes that the device can fence.</param>
 /// <param name="Problem">Why the check has failed, or null.</param>
 public sealed record DeviceCheck(
-    string Device, string Digest, long Time, IReadOnlyList<string> Covered, Message? Problem);
+    string Device, string Digest, long Time, IReadOnlyList<string> Covered, Message? Problem)
+{
+    /// <summary>The longest time that the device took for an answer, in milliseconds. An earlier release did not measure it.</summary>
+    public int? AnswerMs { get; init; }
+}
 
 /// <summary>The inspection of a host, or the reason why there is none.</summary>
 /// <param name="Node">The node.</param>

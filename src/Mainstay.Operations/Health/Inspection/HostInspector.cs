@@ -40,6 +40,7 @@ public static class HostInspector
                 DeadDriver = deadDriver,
                 Sbd = SharedStorageInspector.InspectSbd(host, cluster),
                 LacksDlmFencing = SharedStorageInspector.LacksDlmFencing(host, cluster),
+                Timing = Failover.HostTiming.Read(context, host.Paths, cluster.Status),
                 StorageError = cluster.Status?.StorageError,
                 CertificateProblem = new HostCertificate(host.Paths).Problem(context.Now),
                 Time = context.Now.ToUnixTimeMilliseconds(),

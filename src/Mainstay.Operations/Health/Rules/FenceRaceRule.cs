@@ -36,6 +36,9 @@ internal static class FenceRaceRule
         };
     }
 
+    /// <summary>Whether Mainstay's own delay decides which of two nodes is fenced.</summary>
+    public static bool UsesDefaultDelay(ClusterFacts cluster) => HasDefaultDelay(cluster) && DoBothSidesFence(cluster);
+
     private static bool DoBothSidesFence(ClusterFacts cluster)
     {
         if (cluster.State.Options.QuorumPolicy == QuorumPolicy.Ignore) return true;

@@ -19,12 +19,14 @@ public static class HealthRules
         var isCurrent = survey is not null && survey.Situation == cluster.Situation;
         var hosts = (survey?.Hosts ?? []).Where(host => cluster.Members.Exists(node => node.Name == host.Node)).ToList();
         var fencing = new FencingRules(cluster, hosts, isInspected: isCurrent && cluster.Status is not null);
+        var failover = new FailoverRules(cluster, isCurrent ? hosts : [], fencing.Nodes);
         List<HealthFinding> findings =
         [
             .. ClusterRules.Find(cluster),
             .. NodeRules.Find(cluster),
             .. fencing.Find(),
             .. FenceRaceRule.Find(cluster, fencing.Nodes),
+            .. failover.Find(),
             .. SharedStorageRules.Find(cluster, hosts),
             .. new ServiceRules(cluster).Find(),
             .. RingRules.Find(cluster, hosts),
@@ -40,7 +42,10 @@ public static class HealthRules
             .OrderBy(finding => Array.IndexOf(s_gravestFirst, finding.Severity))
             .ToList();
         var verdict = sorted is [{ Severity: not Notice } gravest, ..] ? gravest.Severity : Ok;
-        return new HealthReport(verdict, sorted, fencing.Nodes, cluster.Status is null ? null : survey?.Time);
+        return new HealthReport(verdict, sorted, fencing.Nodes, cluster.Status is null ? null : survey?.Time)
+        {
+            Failover = failover.Expected,
+        };
     }
 
     /// <summary>The report of a node whose manager does not answer.</summary>

@@ -24,6 +24,14 @@ internal static class ClusterSetup
         // A wrong time must be refused before any host is changed.
         ClusterServices.Wait(session);
         var result = creation.Run(plan);
+        if (session.Options["failover-goal"] is { } goal)
+        {
+            session.Hosts.Emit(Report.Warning(
+                "failover-goal-unchecked",
+                $"the hosts and the fence devices are not measured yet: when fencing is configured, run "
+                + $"'mainstay cluster failover-goal {goal:goal}'"));
+        }
+
         return choices.IsDryRun
             ? session.Print([result.RingConfiguration.TrimEnd()])
             : ClusterServices.EnableAndStart(session, result.Hosts);

@@ -1,4 +1,6 @@
+using Mainstay.Cli.Text.Status;
 using Mainstay.Hosts;
+using Mainstay.Operations.Failover;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
@@ -15,6 +17,22 @@ internal static class RingSettings
         var options = Array.ConvertAll(s_groups, name => (name, PcsArguments.Pairs(PcsArguments.Single(groups, name) ?? [])));
         new RingMaintenance(session.Hosts).Update(options);
         return 0;
+    }
+
+    /// <summary><c>cluster failover-goal [TIME | default]</c>.</summary>
+    public static int Failover(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 1) throw new UsageFailure();
+        session.RequireLive();
+        var goal = new FailoverGoal(session.Context, session.Hosts);
+        if (args is ["default"])
+        {
+            goal.Reset();
+            return 0;
+        }
+
+        var estimate = args is [var time] ? goal.Set(FailoverGoal.Parse(time)) : goal.Show();
+        return session.Print(FailoverText.Lines(estimate));
     }
 
     /// <summary><c>cluster config uuid generate</c>.</summary>

@@ -1,3 +1,5 @@
+using Mainstay.Operations.Failover;
+
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
 /// <summary>The words of <c>cluster setup</c>.</summary>
@@ -37,6 +39,7 @@ internal static class SetupSyntax
         }
 
         plan.Links.AddRange(groups.Where(group => group.Keyword == "link").Select(group => PcsArguments.Pairs(group.Words)));
+        if (session.Options["failover-goal"] is { } goal) plan.FailoverGoalMs = FailoverGoal.Parse(goal);
         problems.AddRange(plan.Check());
         return problems.Count > 0 ? throw new CommandFailure(problems) : plan;
     }

@@ -14,8 +14,8 @@ internal static class ClusterDeclarations
         "cluster setup",
         "NAME (NODE [addr=ADDRESS]...)... [transport knet|udpu|udp [OPTION=VALUE...]] [link OPTION=VALUE...]..."
             + " [compression OPTION=VALUE...] [crypto OPTION=VALUE...] [totem OPTION=VALUE...] [quorum "
-            + "OPTION=VALUE...] [--no-cluster-uuid] [--without-watchdog] [--enable] [--start [--wait[=N]]] | ... "
-            + "--corosync_conf FILE [--overwrite]",
+            + "OPTION=VALUE...] [--no-cluster-uuid] [--without-watchdog] [--failover-goal TIME] [--enable] "
+            + "[--start [--wait[=N]]] | ... --corosync_conf FILE [--overwrite]",
         ClusterSetup.Run)
     {
         Summary = "Create a cluster",
@@ -41,6 +41,7 @@ internal static class ClusterDeclarations
             Flag("start", "Start the cluster on the nodes now."),
             Flag("no-cluster-uuid", "Do not give the cluster a UUID."),
             Flag("without-watchdog", "Do not switch self-fencing on, even if the hosts have watchdogs."),
+            Valued("failover-goal", "TIME", "Derive the timers from this goal. See `cluster failover-goal`."),
             Flag("no-keys-sync", "Do not create and distribute keys. You must install them yourself."),
             Flag("overwrite", "With --corosync_conf, replace the file if it exists."),
             WaitFor("With --start, wait until the nodes have joined. The default limit is 15 minutes."),

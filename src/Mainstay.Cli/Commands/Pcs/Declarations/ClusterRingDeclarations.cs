@@ -67,6 +67,30 @@ internal static class ClusterRingDeclarations
         ],
     };
 
+    private static PcsCommand FailoverGoal => new("cluster failover-goal", "[TIME | default]", RingSettings.Failover)
+    {
+        Summary = "Show or set how long a failover may take",
+        Permission = CommandPermission.Hosts,
+        Effect = CommandEffect.ChangesHosts,
+        Description = """
+            TIME, such as `2s` or `800ms`, runs from the failure of a host until the cluster begins to start its services
+            on another. The command checks the hosts and the fence devices. It then derives the timers of the ring, the
+            quorum device, the watchdogs and the fencing delay, and reloads them on all nodes. Services keep running.
+
+            A smaller goal tolerates a shorter pause of a host, and a host that pauses for longer is fenced. The command
+            refuses a goal that the hosts cannot meet, and names the slowest part. All nodes must be online.
+
+            Without TIME, the command shows the expected time and its parts. `default` removes the goal and all timers
+            that a goal derives. The ring then tolerates a pause of 3 s.
+            """,
+        Examples =
+        [
+            new("cluster failover-goal"),
+            new("cluster failover-goal 20s", "Tolerate the longest pause with which a failover takes 20 seconds"),
+            new("cluster failover-goal default"),
+        ],
+    };
+
     private static PcsCommand ConfigUuidGenerate => new("cluster config uuid generate", "", RingSettings.GenerateUuid)
     {
         Summary = "Give the cluster a UUID",
@@ -220,7 +244,7 @@ internal static class ClusterRingDeclarations
     /// <summary>The commands, in the order of the manual.</summary>
     public static PcsCommand[] All() =>
     [
-        Config, ConfigShow, ConfigUpdate, ConfigUuidGenerate, Rename, AuthkeyCorosync, Sync, ReloadCorosync, Uidgid,
-        Corosync, LinkAdd, LinkDelete, LinkUpdate,
+        Config, ConfigShow, ConfigUpdate, FailoverGoal, ConfigUuidGenerate, Rename, AuthkeyCorosync, Sync,
+        ReloadCorosync, Uidgid, Corosync, LinkAdd, LinkDelete, LinkUpdate,
     ];
 }

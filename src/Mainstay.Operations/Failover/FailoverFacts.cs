@@ -1,0 +1,121 @@
+using Mainstay.Agents.Fencing;
+using Mainstay.Api;
+using Mainstay.Cib;
+using Mainstay.Manager.Core;
+using Mainstay.Operations.Health;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Operations.Failover;
+
+/// <summary>How the loss of one node would be fenced.</summary>
+/// <param name="Node">The node.</param>
+public sealed record FencingCost(string Node)
+{
+    /// <summary>The devices that would act. The list is empty for a watchdog, and if nothing can fence the node.</summary>
+    public IReadOnlyList<string> Devices { get; init; } = [];
+
+    /// <summary>The time of those devices in milliseconds; null if it is unknown.</summary>
+    public long? DeviceMs { get; init; }
+
+    /// <summary>Whether <see cref="DeviceMs"/> comes from a real fencing, and not from a question to the device.</summary>
+    public bool IsMeasured { get; init; }
+
+    /// <summary>The longest delay that the administrator has configured, in milliseconds.</summary>
+    public long ConfiguredDelayMs { get; init; }
+
+    /// <summary>The node's watchdog, if only that can fence it.</summary>
+    public WatchdogTiming? Watchdog { get; init; }
+}
+
+/// <summary>All that decides the time of a failover, apart from the timers.</summary>
+public sealed record FailoverFacts
+{
+    /// <summary>A reboot switches the power off, asks for it and switches it on.</summary>
+    private const int CallsPerFencing = 3;
+
+    /// <summary>The number of configured nodes.</summary>
+    public required int Nodes { get; init; }
+
+    /// <summary>Whether the cluster has a quorum device.</summary>
+    public bool HasQuorumDevice { get; init; }
+
+    /// <summary>Whether Mainstay's own delay keeps two nodes from fencing each other.</summary>
+    public bool UsesTwoNodeDelay { get; init; }
+
+    /// <summary>The token's way round the ring, in milliseconds.</summary>
+    public double RotationMs { get; init; }
+
+    /// <summary>The longest stall of any ring daemon, in milliseconds.</summary>
+    public long StallMs { get; init; }
+
+    /// <summary>The node that had this stall.</summary>
+    public string StalledNode { get; init; } = "";
+
+    /// <summary>One entry for each node. The list is empty if fencing is switched off.</summary>
+    public IReadOnlyList<FencingCost> Fencing { get; init; } = [];
+
+    /// <summary>The cluster's properties, for the wait for a watchdog.</summary>
+    public ClusterOptionValues? Options { get; init; }
+
+    /// <summary>The longest time for which a healthy host has seemed silent to the others.</summary>
+    public long SilenceMs => StallMs + (long)Math.Ceiling(RotationMs);
+
+    /// <summary>Gathers the facts. Each of the hosts must have reported its timing.</summary>
+    internal static FailoverFacts Of(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts, IReadOnlyList<NodeFencingView> fencing)
+    {
+        var slowest = hosts.MaxBy(host => TimingOf(host).StallMs)!;
+        return new FailoverFacts
+        {
+            Nodes = cluster.State.Nodes.Count(node => node.Kind == NodeKind.Cluster),
+            HasQuorumDevice = cluster.HasQuorumDevice,
+            UsesTwoNodeDelay = FenceRaceRule.UsesDefaultDelay(cluster),
+            RotationMs = hosts.Max(host => TimingOf(host).RotationMs),
+            StallMs = TimingOf(slowest).StallMs,
+            StalledNode = slowest.Node,
+            Fencing = [.. fencing.Select(target => CostOf(cluster, hosts, target))],
+            Options = cluster.State.Options.Values,
+        };
+    }
+
+    private static HostTiming TimingOf(InspectedHost host) => host.Inspection!.Timing!;
+
+    private static FencingCost CostOf(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts, NodeFencingView target)
+    {
+        var devices = cluster.Means.Devices.Where(device => target.Means.Contains(device.Id, StringComparer.Ordinal)).ToList();
+        var priorityDelayMs = Interval.Parse(cluster.State.Options.Text("priority-fencing-delay", "0"));
+        if (devices.Count == 0)
+        {
+            var own = hosts.Where(host => host.Node == target.Node).Select(TimingOf).FirstOrDefault();
+            var resetsItself = target.Means.Contains(FencingMeans.Watchdog, StringComparer.Ordinal);
+            return new FencingCost(target.Node) { Watchdog = resetsItself ? own?.Watchdog : null };
+        }
+
+        // The devices of a level act one after the other. Without levels, any one of them may be chosen.
+        var isSequence = FencingTopology.LevelsFor(cluster.Cib, target.Node).Count > 0;
+        var costs = devices.ConvertAll(device => CostOf(device, hosts, target.Node));
+        long Combine(Func<FencingCost, long> part) => isSequence ? costs.Sum(part) : costs.Max(part);
+        return new FencingCost(target.Node)
+        {
+            Devices = devices.ConvertAll(device => device.Id),
+            DeviceMs = costs.Exists(cost => cost.DeviceMs is null) ? null : Combine(cost => cost.DeviceMs!.Value),
+            IsMeasured = costs.TrueForAll(cost => cost.IsMeasured),
+            ConfiguredDelayMs = priorityDelayMs + Combine(cost => cost.ConfiguredDelayMs),
+        };
+    }
+
+    private static FencingCost CostOf(EnabledFenceDevice device, IReadOnlyList<InspectedHost> hosts, string target)
+    {
+        var (_, delay) = FenceDevice.Parse(device.Id, device.Agent, device.Parameters, []).DelayFor(target);
+        var cost = new FencingCost(target) { ConfiguredDelayMs = (long)delay.TotalMilliseconds };
+        var latest = hosts.Select(host => TimingOf(host).FenceRuns.GetValueOrDefault(device.Id))
+            .Where(run => run?.Agent == device.Agent)
+            .MaxBy(run => run!.Time);
+        if (latest is not null) return cost with { DeviceMs = latest.DurationMs, IsMeasured = true };
+
+        // The agent's own delay would be a part of a real run, but it is no part of a question.
+        _ = ushort.TryParse(device.Parameters.GetValueOrDefault("delay"), out var agentDelaySeconds);
+        var checks = hosts.SelectMany(host => host.Inspection!.Devices).Where(check => check.Device == device.Id);
+        var answerMs = checks.Max(check => check.AnswerMs);
+        return cost with { DeviceMs = (CallsPerFencing * (long?)answerMs) + (agentDelaySeconds * 1000L) };
+    }
+}

@@ -1,0 +1,79 @@
+using Mainstay.Api;
+using Mainstay.Operations.Failover;
+
+namespace Mainstay.Operations.Health;
+
+/// <summary>Estimates the time of a failover, and finds out whether the cluster still keeps to its goal.</summary>
+internal sealed class FailoverRules
+{
+    private readonly FailoverFacts? _facts;
+
+    /// <summary>Judges the inspections. Without the timing of each member, there is no estimate.</summary>
+    public FailoverRules(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts, IReadOnlyList<NodeFencingView> fencing)
+    {
+        var timings = hosts.Select(host => host.Inspection?.Timing).OfType<HostTiming>().ToList();
+        if (timings.Count < 2 || timings.Count < cluster.Members.Count) return;
+        _facts = FailoverFacts.Of(cluster, hosts, fencing);
+        Expected = Estimate(_facts, timings);
+    }
+
+    public FailoverEstimate? Expected { get; }
+
+    /// <summary>The first node that gives a host up decides for all, so the shortest pause of any node counts.</summary>
+    public static FailoverEstimate Estimate(FailoverFacts facts, IReadOnlyList<HostTiming> hosts)
+    {
+        var slowest = hosts.MaxBy(host => host.Timers.DetectionMs)!.Timers;
+        var timers = slowest with { PauseMs = hosts.Min(host => host.Timers.PauseMs) };
+        return new FailoverBudget(facts).Estimate(timers, hosts.Min(host => host.GoalMs));
+    }
+
+    public static Message DescribeSilence(FailoverFacts facts) => Message.Of(
+        "failover-silence",
+        $"{facts.StalledNode:node} has stood still for {facts.StallMs:stall} ms, and the token takes "
+        + $"{(long)Math.Ceiling(facts.RotationMs):rotation} ms round the ring");
+
+    public IEnumerable<HealthFinding> Find()
+    {
+        if (_facts is null || Expected is not { GoalMs: { } goalMs } expected) yield break;
+        var goal = FailoverBudget.Seconds(goalMs);
+        var deriveAgain = $"mainstay cluster failover-goal {goal}s";
+        if (expected.TotalMs > goalMs)
+        {
+            var summary = Message.Of(
+                "health-failover-too-slow",
+                $"A failover would take {FailoverBudget.Seconds(expected.TotalMs):seconds} s, but the goal is {goal:goal} s.");
+            yield return new HealthFinding("failover-too-slow", HealthSeverity.Warning, HealthArea.Cluster, summary)
+            {
+                Command = deriveAgain,
+            };
+        }
+
+        if (2 * _facts.SilenceMs > expected.ToleratedPauseMs)
+        {
+            var summary = Message.Of(
+                "health-pause-nearly-used",
+                $"A healthy node could be fenced: the ring tolerates a pause of only "
+                + $"{FailoverBudget.Seconds(expected.ToleratedPauseMs):seconds} s.");
+            var safeGoal = FailoverBudget.Seconds(Math.Min(new FailoverBudget(_facts).SmallestGoalMs(), FailoverGoal.LongestMs));
+            yield return new HealthFinding("pause-nearly-used", HealthSeverity.Warning, HealthArea.Link, summary)
+            {
+                Evidence = [DescribeSilence(_facts)],
+                Command = $"mainstay cluster failover-goal {safeGoal}s",
+            };
+        }
+
+        var slowestDeviceMs = _facts.Fencing.Max(cost => cost.DeviceMs) ?? 0;
+        var delay = expected.Parts.FirstOrDefault(part => part.Step == FailoverStep.FencingDelay);
+        if (_facts.UsesTwoNodeDelay && delay?.DurationMs < slowestDeviceMs * 3 / 2)
+        {
+            var summary = Message.Of(
+                "health-two-node-delay-short",
+                $"The two nodes could fence each other: fencing takes {FailoverBudget.Seconds(slowestDeviceMs):fencing} s, "
+                + $"and the second node waits only {FailoverBudget.Seconds(delay.DurationMs.Value):delay} s.");
+            yield return new HealthFinding("two-node-delay-short", HealthSeverity.Warning, HealthArea.Fencing, summary)
+            {
+                Command = deriveAgain,
+            };
+        }
+    }
+}

@@ -1,0 +1,122 @@
+using Mainstay.Agents.Fencing;
+using Mainstay.Api;
+using Mainstay.Cli.Text.Status;
+using Mainstay.Operations;
+using Mainstay.Operations.Failover;
+
+namespace Mainstay.Cli.Tests.Health;
+
+public sealed class FailoverGoalTests
+{
+    private static readonly FailoverFacts s_three = new() { Nodes = 3, RotationMs = 1, StallMs = 10, Fencing = [Power(400)] };
+
+    [Theory]
+    [InlineData("2s", 2000)]
+    [InlineData("1.5", 1500)]
+    [InlineData("800ms", 800)]
+    [InlineData("120s", 120_000)]
+    public void A_goal_is_a_time(string text, long milliseconds) => Assert.Equal(milliseconds, FailoverGoal.Parse(text));
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("0")]
+    [InlineData("-2s")]
+    [InlineData("1,5s")]
+    [InlineData("121s")]
+    [InlineData("79228162514264337593543950335s")]
+    public void Other_text_is_refused(string text) => Assert.Throws<CommandFailure>(() => FailoverGoal.Parse(text));
+
+    [Theory]
+    [InlineData(1000)]
+    [InlineData(2000)]
+    [InlineData(20_000)]
+    [InlineData(120_000)]
+    public void The_timers_meet_the_goal_and_use_most_of_it(long goalMs)
+    {
+        var budget = new FailoverBudget(s_three);
+
+        var estimate = budget.Estimate(budget.Derive(goalMs)!, goalMs);
+
+        Assert.InRange(estimate.TotalMs, goalMs * 0.9, goalMs * 0.95 + 1);
+    }
+
+    [Theory]
+    [InlineData(10, 400, false)]
+    [InlineData(700, 400, false)]
+    [InlineData(10, 9000, false)]
+    [InlineData(10, 400, true)]
+    public void The_smallest_goal_that_a_refusal_names_is_accepted(long stallMs, long deviceMs, bool hasQuorumDevice)
+    {
+        var budget = new FailoverBudget(s_three with { StallMs = stallMs, Fencing = [Power(deviceMs)], HasQuorumDevice = hasQuorumDevice });
+
+        Assert.InRange(budget.Derive(budget.SmallestGoalMs())!.PauseMs, Math.Max(300, 3 * stallMs), long.MaxValue);
+        Assert.Null(budget.Derive(budget.SmallestGoalMs() - 20));
+    }
+
+    [Theory]
+    [InlineData(false, 100, 5000)]
+    [InlineData(true, 100, 500)]
+    [InlineData(true, 4000, 8000)]
+    public void Only_a_measured_fencing_changes_the_delay_of_two_nodes(bool isMeasured, long deviceMs, long leastDelayMs)
+    {
+        var facts = s_three with { Nodes = 2, UsesTwoNodeDelay = true, Fencing = [Power(deviceMs) with { IsMeasured = isMeasured }] };
+        var budget = new FailoverBudget(facts);
+
+        Assert.InRange(budget.Derive(budget.SmallestGoalMs())!.TwoNodeDelayMs, leastDelayMs, leastDelayMs + 100);
+    }
+
+    [Fact]
+    public void Health_shows_the_parts()
+    {
+        var report = ClusterWith(goalMs: null, stallMs: 2000, fencingMs: 400).Check();
+
+        Assert.Equal(HealthSeverity.Ok, report.Verdict);
+        Assert.Equal(
+            [
+                "Failover: 1.52 s until the services begin to start",
+                "    1.04 s  the ring notices the loss; it tolerates a pause of 1 s",
+                "    0.08 s  the other nodes form a new ring and make a plan",
+                "    0.40 s  fencing by power, as long as the last real one",
+            ],
+            FailoverText.Lines(report.Failover!));
+    }
+
+    [Theory]
+    [InlineData(10, 400, "")]
+    [InlineData(600, 400, "pause-nearly-used")]
+    [InlineData(10, 1000, "failover-too-slow")]
+    public void Health_warns_when_the_hosts_drift_from_the_goal(long stallMs, int fencingMs, string code)
+    {
+        var findings = ClusterWith(goalMs: 2000, stallMs, fencingMs).Check().Findings;
+
+        var warnings = findings.Where(finding => finding.Severity == HealthSeverity.Warning);
+        Assert.Equal(code, string.Join(' ', warnings.Select(finding => finding.Code)));
+    }
+
+    [Fact]
+    public void Health_gives_no_estimate_while_the_timing_of_a_member_is_unknown()
+    {
+        var cluster = ClusterWith(goalMs: 2000, stallMs: 10, fencingMs: 400);
+        cluster.Change("n2", host => host with { Timing = null });
+
+        Assert.Null(cluster.Check().Failover);
+    }
+
+    private static FencingCost Power(long deviceMs) => new("n1") { Devices = ["power"], DeviceMs = deviceMs, IsMeasured = true };
+
+    private static SampleCluster ClusterWith(long? goalMs, long stallMs, int fencingMs)
+    {
+        var cluster = new SampleCluster();
+        var timing = new HostTiming
+        {
+            Timers = FailoverTimers.ForPause(1000, nodes: 3, hasDevice: false, twoNodeDelayMs: 5000),
+            IsUniform = true,
+            StallMs = stallMs,
+            RotationMs = 1,
+            GoalMs = goalMs,
+            FenceRuns = new Dictionary<string, FenceRun> { ["power"] = new("fence_test", fencingMs, SampleCluster.Start) },
+        };
+        foreach (var node in cluster.Hosts.Keys.ToList()) cluster.Change(node, host => host with { Timing = timing });
+        return cluster;
+    }
+}
