@@ -89,7 +89,7 @@ public sealed partial class RingCore
     {
         _options = options;
         _contact = contact;
-        _watch.Apply(options.Totem.LateAfter, options.PeerPatience, options.LeastJudgedPatience);
+        _watch.Apply(options.Totem.LateAfter, options.PeerPatience, options.LeastJudgedPatience, options.Totem.OverdueAfter);
         _formation.Apply(options.PeerPatience, options.Totem.Token + options.Totem.Consensus);
         _totem = new TotemRing(options.Totem, options.Self, options.Nodes, options.StoredRingSequence);
         _groups = new ProcessGroups(options.Self.Value);
@@ -243,7 +243,7 @@ public sealed partial class RingCore
         _options = options;
         _map.PublishConfiguration(options.Keys);
         _totem.Reconfigure(options.Totem, options.Nodes);
-        _watch.Apply(options.Totem.LateAfter, options.PeerPatience, options.LeastJudgedPatience);
+        _watch.Apply(options.Totem.LateAfter, options.PeerPatience, options.LeastJudgedPatience, options.Totem.OverdueAfter);
         _formation.Apply(options.PeerPatience, options.Totem.Token + options.Totem.Consensus);
         if (options.Quorum.IsEnabled) _votes.Apply(options.Quorum);
         _map.PublishQuorum(QuorumKeys);

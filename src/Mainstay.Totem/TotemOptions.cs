@@ -36,6 +36,12 @@ public sealed record TotemOptions
         ? UniformHold + ((UniformRetransmit - UniformHold) / 8)
         : UniformRetransmit;
 
+    /// <summary>
+    /// The time without a token that even Corosync's hold cannot explain. A token is often <see cref="LateAfter">late</see> without
+    /// any fault: on slow links, and while the representative runs an earlier release.
+    /// </summary>
+    public TimeSpan OverdueAfter => Hold < TokenRetransmit ? Hold + ((TokenRetransmit - Hold) / 4) : TokenRetransmit;
+
     /// <summary>Resend period of join messages.</summary>
     public required TimeSpan Join { get; init; }
 

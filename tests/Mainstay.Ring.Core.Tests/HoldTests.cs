@@ -70,6 +70,24 @@ public sealed class HoldTests
         Assert.Equal(counts, watch.TryTakeStalled(out _));
     }
 
+    [Theory]
+    [InlineData(560, false)]
+    [InlineData(700, true)]
+    public void Only_a_token_that_Corosyncs_hold_cannot_explain_counts_against_a_lossy_member(int intervalMs, bool counts)
+    {
+        var watch = new PeerWatch();
+        watch.Apply(TimeSpan.FromMilliseconds(112), TimeSpan.FromSeconds(3), overdueAfter: TimeSpan.FromMilliseconds(600));
+        watch.SetPeers([new NodeId(2), new NodeId(3)]);
+
+        for (var now = 0; now < 20_000; now += 10)
+        {
+            var lastToken = Instant.FromMilliseconds(now / intervalMs * intervalMs);
+            watch.HandleTimeout(Instant.FromMilliseconds(now), lastToken, new Lossy(now), isForming: false);
+        }
+
+        Assert.Equal(counts, watch.TryTakeStalled(out _));
+    }
+
     private static long TokensWithin(VirtualRing ring, int milliseconds)
     {
         var before = ring[2].Statistics.TokensSent;
@@ -84,6 +102,14 @@ public sealed class HoldTests
         ring.RunUntilFormed(ids);
         ring.Run(500);
         return ring;
+    }
+
+    /// <summary>Both nodes are heard, but node 3 loses pings.</summary>
+    private sealed class Lossy(int nowMs) : IPeerContact
+    {
+        public Instant LastHeard(NodeId node) => Instant.FromMilliseconds(nowMs);
+
+        public int AnsweredPermille(NodeId node) => node.Value == 2 ? 1000 : 700;
     }
 
     /// <summary>Only node 2 answers.</summary>

@@ -56,6 +56,10 @@ internal sealed class PeerWatch
     /// <summary>The factor on all that a member must do before it counts as stalling or lossy.</summary>
     private int _leniency = 1;
     private TimeSpan _lateAfter;
+    private TimeSpan _overdueAfter;
+
+    /// <summary>The arrival of the last token whose successor has been counted as overdue.</summary>
+    private Instant _countedToken = Instant.Never;
     private TimeSpan _period;
     private Instant _nextRound;
     private bool _isLate;
@@ -67,8 +71,10 @@ internal sealed class PeerWatch
     /// <param name="lateAfter">Since the last token: it is late then, and probing begins.</param>
     /// <param name="patience">A member that does not answer for so long is gone.</param>
     /// <param name="leastJudged">See <see cref="RingNodeOptions.LeastJudgedPatience"/>.</param>
-    public void Apply(TimeSpan lateAfter, TimeSpan patience, TimeSpan leastJudged = default)
+    /// <param name="overdueAfter">Since the last token: its absence then counts as a sign of lost packets.</param>
+    public void Apply(TimeSpan lateAfter, TimeSpan patience, TimeSpan leastJudged = default, TimeSpan overdueAfter = default)
     {
+        _overdueAfter = overdueAfter > lateAfter ? overdueAfter : lateAfter;
         _leniency = (int)Math.Max(1, (leastJudged.Ticks + patience.Ticks - 1) / patience.Ticks);
         _lateAfter = lateAfter;
         _period = patience / UnansweredMax;
@@ -90,6 +96,7 @@ internal sealed class PeerWatch
     {
         if (!IsOn || lastToken.IsNever) return Instant.Never;
         var next = _isLate ? _nextRound : lastToken + _lateAfter;
+        if (_countedToken != lastToken && lastToken + _overdueAfter < next) next = lastToken + _overdueAfter;
         foreach (var peer in _peers)
         {
             if (peer.NextCheck < next) next = peer.NextCheck;
@@ -144,9 +151,14 @@ internal sealed class PeerWatch
             return;
         }
 
-        if (_isLate && now < _nextRound) return;
         if (isForming) _lateCount = 0;
-        else if (!_isLate) NoteLateness(now, contact);
+        if (_countedToken != lastToken && now >= lastToken + _overdueAfter)
+        {
+            _countedToken = lastToken;
+            if (!isForming) NoteLateness(now, contact);
+        }
+
+        if (_isLate && now < _nextRound) return;
         _isLate = true;
         _nextRound = now + _period;
         foreach (var peer in _peers) Probe(now, peer, contact);
