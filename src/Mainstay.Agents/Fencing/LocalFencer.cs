@@ -156,10 +156,6 @@ public sealed class LocalFencer
 
             var result = await RunAttemptsAsync(device, request, command, metadata, timeout, cancellationToken);
             if (request.Action is "monitor" or "list" or "status" && result.Status == ExecutionStatus.Done) entry.IsVerified = true;
-
-            // The device may have failed because it no longer knows the target. The next attempt should know that.
-            var isRefused = request.Action is "off" or "reboot" && !result.IsSuccess && !cancellationToken.IsCancellationRequested;
-            if (isRefused && entry.Targets is not null) _ = ListTargetsAsync(entry, (int)ListLifetime.TotalMilliseconds);
             return result;
         }
         finally
