@@ -33,6 +33,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
     public async Task AdoptAsync()
     {
         var adopted = await executor.Adopted.ConfigureAwait(false);
+        Interlocked.Add(ref _openProbes, adopted.Count(action => IsProbe(action.Name, action.IntervalMs)));
         loop.Post(new AdoptedInput([.. adopted.Select(Describe)]));
     }
 
