@@ -28,6 +28,9 @@ public sealed class AgentRuntime : IAsyncDisposable
     /// <summary>The options given.</summary>
     public AgentOptions Options { get; }
 
+    /// <summary>The addresses of all nodes on the ring. No resource may add or delete one of them.</summary>
+    public IReadOnlyList<System.Net.IPAddress> RingAddresses { get; set; } = [];
+
     /// <summary>Installed agents and their meta-data.</summary>
     public AgentCatalog Catalog { get; }
 

@@ -263,9 +263,13 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             _logger.SecretsLate();
         }
 
-        var following = NodeListWatch.RunAsync(_ring, _firstNodes, TakeNodeList, _stopping.Token);
+        await TakeAddressesAsync(ring.Identity).ConfigureAwait(false);
+        var following = NodeListWatch.RunAsync(_ring, _firstNodes, TakeNodeList, TakeAddressesAsync, _stopping.Token);
         await _ring.RunAsync(ring, _stopping.Token).ConfigureAwait(false);
         await following.ConfigureAwait(false);
+
+        async Task TakeAddressesAsync(RingIdentity identity) =>
+            _runtime.RingAddresses = await RingAddresses.ResolveAsync(identity).ConfigureAwait(false);
     }
 
     /// <summary>A host has each of these sockets only once, so the managers of a demo must leave them alone.</summary>

@@ -104,6 +104,14 @@ internal sealed class AddressAgent : IBuiltInAgent
 
     private static RunOutcome Run(BuiltInCall call)
     {
+        if (IsOfTheRing(call))
+        {
+            // One mistyped digit would otherwise cut a node off, and again after each of its boots.
+            return call.Action == "stop"
+                ? RunOutcome.Done(OcfExitCode.Success)
+                : RunOutcome.Done(OcfExitCode.NotConfigured, $"{call.Get("ip", "")} is a node's address in corosync.conf: correct ip");
+        }
+
         using var network = new HostNetwork();
         switch (call.Action)
         {
@@ -120,6 +128,9 @@ internal sealed class AddressAgent : IBuiltInAgent
                 return RunOutcome.Done(OcfExitCode.Unimplemented, $"Address has no action {call.Action}");
         }
     }
+
+    private static bool IsOfTheRing(BuiltInCall call) =>
+        IPAddress.TryParse(call.Get("ip", ""), out var address) && call.Runtime.RingAddresses.Contains(address);
 
     private static RunOutcome Start(BuiltInCall call, AddressSettings settings, HostNetwork network)
     {
@@ -144,6 +155,11 @@ internal sealed class AddressAgent : IBuiltInAgent
 
         if (FaultOf(link, settings) is { } fault) return RunOutcome.Done(OcfExitCode.Generic, fault);
         var address = Describe(settings, link, prefixLength);
+        if (address.Address.Equals(address.Broadcast))
+        {
+            return RunOutcome.Done(OcfExitCode.NotConfigured, $"{address.Address} is the broadcast address of its network: correct ip");
+        }
+
         if (Encoding.UTF8.GetByteCount(address.Label ?? "") > AddressSettings.NameSizeMax)
         {
             return NotHere($"the label {address.Label} has more than {AddressSettings.NameSizeMax} bytes: shorten iflabel");

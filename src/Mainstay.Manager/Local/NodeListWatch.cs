@@ -11,7 +11,11 @@ internal static class NodeListWatch
 
     /// <summary>Tells each list that is not the one before.</summary>
     public static async Task RunAsync(
-        RingSession session, IReadOnlyList<ListedNode> known, Action<IReadOnlyList<ListedNode>> changed, CancellationToken stopping)
+        RingSession session,
+        IReadOnlyList<ListedNode> known,
+        Action<IReadOnlyList<ListedNode>> changed,
+        Func<RingIdentity, Task> read,
+        CancellationToken stopping)
     {
         while (true)
         {
@@ -25,6 +29,7 @@ internal static class NodeListWatch
                 {
                     List<ListedNode> nodes = [.. fresh.Identity.Nodes.Select(node => new ListedNode(node.NodeId, node.Name, node.Votes))];
                     if (!nodes.SequenceEqual(known)) changed(known = nodes);
+                    await read(fresh.Identity);
                 }
 
                 var next = track is null ? Task.Delay(s_interval, stopping) : track.Changes.WaitToReadAsync(stopping).AsTask();
