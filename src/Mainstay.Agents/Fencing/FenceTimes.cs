@@ -7,12 +7,22 @@ namespace Mainstay.Agents.Fencing;
 /// <param name="Agent">The device's agent. The time says nothing about another device of the same name.</param>
 /// <param name="DurationMs">How long the agent ran, without the delay before it.</param>
 /// <param name="Time">When it ended, in milliseconds since 1970.</param>
-public sealed record FenceRun(string Agent, int DurationMs, long Time);
+public sealed record FenceRun(string Agent, int DurationMs, long Time)
+{
+    /// <summary>The durations of the runs before it, newest first.</summary>
+    public IReadOnlyList<int>? EarlierMs { get; init; }
+
+    /// <summary>The longest of the durations. One quick run proves little, because its target may have been off already.</summary>
+    [JsonIgnore]
+    public int SlowestMs => Math.Max(DurationMs, EarlierMs?.DefaultIfEmpty().Max() ?? 0);
+}
 
 /// <summary>The file in which a host remembers how long its fence devices take. Its loss only makes those times unknown.</summary>
 /// <param name="stateDirectory">The manager's state directory.</param>
 public sealed class FenceTimes(string stateDirectory)
 {
+    private const int EarlierRunsKept = 4;
+
     private readonly string _file = Path.Combine(stateDirectory, "fence-times.json");
     private readonly Lock _writing = new();
 
@@ -29,7 +39,7 @@ public sealed class FenceTimes(string stateDirectory)
         }
     }
 
-    /// <summary>Replaces the run of a device.</summary>
+    /// <summary>Stores a run of a device, with the durations of the last ones before it.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">Likewise.</exception>
     public void Record(string device, FenceRun run)
@@ -37,7 +47,10 @@ public sealed class FenceTimes(string stateDirectory)
         lock (_writing)
         {
             var runs = Read();
-            runs[device] = run;
+            int[] earlierMs = runs.GetValueOrDefault(device) is { } last && last.Agent == run.Agent
+                ? [last.DurationMs, .. last.EarlierMs ?? []]
+                : [];
+            runs[device] = run with { EarlierMs = [.. earlierMs.Take(EarlierRunsKept)] };
             var temporary = _file + ".new";
             File.WriteAllBytes(temporary, JsonSerializer.SerializeToUtf8Bytes(runs, FenceTimesJson.Default.DictionaryStringFenceRun));
             File.Move(temporary, _file, overwrite: true);

@@ -29,8 +29,14 @@ public sealed class FailoverBudget(FailoverFacts facts)
     /// <summary>A time for people, such as 1.5.</summary>
     public static string Seconds(long milliseconds) => (milliseconds / 1000.0).ToString("0.###", CultureInfo.InvariantCulture);
 
-    /// <summary>The failover of the node for which it takes longest.</summary>
-    public FailoverEstimate Estimate(FailoverTimers timers, long? goalMs)
+    /// <summary>The failover of the node for which it takes longest, when all nodes have settled on these timers.</summary>
+    public FailoverEstimate Estimate(FailoverTimers timers, long? goalMs) =>
+        Estimate(timers, goalMs, facts.Fencing.Select(cost => cost with { PromisedWaitMs = null }));
+
+    /// <summary>The same for a failure at this moment, at which a wait from earlier timers may still apply.</summary>
+    public FailoverEstimate EstimateForNow(FailoverTimers timers, long? goalMs) => Estimate(timers, goalMs, facts.Fencing);
+
+    private FailoverEstimate Estimate(FailoverTimers timers, long? goalMs, IEnumerable<FencingCost> costs)
     {
         List<FailoverPart> parts = [Detection(timers)];
         if (timers.ArbiterWaitMs > timers.DetectionMs)
@@ -43,7 +49,7 @@ public sealed class FailoverBudget(FailoverFacts facts)
         parts.Add(new FailoverPart(FailoverStep.Agreement, PlanningMs + (long)(Rotations * facts.RotationMs), agreeing));
 
         // A node whose time is unknown matters more than any known time.
-        var fencing = facts.Fencing.Select(cost => FencingParts(cost, timers))
+        var fencing = costs.Select(cost => FencingParts(cost, timers))
             .MaxBy(steps => steps.Exists(step => step.DurationMs is null) ? long.MaxValue : steps.Sum(step => step.DurationMs));
         parts.AddRange(fencing ?? []);
         return new FailoverEstimate(parts, timers.PauseMs, IsFencingMeasured, goalMs);
@@ -97,7 +103,11 @@ public sealed class FailoverBudget(FailoverFacts facts)
 
         // The two nodes can notice the split a tenth of the pause apart, and the first one may then stall as before.
         var headStartMs = (pauseMs / 10) + facts.SilenceMs;
-        return RoundUp(Math.Max(LeastTwoNodeDelayMs, headStartMs + (2 * facts.Fencing.Max(cost => cost.DeviceMs ?? 0))));
+
+        // The first node's fencing may have to wait for a monitor of the device, and for the question whether it knows the target.
+        var questionsMs = 2 * facts.Fencing.Max(cost => cost.AnswerMs);
+        var switchingMs = 2 * facts.Fencing.Max(cost => cost.DeviceMs ?? 0);
+        return RoundUp(Math.Max(LeastTwoNodeDelayMs, headStartMs + questionsMs + switchingMs));
     }
 
     private List<FailoverPart> FencingParts(FencingCost cost, FailoverTimers timers)
@@ -117,18 +127,24 @@ public sealed class FailoverBudget(FailoverFacts facts)
             parts.Add(new FailoverPart(FailoverStep.FencingDelay, cost.ConfiguredDelayMs, waiting));
         }
 
-        parts.Add(cost.Watchdog is { } watchdog ? WatchdogPart(cost.Node, watchdog, timers) : DevicePart(cost));
+        parts.Add(cost.Watchdog is { } watchdog ? WatchdogPart(cost, watchdog, timers) : DevicePart(cost));
         return parts;
     }
 
-    private FailoverPart WatchdogPart(string node, WatchdogTiming watchdog, FailoverTimers timers)
+    private FailoverPart WatchdogPart(FencingCost cost, WatchdogTiming watchdog, FailoverTimers timers)
     {
+        var node = cost.Node;
         var device = new WatchdogFacts(WatchdogState.Armed, watchdog.TimeoutMs) { LatestResetMs = watchdog.LatestResetMs };
         var waiting = Message.Of(
             "failover-part-watchdog",
             $"the others wait until the watchdog of {node:node} has reset it; its timeout is {Seconds(watchdog.TimeoutMs):seconds} s");
         var waitMs = WatchdogWait.For(device, timers.ToRingTimings(), facts.Nodes, facts.Options!);
-        return new FailoverPart(FailoverStep.Fencing, waitMs, waiting);
+        if (!(cost.PromisedWaitMs > waitMs)) return new FailoverPart(FailoverStep.Fencing, waitMs, waiting);
+
+        var earlier = Message.Of(
+            "failover-part-earlier-wait",
+            $"the others still wait for the watchdog of {node:node} as with the earlier timers; this becomes shorter by itself");
+        return new FailoverPart(FailoverStep.Fencing, cost.PromisedWaitMs, earlier);
     }
 
     private static FailoverPart DevicePart(FencingCost cost)
@@ -138,7 +154,7 @@ public sealed class FailoverBudget(FailoverFacts facts)
         {
             { Devices: [] } => Message.Of("failover-part-no-means", $"nothing is known that can fence {cost.Node:node}"),
             { DeviceMs: null } => Message.Of("failover-part-device-unknown", $"fencing by {devices:devices}, which has not been checked"),
-            { IsMeasured: true } => Message.Of("failover-part-device", $"fencing by {devices:devices}, as long as the last real one"),
+            { IsMeasured: true } => Message.Of("failover-part-device", $"fencing by {devices:devices}, measured in a real fencing"),
             _ => Message.Of(
                 "failover-part-device-estimated", $"fencing by {devices:devices}, estimated from a check; a drill measures it"),
         };

@@ -1,8 +1,8 @@
 using Mainstay.Agents.Fencing;
 using Mainstay.Api;
 using Mainstay.Cib;
-using Mainstay.Manager.Core;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Failover;
@@ -17,6 +17,9 @@ public sealed record FencingCost(string Node)
     /// <summary>The time of those devices in milliseconds; null if it is unknown.</summary>
     public long? DeviceMs { get; init; }
 
+    /// <summary>How long those devices need for a question, in milliseconds.</summary>
+    public long AnswerMs { get; init; }
+
     /// <summary>Whether <see cref="DeviceMs"/> comes from a real fencing, and not from a question to the device.</summary>
     public bool IsMeasured { get; init; }
 
@@ -25,6 +28,9 @@ public sealed record FencingCost(string Node)
 
     /// <summary>The node's watchdog, if only that can fence it.</summary>
     public WatchdogTiming? Watchdog { get; init; }
+
+    /// <summary>How long the others would wait for that watchdog now, in milliseconds. It follows shorter timers only slowly.</summary>
+    public long? PromisedWaitMs { get; init; }
 }
 
 /// <summary>All that decides the time of a failover, apart from the timers.</summary>
@@ -87,7 +93,12 @@ public sealed record FailoverFacts
         {
             var own = hosts.Where(host => host.Node == target.Node).Select(TimingOf).FirstOrDefault();
             var resetsItself = target.Means.Contains(FencingMeans.Watchdog, StringComparer.Ordinal);
-            return new FencingCost(target.Node) { Watchdog = resetsItself ? own?.Watchdog : null };
+            var promises = NodeWatchdog.Read(cluster.Cib, cluster.State, cluster.Time / 1000);
+            return new FencingCost(target.Node)
+            {
+                Watchdog = resetsItself ? own?.Watchdog : null,
+                PromisedWaitMs = promises.FirstOrDefault(promise => promise.Node == target.Node)?.WaitMs,
+            };
         }
 
         // The devices of a level act one after the other. Without levels, any one of them may be chosen.
@@ -98,6 +109,7 @@ public sealed record FailoverFacts
         {
             Devices = devices.ConvertAll(device => device.Id),
             DeviceMs = costs.Exists(cost => cost.DeviceMs is null) ? null : Combine(cost => cost.DeviceMs!.Value),
+            AnswerMs = Combine(cost => cost.AnswerMs),
             IsMeasured = costs.TrueForAll(cost => cost.IsMeasured),
             ConfiguredDelayMs = priorityDelayMs + Combine(cost => cost.ConfiguredDelayMs),
         };
@@ -107,15 +119,15 @@ public sealed record FailoverFacts
     {
         var (_, delay) = FenceDevice.Parse(device.Id, device.Agent, device.Parameters, []).DelayFor(target);
         var cost = new FencingCost(target) { ConfiguredDelayMs = (long)delay.TotalMilliseconds };
-        var latest = hosts.Select(host => TimingOf(host).FenceRuns.GetValueOrDefault(device.Id))
+        var checks = hosts.SelectMany(host => host.Inspection!.Devices).Where(check => check.Device == device.Id);
+        var answerMs = checks.Max(check => check.AnswerMs);
+        var slowestMs = hosts.Select(host => TimingOf(host).FenceRuns.GetValueOrDefault(device.Id))
             .Where(run => run?.Agent == device.Agent)
-            .MaxBy(run => run!.Time);
-        if (latest is not null) return cost with { DeviceMs = latest.DurationMs, IsMeasured = true };
+            .Max(run => run?.SlowestMs);
+        if (slowestMs is not null) return cost with { DeviceMs = slowestMs, AnswerMs = answerMs ?? 0, IsMeasured = true };
 
         // The agent's own delay would be a part of a real run, but it is no part of a question.
         _ = ushort.TryParse(device.Parameters.GetValueOrDefault("delay"), out var agentDelaySeconds);
-        var checks = hosts.SelectMany(host => host.Inspection!.Devices).Where(check => check.Device == device.Id);
-        var answerMs = checks.Max(check => check.AnswerMs);
         return cost with { DeviceMs = (CallsPerFencing * (long?)answerMs) + (agentDelaySeconds * 1000L) };
     }
 }

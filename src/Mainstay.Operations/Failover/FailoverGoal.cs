@@ -19,6 +19,7 @@ public sealed class FailoverGoal(OperationContext context, HostSession session)
         var (number, unitMs) = text switch
         {
             [.. var digits, 'm', 's'] => (digits, 1),
+            [.. var digits, 'm', 'i', 'n'] => (digits, 60_000),
             [.. var digits, 's'] => (digits, 1000),
             _ => (text, 1000),
         };
@@ -80,10 +81,16 @@ public sealed class FailoverGoal(OperationContext context, HostSession session)
         return AwaitReload(goalMs, timers.PauseMs);
     }
 
-    /// <summary>Removes the goal, and returns to the default timers.</summary>
+    /// <summary>Removes the goal, and returns to the default timers. Without a goal, the timers are the administrator's and stay.</summary>
     public void Reset()
     {
         var change = RingChange.OfCluster(session);
+        if (change.Conf.Find("mainstay")?["failover_goal"] is null)
+        {
+            session.Emit(Report.Warning("failover-goal-not-set", "the cluster has no failover goal, so its timers stay as they are"));
+            return;
+        }
+
         var hadDeviceTimers = (change.Conf.Device?["timeout"] ?? change.Conf.Device?["sync_timeout"]) is not null;
         FailoverTimers.Reset(change.Conf);
         Commit(change, restartsDevice: hadDeviceTimers && RingChange.Running(session.Peers, change.Members).Count > 0);
@@ -97,6 +104,14 @@ public sealed class FailoverGoal(OperationContext context, HostSession session)
                 "failover-needs-own-ring",
                 "a ring with Corosync members, or with the transport udp, keeps Corosync's timing: "
                 + "run Mainstay on all nodes, with knet or udpu");
+        }
+
+        if (conf.Device?.Find("heuristics")?["mode"] is "on" or "sync")
+        {
+            throw CommandFailure.Of(
+                "failover-with-heuristics",
+                "the quorum device has heuristics, whose time is unknown and whose timeouts a goal would shorten: "
+                + "remove them with 'quorum device heuristics delete', or set the timers by hand");
         }
 
         var absent = conf.NodeNames.Except(survey.Cluster.Members.Select(node => node.Name), StringComparer.OrdinalIgnoreCase).ToList();

@@ -25,7 +25,7 @@ internal static class ConfigurationMapRules
 
     // What a reload deletes from the map where the file has it no longer (section 7).
     private static readonly string[] s_reloaded = ["logging.", "nodelist.", "nozzle.", "quorum.", "runtime.config.", "totem.",
-        "uidgid.config."];
+        "uidgid.config.", "mainstay.failover_goal", "mainstay.two_node_delay"];
 
     public static bool IsReadOnly(string key) =>
         s_keys.Contains(key)

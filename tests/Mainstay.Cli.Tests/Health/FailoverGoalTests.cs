@@ -1,7 +1,6 @@
 using Mainstay.Agents.Fencing;
 using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
-using Mainstay.Operations;
 using Mainstay.Operations.Failover;
 
 namespace Mainstay.Cli.Tests.Health;
@@ -14,7 +13,7 @@ public sealed class FailoverGoalTests
     [InlineData("2s", 2000)]
     [InlineData("1.5", 1500)]
     [InlineData("800ms", 800)]
-    [InlineData("120s", 120_000)]
+    [InlineData("2min", 120_000)]
     public void A_goal_is_a_time(string text, long milliseconds) => Assert.Equal(milliseconds, FailoverGoal.Parse(text));
 
     [Theory]
@@ -66,6 +65,26 @@ public sealed class FailoverGoalTests
     }
 
     [Fact]
+    public void The_delay_of_two_nodes_covers_a_monitor_that_runs_before_the_fencing()
+    {
+        var facts = s_three with { Nodes = 2, UsesTwoNodeDelay = true, Fencing = [Power(200) with { AnswerMs = 2000 }] };
+
+        Assert.InRange(new FailoverBudget(facts).Derive(10_000)!.TwoNodeDelayMs, 4400, 5000);
+    }
+
+    [Fact]
+    public void The_estimate_counts_a_longer_wait_that_a_node_has_promised_earlier()
+    {
+        var cost = new FencingCost("n1") { Watchdog = new WatchdogTiming(5000, 5000), PromisedWaitMs = 96_000 };
+        var options = new SampleCluster().Facts.State.Options.Values;
+        var budget = new FailoverBudget(s_three with { Fencing = [cost], Options = options });
+        var timers = budget.Derive(30_000)!;
+
+        Assert.InRange(budget.Estimate(timers, 30_000).TotalMs, 25_000, 30_000);
+        Assert.Equal(96_000, budget.EstimateForNow(timers, 30_000).Parts[^1].DurationMs);
+    }
+
+    [Fact]
     public void Health_shows_the_parts()
     {
         var report = ClusterWith(goalMs: null, stallMs: 2000, fencingMs: 400).Check();
@@ -76,7 +95,7 @@ public sealed class FailoverGoalTests
                 "Failover: 1.52 s until the services begin to start",
                 "    1.04 s  the ring notices the loss; it tolerates a pause of 1 s",
                 "    0.08 s  the other nodes form a new ring and make a plan",
-                "    0.40 s  fencing by power, as long as the last real one",
+                "    0.40 s  fencing by power, measured in a real fencing",
             ],
             FailoverText.Lines(report.Failover!));
     }

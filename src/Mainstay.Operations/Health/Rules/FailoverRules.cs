@@ -24,7 +24,7 @@ internal sealed class FailoverRules
     {
         var slowest = hosts.MaxBy(host => host.Timers.DetectionMs)!.Timers;
         var timers = slowest with { PauseMs = hosts.Min(host => host.Timers.PauseMs) };
-        return new FailoverBudget(facts).Estimate(timers, hosts.Min(host => host.GoalMs));
+        return new FailoverBudget(facts).EstimateForNow(timers, hosts.Min(host => host.GoalMs));
     }
 
     public static Message DescribeSilence(FailoverFacts facts) => Message.Of(
@@ -36,7 +36,8 @@ internal sealed class FailoverRules
     {
         if (_facts is null || Expected is not { GoalMs: { } goalMs } expected) yield break;
         var goal = FailoverBudget.Seconds(goalMs);
-        var deriveAgain = $"mainstay cluster failover-goal {goal}s";
+        var reachableMs = Math.Clamp(new FailoverBudget(_facts).SmallestGoalMs(), goalMs, Math.Max(goalMs, FailoverGoal.LongestMs));
+        var deriveAgain = $"mainstay cluster failover-goal {FailoverBudget.Seconds(reachableMs)}s";
         if (expected.TotalMs > goalMs)
         {
             var summary = Message.Of(
@@ -54,11 +55,10 @@ internal sealed class FailoverRules
                 "health-pause-nearly-used",
                 $"A healthy node could be fenced: the ring tolerates a pause of only "
                 + $"{FailoverBudget.Seconds(expected.ToleratedPauseMs):seconds} s.");
-            var safeGoal = FailoverBudget.Seconds(Math.Min(new FailoverBudget(_facts).SmallestGoalMs(), FailoverGoal.LongestMs));
             yield return new HealthFinding("pause-nearly-used", HealthSeverity.Warning, HealthArea.Link, summary)
             {
                 Evidence = [DescribeSilence(_facts)],
-                Command = $"mainstay cluster failover-goal {safeGoal}s",
+                Command = deriveAgain,
             };
         }
 
