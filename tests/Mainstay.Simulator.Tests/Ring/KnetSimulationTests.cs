@@ -146,7 +146,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
     [Fact]
     public void Without_holding_out_a_half_dead_member_stops_the_others()
     {
-        const ulong Seed = 10;
+        const ulong Seed = 3;
         var scenario = RingScenario.Draw(Seed, RingProfile.HalfDead);
         Assert.Equal(HalfDeath.Loss, scenario.HalfDead!.Kind);
         var options = scenario.Options with { HoldOut = TimeSpan.Zero, HoldOutMax = TimeSpan.Zero };
