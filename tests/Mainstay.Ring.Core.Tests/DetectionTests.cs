@@ -43,8 +43,8 @@ public sealed class DetectionTests
         ring.Crash(victim);
         uint[] survivors = [.. new uint[] { 1, 2, 3 }.Where(id => id != victim)];
 
-        // The idle ring's token is up to 15 ms away. A refusal and two refused probes follow, which are 30 ms apart.
-        Assert.InRange(ring.RunUntil(() => IsFormed(ring, survivors), 2000), 60, 160);
+        // The idle ring's token is up to 15 ms away. The host must then refuse probes for 100 ms.
+        Assert.InRange(ring.RunUntil(() => IsFormed(ring, survivors), 2000), 100, 250);
         Assert.Contains(
             survivors.SelectMany(ring.Log),
             line => line == $"node {victim} is considered lost: its host is up, but its ring daemon is not running");

@@ -127,7 +127,10 @@ internal sealed class PeerWatch
             return;
         }
 
-        if (++peer.Refused >= RefusedMax) _gone.Enqueue((node, PeerGoneCause.Refused));
+        // A late token causes further probes. They must not shorten the time for which a host has to keep refusing.
+        peer.Refused++;
+        var hasLasted = now >= peer.SuspectSince + (s_refusedPeriod * RefusedMax);
+        if (peer.Refused >= RefusedMax && hasLasted) _gone.Enqueue((node, PeerGoneCause.Refused));
     }
 
     /// <summary>Probes whoever is to be probed, and gives up whoever has not answered for long enough.</summary>
