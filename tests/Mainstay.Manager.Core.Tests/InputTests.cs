@@ -18,7 +18,9 @@ public sealed class InputTests
 
     [Fact]
     public void What_can_be_read_takes_no_time_and_gives_no_outputs() =>
-        Assert.All(
-            typeof(IManagerViews).GetMethods().SelectMany(method => method.GetParameters()),
-            parameter => Assert.Equal(typeof(string), parameter.ParameterType));
+        Assert.Equal(
+            ["GetCibExcerpt: String resource"],
+            from method in typeof(IManagerViews).GetMethods()
+            from parameter in method.GetParameters()
+            select $"{method.Name}: {parameter.ParameterType.Name} {parameter.Name}");
 }
