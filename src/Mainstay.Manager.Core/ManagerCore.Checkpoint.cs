@@ -12,6 +12,7 @@ public sealed partial class ManagerCore
     public FlightStart? TryDescribeStart(CoreTime now)
     {
         if (!_exchange.IsAtRest || _rollCall.IsOpen || !_engine.IsAtRest || !_codec.IsAtRest) return null;
+        if (_unsentResults.Count > 0) return null;
         var fields = new OrdinalMap<string[]>();
         if (_inputCount > 0) Keep(new Checkpoint(fields, isRestoring: false));
         return new FlightStart

@@ -88,6 +88,7 @@ public sealed partial class ManagerCore
     public void Settle(CoreTime now, CoreOutbox outbox)
     {
         Advance(now);
+        SendResults(outbox);
         if (SharedState is { } state)
         {
             NoticeCoordinator(state, outbox);

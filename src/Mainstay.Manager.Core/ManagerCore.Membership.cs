@@ -96,6 +96,7 @@ public sealed partial class ManagerCore
         _undelivered = 0;
         _deadlines.Clear();
         _heldBack.Clear();
+        _unsentResults.Clear();
         _rollCall.Reset();
         _exchange.Reset();
         _selfFencer.Reset();

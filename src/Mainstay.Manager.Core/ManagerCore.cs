@@ -38,6 +38,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private readonly SortedDictionary<string, long> _requests = new(StringComparer.Ordinal);
     private readonly List<Effect> _effects = [];
 
+    /// <summary>Results that leave together when the present batch of inputs ends, or before any other command.</summary>
+    private readonly List<ResultCommand> _unsentResults = [];
+
     private StoredConfiguration _stored;
     private StoredConfiguration _storing;
     private ReplicatedState? _state;
@@ -82,6 +85,14 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
 
     private bool SharesPromises => Protocol >= HelloCommand.SharedPromisesProtocol;
 
+    private bool KnowsBatches => Protocol >= HelloCommand.BatchProtocol;
+
+    /// <summary>
+    /// A member that joins before a packed command is delivered does not need it: the state that it receives is taken after
+    /// this node's hello, which follows the command.
+    /// </summary>
+    private bool MayPack => KnowsBatches && _rollCall.AllSpeak(HelloCommand.BatchProtocol);
+
     /// <summary>This core replays a recording of release 0.2.0, and must decide as that release did, faults included.</summary>
     private bool ReplaysOldRelease => Protocol <= HelloCommand.RollCallProtocol;
 
@@ -121,7 +132,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     public void HandleMessage(CoreTime now, uint sender, ReadOnlySpan<byte> payload, CoreOutbox outbox)
     {
         Advance(now);
-        if (!_codec.TryDecode(sender, payload, out var command))
+        var isReadable = KnowsBatches || !CommandCodec.IsPacked(payload);
+        if (!isReadable || !_codec.TryDecode(sender, payload, out var command))
         {
             MessagesDropped++;
             var dropped = Message.Of(
@@ -161,7 +173,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         Advance(now);
         ObserveResult(outcome, outbox);
         var result = _executor.Finish(outcome, now.WallMs, ReplaysOldRelease);
-        if (result is not null && Mode != ReplicaMode.Disconnected) Send(result, outbox);
+        if (result is null || Mode == ReplicaMode.Disconnected) return;
+        _unsentResults.Add(result);
+        if (!KnowsBatches) SendResults(outbox);
     }
 
     /// <summary>
@@ -210,7 +224,21 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         // A command that results from a request acts for the user who made the request.
         if (_asking is { } user) command = command with { User = user };
         if (HoldsPlans(command)) _undelivered++;
-        foreach (var fragment in _codec.Encode(command)) outbox.Add(new Multicast(fragment));
+        SendResults(outbox);
+        Multicast(command, outbox);
+    }
+
+    private void SendResults(CoreOutbox outbox)
+    {
+        if (_unsentResults.Count == 0) return;
+        if (MayPack) Multicast(new ResultsCommand(_unsentResults), outbox);
+        else _unsentResults.ForEach(result => Multicast(result, outbox));
+        _unsentResults.Clear();
+    }
+
+    private void Multicast(Command command, CoreOutbox outbox)
+    {
+        foreach (var fragment in _codec.Encode(command, MayPack)) outbox.Add(new Multicast(fragment));
     }
 
     /// <summary>What the coordinator has ordered changes the facts that its next plan is made from; notices about plans do not.</summary>
@@ -224,6 +252,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         if (command is PulseCommand pulse) _selfFencer.TakePulse(sender, pulse);
         switch (command)
         {
+            case ResultsCommand batch:
+                foreach (var result in batch.Results) Deliver(sender, result, outbox);
+                return;
             case SyncStartCommand start:
                 BeginExchange(sender, start, outbox);
                 return;
@@ -322,7 +353,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 outbox.Add(new Trace(noted.Kind, noted.Detail, noted.Node, noted.Subject)
                 {
                     Level = noted.Level,
-                    IsRoutine = noted.IsRoutine,
+                    IsRoutine = noted.IsRoutine && KnowsBatches,
                 });
                 break;
             default:

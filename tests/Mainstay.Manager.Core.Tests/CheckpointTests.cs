@@ -13,7 +13,7 @@ public sealed class CheckpointTests
     private const string NotSaved = """
         _identity _directory _planner _stored _inputCount Protocol Release _replica
         _options _optionsOf _optionsAt _areOptionsTimeless _ownDigestOf _versionOf _engine._families _engine._familiesOf _engine._size
-        _effects _asking _round _call _backlog _postponed _codec._partial
+        _effects _unsentResults _asking _round _call _backlog _postponed _codec._partial
         _engine._run _engine._givenUp _engine._held _engine._byTransitionKey _engine._byFencing _engine._notified
         """;
 

@@ -64,10 +64,10 @@ internal sealed record SyncStartCommand(string Nonce, List<uint>? Absent = null)
 internal sealed record HelloCommand : Command
 {
     /// <summary>
-    /// What managers of this version understand: 0 the first release, 1 roll calls, 2 shared promises. While an upgrade goes from node
-    /// to node, members of several kinds work together.
+    /// What managers of this version understand: 0 the first release, 1 roll calls, 2 shared promises, 3 batches. While an upgrade
+    /// goes from node to node, members of several kinds work together.
     /// </summary>
-    public const int CurrentProtocol = SharedPromisesProtocol;
+    public const int CurrentProtocol = BatchProtocol;
 
     /// <summary>The first protocol with roll calls.</summary>
     public const int RollCallProtocol = 1;
@@ -77,6 +77,9 @@ internal sealed record HelloCommand : Command
 
     /// <summary>The first protocol that knows <see cref="ConfigureCommand.SeesWords"/>.</summary>
     public const int WordsProtocol = 2;
+
+    /// <summary>The first protocol that has <see cref="PackedCommands"/>, and that sends a node its probes in portions.</summary>
+    public const int BatchProtocol = 3;
 
     /// <summary>What the sender understands.</summary>
     public int Protocol { get; init; }
@@ -199,6 +202,9 @@ internal sealed record ResultCommand : Command
 
     public long? ShutdownLock { get; init; }
 }
+
+/// <summary>Several results of one node. Each is applied as a command of its own. This command exists only in packed form.</summary>
+internal sealed record ResultsCommand(List<ResultCommand> Results) : Command;
 
 /// <summary>Changes node attributes.</summary>
 internal sealed record AttributeCommand(string Request, AttributeChange Change, long? DampeningMs = null) : Command;

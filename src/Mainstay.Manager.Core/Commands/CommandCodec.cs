@@ -4,13 +4,15 @@ using System.Text.Json;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Commands as bytes: <c>'M' 'S'</c>, format version, reserved 0, message number (8 bytes), fragment index and count (4 bytes each, all
-/// little-endian), then a part of the command's JSON. A command larger than a fragment is put together by its receivers.
+/// Commands as bytes: <c>'M' 'S'</c>, the format, reserved 0, message number (8 bytes), fragment index and count (4 bytes each, all
+/// little-endian), then a part of the command. Format 1 is JSON, and format 2 is <see cref="PackedCommands"/>. A command larger than a
+/// fragment is put together by its receivers.
 /// </summary>
 internal sealed class CommandCodec
 {
     public const int HeaderSize = 20;
-    private const byte Version = 1;
+    private const byte JsonFormat = 1;
+    private const byte PackedFormat = 2;
 
     private readonly SortedDictionary<uint, Partial> _partial = [];
     private ulong _nextNumber = 1;
@@ -18,22 +20,28 @@ internal sealed class CommandCodec
     /// <summary>No command has arrived in part.</summary>
     public bool IsAtRest => _partial.Count == 0;
 
+    /// <summary>Whether a message is a part of a packed command, which earlier releases cannot read.</summary>
+    public static bool IsPacked(ReadOnlySpan<byte> message) => message is [_, _, PackedFormat, ..];
+
     /// <summary>The command's multicasts, in order.</summary>
-    public List<ReadOnlyMemory<byte>> Encode(Command command)
+    /// <param name="command">The command.</param>
+    /// <param name="mayPack">Whether all receivers can read the packed form.</param>
+    public List<ReadOnlyMemory<byte>> Encode(Command command, bool mayPack = false)
     {
-        var json = JsonSerializer.SerializeToUtf8Bytes(command, CommandJson.Default.Command);
-        CoreInvariant.Check(json.Length <= CoreLimits.CommandSizeMax, "a command is larger than its receivers take");
-        var count = Math.Max(1, (json.Length + CoreLimits.FragmentSizeMax - 1) / CoreLimits.FragmentSizeMax);
+        var isPacked = mayPack && PackedCommands.CanPack(command);
+        var body = isPacked ? PackedCommands.Pack(command) : JsonSerializer.SerializeToUtf8Bytes(command, CommandJson.Default.Command);
+        CoreInvariant.Check(body.Length <= CoreLimits.CommandSizeMax, "a command is larger than its receivers take");
+        var count = Math.Max(1, (body.Length + CoreLimits.FragmentSizeMax - 1) / CoreLimits.FragmentSizeMax);
         var number = _nextNumber++;
         var fragments = new List<ReadOnlyMemory<byte>>(count);
         for (var index = 0; index < count; index++)
         {
-            var part = json.AsSpan(index * CoreLimits.FragmentSizeMax);
+            var part = body.AsSpan(index * CoreLimits.FragmentSizeMax);
             if (part.Length > CoreLimits.FragmentSizeMax) part = part[..CoreLimits.FragmentSizeMax];
             var bytes = new byte[HeaderSize + part.Length];
             bytes[0] = (byte)'M';
             bytes[1] = (byte)'S';
-            bytes[2] = Version;
+            bytes[2] = isPacked ? PackedFormat : JsonFormat;
             BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(4), number);
             BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(12), index);
             BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(16), count);
@@ -51,13 +59,15 @@ internal sealed class CommandCodec
     public bool TryDecode(uint sender, ReadOnlySpan<byte> message, out Command? command)
     {
         command = null;
-        if (message.Length < HeaderSize || message[0] != 'M' || message[1] != 'S' || message[2] != Version) return false;
+        if (message.Length < HeaderSize || message[0] != 'M' || message[1] != 'S') return false;
+        var isPacked = IsPacked(message);
+        if (!isPacked && message[2] != JsonFormat) return false;
         var number = BinaryPrimitives.ReadUInt64LittleEndian(message[4..]);
         var index = BinaryPrimitives.ReadInt32LittleEndian(message[12..]);
         var count = BinaryPrimitives.ReadInt32LittleEndian(message[16..]);
         if (count < 1 || index < 0 || index >= count || count > CoreLimits.CommandSizeMax / CoreLimits.FragmentSizeMax) return false;
         var body = message[HeaderSize..];
-        if (count == 1) return TryParse(body, out command);
+        if (count == 1) return TryParse(isPacked, body, out command);
 
         if (index == 0) _partial[sender] = new Partial(number, count);
         if (!_partial.TryGetValue(sender, out var partial) || partial.Number != number || partial.Next != index || partial.Count != count)
@@ -69,7 +79,7 @@ internal sealed class CommandCodec
         partial.Next++;
         if (partial.Next < count) return true;
         _partial.Remove(sender);
-        return TryParse(partial.Bytes.GetBuffer().AsSpan(0, (int)partial.Bytes.Length), out command);
+        return TryParse(isPacked, partial.Bytes.GetBuffer().AsSpan(0, (int)partial.Bytes.Length), out command);
     }
 
     /// <summary>A sender is gone: what it has not finished never will be.</summary>
@@ -78,15 +88,15 @@ internal sealed class CommandCodec
     /// <summary>Saves or restores the numbering.</summary>
     public void Keep(Checkpoint checkpoint) => checkpoint.Keep(ref _nextNumber);
 
-    private static bool TryParse(ReadOnlySpan<byte> json, out Command? command)
+    private static bool TryParse(bool isPacked, ReadOnlySpan<byte> body, out Command? command)
     {
         try
         {
-            command = JsonSerializer.Deserialize(json, CommandJson.Default.Command);
+            command = isPacked ? PackedCommands.Unpack(body) : JsonSerializer.Deserialize(body, CommandJson.Default.Command);
             return command is not null;
         }
         catch (Exception exception) when (
-            exception is JsonException or NotSupportedException or InvalidOperationException or ArgumentException)
+            exception is JsonException or FormatException or NotSupportedException or InvalidOperationException or ArgumentException)
         {
             // Rubbish or a command of a later version: an operating condition, counted by the caller.
             command = null;

@@ -28,16 +28,24 @@ internal sealed class FiringPolicy
     /// <summary>How long a manager may take to come back on a node that never left the ring.</summary>
     public const int ManagerReturnMs = 3000;
 
+    /// <summary>
+    /// Probes that a node gets at one time. An action's time runs from its dispatch, so a node that got thousands at once
+    /// would let the last ones time out. Every member also keeps each action in memory until its result arrives.
+    /// </summary>
+    public const int ProbesPerNodeMax = 200;
+
     private readonly int _batchLimit;
     private readonly int _nodeActionLimit;
     private readonly int _migrationLimit;
     private readonly SortedSet<uint> _recentlyLostManagers;
     private readonly SortedSet<string> _pausing;
     private readonly bool _isStartGrace;
-    private SortedDictionary<uint, int>? _load;
+    private readonly SortedDictionary<uint, int> _load = [];
+    private readonly SortedDictionary<uint, int> _probes = [];
     private readonly OrdinalMap<int> _migrations = [];
     private readonly HashSet<(uint Node, string Resource)> _busy = [];
     private int _total;
+    private bool _isCounted;
 
     /// <summary>The policy of one moment.</summary>
     /// <param name="options">The cluster's options.</param>
@@ -58,6 +66,9 @@ internal sealed class FiringPolicy
     /// <summary>Whether the core replays a recording of release 0.2.0, which lacked some of these limits.</summary>
     public bool ReplaysOldRelease { get; init; }
 
+    /// <summary>See <see cref="ProbesPerNodeMax"/>. The recordings of earlier releases have no such limit.</summary>
+    public int ProbeLimit { get; init; } = ProbesPerNodeMax;
+
     /// <summary>See <see cref="TwoNodeDelay"/>.</summary>
     public int TwoNodeDelayMs { get; init; } = TwoNodeDelay.DelayMs;
 
@@ -71,19 +82,18 @@ internal sealed class FiringPolicy
         return !state.Data.InFlight.Values.Any(action => action.NodeId == node.Id && action.IntervalMs == 0);
     }
 
+    /// <summary>The number of further probes that a node may be given now.</summary>
+    public int RoomForProbes(ReplicatedState state, uint node)
+    {
+        CountInFlight(state);
+        return ProbeLimit - _probes.GetValueOrDefault(node);
+    }
+
     /// <summary>Whether a node may be given one more action now; counts it, if so.</summary>
     public bool TryDispatch(ReplicatedState state, uint node, GraphAction action)
     {
         if (AwaitsFencing(state, node, action)) return false;
-        if (_load is null)
-        {
-            _load = [];
-            foreach (var other in state.Data.InFlight.Values)
-            {
-                Count(other.NodeId, other.ResourceId, other.Task, other.IntervalMs, Ends(other.Task, other.Attribute));
-            }
-        }
-
+        CountInFlight(state);
         var resource = action.Resource?.Id ?? "";
 
         // A plan may want two notifications of different events at once: agents get one after the other.
@@ -141,9 +151,20 @@ internal sealed class FiringPolicy
 
     private static bool IsExclusive(string task, long intervalMs) => intervalMs == 0 && task != "cancel";
 
+    private void CountInFlight(ReplicatedState state)
+    {
+        if (_isCounted) return;
+        _isCounted = true;
+        foreach (var action in state.Data.InFlight.Values)
+        {
+            Count(action.NodeId, action.ResourceId, action.Task, action.IntervalMs, Ends(action.Task, action.Attribute));
+        }
+    }
+
     private void Count(uint node, string resource, string task, long intervalMs, string[] ends)
     {
-        _load![node] = _load.GetValueOrDefault(node) + 1;
+        _load[node] = _load.GetValueOrDefault(node) + 1;
+        if (task == "monitor" && intervalMs == 0) _probes[node] = _probes.GetValueOrDefault(node) + 1;
         foreach (var end in ends) _migrations[end] = _migrations.GetValueOrDefault(end) + 1;
         _total++;
         if (IsExclusive(task, intervalMs)) _busy.Add((node, resource));

@@ -71,6 +71,7 @@ internal sealed class GraphRun
 {
     private readonly SortedDictionary<int, Step> _steps = [];
     private readonly SortedSet<int> _ready = [];
+    private readonly SortedDictionary<uint, Queue<Step>> _deferredProbes = [];
     private OrdinalMap<List<Step>>? _beginnings;
     private int _fired;
     private int _openProbes;
@@ -110,6 +111,29 @@ internal sealed class GraphRun
 
     /// <summary>What may be fired as far as the plan's own order says, ascending by number.</summary>
     public List<Step> TakeReady() => [.. _ready.Select(id => _steps[id])];
+
+    /// <summary>Whether the plan's own order lets any action be fired, now or when its node has room.</summary>
+    public bool HasReadySteps => _ready.Count > 0 || _deferredProbes.Values.Any(waiting => waiting.Count > 0);
+
+    /// <summary>Sets a ready probe aside until its node has room, so that no round of firing has to look at it meanwhile.</summary>
+    public void Defer(Step probe, uint node)
+    {
+        _ready.Remove(probe.Action.Id);
+        if (!_deferredProbes.TryGetValue(node, out var waiting)) _deferredProbes[node] = waiting = new Queue<Step>();
+        waiting.Enqueue(probe);
+    }
+
+    /// <summary>Makes as many deferred probes ready again as each node has room for. It returns whether there were any.</summary>
+    public bool Resume(Func<uint, int> roomOf)
+    {
+        var before = _ready.Count;
+        foreach (var (node, waiting) in _deferredProbes)
+        {
+            for (var room = roomOf(node); room > 0 && waiting.TryDequeue(out var probe); room--) _ready.Add(probe.Action.Id);
+        }
+
+        return _ready.Count > before;
+    }
 
     /// <summary>The step with a number, if the graph has it.</summary>
     public Step? Find(int id) => _steps.GetValueOrDefault(id);

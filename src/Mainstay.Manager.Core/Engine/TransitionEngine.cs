@@ -126,7 +126,13 @@ internal sealed class TransitionEngine
     public List<Command> Fire(ReplicatedState state, FiringPolicy policy, long wallMs)
     {
         var firing = new Firing(state, policy, wallMs);
-        if (_run is { } run) FireReady(run, step => !MustWaitForFamily(step, state), firing);
+        if (_run is not { } run) return [];
+        do
+        {
+            FireReady(run, step => !MustWaitForFamily(step, state), firing);
+        }
+        while (run.Resume(node => policy.RoomForProbes(state, node)));
+
         return firing.Finish();
     }
 
@@ -148,7 +154,7 @@ internal sealed class TransitionEngine
     /// <summary>Returns the outcome once, when the plan is carried out as far as it can be; otherwise null.</summary>
     public Message? TryComplete(ReplicatedState state)
     {
-        if (_run is not { IsBusy: false } run || _givenUp.Count > 0 || _held.Count > 0 || run.TakeReady().Count > 0)
+        if (_run is not { IsBusy: false } run || _givenUp.Count > 0 || _held.Count > 0 || run.HasReadySteps)
         {
             return null;
         }
@@ -324,6 +330,12 @@ internal sealed class TransitionEngine
         {
             run.Move(step, StepState.Confirmed);
             return true;
+        }
+
+        if (step.IsProbe && firing.Policy.RoomForProbes(firing.State, nodeId) <= 0)
+        {
+            run.Defer(step, nodeId);
+            return false;
         }
 
         if (!firing.Policy.TryDispatch(firing.State, nodeId, action)) return false;

@@ -58,6 +58,7 @@ public sealed partial class ManagerCore
         return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing)
         {
             ReplaysOldRelease = ReplaysOldRelease,
+            ProbeLimit = KnowsBatches ? FiringPolicy.ProbesPerNodeMax : int.MaxValue,
             TwoNodeDelayMs = _selfFencer.Timings.TwoNodeDelayMs ?? TwoNodeDelay.DelayMs,
         };
     }

@@ -100,6 +100,7 @@ public sealed class InputText
             $"transition {Number(transition.Id)} with {Count(transition.ActionCount, "action")}", IsNews: true),
         TransitionCommand transition => new($"transition {Number(transition.Id)} is over", IsNews: true),
         DispatchCommand dispatch => new($"run {string.Join(", ", dispatch.Actions.Select(Describe))}", IsNews: true),
+        ResultsCommand batch => new(string.Join(", ", batch.Results.Select(Describe)), IsNews: true),
         ResultCommand result => new(Describe(result), IsNews: true),
         AttributeCommand { Change: var change } => new(
             $"attribute {change.Name}{(change.Value is null ? " deleted" : $"={change.Value}")} on {change.Node ?? "all nodes"}",

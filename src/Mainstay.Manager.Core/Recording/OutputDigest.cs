@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text.Json;
 
@@ -8,6 +9,7 @@ namespace Mainstay.Manager.Core;
 internal static class OutputDigest
 {
     private const int TextLengthMax = 300;
+    private const string RoutineText = "reports a probe that has found nothing";
 
     public static FlightOutput Of(CoreOutput output)
     {
@@ -15,6 +17,9 @@ internal static class OutputDigest
         {
             case Multicast multicast:
                 return new FlightOutput(Hash(multicast.Payload.Span), "");
+            case Trace { IsRoutine: true } routine:
+                // Every member has one of these for each resource on each node, so their JSON and SHA-256 would cost too much.
+                return new FlightOutput(FlightFormat.Checksum(MemoryMarshal.AsBytes(routine.Text.AsSpan())), RoutineText);
             case Trace trace:
                 // A defect is reported with its stack trace, which depends on how the program was built.
                 var first = trace with { Detail = trace.Detail with { Text = FirstLine(trace.Text) } };

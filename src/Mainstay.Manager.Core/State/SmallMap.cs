@@ -7,7 +7,12 @@ namespace Mainstay.Manager.Core;
 internal sealed class SmallMap<T> : SortedList<string, T>
 {
     public SmallMap()
-        : base(capacity: 1, StringComparer.Ordinal)
+        : this(capacity: 1)
+    {
+    }
+
+    public SmallMap(int capacity)
+        : base(capacity, StringComparer.Ordinal)
     {
     }
 }
