@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
@@ -11,21 +10,10 @@ namespace Mainstay.Manager.Local;
 /// <summary>Runs the core's actions and devices with this node's agents and brings the results back to the loop.</summary>
 internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTimes fenceTimes, ManagerLoop loop, ILogger logger)
 {
-    /// <summary>
-    /// Each packet wakes every member, so the results of probes travel in batches. The more probes are still open, the longer
-    /// a batch may wait. The result of the last probe leaves at once.
-    /// </summary>
-    private static readonly TimeSpan s_waitPerOpenProbe = TimeSpan.FromMilliseconds(10);
-
-    private static readonly TimeSpan s_longestWait = TimeSpan.FromSeconds(1);
-
-    private int _openProbes;
+    private readonly ResultBatch _batch = new(TimeProvider.System);
 
     // Only the loop's thread uses this list.
     private IReadOnlyList<DeviceConfiguration> _registered = [];
-
-    private TimeSpan BatchPeriod =>
-        TimeSpan.FromTicks(Math.Min(s_waitPerOpenProbe.Ticks * Volatile.Read(ref _openProbes), s_longestWait.Ticks));
 
     /// <summary>
     /// Reports to the core what the node's last manager has left running. This must be the first input.
@@ -33,29 +21,28 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
     public async Task AdoptAsync()
     {
         var adopted = await executor.Adopted.ConfigureAwait(false);
-        Interlocked.Add(ref _openProbes, adopted.Count(action => IsProbe(action.Name, action.IntervalMs)));
+        foreach (var action in adopted) _batch.Expect(action);
         loop.Post(new AdoptedInput([.. adopted.Select(Describe)]));
     }
 
-    public void Run(RunAction action)
+    public void Run(RunAction run)
     {
-        if (IsProbe(action.Name, action.IntervalMs)) Interlocked.Increment(ref _openProbes);
-        Submit(action);
+        var action = new ResourceAction
+        {
+            CallId = run.CallId,
+            ResourceId = run.ResourceId,
+            Agent = AgentId.FromAttributes(run.Class, run.Provider, run.Type),
+            Name = run.Name,
+            IntervalMs = run.IntervalMs,
+            TimeoutMs = run.TimeoutMs,
+            StartDelayMs = run.StartDelayMs,
+            Parameters = run.Parameters,
+            OnFailBlock = run.OnFailBlock,
+            Tag = run.TransitionKey,
+        };
+        _batch.Expect(action);
+        executor.Submit(action);
     }
-
-    private void Submit(RunAction action) => executor.Submit(new ResourceAction
-    {
-        CallId = action.CallId,
-        ResourceId = action.ResourceId,
-        Agent = AgentId.FromAttributes(action.Class, action.Provider, action.Type),
-        Name = action.Name,
-        IntervalMs = action.IntervalMs,
-        TimeoutMs = action.TimeoutMs,
-        StartDelayMs = action.StartDelayMs,
-        Parameters = action.Parameters,
-        OnFailBlock = action.OnFailBlock,
-        Tag = action.TransitionKey,
-    });
 
     public void Cancel(CoreCancel cancel) => _ = executor.CancelAsync(cancel.ResourceId, cancel.Name, cancel.IntervalMs);
 
@@ -66,21 +53,11 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
     {
         // A stop's digests need the meta-data too, though nobody asks the agent for them then.
         var known = new Dictionary<AgentId, AgentMetadata>();
-        var batch = new List<CoreInput>();
-        var batchBegan = Stopwatch.GetTimestamp();
-        while (await ArrivesAsync(batch, batchBegan, stopping).ConfigureAwait(false))
+        while (await ArrivesAsync(stopping).ConfigureAwait(false))
         {
-            if (batch.Count == 0) batchBegan = Stopwatch.GetTimestamp();
-            var mayWait = Stopwatch.GetElapsedTime(batchBegan) < BatchPeriod;
-            while (executor.Results.TryRead(out var result))
-            {
-                batch.Add(new ActionResultInput(OutcomeOf(result, known)));
-                mayWait &= MayWait(result);
-            }
-
-            if (mayWait) continue;
-            batch.ForEach(loop.Post);
-            batch.Clear();
+            while (executor.Results.TryRead(out var result)) _batch.Add(result);
+            var inputs = _batch.TakeDue().ConvertAll(result => new ActionResultInput(OutcomeOf(result, known)));
+            inputs.ForEach(loop.Post);
         }
     }
 
@@ -151,15 +128,12 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
         bool IsMeant(FencingEntry entry) => entry.Id == fenceId && entry.State == "pending";
     }
 
-    private static bool IsProbe(string name, int intervalMs) => name == "monitor" && intervalMs == 0;
-
     /// <summary>Waits for a result, or for the end of a batch's time. It returns false when no more results can come.</summary>
-    private async Task<bool> ArrivesAsync(List<CoreInput> batch, long batchBegan, CancellationToken stopping)
+    private async Task<bool> ArrivesAsync(CancellationToken stopping)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        if (batch.Count > 0)
+        if (_batch.TimeLeft is { } left)
         {
-            var left = BatchPeriod - Stopwatch.GetElapsedTime(batchBegan);
             if (left <= TimeSpan.Zero) return true;
             limit.CancelAfter(left + TimeSpan.FromMilliseconds(1));
         }
@@ -172,14 +146,6 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
         {
             return true;
         }
-    }
-
-    /// <summary>Counts the result. Only a probe that has found nothing may wait, and only while others are open.</summary>
-    private bool MayWait(ActionResult result)
-    {
-        if (!IsProbe(result.Action.Name, result.Action.IntervalMs)) return false;
-        var open = Interlocked.Decrement(ref _openProbes);
-        return open > 0 && result.ExitCode == OcfExitCode.NotRunning;
     }
 
     private static ActionOutcome OutcomeOf(ActionResult result, Dictionary<AgentId, AgentMetadata> known)
