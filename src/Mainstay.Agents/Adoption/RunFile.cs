@@ -40,6 +40,13 @@ internal sealed class RunFile(string path)
     /// <summary>Forgets the run.</summary>
     public void Empty() => RandomAccess.Write(Open(), "\n"u8, 0);
 
+    /// <summary>Gives up the descriptor. The next run opens the file again.</summary>
+    public void Close()
+    {
+        _handle?.Dispose();
+        _handle = null;
+    }
+
     private SafeFileHandle Open() =>
         _handle ??= File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite | FileShare.Delete);
 }

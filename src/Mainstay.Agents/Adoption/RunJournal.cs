@@ -19,6 +19,12 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
     /// <summary>Environment variable of agents: <c>RUN ACTION RESOURCE</c>. What they start inherits it.</summary>
     public const string Variable = "MAINSTAY_ACTION";
 
+    /// <summary>
+    /// Unused files that stay open. The kernel copies and closes every descriptor for each new agent, so those of a past
+    /// burst of probes would slow all later agents.
+    /// </summary>
+    private const int OpenFilesMax = 16;
+
     private const string BootIdFile = "/proc/sys/kernel/random/boot_id";
 
     private readonly Dictionary<int, RunFile> _files = [];
@@ -88,6 +94,7 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
             warn($"cannot record that an agent has ended, so a restarted manager would check its result again: {e.Message}");
         }
 
+        if (_free.Count >= OpenFilesMax) file.Close();
         _free.Push(file);
     }
 
