@@ -82,6 +82,9 @@ public sealed record AgentOptions
 
     /// <summary>Takes what the library has to say to the log, from any thread; must not block or throw.</summary>
     public Action<AgentLogEntry> Log { get; init; } = static _ => { };
+
+    /// <summary>The clock for timeouts, intervals and waits.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
 }
 
 /// <summary>How important a log entry is.</summary>

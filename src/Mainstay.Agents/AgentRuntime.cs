@@ -48,7 +48,7 @@ public sealed class AgentRuntime : IAsyncDisposable
 
     internal AddressAnnouncer Announcer { get; }
 
-    internal TimeProvider Time { get; } = TimeProvider.System;
+    internal TimeProvider Time => Options.Time;
 
     /// <summary>Stops the helper threads. Agents still running are left alone.</summary>
     public async ValueTask DisposeAsync()
