@@ -11,6 +11,22 @@ internal sealed partial class ReplicatedState
     private const string LastFailurePrefix = "last-failure-";
 
     private readonly NamePool _names = new();
+    private CibDocument? _resourceElementsOf;
+
+    /// <summary>
+    /// The elements of the section <c>resources</c> by id. A plan cleans each deleted resource on each node by a command of
+    /// its own, so a search for each would take quadratic time.
+    /// </summary>
+    private ILookup<string?, XElement> ResourceElements
+    {
+        get
+        {
+            if (field is not null && ReferenceEquals(_resourceElementsOf, _configuration)) return field;
+            _resourceElementsOf = _configuration;
+            var elements = _configuration.Section("resources")?.Descendants() ?? [];
+            return field = elements.ToLookup(element => element.Id(), StringComparer.Ordinal);
+        }
+    }
 
     private void ApplyDispatch(DispatchCommand command, List<Effect> effects)
     {
@@ -292,8 +308,7 @@ internal sealed partial class ReplicatedState
     private HashSet<string> ResourcesWithin(string id)
     {
         var names = new HashSet<string>(StringComparer.Ordinal) { id };
-        var element = _configuration.Section("resources")?.Descendants()
-            .FirstOrDefault(candidate => string.Equals(candidate.Id(), id, StringComparison.Ordinal));
+        var element = ResourceElements[id].FirstOrDefault();
         foreach (var primitive in element?.DescendantsAndSelf("primitive") ?? [])
         {
             if (primitive.Id() is { } name) names.Add(name);
