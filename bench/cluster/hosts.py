@@ -82,6 +82,18 @@ class Lab:
         script = "for pid in $(pgrep '^(corosync|pacemaker|mainstay-)'); do grep ^Pss: /proc/$pid/smaps_rollup; done"
         return sum(int(line.split()[1]) for line in self.run(host, script).splitlines()) / 1024
 
+    def processor_seconds(self) -> dict[str, float]:
+        """The processor time of Mainstay's ring daemons, of its managers, and of the agents that have ended, on all hosts."""
+        seconds = {"rings": 0.0, "managers": 0.0, "agents": 0.0}
+        tick = os.sysconf("SC_CLK_TCK")
+        for host in self.names:
+            for line in self.run(host, "for pid in $(pgrep '^mainstay-(ring|manage)'); do cat /proc/$pid/stat; done").splitlines():
+                fields = line.split()
+                user, system, children_user, children_system = (int(field) / tick for field in fields[13:17])
+                seconds["rings" if "ring" in fields[1] else "managers"] += user + system
+                seconds["agents"] += children_user + children_system
+        return seconds
+
     def start_mainstay(self, programs: Path, token_ms: int = DEFAULT_TOKEN_MS) -> None:
         installer = ROOT / "eng" / "lab" / "install-host.sh"
         self.command("exec", "all", "sh", installer, programs, token_ms, len(self.names))

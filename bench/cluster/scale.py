@@ -33,6 +33,9 @@ exit 0
 # Each row names a measurement, and the one with which it is compared.
 ROWS = [
     ("all started, s", "all_started", "agents_alone"),
+    ("processor time of the agents in that start, s", "cpu_agents", None),
+    ("processor time of Mainstay's managers, s", "cpu_managers", "cpu_agents"),
+    ("processor time of Mainstay's ring daemons, s", "cpu_rings", "cpu_agents"),
     ("one configuration write, s", "write", "few_write"),
     ("one resource disabled until it stops, s", "disable", "few_disable"),
     ("`crm_resource --locate`, s", "locate", "few_locate"),
@@ -77,7 +80,10 @@ class Run:
         self._start_resources("few", FEW_RESOURCES)
         self._measure_commands("few_", "few7")
 
+        before = self._lab.processor_seconds()
         self.results["all_started"] = self._start_resources("r", self._resources)
+        for part, seconds in self._lab.processor_seconds().items():
+            self.results["cpu_" + part] = seconds - before[part]
         memory = [self._lab.daemon_memory_mib(host) for host in self._lab.names]
         self.results["median_memory"] = statistics.median(memory)
         self.results["largest_memory"] = max(memory)
@@ -166,6 +172,8 @@ def measure(stack: str, options: argparse.Namespace) -> dict[str, float]:
 def print_table(title: str, runs: list[dict[str, float]]) -> None:
     print(f"\n| {title} | measured | compared with | ratio |\n|---|---|---|---|")
     for label, name, base in ROWS:
+        if name.startswith("cpu_") and not any(run["cpu_agents"] for run in runs):
+            continue
         cells = [label, spread([run[name] for run in runs], digits=0 if "memory" in name else 3), "", ""]
         if base is not None:
             cells[2] = spread([run[base] for run in runs])
