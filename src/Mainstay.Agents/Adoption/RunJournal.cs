@@ -29,6 +29,7 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
 
     private readonly Dictionary<int, RunFile> _files = [];
     private readonly Stack<RunFile> _free = [];
+    private readonly Stack<RunFile> _closed = [];
     private readonly string _boot = File.Exists(BootIdFile) ? File.ReadAllText(BootIdFile).Trim() : string.Empty;
 
     // No two managers of a boot have the same: the monotonic clock goes on.
@@ -40,7 +41,11 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
     public RunFile? Begin(BeginRun begin, string program, string argument)
     {
         if (folder is null) return null;
-        if (!_free.TryPop(out var file)) file = new RunFile(Path.Combine(folder, $"{_manager}-{++_lastFile}"));
+        if (!_free.TryPop(out var file) && !_closed.TryPop(out file))
+        {
+            file = new RunFile(Path.Combine(folder, $"{_manager}-{++_lastFile}"));
+        }
+
         try
         {
             file.Write(RunRecord.Of(begin, $"{_manager}-{begin.RunId}", [program, argument], _boot));
@@ -94,8 +99,14 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
             warn($"cannot record that an agent has ended, so a restarted manager would check its result again: {e.Message}");
         }
 
-        if (_free.Count >= OpenFilesMax) file.Close();
-        _free.Push(file);
+        if (_free.Count < OpenFilesMax)
+        {
+            _free.Push(file);
+            return;
+        }
+
+        file.Close();
+        _closed.Push(file);
     }
 
     private LeftRun? Read(string path)
