@@ -38,28 +38,36 @@ public sealed class ResultBatchTests
     }
 
     [Theory]
-    [InlineData("start", 0, OcfExitCode.Success)]
-    [InlineData("stop", 0, OcfExitCode.Success)]
-    [InlineData("monitor", 0, OcfExitCode.Success)]
-    [InlineData("monitor", 0, OcfExitCode.Generic)]
-    [InlineData("monitor", 10_000, OcfExitCode.NotRunning)]
-    public void News_leaves_at_once_and_alone(string name, int intervalMs, int exitCode)
+    [InlineData("start")]
+    [InlineData("stop")]
+    public void A_step_of_a_plan_leaves_at_once_and_alone(string name)
     {
         ExpectProbes(10);
         Assert.Empty(Report("r0", "monitor", OcfExitCode.NotRunning));
 
-        Assert.Equal([$"r1 {name}"], Report("r1", name, exitCode, intervalMs));
+        Assert.Equal([$"r1 {name}"], Report("r1", name, OcfExitCode.Success));
+    }
+
+    [Theory]
+    [InlineData("start", 0, OcfExitCode.Generic)]
+    [InlineData("monitor", 0, OcfExitCode.Success)]
+    [InlineData("monitor", 0, OcfExitCode.Generic)]
+    [InlineData("monitor", 10_000, OcfExitCode.NotRunning)]
+    public void A_surprise_leaves_at_once_with_all_that_waits(string name, int intervalMs, int exitCode)
+    {
+        ExpectProbes(10);
+        Assert.Empty(Report("r0", "monitor", OcfExitCode.NotRunning));
+
+        Assert.Equal(["r0 monitor", $"r1 {name}"], Report("r1", name, exitCode, intervalMs));
     }
 
     [Fact]
-    public void A_failure_does_not_overtake_the_success_of_the_same_resource()
+    public void A_stop_does_not_overtake_the_monitor_of_the_same_resource()
     {
         ExpectProbes(10);
         Assert.Empty(Report("db", "monitor", OcfExitCode.Success, intervalMs: 10_000));
 
-        _batch.Add(Result("db", "monitor", OcfExitCode.NotRunning, intervalMs: 10_000));
-
-        Assert.Equal([OcfExitCode.Success, OcfExitCode.NotRunning], _batch.TakeDue().Select(result => result.ExitCode));
+        Assert.Equal(["db monitor", "db stop"], Report("db", "stop", OcfExitCode.Success));
     }
 
     [Fact]

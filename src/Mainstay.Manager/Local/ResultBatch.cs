@@ -49,7 +49,9 @@ internal sealed class ResultBatch(TimeProvider clock)
             return;
         }
 
-        if (_waitingResources.Contains(result.Action.ResourceId)) EndWait();
+        // The recovery from a failure waits for all open actions of related resources, so a failure takes the batch along.
+        var isSuccess = result is { Action.Name: not "monitor", Status: ExecutionStatus.Done, ExitCode: OcfExitCode.Success };
+        if (!isSuccess || _waitingResources.Contains(result.Action.ResourceId)) EndWait();
         _due.Add(result);
     }
 
