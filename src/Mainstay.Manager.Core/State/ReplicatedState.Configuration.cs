@@ -247,6 +247,7 @@ internal sealed partial class ReplicatedState
             var document = DocumentOf(prepared);
             if (Data.FencingTroubles.Count > 0 && FencingSetup.HasChanged(_configuration, document)) TryFencingAgain();
             _configuration = document;
+            _resourceElements = null;
             Data.Configuration = prepared.Configuration;
             Data.NumUpdates = _configuration.Version.NumUpdates;
             Trigger();

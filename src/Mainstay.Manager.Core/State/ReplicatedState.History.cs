@@ -11,22 +11,12 @@ internal sealed partial class ReplicatedState
     private const string LastFailurePrefix = "last-failure-";
 
     private readonly NamePool _names = new();
-    private CibDocument? _resourceElementsOf;
 
     /// <summary>
-    /// The elements of the section <c>resources</c> by id. A plan cleans each deleted resource on each node by a command of
-    /// its own, so a search for each would take quadratic time.
+    /// The elements of the section <c>resources</c> by id, or null until a cleanup needs them. A plan cleans each deleted
+    /// resource on each node by a command of its own, so a search for each would take quadratic time.
     /// </summary>
-    private ILookup<string?, XElement> ResourceElements
-    {
-        get
-        {
-            if (field is not null && ReferenceEquals(_resourceElementsOf, _configuration)) return field;
-            _resourceElementsOf = _configuration;
-            var elements = _configuration.Section("resources")?.Descendants() ?? [];
-            return field = elements.ToLookup(element => element.Id(), StringComparer.Ordinal);
-        }
-    }
+    private ILookup<string?, XElement>? _resourceElements;
 
     private void ApplyDispatch(DispatchCommand command, List<Effect> effects)
     {
@@ -308,7 +298,9 @@ internal sealed partial class ReplicatedState
     private HashSet<string> ResourcesWithin(string id)
     {
         var names = new HashSet<string>(StringComparer.Ordinal) { id };
-        var element = ResourceElements[id].FirstOrDefault();
+        var section = _configuration.Section("resources");
+        _resourceElements ??= (section?.Descendants() ?? []).ToLookup(candidate => candidate.Id(), StringComparer.Ordinal);
+        var element = _resourceElements[id].FirstOrDefault();
         foreach (var primitive in element?.DescendantsAndSelf("primitive") ?? [])
         {
             if (primitive.Id() is { } name) names.Add(name);
