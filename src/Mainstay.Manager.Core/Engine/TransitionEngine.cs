@@ -127,13 +127,14 @@ internal sealed class TransitionEngine
     {
         var firing = new Firing(state, policy, wallMs);
         if (_run is not { } run) return [];
-        do
-        {
-            FireReady(run, step => !MustWaitForFamily(step, state), firing);
-        }
-        while (run.Resume(node => policy.RoomForProbes(state, node)));
+        FireReady(run, IsFree, firing);
 
+        // Resumed probes may meet another limit. The rest then stays deferred, because nothing more can be fired now.
+        var isProgress = true;
+        while (isProgress && run.Resume(node => policy.RoomForProbes(state, node))) isProgress = FireReady(run, IsFree, firing);
         return firing.Finish();
+
+        bool IsFree(Step step) => !MustWaitForFamily(step, state);
     }
 
     /// <summary>An action in flight has ended.</summary>
@@ -279,8 +280,10 @@ internal sealed class TransitionEngine
         },
         firing);
 
-    private void FireReady(GraphRun run, Func<Step, bool> isWanted, Firing firing)
+    /// <summary>Returns whether any step was fired.</summary>
+    private bool FireReady(GraphRun run, Func<Step, bool> isWanted, Firing firing)
     {
+        var hasFired = false;
         bool isProgress;
         do
         {
@@ -289,8 +292,12 @@ internal sealed class TransitionEngine
             {
                 if (isWanted(step)) isProgress |= FireStep(run, step, firing);
             }
+
+            hasFired |= isProgress;
         }
         while (isProgress);
+
+        return hasFired;
     }
 
     private bool FireStep(GraphRun run, Step step, Firing firing)
