@@ -132,6 +132,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     public void HandleMessage(CoreTime now, uint sender, ReadOnlySpan<byte> payload, CoreOutbox outbox)
     {
         Advance(now);
+
+        // A core that stands for an earlier release, in a replay or a simulation, must be as ignorant as that release.
         var isReadable = KnowsBatches || !CommandCodec.IsPacked(payload);
         if (!isReadable || !_codec.TryDecode(sender, payload, out var command))
         {
@@ -174,8 +176,10 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         ObserveResult(outcome, outbox);
         var result = _executor.Finish(outcome, now.WallMs, ReplaysOldRelease);
         if (result is null || Mode == ReplicaMode.Disconnected) return;
-        _unsentResults.Add(result);
-        if (!KnowsBatches) SendResults(outbox);
+
+        // A cancellation causes no event, so the history shows it only if it has a message of its own.
+        if (KnowsBatches && !result.IsCancelled) _unsentResults.Add(result);
+        else Send(result, outbox);
     }
 
     /// <summary>
@@ -253,7 +257,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         switch (command)
         {
             case ResultsCommand batch:
-                foreach (var result in batch.Results) Deliver(sender, result, outbox);
+                DeliverResults(sender, batch, outbox);
                 return;
             case SyncStartCommand start:
                 BeginExchange(sender, start, outbox);
@@ -287,6 +291,17 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         if (route == CommandRoute.Apply && Mode == ReplicaMode.Member) Apply(sender, command, outbox);
         if (route != CommandRoute.Refuse || command is not ConfigureCommand change) return;
         if (_requests.Remove(change.Request, out var id)) outbox.Add(new Respond(id, ReplicatedState.TooManyChanges));
+    }
+
+    /// <summary>
+    /// When partitions merge, a batch can come from a node that knew no member of an earlier release. That member cannot read
+    /// the batch, so all who share its state must skip it too. The sender's hello follows, and has the same results.
+    /// </summary>
+    private void DeliverResults(uint sender, ResultsCommand batch, CoreOutbox outbox)
+    {
+        var hasOlderMember = SharedState?.Data.MemberOrder.Exists(id => _rollCall.ProtocolOf(id) < HelloCommand.BatchProtocol);
+        if (hasOlderMember == true) return;
+        foreach (var result in batch.Results) Deliver(sender, result, outbox);
     }
 
     private void Apply(uint sender, Command command, CoreOutbox outbox)
@@ -353,6 +368,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 outbox.Add(new Trace(noted.Kind, noted.Detail, noted.Node, noted.Subject)
                 {
                     Level = noted.Level,
+
+                    // The recordings of earlier releases have the full digest of every event.
                     IsRoutine = noted.IsRoutine && KnowsBatches,
                 });
                 break;

@@ -59,6 +59,37 @@ public sealed class ManyProbesTests
         AssertAllRunOnce(cluster);
     }
 
+    [Theory]
+    [InlineData("batch-limit", 450)]
+    [InlineData("node-action-limit", 200)]
+    [InlineData("node-action-limit", 50)]
+    public void Everything_starts_under_another_limit_too(string option, int limit)
+    {
+        var cluster = Create($"<nvpair id='limit' name='{option}' value='{limit}'/>");
+
+        cluster.StartAll();
+        cluster.RunUntilIdle();
+
+        AssertAllRunOnce(cluster);
+    }
+
+    [Fact]
+    public void Members_skip_a_batch_that_one_of_them_cannot_read()
+    {
+        var cluster = new SimCluster(3, Configurations.Standard(3));
+        cluster[2].IsOlderRelease = true;
+        cluster[1].PowerOn();
+        cluster[2].PowerOn();
+        cluster.RunFor(1000);
+        var batch = new ResultsCommand([new ResultCommand { NodeId = 3, ResourceId = "db" }]);
+        var fromOtherPartition = new CommandCodec().Encode(batch, mayPack: true).Single();
+
+        foreach (var id in (int[])[1, 2]) cluster[id].Core.HandleMessage(cluster[id].Time, 3, fromOtherPartition.Span, new CoreOutbox());
+
+        Assert.Equal(1, cluster[2].Core.MessagesDropped);
+        Assert.Equal(cluster[2].Core.State!.Data.Position, cluster[1].Core.State!.Data.Position);
+    }
+
     [Fact]
     public void Results_that_arrive_together_leave_in_one_small_message()
     {
@@ -96,10 +127,10 @@ public sealed class ManyProbesTests
         Assert.Empty(cluster.Violations);
     }
 
-    private static SimCluster Create()
+    private static SimCluster Create(string options = "")
     {
         var more = Enumerable.Range(0, Resources).Select(number => $"<primitive id='r{number}' class='ocf' provider='mainstay' type='Dummy'/>");
-        var configuration = Configurations.Standard(3).Replace("</resources>", $"{string.Concat(more)}</resources>", StringComparison.Ordinal);
+        var configuration = Configurations.Standard(3, options).Replace("</resources>", $"{string.Concat(more)}</resources>", StringComparison.Ordinal);
         return new SimCluster(3, configuration) { IsLogging = false };
     }
 }

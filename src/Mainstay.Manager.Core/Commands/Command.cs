@@ -78,7 +78,10 @@ internal sealed record HelloCommand : Command
     /// <summary>The first protocol that knows <see cref="ConfigureCommand.SeesWords"/>.</summary>
     public const int WordsProtocol = 2;
 
-    /// <summary>The first protocol that has <see cref="PackedCommands"/>, and that sends a node its probes in portions.</summary>
+    /// <summary>
+    /// The first protocol that has <see cref="PackedCommands"/>. Its cores also send a node its probes in portions, and record
+    /// routine events with a cheaper digest.
+    /// </summary>
     public const int BatchProtocol = 3;
 
     /// <summary>What the sender understands.</summary>

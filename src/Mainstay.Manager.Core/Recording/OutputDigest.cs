@@ -9,7 +9,6 @@ namespace Mainstay.Manager.Core;
 internal static class OutputDigest
 {
     private const int TextLengthMax = 300;
-    private const string RoutineText = "reports a probe that has found nothing";
 
     public static FlightOutput Of(CoreOutput output)
     {
@@ -19,7 +18,7 @@ internal static class OutputDigest
                 return new FlightOutput(Hash(multicast.Payload.Span), "");
             case Trace { IsRoutine: true } routine:
                 // Every member has one of these for each resource on each node, so their JSON and SHA-256 would cost too much.
-                return new FlightOutput(FlightFormat.Checksum(MemoryMarshal.AsBytes(routine.Text.AsSpan())), RoutineText);
+                return new FlightOutput(FlightFormat.Checksum(MemoryMarshal.AsBytes(routine.Text.AsSpan())), Describe(routine));
             case Trace trace:
                 // A defect is reported with its stack trace, which depends on how the program was built.
                 var first = trace with { Detail = trace.Detail with { Text = FirstLine(trace.Text) } };
