@@ -1,5 +1,6 @@
 """The hosts of a lab (lab/README.md), and the two cluster stacks on them."""
 import os
+import secrets
 import statistics
 import subprocess
 import time
@@ -43,10 +44,11 @@ class Event:
 class Lab:
     """A lab that exists for the length of a `with` block."""
 
-    def __init__(self, folder: Path, size: int, boot_delay: int = 3) -> None:
+    def __init__(self, folder: Path, size: int, boot_delay: int = 3, transport: str = "udpu") -> None:
         self.folder = folder
         self.names = [f"n{number}" for number in range(1, size + 1)]
         self._boot_delay = boot_delay
+        self._transport = transport
 
     def __enter__(self) -> "Lab":
         self.command("up", len(self.names), "--boot-delay", self._boot_delay)
@@ -97,11 +99,13 @@ class Lab:
     def start_mainstay(self, programs: Path, token_ms: int = DEFAULT_TOKEN_MS) -> None:
         installer = ROOT / "eng" / "lab" / "install-host.sh"
         self.command("exec", "all", "sh", installer, programs, token_ms, len(self.names))
+        if self._transport == "knet":
+            self._switch_to_knet()
         self.command("exec", "all", "/etc/lab/boot", "start")
         self.await_all_online()
 
     def start_pacemaker(self, token_ms: int = DEFAULT_TOKEN_MS) -> None:
-        self.command("corosync", "--transport", "udpu", "--token", token_ms, "--quick", check=False)
+        self.command("corosync", "--transport", self._transport, "--token", token_ms, "--quick", check=False)
         self.await_all_online()
 
     def await_all_online(self) -> None:
@@ -113,6 +117,14 @@ class Lab:
 
     def await_rest(self, limit: int = 300) -> None:
         self.run("n1", f"crm_resource --wait -T {limit}")
+
+    def _switch_to_knet(self) -> None:
+        """Gives the hosts the transport and the encryption that `cluster setup` chooses."""
+        key = secrets.token_hex(128)
+        totem = r"transport: knet\n    crypto_cipher: aes256\n    crypto_hash: sha256"
+        for host in self.names:
+            self.run(host, f"sed -i 's/transport: udpu/{totem}/' /etc/corosync/corosync.conf")
+            self.run(host, f"umask 077; printf {key} >/etc/corosync/authkey")
 
     def _environment(self) -> dict[str, str]:
         return {**os.environ, "LAB_DIR": str(self.folder)}

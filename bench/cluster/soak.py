@@ -75,6 +75,7 @@ def main() -> int:
     parser.add_argument("--bin", type=absolute, default=DEFAULT_PROGRAMS, help="the result of eng/native.sh")
     parser.add_argument("--labs", default="/srv/lab-soak", help="the start of the labs' folder names (%(default)s)")
     parser.add_argument("--settings", nargs="+", default=["goal=1.5s", "token=300"], help="token=MS or goal=TIME")
+    parser.add_argument("--transport", choices=["knet", "udpu"], default="knet")
     parser.add_argument("--minutes", type=float, default=60)
     parser.add_argument("--nice", type=int, default=0, help="the niceness of the load (%(default)s)")
     options = parser.parse_args()
@@ -85,7 +86,7 @@ def main() -> int:
     with ExitStack() as cleanup:
         labs = []
         for number, setting in enumerate(options.settings):
-            lab = cleanup.enter_context(Lab(Path(f"{options.labs}-{number}"), 3))
+            lab = cleanup.enter_context(Lab(Path(f"{options.labs}-{number}"), 3, transport=options.transport))
             settings.start_mainstay(lab, options.bin, setting)
             lab.command("loss", "all", LOSS_PERCENT)
             labs.append(lab)
