@@ -12,15 +12,15 @@ public sealed class BurstTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _shop.DisposeAsync();
 
     [Fact]
-    public async Task A_burst_of_probes_leaves_few_files_open()
+    public async Task A_burst_of_stops_leaves_few_files_open()
     {
         var gate = _shop.PathOf("gate");
-        var agent = _shop.Ocf("Waiting", $"while [ ! -e {gate} ]; do sleep 0.1; done; exit 7");
-        for (var number = 0; number < Agents; number++) _shop.Executor.Submit(_shop.Action(agent, "monitor", id: $"r{number}"));
-        await AgentWorkshop.WaitForAsync(() => OpenRunFiles() == Agents, "all probes to be noted");
+        var agent = _shop.Ocf("Waiting", $"while [ ! -e {gate} ]; do sleep 0.1; done; exit 0");
+        for (var number = 0; number < Agents; number++) _shop.Executor.Submit(_shop.Action(agent, "stop", id: $"r{number}"));
+        await AgentWorkshop.WaitForAsync(() => OpenRunFiles() == Agents, "all stops to be noted");
 
         await File.WriteAllTextAsync(gate, "", TestContext.Current.CancellationToken);
-        for (var number = 0; number < Agents; number++) Assert.Equal(OcfExitCode.NotRunning, (await _shop.NextAsync()).ExitCode);
+        for (var number = 0; number < Agents; number++) Assert.Equal(OcfExitCode.Success, (await _shop.NextAsync()).ExitCode);
 
         await AgentWorkshop.WaitForAsync(() => OpenRunFiles() <= 16, "the unused files to be closed");
     }

@@ -21,7 +21,12 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
     private bool _isClosed;
 
     /// <summary>When <see cref="HandleTimeout"/> is due; null: nothing is.</summary>
-    public TimeSpan? NextDeadline
+    public TimeSpan? NextDeadline => NextEntryDeadline is not { } due || NextProbeTurn < due ? NextProbeTurn : due;
+
+    /// <summary>Recurring actions that were not cancelled, by resource id, then in order of arrival.</summary>
+    public IEnumerable<ResourceAction> Recurring => _lanes.Values.SelectMany(RecurringOf).Select(e => e.Action);
+
+    private TimeSpan? NextEntryDeadline
     {
         get
         {
@@ -33,9 +38,6 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
             return _deadlines.TryPeek(out _, out var next) ? next.At : null;
         }
     }
-
-    /// <summary>Recurring actions that were not cancelled, by resource id, then in order of arrival.</summary>
-    public IEnumerable<ResourceAction> Recurring => _lanes.Values.SelectMany(RecurringOf).Select(e => e.Action);
 
     /// <summary>Takes an action.</summary>
     public void Submit(Moment now, ResourceAction action, List<QueueEffect> effects)
@@ -117,7 +119,8 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
     /// <summary>Handles every deadline up to now.</summary>
     public void HandleTimeout(Moment now, List<QueueEffect> effects)
     {
-        while (NextDeadline is { } due && due <= now.Elapsed)
+        BeginProbes(now, effects);
+        while (NextEntryDeadline is { } due && due <= now.Elapsed)
         {
             var entry = _deadlines.Dequeue();
             entry.Deadline = null;
@@ -207,8 +210,15 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
         return CancelOutcome.Cancelled;
     }
 
-    /// <summary>Starts what is at the head of a free resource's queue, unless its start delay still runs.</summary>
+    /// <summary>Starts what may start now that something has happened to a resource.</summary>
     private void Advance(Moment now, string resourceId, List<QueueEffect> effects)
+    {
+        AdvanceLane(now, resourceId, effects);
+        BeginProbes(now, effects);
+    }
+
+    /// <summary>Starts what is at the head of a free resource's queue, unless its start delay still runs.</summary>
+    private void AdvanceLane(Moment now, string resourceId, List<QueueEffect> effects)
     {
         if (!_lanes.TryGetValue(resourceId, out var lane)) return;
         if (lane.IsEmpty)
@@ -225,12 +235,14 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
             return;
         }
 
-        lane.Waiting.RemoveAt(0);
-        Begin(now, lane, head, effects);
+        // A probe with another action behind it does not wait, because that action would wait too.
+        if (head.Action is { Name: "monitor", IntervalMs: 0 } && lane.Waiting.Count == 1) Pace(head);
+        else Begin(now, lane, head, effects);
     }
 
     private void Begin(Moment now, ResourceLane lane, QueueEntry entry, List<QueueEffect> effects)
     {
+        lane.Waiting.Remove(entry);
         entry.QueueTimeMs = Milliseconds(now.Elapsed - entry.QueuedAt);
         effects.Add(Occupy(lane, entry, now, memory.For(entry.Action)));
     }
