@@ -76,8 +76,17 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>SHA-256 of the state's bytes, in hexadecimal.</summary>
-    public string ComputeDigest() =>
-        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(Data, CommandJson.Default.StateSnapshot)));
+    public string ComputeDigest()
+    {
+        // The bytes of a large state would take more memory than the state itself, so they are hashed as they are written.
+        using var hash = SHA256.Create();
+        using (var stream = new CryptoStream(Stream.Null, hash, CryptoStreamMode.Write))
+        {
+            JsonSerializer.Serialize(stream, Data, CommandJson.Default.StateSnapshot);
+        }
+
+        return Convert.ToHexStringLower(hash.Hash!);
+    }
 
     /// <summary>A copy that later commands do not change.</summary>
     public StateSnapshot TakeSnapshot()
