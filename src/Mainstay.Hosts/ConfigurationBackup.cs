@@ -18,7 +18,7 @@ public static class ConfigurationBackup
         var identities = Directory.Exists(paths.BesideConf(Identities)) ? Directory.GetFiles(paths.BesideConf(Identities)) : [];
         foreach (var (name, path, _) in Places(paths, identities))
         {
-            var newest = name == "cib.xml" ? HostFile.Read(Path.Combine(paths.CibDir, name)) : null;
+            var newest = name == "cib.xml" ? StoredCib.Read(paths) : null;
             if ((newest ?? HostFile.Read(path)) is { } content) files[name] = content;
         }
 

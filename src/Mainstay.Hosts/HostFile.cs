@@ -119,7 +119,7 @@ public static class HostFile
         }
     });
 
-    private static T Guarded<T>(string verb, string path, Func<T> action)
+    internal static T Guarded<T>(string verb, string path, Func<T> action)
     {
         try
         {

@@ -74,7 +74,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         }
 
         Loop = new ManagerLoop(new ManagerCore(identity, nodes, stored, new SchedulerPlanner()), _recorder);
-        _storing = new StoreQueue(store, Loop);
+        _storing = new StoreQueue(store, Loop.Post, TimeProvider.System);
         _runtime = new AgentRuntime(agentOptions);
         var fencer = new LocalFencer(_runtime);
         _executor = new Executor(_runtime, fencer);

@@ -1,7 +1,9 @@
+using System.Threading.Channels;
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Storage;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Mainstay.Manager.Tests;
 
@@ -90,6 +92,42 @@ public sealed class ConfigurationStoreTests
         Assert.Equal(Document(1), Open(folder).Load()?.Xml);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_copy_follows_several_changes_once_after_a_delay_or_at_the_end(bool isEnding)
+    {
+        using var folder = new TemporaryFolder();
+        using var stopping = new CancellationTokenSource();
+        var clock = new FakeTimeProvider();
+        var reports = Channel.CreateUnbounded<StoredInput>();
+        var queue = new StoreQueue(Open(folder), stored => reports.Writer.TryWrite(stored), clock);
+        var running = queue.RunAsync(stopping.Token);
+        await StoreAsync(epoch: 1);
+        await StoreAsync(epoch: 2);
+        Assert.False(File.Exists(folder["cib/cib.xml"]));
+
+        if (isEnding)
+        {
+            await stopping.CancelAsync();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        }
+        else
+        {
+            // The next write waits for the export, so its report shows that the export is done.
+            clock.Advance(StoreQueue.ExportDelay);
+            await StoreAsync(epoch: 3);
+        }
+
+        Assert.Contains("epoch=\"2\"", ConfigurationStore.Import(folder["cib/cib.xml"]).Xml, StringComparison.Ordinal);
+
+        async Task StoreAsync(int epoch)
+        {
+            queue.Enqueue(Revision(epoch));
+            Assert.Equal(new StoredInput(epoch, Error: null), await reports.Reader.ReadAsync(TestContext.Current.CancellationToken));
+        }
+    }
+
     [Fact]
     public void An_exported_cib_is_imported_with_its_signature_checked()
     {
@@ -97,6 +135,7 @@ public sealed class ConfigurationStoreTests
         var store = Open(folder);
         Assert.Null(store.Load());
         Assert.Null(store.Write(Revision(7)));
+        store.Export();
         var path = folder["cib/cib.xml"];
         Assert.Contains("epoch=\"7\"", ConfigurationStore.Import(path).Xml, StringComparison.Ordinal);
         File.WriteAllText(path, File.ReadAllText(path).Replace("epoch=\"7\"", "epoch=\"8\"", StringComparison.Ordinal));

@@ -9,7 +9,7 @@ namespace Mainstay.Manager.Storage;
 
 /// <summary>
 /// Revisions of the configuration as numbered files in <c>STATE/cib</c>. A write is durable when it returns: temporary file, fsync,
-/// rename, fsync of the directory. Beside them <c>cib.xml</c> and <c>cib.xml.sig</c> in the reference's form, for interchange.
+/// rename, fsync of the directory. <see cref="Export"/> puts a copy in Pacemaker's form beside them.
 /// </summary>
 internal sealed class ConfigurationStore
 {
@@ -21,6 +21,7 @@ internal sealed class ConfigurationStore
     private readonly ILogger _logger;
     private RevisionFile? _latest;
     private long _latestNumber;
+    private string? _exported;
 
     public ConfigurationStore(string stateDirectory, ILogger logger)
     {
@@ -85,7 +86,6 @@ internal sealed class ConfigurationStore
             DurableFile.Write(PathOf(number), revision.ToBytes());
             _latest = revision;
             _latestNumber = number;
-            if (!isSame) Export(store.Xml);
             Prune();
             return null;
         }
@@ -93,6 +93,27 @@ internal sealed class ConfigurationStore
         {
             _logger.StoreFailed(exception.Message);
             return exception.Message;
+        }
+    }
+
+    /// <summary>
+    /// Writes the newest revision as <c>cib.xml</c> and <c>cib.xml.sig</c>, unless that is done. These files are for other
+    /// programs, so a failure is only logged.
+    /// </summary>
+    public void Export()
+    {
+        if (_latest?.Xml is not { } xml || string.Equals(xml, _exported, StringComparison.Ordinal)) return;
+        if (CibDocument.ParsePrinted(xml).Document is not { } document) return;
+        document.Status?.Remove();
+        try
+        {
+            DurableFile.Write(Path.Combine(_directory, "cib.xml"), Encoding.UTF8.GetBytes(document.ToXml()));
+            DurableFile.Write(Path.Combine(_directory, "cib.xml.sig"), Encoding.ASCII.GetBytes(CibDigest.Version1(document.Root)));
+            _exported = xml;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            _logger.StoreFailed(exception.Message);
         }
     }
 
@@ -146,14 +167,6 @@ internal sealed class ConfigurationStore
             reason = exception.Message;
             return null;
         }
-    }
-
-    private void Export(string xml)
-    {
-        if (CibDocument.ParsePrinted(xml).Document is not { } document) return;
-        document.Status?.Remove();
-        DurableFile.Write(Path.Combine(_directory, "cib.xml"), Encoding.UTF8.GetBytes(document.ToXml()));
-        DurableFile.Write(Path.Combine(_directory, "cib.xml.sig"), Encoding.ASCII.GetBytes(CibDigest.Version1(document.Root)));
     }
 
     private void Prune()

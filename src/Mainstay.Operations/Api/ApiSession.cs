@@ -60,7 +60,7 @@ public sealed class ApiSession
     public long Now => Context.Now.ToUnixTimeMilliseconds();
 
     /// <summary>The configuration on this node's disk.</summary>
-    public CibDocument? Stored => StoredOn(Paths);
+    public CibDocument? Stored => CibLoad.StoredOn(Paths);
 
     /// <summary>Whether access control lists limit the user. If the node cannot read its CIB, they do.</summary>
     public bool IsUnderAcls => IsLimitedByAcls(Context, _user);
@@ -77,7 +77,7 @@ public sealed class ApiSession
     {
         if (user is null or HostPermissions.Superuser) return false;
         var paths = HostPaths.Of(context.Environment);
-        if (StoredOn(paths) is not { } stored) return new LocalHost(paths).HasCib;
+        if (CibLoad.StoredOn(paths) is not { } stored) return new LocalHost(paths).HasCib;
         return CibAcl.IsActive(stored, new CibDateTime(context.Now.ToUnixTimeSeconds(), 0));
     }
 
@@ -105,7 +105,4 @@ public sealed class ApiSession
         };
         return draft?.For(context) ?? context;
     }
-
-    private static CibDocument? StoredOn(HostPaths paths) =>
-        CibLoad.OfFile(Path.Combine(paths.CibDir, "cib.xml")).Document;
 }

@@ -1,4 +1,5 @@
 using Mainstay.Cib;
+using Mainstay.Hosts;
 
 namespace Mainstay.Operations.Local;
 
@@ -21,6 +22,19 @@ public sealed record CibLoad(CibDocument? Document, int Code, Message? Reason)
     /// <summary>The same for the planner, which wants few of the recorded operations as elements.</summary>
     public static CibLoad ForPlanning(OperationContext context, string file) =>
         Of(file, () => CibDocument.ParseForPlanning(InputFile.Read(context, file), InputFile.Title(file)));
+
+    /// <summary>The configuration on this host's disk, or null if it is missing or cannot be read.</summary>
+    public static CibDocument? StoredOn(HostPaths paths)
+    {
+        try
+        {
+            return StoredCib.Read(paths) is { } bytes ? CibDocument.Parse(bytes, paths.CibDir).Document : null;
+        }
+        catch (HostException)
+        {
+            return null;
+        }
+    }
 
     private static CibLoad Of(string file, Func<CibParseResult> parse)
     {

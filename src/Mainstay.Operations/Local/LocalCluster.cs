@@ -47,7 +47,7 @@ public sealed class LocalCluster(OperationContext context) : ILocalCluster
     {
         isRunning = _host.Status() is not null;
         if (isRunning) return new CibLiveSource(context, user: null).Read();
-        return CibLoad.OfFile(Path.Combine(_host.Paths.CibDir, "cib.xml")).Document?.Xml;
+        return CibLoad.StoredOn(_host.Paths)?.Xml;
     }
 
     /// <summary>
