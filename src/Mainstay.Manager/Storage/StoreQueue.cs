@@ -7,7 +7,7 @@ namespace Mainstay.Manager.Storage;
 internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> report, TimeProvider clock)
 {
     /// <summary>The export takes longer than the revision itself, so the changes of this period share one.</summary>
-    public static readonly TimeSpan ExportDelay = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan ExportDelay = TimeSpan.FromSeconds(5);
 
     private readonly Channel<StoreRevision> _waiting = Channel.CreateUnbounded<StoreRevision>();
 
