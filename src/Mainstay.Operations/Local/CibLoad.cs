@@ -1,5 +1,4 @@
 using Mainstay.Cib;
-using Mainstay.Hosts;
 
 namespace Mainstay.Operations.Local;
 
