@@ -33,6 +33,7 @@ exit 0
 # Each row names a measurement, and the one with which it is compared.
 ROWS = [
     ("all started, s", "all_started", "agents_alone"),
+    ("actions that failed or timed out in that start", "failures", None),
     ("processor time of the agents in that start, s", "cpu_agents", None),
     ("processor time of Mainstay's managers, s", "cpu_managers", "cpu_agents"),
     ("processor time of Mainstay's ring daemons, s", "cpu_rings", "cpu_agents"),
@@ -87,6 +88,7 @@ class Run:
         memory = [self._lab.daemon_memory_mib(host) for host in self._lab.names]
         self.results["median_memory"] = statistics.median(memory)
         self.results["largest_memory"] = max(memory)
+        self.results["failures"] = self._lab.run("n1", "cibadmin -Q -o status").count('_last_failure_0"')
         self._measure_commands("", "r7")
 
         resting, lost = self._lab.names[-2:]
@@ -174,7 +176,7 @@ def print_table(title: str, runs: list[dict[str, float]]) -> None:
     for label, name, base in ROWS:
         if name.startswith("cpu_") and not any(run["cpu_agents"] for run in runs):
             continue
-        cells = [label, spread([run[name] for run in runs], digits=0 if "memory" in name else 3), "", ""]
+        cells = [label, spread([run[name] for run in runs], digits=0 if name.endswith(("memory", "failures")) else 3), "", ""]
         if base is not None:
             cells[2] = spread([run[base] for run in runs])
             cells[3] = f"{statistics.median(run[name] / run[base] for run in runs):.1f}"
