@@ -49,6 +49,33 @@ public sealed class BurstTests : IAsyncDisposable
         }
     }
 
+    [Fact]
+    public async Task A_program_overtakes_those_that_yield()
+    {
+        var order = new List<bool>();
+        using var queued = new ManualResetEventSlim();
+        var children = Enumerable.Range(0, Agents).Select(_ => Start(yields: true)).ToList();
+
+        children.Add(Start(yields: false));
+        queued.Set();
+        await Task.WhenAll(children.Select(child => child.Exited));
+
+        // The first program may have been started before the others were queued.
+        Assert.InRange(order.IndexOf(false), 0, 1);
+
+        ChildProcess Start(bool yields) => _shop.Runtime.Processes.Start(new ProcessSpec
+        {
+            Path = "/bin/true",
+            Environment = _shop.Runtime.Environment.Base,
+            Yields = yields,
+            Started = _ =>
+            {
+                queued.Wait();
+                order.Add(yields);
+            },
+        });
+    }
+
     private int OpenRunFiles() => new DirectoryInfo("/proc/self/fd").EnumerateFileSystemInfos()
         .Count(descriptor => descriptor.LinkTarget?.StartsWith(_shop.PathOf("state-runs/"), StringComparison.Ordinal) == true);
 }

@@ -31,6 +31,7 @@ internal sealed unsafe class ProcessHost : IDisposable
     private readonly string _workingDirectory;
     private readonly Action<string> _warn;
     private readonly ConcurrentQueue<HostCommand> _commands = new();
+    private readonly ConcurrentQueue<HostCommand> _yieldingCommands = new();
     private readonly List<ChildProcess> _children = [];
     private readonly byte[] _buffer = new byte[ReadChunk];
     private readonly int _wakeFd;
@@ -82,7 +83,9 @@ internal sealed unsafe class ProcessHost : IDisposable
     {
         // The wake descriptor's number may belong to something else by then.
         if (_isDisposed) return;
-        _commands.Enqueue(command);
+
+        // All commands for one program take the same queue, so a signal cannot overtake the start.
+        (command.Child.Spec.Yields ? _yieldingCommands : _commands).Enqueue(command);
         Wake();
     }
 
@@ -108,7 +111,7 @@ internal sealed unsafe class ProcessHost : IDisposable
         PrepareThread();
         while (!_isDisposed)
         {
-            for (var count = 0; count < CommandsPerTurnMax && _commands.TryDequeue(out var command); count++) Execute(command);
+            for (var count = 0; count < CommandsPerTurnMax && TryTakeCommand(out var command); count++) Execute(command);
             WaitForEvents();
         }
 
@@ -121,6 +124,8 @@ internal sealed unsafe class ProcessHost : IDisposable
 
         _ = close(_wakeFd);
     }
+
+    private bool TryTakeCommand(out HostCommand command) => _commands.TryDequeue(out command) || _yieldingCommands.TryDequeue(out command);
 
     private void PrepareThread()
     {
@@ -222,7 +227,7 @@ internal sealed unsafe class ProcessHost : IDisposable
         }
 
         var timeoutMs = isPidFdMissing ? FallbackPollMs : -1;
-        if (!_commands.IsEmpty) timeoutMs = 0;
+        if (!_commands.IsEmpty || !_yieldingCommands.IsEmpty) timeoutMs = 0;
         int ready;
         fixed (PollFd* first = fds) ready = poll(first, (nuint)count, timeoutMs);
         if (ready < 0) return;

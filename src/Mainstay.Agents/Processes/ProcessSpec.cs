@@ -28,6 +28,11 @@ internal sealed record ProcessSpec
     /// <summary>The program can go on writing when this process has died (<see cref="OutputPipe"/>).</summary>
     public bool OutlivesHost { get; init; }
 
+    /// <summary>
+    /// Other programs start first. On an overloaded host, the time of a stop could otherwise run out behind waiting probes.
+    /// </summary>
+    public bool Yields { get; init; }
+
     /// <summary>Called on the host's thread with the program's pid as soon as it runs, before it can be reaped.</summary>
     public Action<int>? Started { get; init; }
 }
