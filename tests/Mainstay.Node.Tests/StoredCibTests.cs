@@ -34,20 +34,31 @@ public sealed class StoredCibTests : IDisposable
     }
 
     [Fact]
-    public void A_damaged_revision_is_passed_over()
+    public void The_copy_stands_in_for_a_damaged_revision_and_no_earlier_revision_does()
     {
-        File.AppendAllText(WriteRevision(epoch: 3), "rubbish");
+        WriteRevision(epoch: 1);
+        File.AppendAllText(WriteRevision(epoch: 2), "rubbish");
 
         Assert.Equal(Copy, Read());
+    }
+
+    [Fact]
+    public void A_leading_comment_does_not_make_an_old_copy_look_current()
+    {
+        const string Comment = "<!-- managed by Ansible -->";
+        File.WriteAllText(Path.Combine(_paths.CibDir, "cib.xml"), Comment + Copy);
+        WriteRevision(epoch: 3, Comment);
+
+        Assert.Equal(Comment + Compact(epoch: 3), Read());
     }
 
     private static string Compact(int epoch) => $"<cib epoch=\"{epoch}\"><configuration/><status/></cib>";
 
     private string Read() => Encoding.UTF8.GetString(StoredCib.Read(_paths)!);
 
-    private string WriteRevision(int epoch)
+    private string WriteRevision(int epoch, string prefix = "")
     {
-        var xml = Compact(epoch);
+        var xml = prefix + Compact(epoch);
         var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(xml)));
         var path = Path.Combine(_paths.CibDir, $"revision-{epoch:00000000}.cib");
         File.WriteAllText(path, $"mainstay-cib 1 term=1 promised=1 version=0.{epoch}.0 length={xml.Length} sha256={digest}\n{xml}");
