@@ -114,9 +114,8 @@ public sealed class ConfigurationStoreTests
         }
         else
         {
-            // The next write waits for the export, so its report shows that the export is done.
             clock.Advance(StoreQueue.ExportDelay);
-            await StoreAsync(epoch: 3);
+            Assert.True(SpinWait.SpinUntil(() => File.Exists(folder["cib/cib.xml.sig"]), TimeSpan.FromMinutes(1)));
         }
 
         Assert.Contains("epoch=\"2\"", ConfigurationStore.Import(folder["cib/cib.xml"]).Xml, StringComparison.Ordinal);

@@ -113,7 +113,7 @@ internal sealed class ConfigurationStore
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            _logger.StoreFailed(exception.Message);
+            _logger.Degraded("storage", $"The configuration is stored, but its copy cib.xml is outdated: {exception.Message}");
         }
     }
 

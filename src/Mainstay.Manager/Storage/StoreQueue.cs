@@ -15,13 +15,15 @@ internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> r
 
     public async Task RunAsync(CancellationToken stopping)
     {
-        while (await _waiting.Reader.WaitToReadAsync(stopping).ConfigureAwait(false))
+        // The first period needs no revision, because a crash may have left an outdated copy.
+        do
         {
             using var exportDue = new CancellationTokenSource(ExportDelay, clock);
             using var period = CancellationTokenSource.CreateLinkedTokenSource(stopping, exportDue.Token);
             await WriteUntilAsync(period.Token).ConfigureAwait(false);
             store.Export();
         }
+        while (await _waiting.Reader.WaitToReadAsync(stopping).ConfigureAwait(false));
     }
 
     private async Task WriteUntilAsync(CancellationToken end)
