@@ -113,7 +113,7 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
             Environment = environment,
             OutputLimit = runtime.Options.OutputLimit,
             OutlivesHost = record is not null && !action.IsRecurring,
-            Yields = action is { Name: "monitor", IntervalMs: 0 },
+            Yields = begin.Yields,
             Started = record is null ? null : record.Started,
         });
         return new ProcessRun(child, exit =>

@@ -44,6 +44,7 @@ public sealed class ProbePacingTests
         _driver.Advance(15);
 
         Assert.Equal(["r150_monitor_0", "r150_stop_0"], _driver.Started.Skip(ActionQueue.ProbesAtOnce).Take(2));
+        Assert.Equal(["r150_monitor_0", "r150_stop_0"], _driver.Begun.Where(run => !run.Yields).Select(run => run.Action.Key));
         Assert.Equal(Probes + 1, _driver.Begun.Count);
     }
 

@@ -33,7 +33,7 @@ internal sealed partial class ActionQueue
         {
             if (probe.State != EntryState.Waiting) continue;
             _youngProbes.Add(probe);
-            Begin(now, LaneOf(probe.Action.ResourceId), probe, effects);
+            effects.Add(Begin(now, LaneOf(probe.Action.ResourceId), probe) with { Yields = true });
         }
     }
 

@@ -21,7 +21,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
     private bool _isClosed;
 
     /// <summary>When <see cref="HandleTimeout"/> is due; null: nothing is.</summary>
-    public TimeSpan? NextDeadline => NextEntryDeadline is not { } due || NextProbeTurn < due ? NextProbeTurn : due;
+    public TimeSpan? NextDeadline => Earlier(NextEntryDeadline, NextProbeTurn);
 
     /// <summary>Recurring actions that were not cancelled, by resource id, then in order of arrival.</summary>
     public IEnumerable<ResourceAction> Recurring => _lanes.Values.SelectMany(RecurringOf).Select(e => e.Action);
@@ -237,14 +237,14 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
 
         // A probe with another action behind it does not wait, because that action would wait too.
         if (head.Action is { Name: "monitor", IntervalMs: 0 } && lane.Waiting.Count == 1) Pace(head);
-        else Begin(now, lane, head, effects);
+        else effects.Add(Begin(now, lane, head));
     }
 
-    private void Begin(Moment now, ResourceLane lane, QueueEntry entry, List<QueueEffect> effects)
+    private BeginRun Begin(Moment now, ResourceLane lane, QueueEntry entry)
     {
         lane.Waiting.Remove(entry);
         entry.QueueTimeMs = Milliseconds(now.Elapsed - entry.QueuedAt);
-        effects.Add(Occupy(lane, entry, now, memory.For(entry.Action)));
+        return Occupy(lane, entry, now, memory.For(entry.Action));
     }
 
     /// <summary>Makes an entry the one action in flight of its resource.</summary>
@@ -274,6 +274,8 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
         entry.Deadline = at;
         if (at is { } value) _deadlines.Enqueue(entry, (value, ++_deadlineSequence));
     }
+
+    private static TimeSpan? Earlier(TimeSpan? one, TimeSpan? other) => one is null || other < one ? other : one;
 
     private static int Milliseconds(TimeSpan duration) => (int)Math.Clamp(duration.TotalMilliseconds, 0, int.MaxValue);
 }

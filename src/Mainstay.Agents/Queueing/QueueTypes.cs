@@ -32,7 +32,11 @@ internal abstract record QueueEffect;
 /// <param name="Timeout">The limit the queue enforces; for information (agents are told). Null: none.</param>
 /// <param name="StartedAt">From when on the limit counts.</param>
 internal sealed record BeginRun(
-    int RunId, ResourceAction Action, IReadOnlyDictionary<string, string> Parameters, TimeSpan? Timeout, Moment StartedAt) : QueueEffect;
+    int RunId, ResourceAction Action, IReadOnlyDictionary<string, string> Parameters, TimeSpan? Timeout, Moment StartedAt) : QueueEffect
+{
+    /// <summary>It is a probe that nothing waits for on this node, so other agents start first.</summary>
+    public bool Yields { get; init; }
+}
 
 /// <summary>Send a signal to a run that has not ended.</summary>
 /// <param name="RunId">The run.</param>
