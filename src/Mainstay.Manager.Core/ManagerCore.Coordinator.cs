@@ -16,6 +16,9 @@ public sealed partial class ManagerCore
     private const long UnfencedReturnMs = 12_000;
     private const long PlanRetryMaxMs = 30_000;
 
+    /// <summary>A probe can wait 12 s for its turn on the node, which a short <c>cluster-delay</c> would not cover.</summary>
+    private const long ProbeDeliveryMinMs = 20_000;
+
     private readonly TimerTable _timers = new();
     private readonly ReturnedNodes _returned = new();
     private readonly OrdinalMap<long> _deadlines = [];
@@ -339,6 +342,7 @@ public sealed partial class ManagerCore
         // A result cannot arrive while the ring forms again, and a stop that is given up for lost gets a healthy node fenced.
         var ringPauseMs = _selfFencer.RingPauseMs;
         var deliveryMs = Math.Max(Options(state).Milliseconds("cluster-delay"), ringPauseMs + SelfFencingBounds.PulseMs);
+        if (KnowsBatches && action is { Task: "monitor", IntervalMs: 0 }) deliveryMs = Math.Max(deliveryMs, ProbeDeliveryMinMs);
         var limit = action.TimeoutMs + action.StartDelayMs + deliveryMs;
         _deadlines[action.TransitionKey] = _now.MonotonicMs + limit;
     }

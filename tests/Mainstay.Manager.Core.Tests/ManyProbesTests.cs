@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text.Json;
 using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
 
@@ -112,6 +114,19 @@ public sealed class ManyProbesTests
         Assert.True(new CommandCodec().TryDecode(1, sent.Span, out var command));
         Assert.Equal(FiringPolicy.ProbesPerNodeMax, Assert.IsType<ResultsCommand>(command).Results.Count);
         Assert.InRange(sent.Length / probes.Count, 1, 80);
+    }
+
+    [Fact]
+    public void The_digest_of_a_large_state_is_that_of_its_bytes()
+    {
+        var cluster = Create();
+        cluster.StartAll();
+        cluster.RunUntilIdle();
+        var state = cluster[1].Core.State!;
+
+        var bytes = JsonSerializer.SerializeToUtf8Bytes(state.Data, CommandJson.Default.StateSnapshot);
+
+        Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(bytes)), state.ComputeDigest());
     }
 
     private static int ProbesInFlight(SimCluster cluster)
