@@ -85,11 +85,12 @@ class Lab:
         return sum(int(line.split()[1]) for line in self.run(host, script).splitlines()) / 1024
 
     def processor_seconds(self) -> dict[str, float]:
-        """The processor time of Mainstay's ring daemons, of its managers, and of the agents that have ended, on all hosts."""
+        """The processor time of Mainstay's daemons, and of the agents that have ended, summed over all hosts."""
         seconds = {"rings": 0.0, "managers": 0.0, "agents": 0.0}
         tick = os.sysconf("SC_CLK_TCK")
+        script = "for pid in $(pgrep '^mainstay-(ring|manage)'); do cat /proc/$pid/stat; done"
         for host in self.names:
-            for line in self.run(host, "for pid in $(pgrep '^mainstay-(ring|manage)'); do cat /proc/$pid/stat; done").splitlines():
+            for line in self.run(host, script).splitlines():
                 fields = line.split()
                 user, system, children_user, children_system = (int(field) / tick for field in fields[13:17])
                 seconds["rings" if "ring" in fields[1] else "managers"] += user + system

@@ -176,7 +176,8 @@ def print_table(title: str, runs: list[dict[str, float]]) -> None:
     for label, name, base in ROWS:
         if name.startswith("cpu_") and not any(run["cpu_agents"] for run in runs):
             continue
-        cells = [label, spread([run[name] for run in runs], digits=0 if name.endswith(("memory", "failures")) else 3), "", ""]
+        digits = 0 if name.endswith(("memory", "failures")) else 3
+        cells = [label, spread([run[name] for run in runs], digits), "", ""]
         if base is not None:
             cells[2] = spread([run[base] for run in runs])
             cells[3] = f"{statistics.median(run[name] / run[base] for run in runs):.1f}"
