@@ -68,7 +68,7 @@ public sealed partial class ManagerCore
         if (isProbe && outcome.Status == 0 && outcome.ExitCode == key.ExpectedResult) return;
         outbox.Add(new ResourceAlert
         {
-            Node = _identity.NodeName,
+            Node = action.NodeId == _identity.NodeId ? _identity.NodeName : NodeName(action.NodeId),
             Resource = action.ResourceId,
             Task = action.Task,
             IntervalMs = action.IntervalMs,
@@ -83,6 +83,9 @@ public sealed partial class ManagerCore
     internal sealed record ObservedAction(InFlightAction Action, int ExitCode)
     {
         public bool IsSameAs(InFlightAction other) =>
-            Action.ResourceId == other.ResourceId && Action.Task == other.Task && Action.IntervalMs == other.IntervalMs;
+            Action.NodeId == other.NodeId
+            && Action.ResourceId == other.ResourceId
+            && Action.Task == other.Task
+            && Action.IntervalMs == other.IntervalMs;
     }
 }

@@ -49,6 +49,8 @@ public sealed partial class ManagerCore
         MessagesDropped = checkpoint.Pass(MessagesDropped);
         _codec.Keep(checkpoint.Of(nameof(_codec)));
         _executor.Keep(checkpoint.Of(nameof(_executor)));
+        _remotes.Keep(checkpoint.Of(nameof(_remotes)));
+        _remoteResets.Keep(checkpoint.Of(nameof(_remoteResets)));
         checkpoint.Keep(ref _now);
         checkpoint.Keep(ref _storing);
         checkpoint.Keep(ref _storeTicket);

@@ -43,6 +43,7 @@ public sealed partial class ManagerCore
         get
         {
             var next = Math.Min(Math.Min(_timers.Earliest, _rollCall.DeadlineMs), _selfFencer.DeadlineMs);
+            next = Math.Min(next, Math.Min(_remotes.DeadlineMs, _remoteResets.DeadlineMs));
             foreach (var deadline in _idleWaiters.Values) next = Math.Min(next, deadline);
             if (!IsCoordinator) return next;
             next = Math.Min(next, Math.Min(NextAttributeWriteMs, _engine.NextPlanMs));
@@ -71,6 +72,7 @@ public sealed partial class ManagerCore
         }
 
         AnswerIdle(outbox);
+        RemoteTimeouts(outbox);
         _ = _timers.TryExpire(CoreTimer.StartGrace, now.MonotonicMs);
         var limit = now.MonotonicMs - UnfencedReturnMs;
         foreach (var id in _lostManagers.Where(pair => pair.Value <= limit).Select(pair => pair.Key).ToList()) _lostManagers.Remove(id);
@@ -187,7 +189,7 @@ public sealed partial class ManagerCore
         if (!state.MayWrite || state.Data.Durability is not { IsActive: true, Prepared: null, Queue.Count: 0 }) return;
         var hasWatchdog = SelfFencing.HasWatchdog(state);
         var mark = $"{state.Version.AdminEpoch}.{state.Version.Epoch} {string.Join(' ', state.Data.MemberOrder)} {hasWatchdog}"
-            + string.Concat(StartState.Wishing(state).Select(node => " " + node.Incarnation));
+            + string.Concat(StartState.Wishing(state).Select(node => $" {node.Incarnation}{node.Remote?.UpAt}"));
         if (_bootstrapped == mark) return;
         _bootstrapped = mark;
         var changes = BootstrapChanges.For(state, _identity, Release);
@@ -253,10 +255,12 @@ public sealed partial class ManagerCore
         NodeEntries.Align(document.Section("nodes"), _directory);
 
         // The scheduler lets only nodes shut down that it knows.
-        var leaving = state.Data.Nodes.Values.Where(node => node.IsShuttingDown);
+        var leaving = state.Data.Nodes.Values.Where(node => node is { IsShuttingDown: true, Remote: null });
         NodeEntries.Complete(document.Section("nodes"), leaving.Select(node => (node.Id, node.Name)));
         StartState.Apply(document.Section("nodes"), state);
-        UnsupportedResources.Disable(document.Section("resources"));
+        if (!RunsRemotes) UnsupportedResources.Disable(document.Section("resources"));
+        var recheckMs = options.Milliseconds("cluster-recheck-interval");
+        LeftNodes.KeepDown(document.PackedRoot.Element("status"), state, _now.EpochSeconds, recheckMs);
         _returned.Hide(document.PackedRoot.Element("status"));
         Scheduler.TransitionGraph graph;
         try
@@ -361,7 +365,7 @@ public sealed partial class ManagerCore
     /// <summary>The node did not answer in time (spec/manager.md section 8.2).</summary>
     private ResultCommand LostResult(ReplicatedState state, InFlightAction action)
     {
-        var node = state.NodeName(action.NodeId);
+        var node = state.NodeName(action.RouterId ?? action.NodeId);
         return new ResultCommand
         {
             Time = _now.WallMs,

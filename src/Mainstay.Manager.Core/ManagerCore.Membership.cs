@@ -97,6 +97,7 @@ public sealed partial class ManagerCore
         _deadlines.Clear();
         _heldBack.Clear();
         _unsentResults.Clear();
+        _remoteResets.Clear();
         _rollCall.Reset();
         _exchange.Reset();
         _selfFencer.Reset();
@@ -232,6 +233,7 @@ public sealed partial class ManagerCore
             Promises = SharesPromises ? [.. _selfFencer.Promises.All] : null,
             Fenced = SharesPromises ? _selfFencer.Declarations.ForHello : null,
             IsBusy = SharesPromises && !LocalRest.IsAtRest(_executor),
+            Connections = _remotes.ForHello(),
         };
     }
 

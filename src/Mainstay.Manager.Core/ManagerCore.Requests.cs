@@ -54,7 +54,7 @@ public sealed partial class ManagerCore
             case WriteAttributes write: Request(write, outbox); break;
             case CleanUp cleanUp: Request(cleanUp, _state, outbox); break;
             case FenceNode fence: Request(fence, _state, outbox); break;
-            case ConfirmFenced confirm: Request(confirm, outbox); break;
+            case ConfirmFenced confirm: Request(confirm, _state, outbox); break;
             case ForgetFencing forget:
                 Send(new ForgetFencingCommand(Await(forget.Id), forget.Target) { Time = _now.WallMs }, outbox);
                 break;
@@ -90,10 +90,12 @@ public sealed partial class ManagerCore
         {
             Time = _now.WallMs,
             SeesWords = allKnowWords ? true : null,
+            AllowsRemoteNodes = RunsRemotes ? true : null,
         };
         if (request.IsDryRun)
         {
-            outbox.Add(new Respond(request.Id, state.Describe(state.Evaluate(command with { User = request.User }))));
+            var answer = state.Describe(state.Evaluate(command with { User = request.User }));
+            outbox.Add(new Respond(request.Id, InOwnWords(answer)));
             return;
         }
 
@@ -109,7 +111,7 @@ public sealed partial class ManagerCore
             return;
         }
 
-        if (request.Node is { } node && state.FindNode(node) is null)
+        if (request.Node is { } node && state.FindNode(node) is null && IsRemoteTarget(state, node) is null)
         {
             var reason = Message.Of("cleanup-node-unknown", $"There is no node '{node:id}' in the cluster's state.");
             Refuse(request, AnswerCodes.NoSuch, reason, outbox);
@@ -140,7 +142,9 @@ public sealed partial class ManagerCore
 
     private void Request(FenceNode request, ReplicatedState state, CoreOutbox outbox)
     {
-        var isKnown = state.FindNode(request.Target) is not null
+        var isRemote = IsRemoteTarget(state, request.Target);
+        var isKnown = isRemote == true
+            || state.FindNode(request.Target) is not null
             || _directory.Values.Any(node => node.Name.Equals(request.Target, StringComparison.OrdinalIgnoreCase));
         if (!isKnown)
         {
@@ -171,12 +175,13 @@ public sealed partial class ManagerCore
                 request.ToleranceMs,
                 request.DelayMs)
             {
+                IsRemote = isRemote,
                 Time = _now.WallMs,
             },
             outbox);
     }
 
-    private void Request(ConfirmFenced request, CoreOutbox outbox)
+    private void Request(ConfirmFenced request, ReplicatedState state, CoreOutbox outbox)
     {
         if (!request.Force)
         {
@@ -189,7 +194,12 @@ public sealed partial class ManagerCore
         }
 
         var key = Await(request.Id);
-        Send(new FenceConfirmCommand(key, key, request.Target, _identity.NodeName, request.Client) { Time = _now.WallMs }, outbox);
+        var command = new FenceConfirmCommand(key, key, request.Target, _identity.NodeName, request.Client)
+        {
+            IsRemote = IsRemoteTarget(state, request.Target),
+            Time = _now.WallMs,
+        };
+        Send(command, outbox);
     }
 
     /// <summary>The scheduler stops no resource that is unmanaged or blocked, so such a resource runs on after the shutdown.</summary>

@@ -54,7 +54,18 @@ public sealed record CoreStatus(
 
     /// <summary>This node's watchdog.</summary>
     public WatchdogFacts Watchdog { get; init; } = WatchdogFacts.None;
+
+    /// <summary>The remote and guest nodes, in the order of the configuration.</summary>
+    public IReadOnlyList<RemoteNodeView> RemoteNodes { get; init; } = [];
 }
+
+/// <summary>A remote or guest node as tools see it.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Kind">How it is defined.</param>
+/// <param name="Owner">The member that holds its connection; null if none does.</param>
+/// <param name="Daemon">The program that it ran at its last connection; null if there was none.</param>
+/// <param name="SelfResetMs">The time within which it has promised to reset itself; 0 for none.</param>
+public sealed record RemoteNodeView(string Name, RemoteNodeKind Kind, string? Owner, string? Daemon, int SelfResetMs);
 
 /// <summary>The scheduler fails: nothing is recovered.</summary>
 /// <param name="Node">Where it failed last.</param>
@@ -98,6 +109,12 @@ public sealed partial class ManagerCore
             return SelfFencing.NeedsMajority(quorum, state.TimelessOptions) || _directory.Keys.All(quorum.RingMembers.Contains);
         }
     }
+
+    /// <inheritdoc/>
+    public bool LimitsRemoteNodes => _state is null || _state.TimelessOptions.Choice(ClusterOptions.RemoteNodeAccess) != "full";
+
+    /// <inheritdoc/>
+    public CibVersion CibVersion => _state?.Version ?? default;
 
     /// <inheritdoc/>
     public IReadOnlyDictionary<string, TargetFencing> GetFencingByNode()
@@ -170,6 +187,7 @@ public sealed partial class ManagerCore
         {
             FencingTroubles = FencingTroubles(state),
             Watchdog = _selfFencer.Watchdog,
+            RemoteNodes = [.. state.ConfiguredRemotes.Nodes.Select(node => View(node, state))],
             PlanningTrouble = state.Data.PlanFailure is { } failure
                 ? new PlanningTrouble(failure.Node, failure.Count, failure.Since, failure.Reason)
                 : null,
@@ -235,9 +253,10 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>The state keeps the record of a node that was taken out of the ring's list and of the configuration.</summary>
-    private IEnumerable<NodeRecord> RemainingNodes(ReplicatedState state) => state.Data.Nodes.Values.Where(node =>
-        node.IsMember || _directory.ContainsKey(node.Id)
-        || state.Configuration.Section("nodes")?.Elements("node").Any(entry => entry.Value("uname") == node.Name) == true);
+    private IEnumerable<NodeRecord> RemainingNodes(ReplicatedState state) => state.Data.Nodes.Values
+        .Where(node => node.Remote is null)
+        .Where(node => node.IsMember || _directory.ContainsKey(node.Id)
+            || state.Configuration.Section("nodes")?.Elements("node").Any(entry => entry.Value("uname") == node.Name) == true);
 
     /// <summary>Nodes of the ring's list whose managers have not been heard of since the cluster started.</summary>
     private IEnumerable<NodeView> UnseenNodes(ReplicatedState state) => _directory.Values
@@ -252,6 +271,13 @@ public sealed partial class ManagerCore
             IsMaintenance: false,
             IsShuttingDown: false,
             IsCoordinator: false));
+
+    private static RemoteNodeView View(ConfiguredRemoteNode node, ReplicatedState state)
+    {
+        var remote = state.FindRemote(node.Name)?.Remote;
+        var owner = remote is { Owner: not 0 } ? state.NodeName(remote.Owner) : null;
+        return new RemoteNodeView(node.Name, node.Kind, owner, remote?.Facts?.Daemon.Description, remote?.Facts?.SelfResetMs ?? 0);
+    }
 
     private static NodeView View(NodeRecord node, ReplicatedState state, bool isFencing)
     {

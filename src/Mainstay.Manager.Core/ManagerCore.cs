@@ -66,6 +66,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         _exchange = new StateExchange(this, _rollCall);
         _digests = new DigestCheck(this, _rollCall);
         _selfFencer = new SelfFencer(this, _rollCall, _executor);
+        _remotes = new RemoteLinks(this);
     }
 
     /// <inheritdoc/>
@@ -173,8 +174,13 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     public void HandleActionResult(CoreTime now, ActionOutcome outcome, CoreOutbox outbox)
     {
         Advance(now);
+        Finish(_executor, outcome, outbox);
+    }
+
+    private void Finish(LocalExecutor executor, ActionOutcome outcome, CoreOutbox outbox)
+    {
         ObserveResult(outcome, outbox);
-        var result = _executor.Finish(outcome, now.WallMs, ReplaysOldRelease);
+        var result = executor.Finish(outcome, _now.WallMs, ReplaysOldRelease);
         if (result is null || Mode == ReplicaMode.Disconnected) return;
 
         // A cancellation causes no event, so the history shows it only if it has a message of its own.
@@ -323,7 +329,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         switch (effect)
         {
             case RequestAnswered answered:
-                if (_requests.Remove(answered.Request, out var id)) outbox.Add(new Respond(id, answered.Answer));
+                if (_requests.Remove(answered.Request, out var id)) outbox.Add(new Respond(id, InOwnWords(answered.Answer)));
                 break;
             case GoalChanged:
                 StoreGoal(outbox);
@@ -341,8 +347,14 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 _engine.OnActionEnded(ended.Action.TransitionKey, ended.IsSuccess);
                 if (ended is { IsSuccess: true, IsUnexpectedProbe: true } && !ReplaysOldRelease) _engine.RequestPlan();
                 break;
-            case HistoryErased erased when erased.NodeId == _identity.NodeId:
-                _executor.Forget(erased.Resource, outbox);
+            case HistoryErased erased:
+                OnHistoryErased(erased, outbox);
+                break;
+            case RemoteNodeChanged changed when IsCoordinator || changed.Owner == _identity.NodeId:
+                outbox.Add(new NodeAlert(NodeId: 0, changed.Node, changed.IsUp));
+                break;
+            case RemoteNodeFenced fenced:
+                _remotes.Sever(fenced.Node, stopsAttempts: false, outbox);
                 break;
             case ShutdownPermitted permitted when permitted.NodeId == _identity.NodeId:
                 _selfFencer.Leave(outbox);
@@ -350,6 +362,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 break;
             case FenceQueried queried when queried.Operation.Asked.Contains(_identity.NodeId):
                 Query(queried.Operation, outbox);
+                break;
+            case FenceOrdered { Attempt.Device: SelfFencing.Device } ordered when _state?.FindRemote(ordered.Operation.Target) is not null:
+                AwaitRemoteReset(ordered, outbox);
                 break;
             case FenceOrdered { Attempt.Device: SelfFencing.Device } ordered:
                 _selfFencer.BeginFencing(ordered.Operation, ordered.Attempt);
@@ -362,7 +377,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 outbox.Add(new FencingAlert(finished.Entry));
                 break;
             case AttributeWritten written when IsCoordinator:
-                outbox.Add(new AttributeAlert(written.NodeId, written.Node, written.Name, written.Value));
+                var ringId = _state?.FindRemote(written.Node) is null ? written.NodeId : 0;
+                outbox.Add(new AttributeAlert(ringId, written.Node, written.Name, written.Value));
                 break;
             case Noted noted:
                 outbox.Add(new Trace(noted.Kind, noted.Detail, noted.Node, noted.Subject)
@@ -381,7 +397,13 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private void OnDispatched(InFlightAction action, CoreOutbox outbox)
     {
         ArmDeadline(action);
-        if (action.NodeId != _identity.NodeId || HoldsBack(action)) return;
+        if ((action.RouterId ?? action.NodeId) != _identity.NodeId || HoldsBack(action)) return;
+        if (action.RouterId is not null)
+        {
+            _remotes.Route(action, outbox);
+            return;
+        }
+
         if (action.Class != "stonith" && LocalRest.Begins(action.Task)) _selfFencer.BeforeStart(outbox);
         ObserveStart(action);
         var text = Message.Of(
@@ -390,7 +412,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
             + $"operation for {action.ResourceId:resource}");
         outbox.Add(new Trace(TraceTopic.Resource, text, _identity.NodeName, action.ResourceId));
         if (_executor.Supersede(action, _now.WallMs) is { } superseded) Send(superseded, outbox);
-        if (_executor.Start(action, _now.WallMs, outbox) is { } result) Send(result, outbox);
+        if (action.IsConnection && (RunsRemotes || _remotes.Has(action.ResourceId))) RunConnectionAction(action, outbox);
+        else if (_executor.Start(action, _now.WallMs, outbox) is { } result) Send(result, outbox);
     }
 
     private string NameOf(uint id) => _state?.NodeName(id) ?? _directory.GetValueOrDefault(id)?.Name ?? $"node {id}";

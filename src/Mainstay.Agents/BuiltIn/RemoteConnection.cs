@@ -3,8 +3,8 @@ using Mainstay.Agents.Queueing;
 namespace Mainstay.Agents.BuiltIn;
 
 /// <summary>
-/// <c>ocf:pacemaker:remote</c>: the connection to a remote node is made by the manager itself, the installed file only describes it.
-/// Mainstay has no remote nodes yet: such a resource runs nowhere, and its start says so.
+/// <c>ocf:pacemaker:remote</c>: the manager itself makes the connection to a remote node, and the installed file only describes it. An
+/// action reaches an executor only while the cluster has a member of a release without remote nodes.
 /// </summary>
 internal static class RemoteConnection
 {
@@ -14,6 +14,6 @@ internal static class RemoteConnection
     {
         "monitor" or "status" => RunOutcome.Done(OcfExitCode.NotRunning),
         "stop" => RunOutcome.Done(OcfExitCode.Success),
-        _ => RunOutcome.Done(OcfExitCode.Generic, "Mainstay does not support remote nodes yet"),
+        _ => RunOutcome.Done(OcfExitCode.Generic, "Remote nodes need Mainstay 0.3.0 or later on all members"),
     };
 }

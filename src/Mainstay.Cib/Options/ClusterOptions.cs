@@ -6,6 +6,9 @@ namespace Mainstay.Cib;
 /// <summary>The table of cluster options, and reading their values from a CIB.</summary>
 public static class ClusterOptions
 {
+    /// <summary>The option that says what the tools of remote and guest nodes may do. Pacemaker does not have it.</summary>
+    public const string RemoteNodeAccess = "remote-node-access";
+
     /// <summary>All options.</summary>
     public static readonly IReadOnlyList<ClusterOption> All =
     [
@@ -38,6 +41,7 @@ public static class ClusterOptions
         Boolean("startup-fencing", true),
         Duration("priority-fencing-delay", "0"),
         Boolean("fence-remote-without-quorum", false),
+        new(RemoteNodeAccess, ClusterOptionType.Choice, "full", null, ["full", "limited"]),
         Duration("node-pending-timeout", "0"),
         Boolean("node-state-times", false),
         Duration("cluster-delay", "60s"),

@@ -45,6 +45,10 @@ public sealed record UnsupportedResource(string Id, UnsupportedKind Kind, XEleme
             + $"leave it out, and let the image start the service"),
     };
 
+    /// <summary>Whether a message is the <see cref="Detail"/> of such a resource.</summary>
+    public static bool IsRefusal(Message message) =>
+        message.Code is "remote-node-unsupported" or "guest-node-unsupported" or "bundled-resource-unsupported";
+
     /// <summary>Finds them, in document order.</summary>
     /// <param name="resources">The <c>resources</c> element, or anything with resources in it.</param>
     public static IReadOnlyList<UnsupportedResource> Find(XElement? resources)

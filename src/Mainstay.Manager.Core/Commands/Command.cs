@@ -36,6 +36,11 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(PresentCommand), "here")]
 [JsonDerivedType(typeof(AbsentCommand), "absent")]
 [JsonDerivedType(typeof(PlanFailedCommand), "noplan")]
+[JsonDerivedType(typeof(ConnectionResultCommand), "rresult")]
+[JsonDerivedType(typeof(ConnectionLostCommand), "rlost")]
+[JsonDerivedType(typeof(RemoteBackCommand), "rback")]
+[JsonDerivedType(typeof(GuestFencedCommand), "rfenced")]
+[JsonDerivedType(typeof(RemoteMaintenanceCommand), "rmaint")]
 internal abstract record Command
 {
     /// <summary>Milliseconds since 1970 by the sender's clock: the only time that applying may use.</summary>
@@ -64,10 +69,10 @@ internal sealed record SyncStartCommand(string Nonce, List<uint>? Absent = null)
 internal sealed record HelloCommand : Command
 {
     /// <summary>
-    /// What managers of this version understand: 0 the first release, 1 roll calls, 2 shared promises, 3 batches. While an upgrade
-    /// goes from node to node, members of several kinds work together.
+    /// What managers of this version understand: 0 the first release, 1 roll calls, 2 shared promises, 3 batches, 4 remote nodes.
+    /// While an upgrade goes from node to node, members of several kinds work together.
     /// </summary>
-    public const int CurrentProtocol = BatchProtocol;
+    public const int CurrentProtocol = RemoteProtocol;
 
     /// <summary>The first protocol with roll calls.</summary>
     public const int RollCallProtocol = 1;
@@ -83,6 +88,9 @@ internal sealed record HelloCommand : Command
     /// routine events with a cheaper digest.
     /// </summary>
     public const int BatchProtocol = 3;
+
+    /// <summary>The first protocol with remote and guest nodes.</summary>
+    public const int RemoteProtocol = 4;
 
     /// <summary>What the sender understands.</summary>
     public int Protocol { get; init; }
@@ -132,6 +140,9 @@ internal sealed record HelloCommand : Command
     /// <summary>Resources run on its node, or may.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsBusy { get; init; }
+
+    /// <summary>Its open connections to remote nodes; null for none.</summary>
+    public List<HeldConnection>? Connections { get; init; }
 }
 
 /// <summary>The donor's state, taken where the exchange was complete.</summary>
@@ -161,6 +172,9 @@ internal sealed record ConfigureCommand(string Request, string Origin, List<CibC
     /// release takes part: it applies them to a status with times, and all members must come to the same result.
     /// </summary>
     public bool? SeesWords { get; init; }
+
+    /// <summary>The changes may add remote and guest nodes. Null while a member of an earlier release would refuse them.</summary>
+    public bool? AllowsRemoteNodes { get; init; }
 }
 
 /// <summary>A member has (or cannot get) the goal's revision on its disk.</summary>
@@ -249,6 +263,9 @@ internal sealed record FenceStartCommand(
 
     /// <summary>The same without private parameters.</summary>
     public string? DigestsSecure { get; init; }
+
+    /// <summary>True if the target is a remote node, of which the state may know nothing yet; otherwise null.</summary>
+    public bool? IsRemote { get; init; }
 }
 
 /// <summary>Devices of a member for a fencing operation.</summary>
@@ -272,7 +289,11 @@ internal sealed record FenceEndCommand(
 }
 
 /// <summary>A person says that a node is down.</summary>
-internal sealed record FenceConfirmCommand(string Id, string Request, string Target, string Origin, string Client) : Command;
+internal sealed record FenceConfirmCommand(string Id, string Request, string Target, string Origin, string Client) : Command
+{
+    /// <inheritdoc cref="FenceStartCommand.IsRemote"/>
+    public bool? IsRemote { get; init; }
+}
 
 /// <summary>Forget what is over, of one node or of all.</summary>
 internal sealed record ForgetFencingCommand(string Request, string? Target) : Command;

@@ -12,6 +12,9 @@ internal static class PackedCommands
     private const int DispatchKind = 1;
     private const int ResultsKind = 2;
 
+    /// <summary>A dispatch with actions for remote nodes, since protocol 4. Each action is followed by its router.</summary>
+    private const int RoutedDispatchKind = 3;
+
     /// <summary>Whether a command has a packed form. That form has no room for a user.</summary>
     public static bool CanPack(Command command) => command is DispatchCommand { User: null } or ResultsCommand;
 
@@ -30,7 +33,8 @@ internal static class PackedCommands
         var reader = new PackedReader(bytes);
         Command command = reader.Number() switch
         {
-            DispatchKind => ReadDispatch(ref reader),
+            DispatchKind => ReadDispatch(ref reader, isRouted: false),
+            RoutedDispatchKind => ReadDispatch(ref reader, isRouted: true),
             ResultsKind => ReadResults(ref reader),
             _ => throw new FormatException("the kind of the command is unknown"),
         };
@@ -39,17 +43,28 @@ internal static class PackedCommands
 
     private static void WriteDispatch(PackedWriter writer, DispatchCommand dispatch)
     {
-        writer.Number(DispatchKind);
+        var isRouted = dispatch.Actions.Exists(action => action.RouterId is not null);
+        writer.Number(isRouted ? RoutedDispatchKind : DispatchKind);
         writer.Number(dispatch.Time);
         writer.Text(dispatch.Lineage);
         writer.Number(dispatch.Actions.Count);
-        foreach (var action in dispatch.Actions) WriteAction(writer, action);
+        foreach (var action in dispatch.Actions)
+        {
+            WriteAction(writer, action);
+            if (isRouted) writer.Number(action.RouterId ?? 0);
+        }
     }
 
-    private static DispatchCommand ReadDispatch(ref PackedReader reader)
+    private static DispatchCommand ReadDispatch(ref PackedReader reader, bool isRouted)
     {
         var dispatch = new DispatchCommand([]) { Time = reader.Number(), Lineage = reader.OptionalText() };
-        for (var left = reader.Count(); left > 0; left--) dispatch.Actions.Add(ReadAction(ref reader));
+        for (var left = reader.Count(); left > 0; left--)
+        {
+            var action = ReadAction(ref reader);
+            var router = isRouted ? reader.NodeId() : 0;
+            dispatch.Actions.Add(router == 0 ? action : action with { RouterId = router });
+        }
+
         return dispatch;
     }
 

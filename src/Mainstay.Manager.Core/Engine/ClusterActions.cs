@@ -1,4 +1,3 @@
-using System.Globalization;
 using Mainstay.Cib;
 using Mainstay.Scheduler;
 
@@ -8,7 +7,7 @@ namespace Mainstay.Manager.Core;
 internal static class ClusterActions
 {
     /// <summary>An agent's call on a node.</summary>
-    public static InFlightAction Dispatch(Step step, uint nodeId)
+    public static InFlightAction Dispatch(Step step, ActionRoute route)
     {
         var action = step.Action;
         var attributes = new SmallMap<string>();
@@ -17,7 +16,8 @@ internal static class ClusterActions
         return new InFlightAction
         {
             TransitionKey = step.TransitionKey,
-            NodeId = nodeId,
+            NodeId = route.NodeId,
+            RouterId = route.RouterId,
             Key = action.Key,
             ResourceId = action.Resource?.Id ?? "",
             Class = action.Resource?.Class,
@@ -37,7 +37,7 @@ internal static class ClusterActions
     {
         var action = step.Action;
         var lineage = state.Data.Lineage;
-        _ = uint.TryParse(action.NodeId, NumberStyles.None, CultureInfo.InvariantCulture, out var nodeId);
+        var nodeId = ActionRoute.MemberId(action) ?? state.FindRemote(action.NodeName)?.Id ?? 0;
         switch (action.Task)
         {
             case "do_shutdown":
@@ -56,6 +56,15 @@ internal static class ClusterActions
             default:
                 return null;
         }
+    }
+
+    /// <summary>What a pseudo action tells about remote and guest nodes; null for any other.</summary>
+    public static Command? ForRemoteNodes(GraphAction action, long planBase)
+    {
+        if (action is { Task: "stonith", NodeName: { } guest }) return new GuestFencedCommand(guest, planBase);
+        if (action.Maintenance.Count == 0) return null;
+        var nodes = action.Maintenance.ToLookup(change => change.InMaintenance, change => change.NodeId);
+        return new RemoteMaintenanceCommand(Entering: [.. nodes[true]], Leaving: [.. nodes[false]]);
     }
 
     /// <summary>A fencing request.</summary>

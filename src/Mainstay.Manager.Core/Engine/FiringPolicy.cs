@@ -44,6 +44,13 @@ internal sealed class FiringPolicy
     private readonly SortedDictionary<uint, int> _probes = [];
     private readonly OrdinalMap<int> _migrations = [];
     private readonly HashSet<(uint Node, string Resource)> _busy = [];
+
+    /// <summary>The remote nodes on which actions are under way.</summary>
+    private readonly HashSet<string> _workingRemotes = new(StringComparer.Ordinal);
+
+    /// <summary>The remote nodes whose connections are being started, moved or stopped.</summary>
+    private readonly HashSet<string> _changingConnections = new(StringComparer.Ordinal);
+
     private int _total;
     private bool _isCounted;
 
@@ -66,6 +73,9 @@ internal sealed class FiringPolicy
     /// <summary>Whether the core replays a recording of release 0.2.0, which lacked some of these limits.</summary>
     public bool ReplaysOldRelease { get; init; }
 
+    /// <summary>Whether all members know remote nodes.</summary>
+    public bool RunsRemotes { get; init; }
+
     /// <summary>See <see cref="ProbesPerNodeMax"/>. The recordings of earlier releases have no such limit.</summary>
     public int ProbeLimit { get; init; } = ProbesPerNodeMax;
 
@@ -79,7 +89,7 @@ internal sealed class FiringPolicy
     public bool MayShutDown(ReplicatedState state, GraphAction shutdown)
     {
         if (ReplaysOldRelease || state.FindNode(shutdown.NodeName ?? "") is not { } node) return true;
-        return !state.Data.InFlight.Values.Any(action => action.NodeId == node.Id && action.IntervalMs == 0);
+        return !state.Data.InFlight.Values.Any(action => (action.RouterId ?? action.NodeId) == node.Id && action.IntervalMs == 0);
     }
 
     /// <summary>The number of further probes that a node may be given now.</summary>
@@ -90,19 +100,27 @@ internal sealed class FiringPolicy
     }
 
     /// <summary>Whether a node may be given one more action now; counts it, if so.</summary>
-    public bool TryDispatch(ReplicatedState state, uint node, GraphAction action)
+    public bool TryDispatch(ReplicatedState state, ActionRoute route, GraphAction action)
     {
-        if (AwaitsFencing(state, node, action)) return false;
+        var node = route.NodeId;
+        if (AwaitsFencing(state, node, action) || (route.RouterId is { } router && AwaitsFencing(state, router, action))) return false;
         CountInFlight(state);
+        var remote = route.RouterId is null ? null : action.NodeName;
+        var isConnectionChange = RunsRemotes && ChangesConnection(action);
+        if (remote is not null && _changingConnections.Contains(remote)) return false;
+        if (isConnectionChange && MustLeaveConnection(state, action)) return false;
+
         var resource = action.Resource?.Id ?? "";
 
         // A plan may want two notifications of different events at once: agents get one after the other.
         if (IsExclusive(action.Task, action.IntervalMs) && _busy.Contains((node, resource))) return false;
         var ends = Ends(action.Task, action.Attribute);
         if (_batchLimit > 0 && _total >= _batchLimit) return false;
-        if (_nodeActionLimit > 0 && _load.GetValueOrDefault(node) >= _nodeActionLimit) return false;
+        if (_nodeActionLimit > 0 && _load.GetValueOrDefault(route.Member) >= _nodeActionLimit) return false;
         if (_migrationLimit > 0 && ends.Any(end => _migrations.GetValueOrDefault(end) >= _migrationLimit)) return false;
-        Count(node, resource, action.Task, action.IntervalMs, ends);
+        Count(route, resource, action.Task, action.IntervalMs, ends);
+        if (remote is not null) _workingRemotes.Add(remote);
+        if (isConnectionChange) _changingConnections.Add(resource);
         return true;
     }
 
@@ -133,6 +151,23 @@ internal sealed class FiringPolicy
             : FencingVerdict.Go;
     }
 
+    private static bool ChangesConnection(GraphAction action) =>
+        action.Resource is { } agent
+        && RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)
+        && IsConnectionChange(action.Task);
+
+    private static bool IsConnectionChange(string task) => task is "start" or "stop" or "migrate_from";
+
+    /// <summary>
+    /// Whether a connection must stay as it is for now. Its owner would lose the results of the actions behind it. And a node that
+    /// is connected during its fencing could be given resources that the fence device then takes down.
+    /// </summary>
+    private bool MustLeaveConnection(ReplicatedState state, GraphAction action)
+    {
+        var node = action.Resource!.Id;
+        return _workingRemotes.Contains(node) || (action.Task != "stop" && state.IsBeingFenced(node));
+    }
+
     /// <summary>Without quorum a node still stops its resources at once, because others may take them over.</summary>
     private static bool AwaitsFencing(ReplicatedState state, uint node, GraphAction action)
     {
@@ -157,13 +192,17 @@ internal sealed class FiringPolicy
         _isCounted = true;
         foreach (var action in state.Data.InFlight.Values)
         {
-            Count(action.NodeId, action.ResourceId, action.Task, action.IntervalMs, Ends(action.Task, action.Attribute));
+            var route = new ActionRoute(action.NodeId, action.RouterId);
+            Count(route, action.ResourceId, action.Task, action.IntervalMs, Ends(action.Task, action.Attribute));
+            if (action.RouterId is not null) _workingRemotes.Add(action.RemoteName);
+            if (action.IsConnection && IsConnectionChange(action.Task)) _changingConnections.Add(action.ResourceId);
         }
     }
 
-    private void Count(uint node, string resource, string task, long intervalMs, string[] ends)
+    private void Count(ActionRoute route, string resource, string task, long intervalMs, string[] ends)
     {
-        _load[node] = _load.GetValueOrDefault(node) + 1;
+        var node = route.NodeId;
+        _load[route.Member] = _load.GetValueOrDefault(route.Member) + 1;
         if (task == "monitor" && intervalMs == 0) _probes[node] = _probes.GetValueOrDefault(node) + 1;
         foreach (var end in ends) _migrations[end] = _migrations.GetValueOrDefault(end) + 1;
         _total++;

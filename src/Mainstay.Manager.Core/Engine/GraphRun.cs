@@ -98,6 +98,9 @@ internal sealed class GraphRun
 
     public long Id { get; }
 
+    /// <summary>The position of the state that the plan was made from.</summary>
+    public long Base { get; init; }
+
     /// <summary>An action of it has failed.</summary>
     public bool HasFailed { get; private set; }
 

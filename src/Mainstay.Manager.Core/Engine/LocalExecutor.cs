@@ -7,6 +7,8 @@ namespace Mainstay.Manager.Core;
 /// This node's side of the agreed order: what it was told to run, and what it knows of its own resources. Survives the loss of the
 /// replicated state (a merge, a ring daemon that restarted); gone with the process.
 /// </summary>
+/// <param name="nodeName">The name of this member.</param>
+/// <param name="nodeId">The node on which the actions run: this member, or a remote node that it is connected to.</param>
 internal sealed class LocalExecutor(string nodeName, uint nodeId)
 {
     private readonly NodeRecord _own = new() { Id = nodeId, Name = nodeName };
@@ -26,6 +28,58 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
 
     /// <summary>Actions that run and have given no result yet.</summary>
     public IEnumerable<InFlightAction> Pending => _unanswered.Select(key => _known[key]);
+
+    /// <summary>Whether its actions run on a remote node. The state then needs to know the member that reports each result.</summary>
+    public bool IsRemote { get; init; }
+
+    /// <summary>The action with a key, while it runs or recurs; otherwise null.</summary>
+    public InFlightAction? Find(string transitionKey) => _known.GetValueOrDefault(transitionKey);
+
+    /// <summary>Makes all later call ids higher than those in a history that other members have written.</summary>
+    public void ContinueAfter(OrdinalMap<ResourceHistory> histories)
+    {
+        foreach (var record in histories.Values.SelectMany(history => history.Entries.Values))
+        {
+            _lastCallId = Math.Max(_lastCallId, record.CallId);
+        }
+    }
+
+    /// <summary>Takes over the history of a remote node, and the monitors that run on there (spec/remote.md section 6).</summary>
+    public void Inherit(OrdinalMap<ResourceHistory> histories)
+    {
+        foreach (var (resource, history) in histories)
+        {
+            var own = new ResourceHistory { Class = history.Class, Provider = history.Provider, Type = history.Type };
+            _own.History[resource] = own;
+            foreach (var (id, record) in history.Entries) own.Entries[id] = record;
+            foreach (var record in history.Entries.Values.Where(record => record.IntervalMs > 0))
+            {
+                _callIds[record.TransitionKey] = record.CallId;
+                _known[record.TransitionKey] = new InFlightAction
+                {
+                    TransitionKey = record.TransitionKey,
+                    NodeId = nodeId,
+                    Key = record.Key,
+                    ResourceId = resource,
+                    Class = history.Class,
+                    Provider = history.Provider,
+                    Type = history.Type,
+                    Task = record.Operation,
+                    IntervalMs = record.IntervalMs,
+                };
+            }
+        }
+    }
+
+    /// <summary>Gives an inherited monitor its parameters, which the history does not hold and the daemon repeats.</summary>
+    /// <returns>The monitor; null if there is no such monitor, or if it has its parameters already.</returns>
+    public InFlightAction? Complete(string transitionKey, IReadOnlyDictionary<string, string> parameters)
+    {
+        if (Find(transitionKey) is not { Attributes.Count: 0 } inherited) return null;
+        var attributes = new SmallMap<string>();
+        foreach (var (name, value) in parameters) attributes[name] = value;
+        return _known[transitionKey] = inherited with { Attributes = attributes };
+    }
 
     /// <summary>Takes over an action that this node's last manager began.</summary>
     public InFlightAction Adopt(RunAction run, long wallMs)
@@ -239,7 +293,13 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
             NodeId = nodeId,
             ResourceId = resource,
             IsCancelled = true,
-            Record = new OperationRecord { TransitionKey = transitionKey, Operation = operation, IntervalMs = interval },
+            Record = new OperationRecord
+            {
+                TransitionKey = transitionKey,
+                Operation = operation,
+                IntervalMs = interval,
+                Node = IsRemote ? nodeName : "",
+            },
         };
     }
 

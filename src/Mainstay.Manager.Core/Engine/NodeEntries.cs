@@ -56,6 +56,13 @@ internal static class NodeEntries
         }
     }
 
+    /// <summary>Adds the entry of a remote node, which has none until it gets a permanent attribute.</summary>
+    public static void CompleteRemote(XElement? nodes, string name)
+    {
+        if (nodes is null || nodes.Elements("node").Any(node => IsNamed(node, name))) return;
+        nodes.Add(new XElement("node", new XAttribute("id", name), new XAttribute("uname", name), new XAttribute("type", "remote")));
+    }
+
     /// <summary>An id that now is another node's: the entry of a name that the ring no longer has.</summary>
     private static bool DropStrangers(XElement nodes, SortedDictionary<uint, ListedNode> directory)
     {

@@ -10,6 +10,7 @@ namespace Mainstay.Manager.Core;
 internal sealed class ResourceFamilies
 {
     private readonly Dictionary<string, string> _parents = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _bundles = new(StringComparer.Ordinal);
 
     /// <summary>Reads the families of a configuration.</summary>
     public static ResourceFamilies Of(CibDocument configuration)
@@ -21,6 +22,7 @@ internal sealed class ResourceFamilies
             foreach (var inner in top.Descendants().Where(IsResource)) families.Join(id, inner.Id());
         }
 
+        families.JoinGuests(configuration.Section("resources"));
         var constraints = configuration.Section("constraints");
         var named = constraints?.Descendants().Attributes().Select(attribute => attribute.Value).ToHashSet(StringComparer.Ordinal) ?? [];
         foreach (var tag in configuration.Configuration?.Elements("tags").Elements("tag") ?? [])
@@ -44,11 +46,36 @@ internal sealed class ResourceFamilies
     public string Find(string resource)
     {
         var id = InstanceName.Base(resource);
+        id = BundleOf(id) ?? id;
         while (_parents.TryGetValue(id, out var parent)) id = parent;
         return id;
     }
 
     private static bool IsResource(XElement element) => element.Name.LocalName is "primitive" or "group" or "clone" or "master" or "bundle";
+
+    /// <summary>The connection of a guest depends on its machine, although no constraint says so.</summary>
+    private void JoinGuests(XElement? resources)
+    {
+        foreach (var node in RemoteNodeList.Read(resources).Nodes)
+        {
+            if (node.Kind == RemoteNodeKind.Remote) continue;
+            Join(node.Definition.Id(), node.Name);
+            if (node.Kind == RemoteNodeKind.Bundle) _bundles.Add(node.Definition.Id() ?? "");
+        }
+    }
+
+    /// <summary>The bundle that a container or an address belongs to (spec/agents.md section 13.3); otherwise null.</summary>
+    private string? BundleOf(string resource)
+    {
+        if (_bundles.Count == 0) return null;
+        foreach (var part in (ReadOnlySpan<string>)["-podman-", "-docker-", "-ip-"])
+        {
+            var end = resource.LastIndexOf(part, StringComparison.Ordinal);
+            if (end > 0 && _bundles.Contains(resource[..end])) return resource[..end];
+        }
+
+        return null;
+    }
 
     private void Join(XElement constraint)
     {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cib;
 
@@ -15,6 +14,9 @@ public static class StartState
     /// <summary>What a manager is told before it joins.</summary>
     public static InheritedInput Wish(bool isStandby) => new([new AttributeView(Attribute, "", isStandby ? "on" : "off", true, false)]);
 
+    /// <summary>The attribute that stands for the wish of a remote node.</summary>
+    internal static NodeAttribute Value(bool isStandby) => new(isStandby ? "on" : "off", IsPrivate: true);
+
     internal static IEnumerable<NodeRecord> Wishing(ReplicatedState state) =>
         state.Data.Nodes.Values.Where(node => node.IsMember && node.Attributes.ContainsKey(Attribute));
 
@@ -24,8 +26,9 @@ public static class StartState
         var isChanged = false;
         foreach (var node in Wishing(state))
         {
-            var id = node.Id.ToString(CultureInfo.InvariantCulture);
+            var id = node.CibId;
             var value = node.Attributes[Attribute].Value;
+            if (node.Remote is not null) NodeEntries.CompleteRemote(nodes, node.Name);
             if (nodes?.Elements("node").FirstOrDefault(entry => entry.Id() == id) is not { } entry) continue;
             List<XElement> pairs = [.. entry.Elements("instance_attributes").Elements("nvpair").Where(p => p.Value("name") == "standby")];
             if (pairs.Count == 0) pairs.Add(AddPair(nodes, entry));

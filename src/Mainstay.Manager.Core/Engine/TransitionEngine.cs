@@ -1,4 +1,3 @@
-using System.Globalization;
 using Mainstay.Cib;
 using Mainstay.Scheduler;
 
@@ -102,7 +101,7 @@ internal sealed class TransitionEngine
         Id = Math.Max(Id, state.Data.Transition.Id) + 1;
         Base = state.Data.Position;
         RecheckBy = graph.RecheckBy;
-        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, awaitsProbes);
+        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, awaitsProbes) { Base = Base };
         foreach (var step in _run?.Steps ?? []) AdoptFencing(step, state);
         _notified.KeepFor(_run, IsHeld);
     }
@@ -305,6 +304,11 @@ internal sealed class TransitionEngine
         var action = step.Action;
         if (action.Kind == GraphActionKind.PseudoEvent)
         {
+            if (firing.Policy.RunsRemotes && ClusterActions.ForRemoteNodes(action, run.Base) is { } notice)
+            {
+                firing.Commands.Add(notice with { Time = firing.WallMs, Lineage = firing.State.Data.Lineage });
+            }
+
             run.Move(step, StepState.Confirmed);
             return true;
         }
@@ -324,14 +328,13 @@ internal sealed class TransitionEngine
     private bool FireResourceAction(GraphRun run, Step step, Firing firing)
     {
         var action = step.Action;
-        if (action.RouterNode is not null
-            || !uint.TryParse(action.NodeId, NumberStyles.None, CultureInfo.InvariantCulture, out var nodeId)
-            || !firing.State.IsMember(nodeId))
+        if (ActionRoute.Of(action, firing.State, firing.Policy.RunsRemotes) is not { } route)
         {
             run.Move(step, StepState.Failed);
             return true;
         }
 
+        var nodeId = route.NodeId;
         if (AwaitedProbes.Delay(run, step, nodeId, firing.State)) return false;
         if (!firing.Policy.ReplaysOldRelease && _notified.IsExhausted(step))
         {
@@ -345,14 +348,14 @@ internal sealed class TransitionEngine
             return false;
         }
 
-        if (!firing.Policy.TryDispatch(firing.State, nodeId, action)) return false;
+        if (!firing.Policy.TryDispatch(firing.State, route, action)) return false;
         if (!DeliveredNotifications.IsAnnouncement(step) && step.Resource is { } resource)
         {
             // Any other action may change what the agents have prepared, so the next announcement is sent in any case.
             _notified.Forget(notified => _families.Find(notified) == _families.Find(resource));
         }
 
-        firing.Dispatched.Add(ClusterActions.Dispatch(step, nodeId));
+        firing.Dispatched.Add(ClusterActions.Dispatch(step, route));
         _byTransitionKey[step.TransitionKey] = (run, step);
         run.Move(step, action.IsConfirmedWhenSent ? StepState.Confirmed : StepState.Fired);
         return true;
@@ -374,7 +377,9 @@ internal sealed class TransitionEngine
                 break;
         }
 
-        firing.Commands.Add(ClusterActions.Fence(step, operation, run.Graph, firing.State, firing.Policy.TwoNodeDelayMs, firing.WallMs));
+        var command = ClusterActions.Fence(step, operation, run.Graph, firing.State, firing.Policy.TwoNodeDelayMs, firing.WallMs);
+        var isRemote = firing.Policy.RunsRemotes && firing.State.ConfiguredRemotes.Contains(target);
+        firing.Commands.Add(isRemote ? command with { IsRemote = true } : command);
         _byFencing[FencingBackOff.Key(target, operation)] = step;
         run.Move(step, StepState.Fired);
         return true;

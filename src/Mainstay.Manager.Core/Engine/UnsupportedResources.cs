@@ -4,9 +4,9 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// What this manager cannot run yet (<see cref="UnsupportedResource"/>), in the words of the scheduler: a resource that would be a guest
-/// node is an ordinary one, and a bundle with a resource inside stays stopped. Connections of remote nodes fail to start by themselves. All
-/// else is planned as ever.
+/// What a cluster cannot run while it has a member of an earlier release (<see cref="UnsupportedResource"/>), in the words of the
+/// scheduler. A resource that would be a guest node is an ordinary one, and a bundle with a resource inside stays stopped. Connections
+/// of remote nodes fail to start by themselves.
 /// </summary>
 internal static class UnsupportedResources
 {

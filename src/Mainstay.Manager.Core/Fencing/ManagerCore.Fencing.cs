@@ -58,6 +58,7 @@ public sealed partial class ManagerCore
         return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing)
         {
             ReplaysOldRelease = ReplaysOldRelease,
+            RunsRemotes = RunsRemotes,
             ProbeLimit = KnowsBatches ? FiringPolicy.ProbesPerNodeMax : int.MaxValue,
             TwoNodeDelayMs = _selfFencer.Timings.TwoNodeDelayMs ?? TwoNodeDelay.DelayMs,
         };
@@ -131,6 +132,7 @@ public sealed partial class ManagerCore
         var resetWaitMs = SelfFencing.WaitFor(state, _selfFencer.Promises, operation.Target);
         var step = FencingDirector.Next(state, operation, resetWaitMs, retriesLevels: !ReplaysOldRelease);
         if (step is not FencingRun run || ReplaysOldRelease) return step;
+        if (run.Attempt.Device == SelfFencing.Device && RemoteResets.MustAwaitOwner(state, operation.Target)) return FencingWait.Instance;
         if (FencingDirector.WouldUndoFencing(state, operation))
         {
             var reason = Message.Of("fence-reason-fenced-meanwhile", "A fencing of the node has come in between");
@@ -192,7 +194,7 @@ public sealed partial class ManagerCore
         if (_state?.IsCurrent(entry.Target, finished.Incarnation) == true)
         {
             _engine.OnFenceEnded(entry.Target, entry.Action, entry.State == "success");
-            if (isDown) _returned.Fenced(entry.Target);
+            if (isDown && _state.FindRemote(entry.Target) is null) _returned.Fenced(entry.Target);
         }
         else if (isDown && !ReplaysOldRelease && _state?.FindNode(entry.Target) is { } returned)
         {

@@ -7,7 +7,7 @@ namespace Mainstay.Manager.Core;
 public abstract record Alert : CoreOutput;
 
 /// <summary>A node came onto the ring or went from it.</summary>
-/// <param name="NodeId">Its id.</param>
+/// <param name="NodeId">Its id; 0 for a remote or guest node.</param>
 /// <param name="Node">Its name.</param>
 /// <param name="IsMember">It came.</param>
 public sealed record NodeAlert(uint NodeId, string Node, bool IsMember) : Alert;
@@ -18,7 +18,7 @@ public sealed record FencingAlert(FencingEntry Entry) : Alert;
 /// <summary>An action of a resource ended on this node, or a recurring one has a new result.</summary>
 public sealed record ResourceAlert : Alert
 {
-    /// <summary>This node.</summary>
+    /// <summary>This node, or the remote node on which the action ran.</summary>
     public required string Node { get; init; }
 
     /// <summary>Resource id.</summary>

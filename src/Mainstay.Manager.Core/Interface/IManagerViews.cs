@@ -17,6 +17,12 @@ public interface IManagerViews
     /// </summary>
     bool IsUndisputedMember { get; }
 
+    /// <summary>Whether remote nodes may only read the status and set their own attributes (<c>remote-node-access</c>).</summary>
+    bool LimitsRemoteNodes { get; }
+
+    /// <summary>The version of the CIB, which changes with its status too.</summary>
+    CibVersion CibVersion { get; }
+
     /// <summary>Whether each listed node is fenced, or being fenced. It is empty until this manager has joined.</summary>
     IReadOnlyDictionary<string, TargetFencing> GetFencingByNode();
 

@@ -22,6 +22,10 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(RingTimingsInput), "timings")]
 [JsonDerivedType(typeof(PromisesLoadedInput), "promises")]
 [JsonDerivedType(typeof(PromisesStoredInput), "promised")]
+[JsonDerivedType(typeof(RemoteOpenedInput), "remote-opened")]
+[JsonDerivedType(typeof(RemoteClosedInput), "remote-closed")]
+[JsonDerivedType(typeof(RemoteSignalInput), "remote-signal")]
+[JsonDerivedType(typeof(RemoteResultInput), "remote-result")]
 public abstract record CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleMessage"/>.</summary>

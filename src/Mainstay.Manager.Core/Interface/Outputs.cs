@@ -25,6 +25,12 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(ResourceAlert), nameof(ResourceAlert))]
 [JsonDerivedType(typeof(AttributeAlert), nameof(AttributeAlert))]
 [JsonDerivedType(typeof(ConfigureAlerts), nameof(ConfigureAlerts))]
+[JsonDerivedType(typeof(OpenRemote), nameof(OpenRemote))]
+[JsonDerivedType(typeof(AwaitRemote), nameof(AwaitRemote))]
+[JsonDerivedType(typeof(CloseRemote), nameof(CloseRemote))]
+[JsonDerivedType(typeof(PokeRemote), nameof(PokeRemote))]
+[JsonDerivedType(typeof(AnswerRemoteShutdown), nameof(AnswerRemoteShutdown))]
+[JsonDerivedType(typeof(RemoteOrder), nameof(RemoteOrder))]
 public abstract record CoreOutput;
 
 /// <summary>Multicast to the group in agreed order.</summary>

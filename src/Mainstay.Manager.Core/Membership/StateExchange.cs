@@ -210,7 +210,8 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
                 if (_postponed.Count >= CoreLimits.ConfigurationQueueMax) return CommandRoute.Refuse;
                 _postponed.Add((sender, change));
                 return CommandRoute.Withhold;
-            case ResultCommand or AttributeCommand or CleanupCommand when _round is { } round:
+            case ResultCommand or AttributeCommand or CleanupCommand or ConnectionResultCommand or ConnectionLostCommand
+                when _round is { } round:
                 // This command is newer than the node's hello. If the backlog is full, restart the exchange.
                 round.Since.Add(command);
                 if (round.Since.Count == CoreLimits.BacklogMax) Restart(outbox);

@@ -78,6 +78,8 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(ManagerCore.AttributeWait))]
 [JsonSerializable(typeof(ManagerCore.FencingPause))]
 [JsonSerializable(typeof(ResetWaits.Wait))]
+[JsonSerializable(typeof(RemoteLink))]
+[JsonSerializable(typeof(RemoteResets.Wait), TypeInfoPropertyName = "RemoteResetWait")]
 [JsonSerializable(typeof(PulseBook.Sent))]
 [JsonSerializable(typeof(PulseBook.Heard))]
 internal sealed partial class CheckpointJson : JsonSerializerContext;

@@ -48,6 +48,13 @@ public sealed class InputText
         FenceResultInput { Outcome: var outcome } =>
             new(outcome.IsSuccess ? "the fence device succeeded" : $"the fence device failed{Reason(outcome.Reason)}", IsNews: true),
         RequestInput { Request: var request } => new($"request {Number(request.Id)}: {Describe(request)}", request is not WaitIdle),
+        RemoteOpenedInput opened => new($"{opened.Session.Node} has accepted the connection: {opened.Daemon.Description}", IsNews: true),
+        RemoteClosedInput closed => new($"no connection to {closed.Session.Node}: {closed.Reason}", IsNews: true),
+        RemoteSignalInput { Signal: RemoteSignal.Alive } alive => new($"{alive.Session.Node} answers", IsNews: false),
+        RemoteSignalInput { Signal: RemoteSignal.NewClient } other => new($"{other.Session.Node} has another client", IsNews: true),
+        RemoteSignalInput request => new($"{request.Session.Node} asks to shut down", IsNews: true),
+        RemoteResultInput { Outcome: var outcome } result =>
+            new($"an agent on {result.Session.Node} ended with {Number(outcome.ExitCode)}{Reason(outcome.ExitReason)}", IsNews: false),
         TimeoutInput => new("a timer expired", IsNews: false),
         SettleInput => new("no more inputs are waiting", IsNews: false),
         _ => new(input.GetType().Name, IsNews: false),
@@ -102,6 +109,11 @@ public sealed class InputText
         DispatchCommand dispatch => new($"run {string.Join(", ", dispatch.Actions.Select(Describe))}", IsNews: true),
         ResultsCommand batch => new(string.Join(", ", batch.Results.Select(Describe)), IsNews: true),
         ResultCommand result => new(Describe(result), IsNews: true),
+        ConnectionResultCommand connection => new(Describe(connection.Result), IsNews: true),
+        ConnectionLostCommand lost => new($"has lost its connection to {lost.Node}", IsNews: true),
+        RemoteBackCommand back => new($"the daemon of {back.Node} listens again", IsNews: true),
+        GuestFencedCommand fenced => new($"the guest {fenced.Node} is down", IsNews: true),
+        RemoteMaintenanceCommand => new("remote nodes enter or leave maintenance", IsNews: true),
         AttributeCommand { Change: var change } => new(
             $"attribute {change.Name}{(change.Value is null ? " deleted" : $"={change.Value}")} on {change.Node ?? "all nodes"}",
             IsNews: true),
@@ -124,8 +136,12 @@ public sealed class InputText
         _ => new(command.GetType().Name, IsNews: true),
     };
 
-    private string Describe(InFlightAction action) =>
-        $"{Action(action.Task, action.ResourceId, action.IntervalMs)} on {Name(action.NodeId)}";
+    private string Describe(InFlightAction action)
+    {
+        // Results know a remote node only by its number.
+        if (action.RouterId is not null) _names[action.NodeId] = action.RemoteName;
+        return $"{Action(action.Task, action.ResourceId, action.IntervalMs)} on {Name(action.NodeId)}";
+    }
 
     private string Describe(ResultCommand result)
     {

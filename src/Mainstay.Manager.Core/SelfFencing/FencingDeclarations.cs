@@ -24,7 +24,7 @@ internal sealed class FencingDeclarations(IReplicaContext replica, LocalExecutor
         if (finished.Incarnation != replica.Identity.Incarnation)
         {
             // A node that is only cut off from its storage is expected to live on.
-            if (finished.IsFabric || replica.State?.FindNode(entry.Target) is not { } node) return;
+            if (finished.IsFabric || replica.State?.FindNode(entry.Target) is not { Remote: null } node) return;
             if (node.Incarnation == finished.Incarnation) _declaredFenced[node.Id] = node.Incarnation;
             return;
         }

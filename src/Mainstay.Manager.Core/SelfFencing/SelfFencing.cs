@@ -43,7 +43,7 @@ internal static class SelfFencing
     public static bool? HasWatchdog(ReplicatedState state)
     {
         if (state.Data.Nodes.Values.Any(node => IsCountedOn(state, node))) return true;
-        return state.Data.Nodes.Values.Any(node => node is { IsMember: true, SelfResetMs: null }) ? null : false;
+        return state.Data.Nodes.Values.Any(node => node is { IsMember: true, SelfResetMs: null, Remote: null }) ? null : false;
     }
 
     /// <summary>
@@ -53,6 +53,7 @@ internal static class SelfFencing
     public static long? WaitFor(ReplicatedState state, PromiseBook promises, string target)
     {
         if (!IsInForce(state) || !IsListed(state.Configuration, target)) return null;
+        if (state.FindRemote(target)?.Remote is { } remote) return RemoteResets.WaitMs(remote);
         var promise = promises.Find(target);
         return promise is { Status: WatchdogStatus.Armed } ? SelfFencingBounds.WaitMs(promise.DownWithinMs) : null;
     }

@@ -44,6 +44,12 @@ internal sealed record FenceFinished(FencingEntry Entry, string Incarnation) : E
 /// <summary>The CIB shows a new value of an attribute; null: none any more.</summary>
 internal sealed record AttributeWritten(uint NodeId, string Node, string Name, string? Value) : Effect;
 
+/// <summary>A remote or guest node has come up or has gone down.</summary>
+internal sealed record RemoteNodeChanged(string Node, uint Owner, bool IsUp) : Effect;
+
+/// <summary>A remote or guest node was fenced: whoever still has a connection to it closes that.</summary>
+internal sealed record RemoteNodeFenced(string Node) : Effect;
+
 /// <summary>Something to report.</summary>
 internal sealed record Noted(TraceTopic Kind, Message Detail, string? Node = null, string? Subject = null) : Effect
 {

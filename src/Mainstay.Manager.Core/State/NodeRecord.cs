@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Serialization;
 
 namespace Mainstay.Manager.Core;
@@ -48,4 +49,14 @@ internal sealed class NodeRecord
 
     /// <summary>Operation history by resource id.</summary>
     public OrdinalMap<ResourceHistory> History { get; set; } = [];
+
+    /// <summary>
+    /// What is special about a remote or guest node; null for a node of the ring. Such a node counts as a member while a member
+    /// holds a connection to it.
+    /// </summary>
+    public RemoteRecord? Remote { get; set; }
+
+    /// <summary>The node's id in the CIB: the number of a ring node, and the name of any other.</summary>
+    [JsonIgnore]
+    public string CibId => Remote is null ? Id.ToString(CultureInfo.InvariantCulture) : Name;
 }

@@ -1,3 +1,6 @@
+using System.Text.Json.Serialization;
+using Mainstay.Cib;
+
 namespace Mainstay.Manager.Core;
 
 /// <summary>One entry of the operation history (spec/manager.md section 8.2).</summary>
@@ -59,6 +62,10 @@ internal sealed class ResourceHistory
 
     /// <summary>Finished entries by id. What is in flight is in <see cref="StateSnapshot.InFlight"/>.</summary>
     public SmallMap<OperationRecord> Entries { get; set; } = [];
+
+    /// <summary>The resource is the connection to the remote node of the same name.</summary>
+    [JsonIgnore]
+    public bool IsConnection => RemoteNodeList.IsConnectionAgent(Class, Provider, Type);
 }
 
 /// <summary>A transient attribute, private one or capacity.</summary>
@@ -70,6 +77,9 @@ internal sealed record InFlightAction
     public string TransitionKey { get; init; } = "";
 
     public uint NodeId { get; init; }
+
+    /// <summary>The member that passes the action on to a remote node; null for an action on a member.</summary>
+    public uint? RouterId { get; init; }
 
     public string Key { get; init; } = "";
 
@@ -95,6 +105,14 @@ internal sealed record InFlightAction
     public long Since { get; init; }
 
     public SmallMap<string> Attributes { get; init; } = [];
+
+    /// <inheritdoc cref="ResourceHistory.IsConnection"/>
+    [JsonIgnore]
+    public bool IsConnection => RemoteNodeList.IsConnectionAgent(Class, Provider, Type);
+
+    /// <summary>The name of the remote node that a routed action is for.</summary>
+    [JsonIgnore]
+    public string RemoteName => Attribute("CRM_meta_on_node") ?? "";
 
     public string? Attribute(string name) => Attributes.TryGetValue(name, out var value) ? value : null;
 }

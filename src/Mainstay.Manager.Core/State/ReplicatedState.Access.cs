@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cib;
 
@@ -98,7 +97,7 @@ internal sealed partial class ReplicatedState
         }
         else if (StateOf(status, node) is { } state)
         {
-            var id = node.Id.ToString(CultureInfo.InvariantCulture);
+            var id = node.CibId;
             var added = StatusView.Attribute("status-" + id, name, value);
             if (state.Elements("transient_attributes").Elements("instance_attributes").FirstOrDefault() is { } present) present.Add(added);
             else state.Add(StatusView.Attributes(id, [added]));
@@ -107,7 +106,7 @@ internal sealed partial class ReplicatedState
 
     private static XElement? StateOf(XElement status, NodeRecord node)
     {
-        var id = node.Id.ToString(CultureInfo.InvariantCulture);
+        var id = node.CibId;
         return status.Elements("node_state").FirstOrDefault(state => state.Id() == id);
     }
 

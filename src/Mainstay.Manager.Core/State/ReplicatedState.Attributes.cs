@@ -36,7 +36,9 @@ internal sealed partial class ReplicatedState
         }
 
         var isSeen = SeenByPattern(command);
-        List<NodeRecord> nodes = [.. Data.Nodes.Values.Where(node => IsMeant(node, change))];
+        List<NodeRecord> nodes = !change.AllNodes && FindRemote(change.Node) is { } remote
+            ? [remote]
+            : [.. Data.Nodes.Values.Where(node => IsMeant(node, change))];
         if (nodes.Count == 0 && !change.AllNodes)
         {
             var unknown = Message.Of(

@@ -248,6 +248,7 @@ internal sealed partial class ReplicatedState
             if (Data.FencingTroubles.Count > 0 && FencingSetup.HasChanged(_configuration, document)) TryFencingAgain();
             _configuration = document;
             _resourceElements = null;
+            ForgetRemovedRemotes(RemoteNodes);
             Data.Configuration = prepared.Configuration;
             Data.NumUpdates = _configuration.Version.NumUpdates;
             Trigger();
@@ -335,7 +336,7 @@ internal sealed partial class ReplicatedState
         }
 
         var result = CibOperations.ApplyAll(full, requests, Stamp(command), user);
-        if (result.IsConfigurationChanged && !command.Changes.TrueForAll(IsImport)
+        if (result.IsConfigurationChanged && command.AllowsRemoteNodes != true && !command.Changes.TrueForAll(IsImport)
             && UnsupportedResource.Added(full.Section("resources"), result.Document.Section("resources")) is [var refused, ..])
         {
             return new CibResult(CibCode.Unsupported, full) { Reason = refused.Detail };

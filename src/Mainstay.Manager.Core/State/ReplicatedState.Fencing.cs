@@ -26,7 +26,7 @@ internal sealed partial class ReplicatedState
             return;
         }
 
-        var target = FindNode(command.Target);
+        var target = command.IsRemote == true ? RemoteFor(command.Target) : FindNode(command.Target);
         var operation = new FencingOperation
         {
             Id = command.Id,
@@ -197,7 +197,7 @@ internal sealed partial class ReplicatedState
 
         // The node was down and came back before the device has said so: what it has run since is not void.
         if (!IsCurrent(operation.Target, operation.Incarnation)) return;
-        if (operation.Action != "on") MarkFenced(operation.Target);
+        if (operation.Action != "on") MarkFenced(operation.Target, command.Seconds, effects);
         else if (FindNode(operation.Target) is { IsMember: true } node) Admit(node, operation, command, effects);
     }
 
@@ -267,7 +267,7 @@ internal sealed partial class ReplicatedState
     private void ApplyFenceConfirm(FenceConfirmCommand command, List<Effect> effects)
     {
         if (RefusesLimited(command, command.Request, effects)) return;
-        var target = FindNode(command.Target);
+        var target = command.IsRemote == true ? RemoteFor(command.Target) : FindNode(command.Target);
         if (target is { IsMember: true })
         {
             var refusal = new Refused(AnswerCodes.Unsafe, Message.Of(
@@ -299,7 +299,7 @@ internal sealed partial class ReplicatedState
 
         Data.FencingTroubles.Remove(FencingBackOff.Key(name, "off"));
         Trigger();
-        MarkFenced(name);
+        MarkFenced(name, command.Seconds, effects);
         Remember(new FenceFinished(entry, target?.Incarnation ?? ""), FencingEventText.Confirmed(entry), effects);
         Answer(command.Request, new FencingEnded(entry), effects);
     }
@@ -314,8 +314,14 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>What was known of the node is void: its resources are stopped, whatever was in flight on it is over.</summary>
-    private void MarkFenced(string target)
+    private void MarkFenced(string target, long seconds, List<Effect> effects)
     {
+        if (FindRemote(target) is { } remote)
+        {
+            MarkRemoteFenced(remote, seconds, effects);
+            return;
+        }
+
         StatusChanged();
         if (FindNode(target) is not { } node)
         {
@@ -334,6 +340,7 @@ internal sealed partial class ReplicatedState
         DoubtMigrationsFrom(node);
         node.OpenMigrations = null;
         DropInFlight(node.Id);
+        LoseOwner(node.Id, effects);
     }
 
     private void Remember(FenceFinished finished, Message text, List<Effect> effects)

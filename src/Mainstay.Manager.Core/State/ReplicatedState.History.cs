@@ -23,10 +23,13 @@ internal sealed partial class ReplicatedState
         foreach (var action in command.Actions)
         {
             // A node that went away between sending and delivery does not run it; the plan that follows its departure knows.
-            if (!IsMember(action.NodeId)) continue;
+            if (!IsMember(action.RouterId ?? action.NodeId)) continue;
             var started = action with { Since = command.Seconds };
+            if (action.RouterId is not null) started = started with { NodeId = RemoteFor(action.RemoteName).Id };
             Data.InFlight[action.TransitionKey] = started;
-            if (action.Task == "migrate_to") OpenMigration(started);
+
+            // The source of a connection's migration does nothing that could arrive anywhere.
+            if (action is { Task: "migrate_to", IsConnection: false }) OpenMigration(started);
             effects.Add(new ActionDispatched(started));
             StatusChanged();
         }
@@ -40,7 +43,8 @@ internal sealed partial class ReplicatedState
 
         // What the coordinator gave up on, or a node that is no member: the node's own word comes with its next join.
         if (command.IsLost && action is null) return;
-        if (!node.IsMember) return;
+        var isCredible = node.Remote is null ? node.IsMember : action is not null || IsRemoteNews(node, command);
+        if (!isCredible) return;
         var isForgotten = IsForgottenMonitor(node, command);
         if (isForgotten) Trigger();
         if (command.IsCancelled || isForgotten)
@@ -56,6 +60,7 @@ internal sealed partial class ReplicatedState
         NoteMigration(command.ResourceId, record);
         Record(node, _names.Share(command with { Record = InOrderWithMigrations(node, command) }), isFailed);
         FollowMigrations(node, command);
+        Confirm(node, command);
         StatusChanged();
 
         // What a plan has asked for may fail uncounted; a later run of a monitor counts whatever is done about it.
@@ -252,18 +257,21 @@ internal sealed partial class ReplicatedState
         {
             if (!IsMeant(node, command.Node)) continue;
 
+            if (command is { IsRefresh: true, Node: not null }) ForgetUnconfirmed(node, names);
+
             // A node that shuts down is not probed any more: with nothing known of it, it would go with its resources running.
             if (node.IsShuttingDown && !command.IsHistoryOnly) continue;
             var resources = names is null
                 ? [.. node.History.Keys]
                 : node.History.Keys.Where(id => names.Contains(id) || names.Contains(InstanceName.Base(id))).ToList();
-            foreach (var resource in resources)
+            foreach (var resource in resources.Where(node.History.ContainsKey))
             {
                 var hadFailure = !command.IsHistoryOnly && ClearFailures(node, resource, command.Operation, command.IntervalMs);
                 hadFailure |= HasFailure(node.History[resource], command.Operation, command.IntervalMs);
                 if (!command.IsRefresh && !hadFailure) continue;
                 if (command.KeepsLeftRunning && IsLeftRunning(node, node.History[resource])) continue;
-                node.History.Remove(resource);
+                if (node.IsMember && !command.IsHistoryOnly) SetAside(node, resource);
+                else node.History.Remove(resource);
                 cleaned.Add((resource, node.Name));
                 effects.Add(new HistoryErased(node.Id, resource));
             }
@@ -282,7 +290,19 @@ internal sealed partial class ReplicatedState
     /// all that keeps a second copy from starting.
     /// </summary>
     private static bool IsLeftRunning(NodeRecord node, ResourceHistory history) =>
-        node is { IsMember: false, IsExpectedDown: true } && history.Class != "stonith" && !LocalRest.IsStopped(history);
+        node is { IsMember: false } and ({ IsExpectedDown: true } or { Remote: not null })
+        && history.Class != "stonith"
+        && !LocalRest.IsStopped(history);
+
+    /// <summary>An administrator who names a remote node that cannot be reached knows what runs there.</summary>
+    private static void ForgetUnconfirmed(NodeRecord node, HashSet<string>? resources)
+    {
+        if (node is not { IsMember: false, Remote: { } remote }) return;
+        foreach (var resource in remote.Unanswered.Keys.ToList())
+        {
+            if (resources?.Contains(InstanceName.Base(resource)) != false) remote.Unanswered.Remove(resource);
+        }
+    }
 
     /// <summary>Whether a command for one node, or for all where it names none, is for this one.</summary>
     private static bool IsMeant(NodeRecord node, string? name) =>

@@ -22,6 +22,7 @@ internal sealed partial class ReplicatedState
             DoubtMigrationsFrom(node);
             ForgetAttributes(node);
             DropInFlight(node.Id);
+            LoseOwner(node.Id, effects);
             ForgetFencer(node.Id);
             DropQueueOf(node);
             effects.Add(new Noted(TraceTopic.Node, DepartureText(node, departure.Reason), node.Name)
@@ -72,7 +73,8 @@ internal sealed partial class ReplicatedState
 
         foreach (var node in Data.Nodes.Values)
         {
-            if (node.IsMember && !present.Contains(node.Id)) CoreInvariant.Check(false, "a member that is gone has departed");
+            var isGone = node is { IsMember: true, Remote: null } && !present.Contains(node.Id);
+            CoreInvariant.Check(!isGone, "a member that is gone has departed");
         }
 
         StatusChanged();
@@ -108,6 +110,7 @@ internal sealed partial class ReplicatedState
                     ApplyCleanup(cleanup with { Request = "", Node = node.Name }, effects);
                     break;
                 default:
+                    RepeatRemote(command, node, effects);
                     break;
             }
         }
@@ -140,6 +143,7 @@ internal sealed partial class ReplicatedState
         foreach (var (resource, history) in hello.History) node.History[resource] = history;
         ForgetMigrated();
         foreach (var action in hello.Pending) Data.InFlight[action.TransitionKey] = action;
+        IntegrateConnections(hello, effects);
     }
 
     private void ApplyQuorum(QuorumCommand command, List<Effect> effects)
@@ -169,6 +173,7 @@ internal sealed partial class ReplicatedState
         }
 
         UpdateRingMembership(command);
+        DateOwnerLosses(command.Seconds);
         if (isChanged || !wasCurrent)
         {
             StatusChanged();

@@ -16,6 +16,7 @@ internal sealed partial class ReplicatedState
         .SelectMany(node => node.History)
         .Where(pair => pair.Value.Entries.Values.Any(NamesMigration))
         .Select(pair => pair.Key)
+        .Concat(Data.Nodes.Values.SelectMany(node => node.OpenMigrations?.Keys ?? Enumerable.Empty<string>()))
         .ToHashSet(StringComparer.Ordinal);
 
     private static bool NamesMigration(OperationRecord record) => record.MigrateSource is not null || record.MigrateTarget is not null;
@@ -28,8 +29,11 @@ internal sealed partial class ReplicatedState
     /// <summary>Histories were replaced as a whole.</summary>
     private void ForgetMigrated() => _migrated = null;
 
-    private void OpenMigration(InFlightAction migration) =>
+    private void OpenMigration(InFlightAction migration)
+    {
         (Data.Nodes[migration.NodeId].OpenMigrations ??= [])[migration.ResourceId] = migration;
+        Migrated.Add(migration.ResourceId);
+    }
 
     private static void CloseMigration(NodeRecord source, string resource)
     {
@@ -70,9 +74,9 @@ internal sealed partial class ReplicatedState
     /// <summary>What a result that has just been recorded says about migrations from and to its node.</summary>
     private void FollowMigrations(NodeRecord node, ResultCommand command)
     {
-        if (!IsOneOffOnResource(command.Record)) return;
         var resource = command.ResourceId;
-        var mayEndMigration = command.Record.Operation == "monitor" && Migrated.Contains(resource);
+        if (!IsOneOffOnResource(command.Record) || !Migrated.Contains(resource)) return;
+        var mayEndMigration = command.Record.Operation == "monitor";
         foreach (var source in Data.Nodes.Values)
         {
             if (mayEndMigration) ForgetFinishedMigration(source, node, resource);

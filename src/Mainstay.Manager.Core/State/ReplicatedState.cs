@@ -99,6 +99,7 @@ internal sealed partial class ReplicatedState
 
     public NodeRecord? FindNode(string? name)
     {
+        if (FindRemote(name) is { } remote) return remote;
         foreach (var node in Data.Nodes.Values)
         {
             if (string.Equals(node.Name, name, StringComparison.OrdinalIgnoreCase)) return node;
@@ -143,6 +144,11 @@ internal sealed partial class ReplicatedState
             case FenceConfirmCommand confirm: ApplyFenceConfirm(confirm, effects); break;
             case PulseCommand pulse when Data.Nodes.TryGetValue(sender, out var node): node.SelfResetMs = pulse.DownWithinMs; break;
             case ForgetFencingCommand forget: ApplyForgetFencing(forget, effects); break;
+            case ConnectionResultCommand result: ApplyConnectionResult(result, effects); break;
+            case ConnectionLostCommand lost: ApplyConnectionLost(lost, effects); break;
+            case RemoteBackCommand back: ApplyRemoteBack(back); break;
+            case GuestFencedCommand fenced: ApplyGuestFenced(fenced, effects); break;
+            case RemoteMaintenanceCommand maintenance: ApplyRemoteMaintenance(maintenance); break;
             default: break; // Exchange and digest commands are the members' own business, not the state's.
         }
 

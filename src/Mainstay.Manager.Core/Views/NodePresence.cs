@@ -12,8 +12,31 @@ internal static class NodePresence
     /// <summary>The cluster property that asks for times.</summary>
     public const string TimesOption = "node-state-times";
 
-    /// <summary>Adds <c>in_ccm</c> and <c>crmd</c> to a node's entry.</summary>
+    /// <summary>Whether a node has an entry. A remote node gets one when the cluster first has something to say about it.</summary>
+    public static bool IsShown(NodeRecord node) =>
+        node.Remote is not { FencedAt: null, IsInMaintenance: null } || node.History.Count > 0 || node.Attributes.Count > 0;
+
+    /// <summary>Adds the state of a ring node to its entry.</summary>
     public static void Write(XElement entry, NodeRecord node, bool showsTimes)
+    {
+        WriteMembership(entry, node, showsTimes);
+        entry.Add(
+            new XAttribute("crm-debug-origin", "mainstay"),
+            new XAttribute("join", node is { IsMember: true, IsFenced: false } ? "member" : "down"),
+            new XAttribute("expected", node.IsExpectedDown ? "down" : "member"));
+    }
+
+    /// <summary>Adds the state of a remote or guest node to its entry (spec/remote.md section 7).</summary>
+    public static void WriteRemote(XElement entry, RemoteRecord remote)
+    {
+        entry.SetAttributeValue("remote_node", "true");
+        entry.SetAttributeValue("in_ccm", remote.IsUp ? "true" : "false");
+        entry.SetAttributeValue("crm-debug-origin", "mainstay");
+        entry.SetAttributeValue("node_fenced", remote.FencedAt);
+        if (remote.IsInMaintenance is { } isInMaintenance) entry.SetAttributeValue("node_in_maintenance", isInMaintenance ? 1 : 0);
+    }
+
+    private static void WriteMembership(XElement entry, NodeRecord node, bool showsTimes)
     {
         var ringSince = node.IsFenced ? 0 : node.RingSince;
         var peerSince = node.IsFenced ? 0 : node.PeerSince;

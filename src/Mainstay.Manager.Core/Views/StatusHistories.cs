@@ -25,14 +25,15 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     {
         if (Only is { Count: 0 }) return [];
         _pending ??= state.Data.InFlight.Values
-            .Where(action => action.Task is not ("notify" or "cancel") && IsWanted(action.ResourceId))
+            .Concat(state.RemoteNodes.Where(remote => !remote.IsMember).SelectMany(remote => remote.Remote!.Unanswered.Values))
+            .Where(action => IsPendingShown(action) && IsWanted(action.ResourceId))
             .ToLookup(action => action.NodeId);
         var pending = _pending[node.Id].ToLookup(action => action.ResourceId, StringComparer.Ordinal);
 
         var shown = new List<RecordedResource>();
         foreach (var (id, history) in node.History)
         {
-            if (IsShown(id, history)) shown.Add(Resource(new ResourceAttributes(id, history), history.Entries.Values, pending[id], node));
+            if (IsShown(id, history)) shown.Add(Resource(AttributesOf(id, history), history.Entries.Values, pending[id], node));
         }
 
         var finishedCount = shown.Count;
@@ -44,6 +45,18 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
 
         if (shown.Count > finishedCount) shown.Sort(static (left, right) => string.CompareOrdinal(left.Id, right.Id));
         return shown;
+    }
+
+    /// <summary>
+    /// With a pending start of its connection, the scheduler would take a remote node for online, and would stop resources elsewhere
+    /// to move them there. The connection's family is held until the action has ended, so nothing is done twice.
+    /// </summary>
+    private static bool IsPendingShown(InFlightAction action) => action is { Task: not ("notify" or "cancel"), IsConnection: false };
+
+    private ResourceAttributes AttributesOf(string id, ResourceHistory history)
+    {
+        var attributes = new ResourceAttributes(id, history);
+        return history.IsConnection ? attributes with { Container = state.FindRemote(id)?.Remote?.Facts?.Container } : attributes;
     }
 
     private static bool IsNeverSeen(ResourceHistory history) => history.ShutdownLock is null && history.Entries.Values.All(record =>
@@ -80,7 +93,7 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
         var records = new List<OperationRecord>(finished);
         foreach (var action in pending)
         {
-            var record = Pending(action, node.Name);
+            var record = Pending(action, action.RouterId is { } router ? state.NodeName(router) : node.Name);
             var replaced = forScheduler ? -1 : records.FindIndex(other => other.Id == record.Id);
             if (replaced >= 0) records.RemoveAt(replaced);
             records.Add(record);

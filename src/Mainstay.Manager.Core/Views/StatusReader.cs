@@ -11,7 +11,7 @@ internal static class StatusReader
     {
         foreach (var node in data.Nodes.Values)
         {
-            var element = status.Elements("node_state").FirstOrDefault(state => state.Value("id") == Text(node.Id));
+            var element = status.Elements("node_state").FirstOrDefault(state => state.Value("id") == node.CibId);
             ShownAttributes.Replace(data, node, Attributes(element));
             ReadHistory(element, node);
         }
@@ -88,6 +88,4 @@ internal static class StatusReader
 
     private static long Number(string? text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value : 0;
-
-    private static string Text(uint value) => value.ToString(CultureInfo.InvariantCulture);
 }

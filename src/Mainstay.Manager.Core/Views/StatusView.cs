@@ -81,12 +81,13 @@ internal static class StatusView
         var status = (XElement)document.PackedRoot.LastNode!;
         foreach (var node in state.Data.Nodes.Values)
         {
+            if (!NodePresence.IsShown(node)) continue;
             var element = Node(node, state, showsPrivate, showsTimes);
             status.Add(element);
             var recorded = histories.Of(node);
             if (!node.IsMember && recorded.Count == 0) continue;
             var resources = new XElement("lrm_resources");
-            element.Add(new XElement("lrm", new XAttribute("id", Text(node.Id)), resources));
+            element.Add(new XElement("lrm", new XAttribute("id", node.CibId), resources));
             if (recorded.Count > 0) document.PackHistories(resources, recorded);
         }
 
@@ -102,13 +103,11 @@ internal static class StatusView
 
     private static XElement Node(NodeRecord node, ReplicatedState state, bool showsPrivate, bool showsTimes)
     {
-        var id = Text(node.Id);
+        var id = node.CibId;
         var element = new XElement("node_state", new XAttribute("id", id), new XAttribute("uname", node.Name));
-        NodePresence.Write(element, node, showsTimes);
-        element.Add(
-            new XAttribute("crm-debug-origin", "mainstay"),
-            new XAttribute("join", node is { IsMember: true, IsFenced: false } ? "member" : "down"),
-            new XAttribute("expected", node.IsExpectedDown ? "down" : "member"));
+        if (node.Remote is { } remote) NodePresence.WriteRemote(element, remote);
+        else NodePresence.Write(element, node, showsTimes);
+
         var attributes = new XElement("instance_attributes", new XAttribute("id", "status-" + id));
         var capacities = new XElement("utilization", new XAttribute("id", $"status-{id}-utilization"));
         foreach (var (name, attribute) in showsPrivate ? node.Attributes : ShownAttributes.Of(state.Data, node))

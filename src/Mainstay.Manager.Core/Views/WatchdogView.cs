@@ -14,7 +14,9 @@ internal static class WatchdogView
         foreach (var element in document.PackedRoot.Elements("status").Elements("node_state"))
         {
             var name = element.Value("uname") ?? "";
-            var (status, detail) = Judge(state, promises.Find(name), name);
+            var (status, detail) = state.FindRemote(name) is null
+                ? Judge(state, promises.Find(name), name)
+                : JudgeRemote(state, promises, name);
             element.SetAttributeValue("watchdog", status.ToString().ToLowerInvariant());
             element.SetAttributeValue("watchdog-detail", detail?.Text);
 
@@ -26,6 +28,13 @@ internal static class WatchdogView
         }
 
         return document;
+    }
+
+    private static (WatchdogStatus Status, Message? Detail) JudgeRemote(ReplicatedState state, PromiseBook promises, string node)
+    {
+        if (SelfFencing.WaitFor(state, promises, node) is not null) return (WatchdogStatus.Armed, null);
+        var reason = Message.Of("watchdog-remote-unchecked", "the node was not asked for a watchdog when it was connected");
+        return (WatchdogStatus.Off, reason);
     }
 
     private static (WatchdogStatus Status, Message? Detail) Judge(

@@ -1,0 +1,26 @@
+using System.Globalization;
+using System.Xml.Linq;
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// Remote nodes that have shut down in order. An attempt to connect would fail on every member while the host is down, and the node
+/// would then stay out until a cleanup. So it is left alone until its daemon listens again, or until something else causes a plan
+/// (spec/remote.md section 8).
+/// </summary>
+internal static class LeftNodes
+{
+    /// <summary>Shows these nodes as still shutting down in the document that a plan is made from.</summary>
+    public static void KeepDown(XElement? status, ReplicatedState state, long nowSeconds, long recheckMs)
+    {
+        foreach (var node in state.RemoteNodes)
+        {
+            if (node.Remote!.Leave is not { } leave || leave.Position < state.Data.LastTrigger) continue;
+            if (recheckMs > 0 && (nowSeconds - leave.Seconds + 1) * 1000 >= recheckMs) continue;
+            var since = leave.Seconds.ToString(CultureInfo.InvariantCulture);
+            var attributes = StatusView.Attributes(node.Name, [StatusView.Attribute($"status-{node.Name}", "shutdown", since)]);
+            status?.Elements("node_state").FirstOrDefault(entry => entry.Id() == node.Name)?.AddFirst(attributes);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <content>Joins <see cref="RemoteLinks"/> to this member's executor, to its alerts and to the agreed order.</content>
+public sealed partial class ManagerCore : IRemoteContext
+{
+    private readonly RemoteLinks _remotes;
+    private readonly RemoteResets _remoteResets = new();
+
+    private bool KnowsRemotes => Protocol >= HelloCommand.RemoteProtocol;
+
+    /// <summary>Whether remote nodes can be used: a member of an earlier release would not understand what is said about them.</summary>
+    private bool RunsRemotes => KnowsRemotes && _rollCall.AllSpeak(HelloCommand.RemoteProtocol);
+
+    /// <summary>A connection to a remote node has news.</summary>
+    public void HandleRemote(CoreTime now, RemoteInput input, CoreOutbox outbox)
+    {
+        Advance(now);
+        _remotes.Take(input, outbox);
+    }
+
+    void IRemoteContext.Finish(ActionOutcome outcome, CoreOutbox outbox)
+    {
+        // Pacemaker raises no alert when it cancels the monitor of a connection.
+        if (outcome.Status == RemoteResults.Cancelled.Status) _observed.Remove(outcome.TransitionKey);
+        Finish(_executor, outcome, outbox);
+    }
+
+    void IRemoteContext.Finish(ActionOutcome outcome, ConnectionChange change, ConnectionFacts? facts, CoreOutbox outbox)
+    {
+        ObserveResult(outcome, outbox);
+        if (_executor.Finish(outcome, _now.WallMs) is not { } result || Mode == ReplicaMode.Disconnected) return;
+        Send(new ConnectionResultCommand(result, change, facts) { Time = _now.WallMs }, outbox);
+    }
+
+    void IRemoteContext.Finish(LocalExecutor executor, ActionOutcome outcome, CoreOutbox outbox) => Finish(executor, outcome, outbox);
+
+    void IRemoteContext.RunUnplanned(InFlightAction action, CoreOutbox outbox)
+    {
+        ObserveStart(action);
+        RunConnectionAction(action, outbox);
+    }
+
+    void IRemoteContext.Observe(InFlightAction action) => ObserveStart(action);
+
+    void IRemoteContext.StopObserving(uint nodeId)
+    {
+        foreach (var key in _observed.Where(pair => pair.Value.Action.NodeId == nodeId).Select(pair => pair.Key).ToList())
+        {
+            _observed.Remove(key);
+        }
+    }
+
+    /// <summary>The executor keeps the history of a connection as of any resource, but what it orders is done by the core itself.</summary>
+    private void RunConnectionAction(InFlightAction action, CoreOutbox outbox)
+    {
+        var orders = new CoreOutbox();
+        if (_executor.Start(action, _now.WallMs, orders) is { } result && Mode != ReplicaMode.Disconnected) Send(result, outbox);
+        foreach (var order in orders.Items)
+        {
+            if (order is RunAction run) _remotes.Run(run, outbox);
+            if (order is CancelAction cancel) _remotes.CancelMonitors(cancel.ResourceId, cancel.IntervalMs, outbox);
+        }
+    }
+
+    private void OnHistoryErased(HistoryErased erased, CoreOutbox outbox)
+    {
+        if (erased.NodeId == _identity.NodeId)
+        {
+            _executor.Forget(erased.Resource, outbox);
+            _remotes.CancelMonitors(erased.Resource, intervalMs: null, outbox);
+        }
+        else if (_state?.Data.Nodes.GetValueOrDefault(erased.NodeId) is { Remote: not null } node)
+        {
+            _remotes.Forget(node.Name, erased.Resource, outbox);
+        }
+    }
+
+    /// <summary>The node resets itself when nobody answers it any more, so every member lets go of it.</summary>
+    private void AwaitRemoteReset(FenceOrdered ordered, CoreOutbox outbox)
+    {
+        _remotes.Sever(ordered.Operation.Target, stopsAttempts: true, outbox);
+        if (ordered.Attempt.NodeId == _identity.NodeId) _remoteResets.Begin(ordered.Operation, ordered.Attempt, _now.MonotonicMs);
+    }
+
+    private void RemoteTimeouts(CoreOutbox outbox)
+    {
+        _remotes.PassTime(outbox);
+        foreach (var result in _remoteResets.TakeOver(_now)) Send(result, outbox);
+    }
+
+    /// <summary>True for a remote or guest node of the configuration; otherwise null, which no command writes out.</summary>
+    private bool? IsRemoteTarget(ReplicatedState state, string target) =>
+        RunsRemotes && state.ConfiguredRemotes.Contains(target) ? true : null;
+
+    /// <summary>The state refuses remote nodes in the words of the earlier releases, which are misleading from this one.</summary>
+    private RequestAnswer InOwnWords(RequestAnswer answer)
+    {
+        if (!KnowsRemotes || answer is not Refused { Detail: { } detail } refused || !UnsupportedResource.IsRefusal(detail)) return answer;
+        return new Refused(refused.Code, Message.Of(
+            "remote-nodes-need-upgrade",
+            "Remote nodes, guest nodes and resources inside bundles need Mainstay 0.3.0 or later on all members. "
+            + "Upgrade the remaining members first."));
+    }
+}

@@ -1,0 +1,113 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>Where a member stands with a remote node.</summary>
+internal enum LinkPhase
+{
+    /// <summary>An attempt to connect is under way.</summary>
+    Connecting,
+
+    /// <summary>An attempt has failed, and the next one is due later.</summary>
+    Pausing,
+
+    /// <summary>The member is connected.</summary>
+    Open,
+
+    /// <summary>The member is connected, and expects another member to take over.</summary>
+    HandingOver,
+
+    /// <summary>Another member has connected. This one passes results on until it is told to stop.</summary>
+    HandedOver,
+
+    /// <summary>The daemon has shut down in order, and the member waits for it to listen again.</summary>
+    AwaitingDaemon,
+}
+
+/// <summary>What a daemon has been told about its request to shut down.</summary>
+internal enum ShutdownAnswer
+{
+    /// <summary>The daemon has not asked.</summary>
+    None,
+
+    /// <summary>The cluster stops the node's resources, and then the connection.</summary>
+    Accepted,
+
+    /// <summary>The node is in maintenance, so the daemon ends at once.</summary>
+    Declined,
+}
+
+/// <summary>One member's connection to a remote node, as data.</summary>
+internal sealed class RemoteLink
+{
+    public RemoteSession Session { get; set; }
+
+    public LinkPhase Phase { get; set; }
+
+    /// <summary>The <c>start</c> or <c>migrate_from</c> that has made the connection.</summary>
+    public required RunAction Start { get; init; }
+
+    /// <summary>When the start runs out of time, or when the wait for the daemon ends.</summary>
+    public long LimitMs { get; set; }
+
+    /// <summary>When the next attempt to connect begins.</summary>
+    public long RetryMs { get; set; }
+
+    /// <summary>Why the last attempt has failed.</summary>
+    public string Problem { get; set; } = "the host does not answer";
+
+    /// <summary>The time within which the host must promise to reset itself; 0 for none.</summary>
+    public int SelfResetMs { get; set; }
+
+    /// <summary>What is known of the open connection; null before it is open.</summary>
+    public ConnectionFacts? Facts { get; set; }
+
+    /// <summary>The number of the remote node in the replicated state.</summary>
+    public uint NodeId { get; set; }
+
+    public ShutdownAnswer Shutdown { get; set; }
+
+    /// <summary>The recurring monitors of the connection resource.</summary>
+    public List<LinkMonitor> Monitors { get; set; } = [];
+
+    /// <summary>The time under which the link is in the list of deadlines; null if it is not.</summary>
+    public long? ListedMs { get; set; }
+
+    public bool IsConnected => Phase is LinkPhase.Open or LinkPhase.HandingOver or LinkPhase.HandedOver;
+
+    /// <summary>The resource that runs the guest; null for a remote node.</summary>
+    public string? Container => Parameter("CRM_meta_container");
+
+    public string Server => Parameter("server") ?? Parameter("addr") ?? Session.Node;
+
+    public string? Port => Parameter("port");
+
+    /// <summary>When something is due next; null if nothing is.</summary>
+    public long? NextDueMs => Phase switch
+    {
+        LinkPhase.Connecting or LinkPhase.AwaitingDaemon => LimitMs,
+        LinkPhase.Pausing => RetryMs,
+        _ => Monitors.Count == 0 ? null : Monitors.Min(monitor => monitor.DueMs),
+    };
+
+    private string? Parameter(string name) => Start.Parameters.GetValueOrDefault(name) is { Length: > 0 } value ? value : null;
+}
+
+/// <summary>A recurring monitor of a connection. Each run is a poke.</summary>
+internal sealed class LinkMonitor
+{
+    public required string TransitionKey { get; init; }
+
+    public required int IntervalMs { get; init; }
+
+    public required int TimeoutMs { get; init; }
+
+    /// <summary>When the next poke is sent, or when the present one runs out of time.</summary>
+    public long DueMs { get; set; }
+
+    public bool AwaitsAnswer { get; set; }
+
+    /// <summary>The present poke has had its time extended, because this manager was not listening.</summary>
+    public bool IsExtended { get; set; }
+
+    /// <summary>The first success is on record. Later ones are no news.</summary>
+    public bool HasSucceeded { get; set; }
+}

@@ -1,0 +1,63 @@
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// Waits for remote nodes to reset themselves (spec/remote.md section 12). Such a node has promised at its connection to be down within
+/// a time after it has lost the cluster. Every member closes its connection to the node where the wait begins.
+/// </summary>
+internal sealed class RemoteResets
+{
+    /// <summary>
+    /// The time to ask for where the cluster property leaves it to Mainstay. The node also loses the cluster when its owner is lost, so
+    /// the time must be long enough to fence that member and to connect again.
+    /// </summary>
+    public const int AutomaticMs = 60_000;
+
+    /// <summary>The members close their connections a little apart, and the clocks of two hosts differ.</summary>
+    private const int MarginMs = 2000;
+
+    private readonly OrdinalMap<Wait> _waits = [];
+
+    public long DeadlineMs => _waits.Count == 0 ? long.MaxValue : _waits.Values.Min(wait => wait.DueMs);
+
+    /// <summary>The time within which a remote node must promise to reset itself; 0 if the cluster does not count on it.</summary>
+    public static int PromiseMs(CibDocument configuration, ClusterOptionValues options, string node)
+    {
+        var option = SelfFencing.Option(options);
+        if (option == 0 || !SelfFencing.IsListed(configuration, node)) return 0;
+        return option < 0 ? AutomaticMs : (int)Math.Min(option, int.MaxValue / 2);
+    }
+
+    /// <summary>How long to wait for a node; null if it has promised nothing.</summary>
+    public static long? WaitMs(RemoteRecord remote) =>
+        remote.Facts is { SelfResetMs: > 0 and var promisedMs } ? promisedMs + (promisedMs / 100) + MarginMs : null;
+
+    /// <summary>A lost owner may still tell the node that all is well, so the wait can begin only after that owner is fenced.</summary>
+    public static bool MustAwaitOwner(ReplicatedState state, string target) =>
+        state.FindRemote(target)?.Remote is { } remote
+        && state.Data.Nodes.GetValueOrDefault(remote.LastOwner) is { IsMember: false, IsExpectedDown: false };
+
+    public void Begin(FencingOperation operation, FenceAttempt attempt, long nowMs) =>
+        _waits[operation.Id] = new Wait(attempt.Number, nowMs + attempt.TimeoutMs);
+
+    /// <summary>Ends the waits whose time is over, and returns their results.</summary>
+    public List<FenceDoneCommand> TakeOver(CoreTime now)
+    {
+        var results = new List<FenceDoneCommand>();
+        foreach (var (id, wait) in _waits.Where(pair => pair.Value.DueMs <= now.MonotonicMs).ToList())
+        {
+            _waits.Remove(id);
+            results.Add(new FenceDoneCommand(id, wait.Attempt, IsSuccess: true, IsUnanswered: false, "") { Time = now.WallMs });
+        }
+
+        return results;
+    }
+
+    public void Clear() => _waits.Clear();
+
+    /// <summary>Saves or restores the waits.</summary>
+    public void Keep(Checkpoint checkpoint) => checkpoint.Keep(_waits);
+
+    internal sealed record Wait(int Attempt, long DueMs);
+}

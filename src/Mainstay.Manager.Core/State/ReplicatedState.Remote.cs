@@ -1,0 +1,360 @@
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <content>
+/// Remote and guest nodes (spec/remote.md sections 6 to 8). They have records among those of the members, so histories, attributes and
+/// cleanups treat them alike. Only commands of <see cref="HelloCommand.RemoteProtocol"/> create such a record.
+/// </content>
+internal sealed partial class ReplicatedState
+{
+    /// <summary>Pacemaker allows this much for the time that a daemon needs to start, and for clocks that differ.</summary>
+    private const int UptimeToleranceSeconds = 20;
+
+    /// <summary>A departure has no time of its own. The report of quorum that follows it brings one.</summary>
+    private const long LossTimeUnknown = 0;
+
+    // These are derived from the state, and null until they are needed.
+    private Dictionary<string, NodeRecord>? _remotesByName;
+    private (CibDocument? Configuration, RemoteNodeList? Nodes) _remotesOf;
+
+    /// <summary>The records of remote and guest nodes.</summary>
+    public IEnumerable<NodeRecord> RemoteNodes => RemotesByName.Count == 0 ? [] : Data.Nodes.Values.Where(node => node.Remote is not null);
+
+    private Dictionary<string, NodeRecord> RemotesByName => _remotesByName ??= Data.Nodes.Values
+        .Where(node => node.Remote is not null)
+        .ToDictionary(node => node.Name, StringComparer.OrdinalIgnoreCase);
+
+    public NodeRecord? FindRemote(string? name) => name is null ? null : RemotesByName.GetValueOrDefault(name);
+
+    /// <summary>
+    /// The number that a remote node has, or would get. It follows from the name, so partitions that merge agree on it.
+    /// </summary>
+    public uint RemoteIdOf(string name)
+    {
+        if (FindRemote(name) is { } known) return known.Id;
+
+        // This is the FNV-1a hash. The top bit keeps it away from the small numbers of ring nodes.
+        var hash = 2166136261;
+        foreach (var character in name) hash = unchecked((hash ^ char.ToLowerInvariant(character)) * 16777619);
+        var id = hash | 0x80000000;
+        while (Data.Nodes.ContainsKey(id)) id = unchecked(id + 1) | 0x80000000;
+        return id;
+    }
+
+    private NodeRecord RemoteFor(string name)
+    {
+        if (FindRemote(name) is { } known) return known;
+        var node = new NodeRecord { Id = RemoteIdOf(name), Name = name, IsExpectedDown = true, Remote = new RemoteRecord() };
+        Data.Nodes[node.Id] = node;
+        RemotesByName[name] = node;
+        return node;
+    }
+
+    private void ApplyConnectionResult(ConnectionResultCommand command, List<Effect> effects)
+    {
+        var result = command.Result;
+        if (!IsMember(result.NodeId)) return;
+        ApplyResult(result, effects);
+        if (command.Facts is not { } facts)
+        {
+            if (FindRemote(result.ResourceId) is { } closed) Close(closed, result.NodeId, command, effects);
+            return;
+        }
+
+        var node = RemoteFor(result.ResourceId);
+        var remote = node.Remote!;
+        if (command.Change == ConnectionChange.TakenOver && remote.Owner != 0)
+        {
+            remote.FormerOwner = remote.Owner;
+            Connect(node, result.NodeId, facts);
+            return;
+        }
+
+        if (!HasOutlivedOwner(remote, facts.Daemon, command.Seconds)) ForgetAttributes(node);
+        if (facts.Daemon.StartsInStandby is { } isStandby) node.Attributes[StartState.Attribute] = StartState.Value(isStandby);
+        Connect(node, result.NodeId, facts);
+        ComeUp(node, effects);
+    }
+
+    /// <summary>Whether the same daemon has run all the time since the owner was lost, so that its attributes still hold.</summary>
+    private static bool HasOutlivedOwner(RemoteRecord remote, RemoteDaemonFacts daemon, long now) =>
+        remote.OwnerLostAt is { } lostAt && daemon.UptimeSeconds + UptimeToleranceSeconds >= now - lostAt;
+
+    private static void Connect(NodeRecord node, uint owner, ConnectionFacts facts)
+    {
+        var remote = node.Remote!;
+        remote.Facts = facts;
+        remote.Owner = owner;
+        remote.LastOwner = owner;
+        remote.OwnerLostAt = null;
+        remote.Leave = null;
+        node.IsMember = true;
+        node.IsExpectedDown = false;
+    }
+
+    /// <summary>Nobody has watched the node for a while, so all its resources are probed again.</summary>
+    private void ComeUp(NodeRecord node, List<Effect> effects)
+    {
+        var remote = node.Remote!;
+        foreach (var (resource, history) in node.History.ToList())
+        {
+            if (history.ShutdownLock is null) SetAside(node, resource);
+        }
+
+        remote.FormerOwner = 0;
+        remote.UpAt = Data.Position;
+        remote.FencedAt = 0;
+        if (!remote.IsUp) effects.Add(new RemoteNodeChanged(node.Name, remote.Owner, IsUp: true));
+        remote.IsUp = true;
+        var text = Message.Of("event-remote-connected", $"Node {node.Name:node} is connected to {NodeName(remote.Owner):owner}");
+        effects.Add(new Noted(TraceTopic.Node, text, node.Name));
+        StatusChanged();
+        Trigger();
+    }
+
+    /// <summary>Erases a history so that the resource is probed again, and keeps what is needed if the probe never answers.</summary>
+    private void SetAside(NodeRecord node, string resource)
+    {
+        if (!node.History.Remove(resource, out var history) || LocalRest.IsStopped(history)) return;
+        if (node.Remote is { } remote) remote.Unconfirmed[resource] = history;
+        if (RemotesByName.Count == 0) return;
+
+        // The scheduler would take a guest with active resources for failed while its machine or its connection is unknown.
+        var guests = history.IsConnection ? [FindRemote(resource)] : GuestsIn(resource);
+        foreach (var guest in guests)
+        {
+            if (guest?.Remote is { Facts.Container: not null }) SetAllAside(guest);
+        }
+    }
+
+    private List<NodeRecord?> GuestsIn(string container) => [.. RemoteNodes.Where(guest => guest.Remote!.Facts?.Container == container)];
+
+    private void SetAllAside(NodeRecord guest)
+    {
+        foreach (var resource in guest.History.Keys.ToList()) SetAside(guest, resource);
+        guest.Remote!.Unanswered.Clear();
+    }
+
+    private void Close(NodeRecord node, uint member, Command command, List<Effect> effects)
+    {
+        var remote = node.Remote!;
+        if (remote.FormerOwner == member) remote.FormerOwner = 0;
+        if (remote.Owner != member && remote.Owner != 0) return;
+        if (node.IsShuttingDown) remote.Leave = new RemoteLeave(Data.Position, command.Seconds);
+        if (command is ConnectionResultCommand { Change: ConnectionChange.Released } && remote.Facts is { } facts)
+        {
+            remote.Facts = facts with { SelfResetMs = 0 };
+        }
+
+        Disconnect(node);
+        GoDown(node, effects);
+        ForgetRemovedRemotes([node]);
+    }
+
+    /// <summary>No member reaches the node any more. What runs there is what was last known to run.</summary>
+    private void Disconnect(NodeRecord node)
+    {
+        var remote = node.Remote!;
+        remote.Owner = 0;
+        remote.FormerOwner = 0;
+        node.IsMember = false;
+        foreach (var (resource, history) in remote.Unconfirmed)
+        {
+            if (node.History.TryAdd(resource, history)) Trigger();
+        }
+
+        remote.Unconfirmed.Clear();
+        ForgetMigrated();
+        DoubtMigrationsFrom(node);
+        StatusChanged();
+    }
+
+    private void GoDown(NodeRecord node, List<Effect> effects)
+    {
+        var remote = node.Remote!;
+        remote.OwnerLostAt = null;
+        node.IsExpectedDown = true;
+        ForgetAttributes(node);
+        if (!remote.IsUp) return;
+        remote.IsUp = false;
+        effects.Add(new RemoteNodeChanged(node.Name, remote.LastOwner, IsUp: false));
+        effects.Add(new Noted(TraceTopic.Node, Message.Of("event-remote-offline", $"Node {node.Name:node} is offline"), node.Name));
+    }
+
+    private void ApplyConnectionLost(ConnectionLostCommand command, List<Effect> effects)
+    {
+        if (FindRemote(command.Node) is not { Remote: { } remote } node) return;
+
+        // A daemon cancels all monitors when its last client goes, which may have been before the takeover.
+        if (remote.FormerOwner == command.Owner) ComeUp(node, effects);
+        else if (remote.Owner == command.Owner) Disconnect(node);
+    }
+
+    /// <summary>A member is gone or has begun anew, and so are its connections and what it has passed on.</summary>
+    private void LoseOwner(uint member, List<Effect> effects)
+    {
+        if (RemotesByName.Count == 0) return;
+        foreach (var action in Data.InFlight.Values.Where(action => action.RouterId == member).ToList())
+        {
+            Abandon(action, effects);
+            if (!LocalRest.Begins(action.Task) || !Data.Nodes.TryGetValue(action.NodeId, out var target)) continue;
+            target.Remote?.Unanswered[action.ResourceId] = action;
+        }
+
+        foreach (var node in RemoteNodes)
+        {
+            var remote = node.Remote!;
+            if (remote.FormerOwner == member) ComeUp(node, effects);
+            if (remote.Owner != member) continue;
+            remote.OwnerLostAt = LossTimeUnknown;
+            Disconnect(node);
+        }
+    }
+
+    private void DateOwnerLosses(long seconds)
+    {
+        foreach (var node in RemoteNodes)
+        {
+            if (node.Remote is { OwnerLostAt: LossTimeUnknown } remote) remote.OwnerLostAt = seconds;
+        }
+    }
+
+    private void Abandon(InFlightAction action, List<Effect> effects)
+    {
+        Data.InFlight.Remove(action.TransitionKey);
+        effects.Add(new ActionEnded(action, IsSuccess: false));
+    }
+
+    /// <summary>A member joins with a state of its own. What it has done on its remote nodes meanwhile is found by probes.</summary>
+    private void IntegrateConnections(HelloCommand hello, List<Effect> effects)
+    {
+        LoseOwner(hello.NodeId, effects);
+        foreach (var guest in RemoteNodes)
+        {
+            // The member probes the machine again, and until then the scheduler would take the guest for failed.
+            if (guest.Remote is { Facts.Container: not null, Owner: 0 } remote && remote.LastOwner == hello.NodeId) SetAllAside(guest);
+        }
+
+        foreach (var held in hello.Connections ?? [])
+        {
+            var node = RemoteFor(held.Node);
+            if (node.Remote!.Owner == 0)
+            {
+                ForgetAttributes(node);
+                foreach (var (name, value) in held.Attributes) node.Attributes[name] = value;
+                Connect(node, hello.NodeId, held.Facts);
+            }
+
+            ComeUp(node, effects);
+            foreach (var action in held.Pending) Data.InFlight[action.TransitionKey] = action with { NodeId = node.Id };
+        }
+    }
+
+    /// <summary>What a newcomer has said about its connections after its hello.</summary>
+    private void RepeatRemote(Command command, NodeRecord newcomer, List<Effect> effects)
+    {
+        switch (command)
+        {
+            case ConnectionResultCommand result when result.Result.NodeId == newcomer.Id:
+                ApplyConnectionResult(result, effects);
+                break;
+            case ConnectionLostCommand lost when lost.Owner == newcomer.Id:
+                ApplyConnectionLost(lost, effects);
+                break;
+            case ResultCommand result when result.Record.Node == newcomer.Name && IsRemote(result.NodeId):
+                ApplyResult(result, effects);
+                break;
+            default:
+                break;
+        }
+    }
+
+    private bool IsRemote(uint id) => Data.Nodes.GetValueOrDefault(id)?.Remote is not null;
+
+    /// <summary>Whether a result that nobody waits for is news, and comes from a member that is connected to the node.</summary>
+    private bool IsRemoteNews(NodeRecord node, ResultCommand command)
+    {
+        var remote = node.Remote!;
+        var record = command.Record;
+        var reporter = FindNode(record.Node)?.Id;
+        if (reporter is null || (reporter != remote.Owner && reporter != remote.FormerOwner)) return false;
+        if (remote.FormerOwner == 0) return true;
+
+        // During a takeover the daemon reports to both members, and each stamps the result with its own clock.
+        var failure = EntryOf(node, command.ResourceId, "last_failure");
+        return failure?.TransitionKey != record.TransitionKey || failure.ExitCode != record.ExitCode;
+    }
+
+    /// <summary>An agent has told the truth about a resource, so older knowledge is no longer needed.</summary>
+    private static void Confirm(NodeRecord node, ResultCommand command)
+    {
+        if (node.Remote is not { } remote || command.Record.Status != 0 || !IsOneOffOnResource(command.Record)) return;
+        remote.Unconfirmed.Remove(command.ResourceId);
+        remote.Unanswered.Remove(command.ResourceId);
+    }
+
+    /// <summary>A fencing has ended all that ran on the node. Its owner must close, because a host without power closes nothing.</summary>
+    private void MarkRemoteFenced(NodeRecord node, long seconds, List<Effect> effects)
+    {
+        var remote = node.Remote!;
+        remote.Unconfirmed.Clear();
+        remote.Unanswered.Clear();
+        if (remote.Facts?.Container is null) remote.FencedAt = seconds;
+        node.History.Clear();
+        foreach (var action in Data.InFlight.Values.Where(action => action.NodeId == node.Id).ToList()) Abandon(action, effects);
+        Disconnect(node);
+        node.OpenMigrations = null;
+        GoDown(node, effects);
+        effects.Add(new RemoteNodeFenced(node.Name));
+    }
+
+    private void ApplyGuestFenced(GuestFencedCommand command, List<Effect> effects)
+    {
+        if (FindRemote(command.Node) is { } node && node.Remote!.UpAt <= command.Base) MarkRemoteFenced(node, command.Seconds, effects);
+    }
+
+    private void ApplyRemoteMaintenance(RemoteMaintenanceCommand command)
+    {
+        foreach (var name in command.Entering) RemoteFor(name).Remote!.IsInMaintenance = true;
+        foreach (var name in command.Leaving) RemoteFor(name).Remote!.IsInMaintenance = false;
+        StatusChanged();
+    }
+
+    private void ApplyRemoteBack(RemoteBackCommand command)
+    {
+        if (FindRemote(command.Node)?.Remote is not { Leave: not null } remote) return;
+        remote.Leave = null;
+        Trigger();
+    }
+
+    /// <summary>Drops the records of nodes that are no longer configured, unless something may still run there.</summary>
+    private void ForgetRemovedRemotes(IEnumerable<NodeRecord> candidates)
+    {
+        foreach (var node in candidates.Where(IsRemovable).ToList())
+        {
+            Data.Nodes.Remove(node.Id);
+            RemotesByName.Remove(node.Name);
+        }
+
+        bool IsRemovable(NodeRecord node) =>
+            node.Remote is { IsUp: false, Unanswered.Count: 0 }
+            && !ConfiguredRemotes.Contains(node.Name)
+            && node.History.Values.All(LocalRest.IsStopped)
+            && !IsBeingFenced(node.Name);
+    }
+
+    /// <summary>The remote and guest nodes of the committed configuration.</summary>
+    public RemoteNodeList ConfiguredRemotes
+    {
+        get
+        {
+            if (!ReferenceEquals(_remotesOf.Configuration, _configuration))
+            {
+                _remotesOf = (_configuration, RemoteNodeList.Read(_configuration.Section("resources")));
+            }
+
+            return _remotesOf.Nodes!;
+        }
+    }
+}
