@@ -47,6 +47,9 @@ public sealed record ManagerStatus
     /// <summary>All known nodes, ascending by id.</summary>
     public IReadOnlyList<NodeStatus> Nodes { get; init; } = [];
 
+    /// <summary>The remote and guest nodes. They are no members, so <see cref="Nodes"/> does not have them.</summary>
+    public IReadOnlyList<RemoteNodeStatus> RemoteNodes { get => field ?? []; init; }
+
     /// <summary>The transition in execution, or the last one.</summary>
     public TransitionStatus Transition { get; init; } = new();
 
@@ -147,4 +150,23 @@ public sealed record ManagerEvent(string Kind, long Time, string Text, string? N
 
     /// <summary><c>info</c>, <c>warning</c> or <c>error</c>; null from a manager of an earlier release.</summary>
     public string? Severity { get; init; }
+}
+
+/// <summary>A remote or guest node.</summary>
+public sealed record RemoteNodeStatus
+{
+    /// <summary>Its name.</summary>
+    public required string Name { get; init; }
+
+    /// <summary><c>remote</c>, <c>guest</c> or <c>bundle</c>.</summary>
+    public required string Kind { get; init; }
+
+    /// <summary>The member that holds its connection; null if it is not connected.</summary>
+    public string? Owner { get; init; }
+
+    /// <summary>The daemon that it ran at its last connection; null if there has been none.</summary>
+    public string? Daemon { get; init; }
+
+    /// <summary>The time within which it has promised to reset itself when it loses the cluster; null if it has not.</summary>
+    public int? SelfResetMs { get; init; }
 }

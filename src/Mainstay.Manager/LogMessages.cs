@@ -148,4 +148,7 @@ internal static partial class LogMessages
 
     [LoggerMessage(3084, LogLevel.Error, "The locks of node {Node} stay blocked, because it was not fenced: {Reason}")]
     public static partial void DlmFencingFailed(this ILogger logger, string node, string reason);
+
+    [LoggerMessage(3085, LogLevel.Error, "A defect in Mainstay has ended a request of the remote node {Node}: {Error}")]
+    public static partial void RemoteFault(this ILogger logger, string node, string error);
 }

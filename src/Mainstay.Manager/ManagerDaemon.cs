@@ -8,9 +8,11 @@ using Mainstay.Manager.Core;
 using Mainstay.Manager.Libraries;
 using Mainstay.Manager.Local;
 using Mainstay.Manager.Recording;
+using Mainstay.Manager.Remote;
 using Mainstay.Manager.Secrets;
 using Mainstay.Manager.Storage;
 using Mainstay.Manager.Watchdog;
+using Mainstay.RemoteProtocol;
 using Mainstay.Ring.Client;
 using Microsoft.Extensions.Logging;
 using CoreCancel = Mainstay.Manager.Core.CancelAction;
@@ -37,6 +39,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     private readonly AgentRuntime _runtime;
     private readonly Executor _executor;
     private readonly AgentBridge _agents;
+    private readonly RemoteBridge _remotes;
     private readonly AlertDispatcher _alerts;
     private readonly RingSession _ring;
     private readonly IReadOnlyList<ListedNode> _firstNodes;
@@ -79,6 +82,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         var fencer = new LocalFencer(_runtime);
         _executor = new Executor(_runtime, fencer);
         _agents = new AgentBridge(fencer, _executor, new FenceTimes(arguments.StateDirectory), Loop, logger);
+        var remoteSettings = RemoteSettings.Read(Environment.GetEnvironmentVariable);
+        _remotes = new RemoteBridge(new RemoteServices(Loop, identity, remoteSettings, _runtime.Catalog, fencer, logger));
         _alerts = new AlertDispatcher(
             new AlertRunner(_runtime, FindAlertUser, TimeProvider.System).RunAsync, TimeProvider.System, logger);
         _ring = new RingSession(connect, arguments.RunDirectory, RingInputs.Group, new RingInputs(Loop), logger);
@@ -197,6 +202,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             case RunAction action: _agents.Run(action); break;
             case CoreCancel cancel: _agents.Cancel(cancel); break;
             case ForgetResource forget: _agents.Forget(forget); break;
+            case RemoteOutput remote: _remotes.CarryOut(remote); break;
             case RegisterDevices devices: _agents.Register(devices); break;
             case FindDevices find: Supervise(_agents.FindAsync(find, _stopping.Token)); break;
             case RunFence fence: Supervise(_agents.FenceAsync(fence, _stopping.Token)); break;
@@ -215,6 +221,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
+        _remotes.Dispose();
         if (_recorder is not null) await _recorder.DisposeAsync().ConfigureAwait(false);
         await _executor.DisposeAsync().ConfigureAwait(false);
         await _runtime.DisposeAsync().ConfigureAwait(false);

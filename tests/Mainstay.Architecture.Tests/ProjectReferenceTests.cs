@@ -23,9 +23,11 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Configuration"] = ["Mainstay.Reports", "Mainstay.Cib", "Mainstay.Agents"],
         ["Mainstay.Client"] = ["Mainstay.Reports"],
         ["Mainstay.Manager.Core"] = ["Mainstay.Cib", "Mainstay.Scheduler"],
+        ["Mainstay.RemoteProtocol"] = ["Mainstay.Agents"],
         ["Mainstay.Manager"] =
         [
             "Mainstay.Manager.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Client",
+            "Mainstay.RemoteProtocol",
         ],
         ["Mainstay.Api"] = ["Mainstay.Reports"],
         ["Mainstay.Web"] = ["Mainstay.Api"],

@@ -33,6 +33,14 @@ internal static class ApiViews
             Shutdown = node.IsShuttingDown,
             IsCoordinator = node.IsCoordinator,
         })],
+        RemoteNodes = [.. status.RemoteNodes.Select(node => new RemoteNodeStatus
+        {
+            Name = node.Name,
+            Kind = node.Kind.ToString().ToLowerInvariant(),
+            Owner = node.Owner,
+            Daemon = node.Daemon,
+            SelfResetMs = node.SelfResetMs > 0 ? node.SelfResetMs : null,
+        })],
         Transition = new TransitionStatus
         {
             Id = status.TransitionId,

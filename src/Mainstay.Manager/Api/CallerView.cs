@@ -80,6 +80,7 @@ internal sealed class CallerView
     {
         Coordinator = Shows(status.Coordinator) ? status.Coordinator : null,
         Nodes = [.. status.Nodes.Where(node => Shows(node.Name))],
+        RemoteNodes = [.. status.RemoteNodes.Where(node => Shows(node.Name) && (node.Owner is null || Shows(node.Owner)))],
         Pending = [.. status.Pending.Where(action => Shows(action.Node) && ShowsAction(action.Key))],
         FencingTroubles =
         [

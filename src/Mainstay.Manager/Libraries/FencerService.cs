@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
+using Mainstay.RemoteProtocol;
 using Mainstay.Ring.Libraries.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -16,9 +17,6 @@ internal sealed class FencerService(
 {
     private const string ClientName = "dlm_stonith";
     private const int TargetIsNodeId = 0x200;
-    private const int StateRunning = 1;
-    private const int StateSucceeded = 2;
-    private const int StateFailed = 4;
     private const int StatusError = 4;
 
     /// <inheritdoc/>
@@ -76,7 +74,7 @@ internal sealed class FencerService(
         "st_op",
         new XAttribute("st_target", entry.Target),
         new XAttribute("st_device_action", entry.Action),
-        new XAttribute("st_state", entry.State switch { "success" => StateSucceeded, "pending" => StateRunning, _ => StateFailed }),
+        new XAttribute("st_state", FencingStates.Number(entry.State)),
         new XAttribute("st_date", entry.Completed));
 
     private string? FindTarget(XElement request, XElement details)

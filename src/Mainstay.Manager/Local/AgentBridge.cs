@@ -27,19 +27,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
 
     public void Run(RunAction run)
     {
-        var action = new ResourceAction
-        {
-            CallId = run.CallId,
-            ResourceId = run.ResourceId,
-            Agent = AgentId.FromAttributes(run.Class, run.Provider, run.Type),
-            Name = run.Name,
-            IntervalMs = run.IntervalMs,
-            TimeoutMs = run.TimeoutMs,
-            StartDelayMs = run.StartDelayMs,
-            Parameters = run.Parameters,
-            OnFailBlock = run.OnFailBlock,
-            Tag = run.TransitionKey,
-        };
+        var action = AgentActions.Of(run);
         _batch.Expect(action);
         executor.Submit(action);
     }
@@ -152,19 +140,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
     {
         var metadata = result.Metadata ?? known.GetValueOrDefault(result.Action.Agent);
         if (metadata is not null) known[result.Action.Agent] = metadata;
-        return new ActionOutcome
-        {
-            TransitionKey = result.Action.Tag,
-            ExitCode = result.ExitCode,
-            Status = (int)result.Status,
-            ExitReason = result.ExitReason,
-            LastChange = result.ResultChangeTime,
-            ExecTimeMs = result.ExecTimeMs,
-            QueueTimeMs = result.QueueTimeMs,
-            RestartParameters = RestartParameters(metadata),
-            ReloadAction = metadata?.ReloadAction,
-            PrivateParameters = metadata is null ? null : [.. metadata.PrivateParameters],
-        };
+        return AgentActions.OutcomeOf(result, metadata);
     }
 
     private static RunAction Describe(ResourceAction action) => new()
@@ -180,11 +156,4 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
         Parameters = action.Parameters,
         OnFailBlock = action.OnFailBlock,
     };
-
-    private static List<string>? RestartParameters(AgentMetadata? metadata)
-    {
-        if (metadata?.ReloadAction is null) return null;
-        var reloadable = metadata.ReloadableParameters.ToHashSet(StringComparer.Ordinal);
-        return [.. metadata.Parameters.Select(parameter => parameter.Name).Where(name => !reloadable.Contains(name)).Reverse()];
-    }
 }

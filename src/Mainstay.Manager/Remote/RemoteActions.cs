@@ -1,0 +1,136 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Manager.Core;
+using Mainstay.Manager.Local;
+using Mainstay.RemoteProtocol;
+using CoreCancel = Mainstay.Manager.Core.CancelAction;
+
+namespace Mainstay.Manager.Remote;
+
+/// <summary>
+/// The resource actions on one connection. A daemon handles requests in their order, so none waits for the reply to the one before.
+/// </summary>
+/// <param name="session">The connection.</param>
+/// <param name="services">What all connections share.</param>
+/// <param name="nextNumber">Gives the number for a request.</param>
+/// <param name="send">Sends a request with its number. It returns false if the request is too large.</param>
+internal sealed class RemoteActions(RemoteSession session, RemoteServices services, Func<int> nextNumber, Func<XElement, int, bool> send)
+{
+    private static readonly TimeSpan s_metadataPatience = TimeSpan.FromSeconds(1);
+    private static readonly AgentId s_unknownAgent = new(AgentStandard.Unknown, "", "");
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, AgentId> _registered = new(StringComparer.Ordinal);
+
+    /// <summary>The actions that the daemon has not confirmed yet, by the numbers of their requests.</summary>
+    private readonly Dictionary<int, ResourceAction> _unconfirmed = [];
+
+    /// <summary>The actions of this member that can still have a result, by their transition keys.</summary>
+    private readonly Dictionary<string, ResourceAction> _ordered = new(StringComparer.Ordinal);
+
+    /// <summary>Passes on an order of the core.</summary>
+    public void Order(CoreOutput order)
+    {
+        lock (_gate)
+        {
+            switch (order)
+            {
+                case RunAction run: Run(AgentActions.Of(run)); break;
+                case CoreCancel cancel: Send(ExecutorMessages.Cancel(cancel.ResourceId, cancel.Name, cancel.IntervalMs)); break;
+                case ForgetResource forget: Forget(forget.ResourceId); break;
+                default: throw new InvalidOperationException($"no way to carry out {order.GetType().Name} on a remote node");
+            }
+        }
+    }
+
+    /// <summary>An action that the daemon has refused gets no result from it, so it gets one here.</summary>
+    public void TakeReply(XElement reply)
+    {
+        lock (_gate)
+        {
+            if (!_unconfirmed.Remove(reply.Count(ExecutorMessages.NumberName), out var action)) return;
+            if (reply.Number("lrmd_rc") is < 0 and var code) Refuse(action, $"The remote daemon refused the action with code {code}");
+        }
+    }
+
+    public async Task TakeResultAsync(XElement notification)
+    {
+        var result = ExecutorMessages.ReadResult(notification, s_unknownAgent);
+
+        // Pacemaker says so while systemd is still starting a unit. The real result follows.
+        if (result.Status == ExecutionStatus.Pending) return;
+        ResourceAction? action;
+        lock (_gate)
+        {
+            action = _ordered.GetValueOrDefault(result.Action.Tag);
+            if (action?.IsRecurring == false || result.Status == ExecutionStatus.Cancelled) _ordered.Remove(result.Action.Tag);
+        }
+
+        var metadata = action is null ? null : await FindMetadataAsync(action.Agent).ConfigureAwait(false);
+        var parameters = action is null ? result.Parameters : null;
+        services.Loop.Post(new RemoteResultInput(session, AgentActions.OutcomeOf(result, metadata), parameters));
+    }
+
+    private void Send(XElement request) => send(request, nextNumber());
+
+    private void Run(ResourceAction action)
+    {
+        if (_registered.GetValueOrDefault(action.ResourceId) != action.Agent)
+        {
+            Send(ExecutorMessages.Register(action.ResourceId, action.Agent));
+            _registered[action.ResourceId] = action.Agent;
+        }
+
+        // The daemon goes on with a recurring action that it has, under the new key.
+        var replaced = action.IsRecurring ? _ordered.Values.FirstOrDefault(earlier => earlier.Key == action.Key) : null;
+        if (replaced is not null) _ordered.Remove(replaced.Tag);
+
+        var number = nextNumber();
+        _ordered[action.Tag] = action;
+        _unconfirmed[number] = action;
+        if (!send(ExecutorMessages.Execute(action), number)) Refuse(action, "The action's parameters are too large for a remote node");
+    }
+
+    private void Refuse(ResourceAction action, string reason)
+    {
+        _ordered.Remove(action.Tag);
+        _registered.Remove(action.ResourceId);
+        var outcome = new ActionOutcome
+        {
+            TransitionKey = action.Tag,
+            ExitCode = OcfExitCode.Generic,
+            Status = (int)ExecutionStatus.Error,
+            ExitReason = reason,
+        };
+        services.Loop.Post(new RemoteResultInput(session, outcome, Parameters: null));
+    }
+
+    private void Forget(string resource)
+    {
+        var actions = _ordered.Values.Where(action => action.ResourceId == resource).ToList();
+        foreach (var action in actions.Where(action => action.IsRecurring))
+        {
+            Send(ExecutorMessages.Cancel(resource, action.Name, action.IntervalMs));
+        }
+
+        // The daemon would drop the results of any other actions together with the resource.
+        if (!actions.TrueForAll(action => action.IsRecurring)) return;
+        _registered.Remove(resource);
+        Send(ExecutorMessages.Unregister(resource));
+    }
+
+    /// <summary>This member's agent of the same name tells which parameters can be reloaded. It need not be installed.</summary>
+    private async Task<AgentMetadata?> FindMetadataAsync(AgentId agent)
+    {
+        if (agent.Standard != AgentStandard.Ocf) return null;
+        try
+        {
+            var fetch = services.Catalog.GetMetadataAsync(agent, refresh: false, CancellationToken.None);
+            return await fetch.WaitAsync(s_metadataPatience).ConfigureAwait(false);
+        }
+        catch (TimeoutException)
+        {
+            return null;
+        }
+    }
+}
