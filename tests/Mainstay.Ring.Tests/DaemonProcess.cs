@@ -176,6 +176,10 @@ internal sealed partial class DaemonCluster : IDisposable
         }
     }
 
+    /// <summary>Waits until one of the nodes has logged a line. A log can arrive later than the daemon's other answers.</summary>
+    public async Task UntilAnyLoggedAsync(string text, params int[] nodes) =>
+        await await Task.WhenAny(nodes.Select(node => UntilLoggedAsync(node, text)));
+
     public void KillHard(int node)
     {
         Signal(node, Kill);

@@ -43,8 +43,7 @@ public sealed class DetectionTests
         var after = await first.GetStatusAsync(Cancellation);
         Assert.Equal(0, after.Counters["totem.operational_token_lost"]);
         Assert.Equal(before.Counters["totem.consensus_timeouts"], after.Counters["totem.consensus_timeouts"]);
-        Assert.Contains("node 3 is considered lost: its host is up, but its ring daemon is not running", cluster.Log(1)
-            + cluster.Log(2), StringComparison.Ordinal);
+        await cluster.UntilAnyLoggedAsync("node 3 is considered lost: its host is up, but its ring daemon is not running", 1, 2);
     }
 
     [Fact]
