@@ -75,9 +75,6 @@ internal sealed partial class RemoteLinks
         var key = result.Outcome.TransitionKey;
         if (result.Parameters is { } parameters && executor.Complete(key, parameters) is { } inherited) context.Observe(inherited);
 
-        // The daemon tells every client of every result, also of the actions that lost owners have ordered.
-        if (executor.Find(key) is null) return;
-
         // The remote host's clock is not trusted: failures expire by this time, and results on two nodes are ordered by it.
         context.Finish(executor, result.Outcome with { LastChange = context.Now.EpochSeconds }, outbox);
     }
