@@ -54,7 +54,10 @@ if (runLock is null)
 // Before all that may take time: the device may be counting since the last manager has ended.
 var watchdogFiles = new WatchdogFiles(arguments.RunDirectory, arguments.StateDirectory);
 using var watchdog = new WatchdogKeeper(
-    new LinuxWatchdogHost(watchdogFiles), () => WatchdogSettings.Read(arguments), watchdogFiles, logger);
+    new LinuxWatchdogHost(watchdogFiles),
+    () => WatchdogSettings.Read(arguments.WatchdogDevice, arguments.IsHostsOwn),
+    watchdogFiles,
+    logger);
 watchdog.Start();
 using var watchdogThreads = new WatchdogThreads(watchdog);
 

@@ -23,6 +23,7 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Configuration"] = ["Mainstay.Reports", "Mainstay.Cib", "Mainstay.Agents"],
         ["Mainstay.Client"] = ["Mainstay.Reports"],
         ["Mainstay.Manager.Core"] = ["Mainstay.Cib", "Mainstay.Scheduler"],
+        ["Mainstay.Remote"] = ["Mainstay.RemoteProtocol", "Mainstay.Agents", "Mainstay.Client"],
         ["Mainstay.RemoteProtocol"] = ["Mainstay.Agents"],
         ["Mainstay.Manager"] =
         [

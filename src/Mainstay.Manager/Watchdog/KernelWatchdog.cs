@@ -47,7 +47,9 @@ internal sealed partial class KernelWatchdog : IWatchdogDevice
         }
     }
 
-    /// <inheritdoc cref="IWatchdogHost.Open"/>
+    /// <summary>Opens a device, which starts its countdown.</summary>
+    /// <exception cref="IOException">The device cannot be opened.</exception>
+    /// <exception cref="NotSupportedException">The device is no watchdog.</exception>
     public static KernelWatchdog Open(WatchdogDescription description)
     {
         // Without O_NONBLOCK, a pipe that nobody reads would block the caller for ever.

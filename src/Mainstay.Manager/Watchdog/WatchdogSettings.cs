@@ -24,9 +24,9 @@ internal sealed partial record WatchdogSettings(string Device, int TimeoutSecond
     ];
 
     /// <summary>Reads the command line, then the environment, then the host's files.</summary>
-    public static WatchdogSettings Read(ManagerArguments arguments)
+    public static WatchdogSettings Read(string? device, bool isHostsOwn)
     {
-        if (arguments.WatchdogDevice is null && !arguments.IsHostsOwn)
+        if (device is null && !isHostsOwn)
         {
             // A demo or a test must never arm the watchdog of the machine that it runs on.
             var problem = Message.Of(
@@ -37,13 +37,13 @@ internal sealed partial record WatchdogSettings(string Device, int TimeoutSecond
 
         try
         {
-            return Parse(arguments.WatchdogDevice ?? Value(DeviceVariable), Value(TimeoutVariable));
+            return Parse(device ?? Value(DeviceVariable), Value(TimeoutVariable));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             var problem = Message.Of(
                 "watchdog-settings-unreadable", $"the watchdog's settings cannot be read: {exception.Message:reason}");
-            return new WatchdogSettings(arguments.WatchdogDevice ?? DeviceDefault, TimeoutDefault, problem);
+            return new WatchdogSettings(device ?? DeviceDefault, TimeoutDefault, problem);
         }
     }
 

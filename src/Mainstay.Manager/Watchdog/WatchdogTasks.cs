@@ -50,7 +50,7 @@ internal sealed partial class WatchdogTasks
     {
         _files = new WatchdogFiles(arguments.RunDirectory, arguments.StateDirectory);
         _host = new LinuxWatchdogHost(_files);
-        _settings = WatchdogSettings.Read(arguments);
+        _settings = WatchdogSettings.Read(arguments.WatchdogDevice, arguments.IsHostsOwn);
         _description = _host.Inspect(_settings.Device);
         _store = new EvidenceStore(_files);
     }

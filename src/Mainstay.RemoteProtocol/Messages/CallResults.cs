@@ -44,9 +44,6 @@ public static class CallResults
     /// <summary>The attribute with the version of the configuration that a change builds on. Only Mainstay checks it.</summary>
     public const string IfVersionName = "mainstay_if_version";
 
-    /// <summary>The attribute in which a member of Mainstay says whether its word on the quorum can be relied on.</summary>
-    public const string UndisputedName = "mainstay_undisputed";
-
     private const int GenericResult = -201;
     private const int GenericExitCode = 1;
 

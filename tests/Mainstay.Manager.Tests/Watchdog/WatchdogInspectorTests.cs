@@ -99,7 +99,7 @@ public sealed class WatchdogInspectorTests : IDisposable
     {
         var arguments = new ManagerArguments { RunDirectory = _root.Path };
         Assert.False(arguments.IsHostsOwn);
-        Assert.Equal("/dev/null", WatchdogSettings.Read(arguments).Device);
+        Assert.Equal("/dev/null", WatchdogSettings.Read(arguments.WatchdogDevice, arguments.IsHostsOwn).Device);
     }
 
     private void Entry(string name, params (string Name, string Value)[] attributes)

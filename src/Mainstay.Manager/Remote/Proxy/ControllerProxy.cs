@@ -32,7 +32,7 @@ internal sealed class ControllerProxy(ProxyContext context, string session) : IT
         var source = task == "ping" ? call.Text("crm_host_to") ?? status.Coordinator : context.Owner;
         var data = task switch
         {
-            "node-info" => Describe(call, status, await IsUndisputedAsync().ConfigureAwait(false)),
+            "node-info" => Describe(call, status),
             "list-nodes" => new XElement("nodes", status.Nodes.Select(Describe)),
             _ => Ping(call, status, source),
         };
@@ -58,16 +58,10 @@ internal sealed class ControllerProxy(ProxyContext context, string session) : IT
             new XAttribute("result", "ok"));
     }
 
-    private Task<bool> IsUndisputedAsync() => context.Loop.QueryAsync(static core => core.IsUndisputedMember);
-
     /// <summary>The node that the call names by id or by name, or else the one that asks.</summary>
-    private XElement Describe(XElement call, CoreStatus status, bool isUndisputed)
+    private XElement Describe(XElement call, CoreStatus status)
     {
-        var answer = new XElement(
-            "node",
-            new XAttribute("crm_subsystem", "crmd"),
-            new XAttribute("have-quorum", status.IsQuorate),
-            new XAttribute(CallResults.UndisputedName, isUndisputed));
+        var answer = new XElement("node", new XAttribute("crm_subsystem", "crmd"), new XAttribute("have-quorum", status.IsQuorate));
         long? id = call.Number("id") is > 0 and var number ? number : null;
         var name = call.Text("uname") ?? (id is null ? context.Node : null);
         if (status.Nodes.FirstOrDefault(node => node.Id == id || node.Name == name) is { } member)

@@ -1,0 +1,48 @@
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+using Mainstay.Manager;
+using Mainstay.Remote;
+
+if (RemoteArguments.TryParse(args, out var problem) is not { } arguments)
+{
+    await Console.Error.WriteLineAsync($"mainstay-remote: {problem}\n{RemoteArguments.Usage}");
+    return RemoteExitCodes.Usage;
+}
+
+if (arguments.ShowsHelp || arguments.ShowsVersion)
+{
+    await Console.Out.WriteLineAsync(arguments.ShowsHelp ? RemoteArguments.Usage : $"mainstay-remote {RemoteDaemon.Version}");
+    return RemoteExitCodes.Done;
+}
+
+// From an administrator's shell it would turn the tools that agents call to another cluster.
+Environment.SetEnvironmentVariable("MAINSTAY_API", null);
+await using var log = new RemoteLog(Console.Error, TimeProvider.System);
+try
+{
+    // This is also the manager's lock. A host cannot be a member and a remote node, because its tools would reach only one.
+    Directory.CreateDirectory(arguments.RunDirectory);
+    await using var runLock = ManagerLock.TryTake(arguments.RunDirectory);
+    if (runLock is null)
+    {
+        log.Error($"mainstay-manager or another mainstay-remote uses {arguments.RunDirectory}. Its process id is in manager.pid there. "
+            + "Stop it, or give another --run-dir.");
+        return RemoteExitCodes.AlreadyRunning;
+    }
+
+    await using var daemon = new RemoteDaemon(arguments, Environment.GetEnvironmentVariable, log);
+    using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);
+    using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
+    return await daemon.RunAsync();
+
+    void OnSignal(PosixSignalContext context)
+    {
+        context.Cancel = true;
+        daemon.RequestShutdown();
+    }
+}
+catch (Exception error) when (error is IOException or UnauthorizedAccessException or SocketException)
+{
+    log.Error(error.Message);
+    return RemoteExitCodes.Usage;
+}

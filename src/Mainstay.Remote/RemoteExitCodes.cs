@@ -1,0 +1,20 @@
+namespace Mainstay.Remote;
+
+/// <summary>How the daemon ends.</summary>
+internal static class RemoteExitCodes
+{
+    /// <summary>It was asked to end.</summary>
+    public const int Done = 0;
+
+    /// <summary>An argument or a setting is wrong, or the port is taken.</summary>
+    public const int Usage = 1;
+
+    /// <summary>It has failed later, and a restart may help.</summary>
+    public const int Failed = 15;
+
+    /// <summary>Another daemon uses the run directory.</summary>
+    public const int AlreadyRunning = 18;
+
+    /// <summary>The cluster counts on a watchdog that this host does not have. Pacemaker relies on this end.</summary>
+    public const int NoWatchdog = 100;
+}
