@@ -52,6 +52,8 @@ native() {
     [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
     # All pages of the web interface's program end up in memory, and it spends its time waiting for the API.
     [ "$project" != Web ] || aim=Size
+    # A remote node may be a small container, and its daemon only waits for agents.
+    [ "$project" != Remote ] || aim=Size
     dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" "${fixed[@]}" "$@" \
         -p:PublishAot=true -p:CppCompilerAndLinker="$tree/${compiler##*/}" "${linking[@]}" -p:OptimizationPreference="$aim"
 }
@@ -98,10 +100,10 @@ if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -
 
     # The projects share their libraries, so they are built one after the other. Compiling a program to machine code leaves
     # a processor idle for much of its time, so that step runs in two lanes of about equal length.
-    for project in Cli Manager Node Simulator Ring Qdevice Web; do quietly native build "$project"; done
+    for project in Cli Manager Remote Node Simulator Ring Qdevice Web; do quietly native build "$project"; done
     publish Cli Simulator Node Qdevice &
     first_lane=$!
-    { publish_web && publish Manager Ring; } &
+    { publish_web && publish Manager Ring Remote; } &
     second_lane=$!
     failed=0
     wait "$first_lane" || failed=1
@@ -119,7 +121,7 @@ if [ -z "$folder" ]; then
     done <src/Mainstay.Cli/native-tools.txt
 fi
 mkdir -p "$folder"
-for program in mainstay mainstay-{ring,manager,node,qdevice,qnetd,sim}; do
+for program in mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd,sim}; do
     # In one step: somebody may be running the old one.
     cp "$tree/out/${program/qnetd/qdevice}" "$folder/.$program.new"
     mv "$folder/.$program.new" "$folder/$program"

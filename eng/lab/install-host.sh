@@ -20,7 +20,7 @@ mkdir -p /etc/corosync /etc/lab /etc/mainstay /var/lib/mainstay /var/log/mainsta
 for tool in "$bin"/*; do
     [ -L "$tool" ] && ln -sf "$bin/mainstay" "/usr/sbin/$(basename "$tool")"
 done
-for program in mainstay mainstay-ring mainstay-manager mainstay-node mainstay-qdevice mainstay-qnetd; do
+for program in mainstay mainstay-ring mainstay-manager mainstay-remote mainstay-node mainstay-qdevice mainstay-qnetd; do
     ln -sf "$bin/$program" "/usr/sbin/$program"
 done
 

@@ -22,10 +22,13 @@ stage_programs() {
     install -m 755 packaging/systemd/stop-manager packaging/host/activate "$lib/"
 
     write_man_pages "$arch"
-    for program in mainstay mainstay-{ring,manager,node,qdevice,qnetd}; do
+    for program in mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd}; do
         ln -s "../lib/mainstay/$program" "$root/usr/sbin/$program"
         gzip -9n <"$stages/man/$program.8" >"$man/$program.8.gz"
     done
+    # A bundle starts this program in its container unless it names another.
+    ln -s ../lib/mainstay/mainstay-remote "$root/usr/sbin/pacemaker-remoted"
+    ln -s mainstay-remote.8.gz "$man/pacemaker-remoted.8.gz"
     while read -r tool; do
         [ -n "$tool" ] || continue
         ln -s ../lib/mainstay/mainstay "$root/usr/sbin/$tool"
@@ -40,7 +43,7 @@ stage_units() {
     local units=$1/usr/lib/systemd/system pair
     install -D -m 644 -t "$units" packaging/systemd/*.service
     # Automation knows the services by these names.
-    for pair in corosync:ring pacemaker:manager pcsd:node corosync-qdevice:qdevice; do
+    for pair in corosync:ring pacemaker:manager pacemaker_remote:remote pcsd:node corosync-qdevice:qdevice; do
         ln -s "mainstay-${pair#*:}.service" "$units/${pair%:*}.service"
     done
 }

@@ -15,6 +15,7 @@ AutoReqProv:    no
 
 Requires:       libc.so.6(GLIBC_%{glibc})(64bit)
 Requires:       libgcc_s.so.1()(64bit)
+Requires:       libgnutls.so.30()(64bit)
 Requires:       libpam.so.0()(64bit)
 Requires:       libsystemd.so.0()(64bit)
 Requires:       (libssl.so.3()(64bit) or libssl.so.1.1()(64bit))
@@ -33,6 +34,7 @@ Provides:       corosync = 3.1.7
 Provides:       corosync-qdevice = 3.0.3
 Provides:       pacemaker = 3.0.2
 Provides:       pacemaker-cli = 3.0.2
+Provides:       pacemaker-remote = 3.0.2
 Provides:       pcmk-cluster-manager = 3.0.2
 Provides:       pcs = 0.12.3
 Provides:       crmsh = 4.4.2+20250526
@@ -43,6 +45,7 @@ Conflicts:      corosync
 Conflicts:      corosync-qdevice
 Conflicts:      pacemaker
 Conflicts:      pacemaker-cli
+Conflicts:      pacemaker-remote
 Conflicts:      pcs
 Conflicts:      crmsh
 Conflicts:      crmsh-scripts
