@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Manager.Core;
 using Mainstay.RemoteProtocol;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Remote.Proxy;
 
@@ -106,7 +107,14 @@ internal sealed class FencerProxy(ProxyContext context) : IToolService
             devices = offers.Select(offer => offer.DeviceId);
         }
 
-        var shown = devices.Where(view.ShowsResource).Select(id => new XElement("st_device_id", new XAttribute("id", id))).ToList();
+        // Pacemaker's tools find the devices in the answer by their agents.
+        var ids = devices.Where(view.ShowsResource).ToHashSet(StringComparer.Ordinal);
+        var configuration = await context.Loop.QueryAsync(static core => core.GetConfiguration()?.Clone()).ConfigureAwait(false);
+        var known = configuration is null ? [] : DeviceCatalog.For(configuration, context.Owner, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
+        var shown = known
+            .Where(device => ids.Contains(device.Id))
+            .Select(device => new XElement("st_device_id", new XAttribute("id", device.Id), new XAttribute("agent", device.Agent)))
+            .ToList();
         return new XElement("devices", WireXml.Optional("st_target", target), new XAttribute("st-available-devices", shown.Count), shown);
     }
 
