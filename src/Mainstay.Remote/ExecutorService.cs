@@ -40,19 +40,19 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
             clients.Add(client);
             return Task.CompletedTask;
         });
+        string? problem = null;
         try
         {
             while (await channel.ReceiveAsync(stopping) is { } request) await InTurnAsync(() => HandleAsync(client, request));
-            log.Info($"{client.Name ?? "A client"} has closed its connection.");
         }
-        catch (Exception error) when (error is not OperationCanceledException)
+        catch (Exception error)
         {
-            log.Warning($"The connection of {client.Name ?? "a client"} has ended: {error.Message}");
+            problem = error.Message;
         }
-        finally
-        {
-            await InTurnAsync(() => clients.Remove(client) ? CancelRecurringAsync() : Task.CompletedTask);
-        }
+
+        await InTurnAsync(() => clients.Remove(client) ? CancelRecurringAsync() : Task.CompletedTask);
+        if (problem is null) log.Info($"{client.Name ?? "A client"} has closed its connection.");
+        else if (!stopping.IsCancellationRequested) log.Warning($"The connection of {client.Name ?? "a client"} has ended: {problem}");
     }
 
     /// <summary>Tells every client of every result.</summary>
