@@ -76,8 +76,13 @@ live() {
     local run=(env "LAB_DIR=$labs/live" "JUDGE_WORK=$results/live" "$root/lab/live/run_live.py"
         --stack mainstay --bin "$programs" --verbose)
     local failed=0
-    "${run[@]}" --skip remote --skip guest --skip bundle || failed=1
-    "${run[@]}" --only remote-unreachable || failed=1
+    local remote=(--only remote --only guest --only bundle)
+    "${run[@]}" || failed=1
+    "${run[@]}" "${remote[@]}" --remote pacemaker3 || failed=1
+    "${run[@]}" "${remote[@]}" --remote mainstay || failed=1
+
+    # Pacemaker drives Mainstay's daemon. The last --stack counts.
+    "${run[@]}" "${remote[@]}" --remote mainstay --stack corosync || failed=1
     return "$failed"
 }
 
@@ -87,7 +92,7 @@ host_script() {
 }
 
 tutorials() {
-    MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_TUTORIALS='first-cluster two-nodes postgresql' MAINSTAY_LABS=1 \
+    MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_TUTORIALS='first-cluster two-nodes postgresql remote-node' MAINSTAY_LABS=1 \
         dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- --filter-class '*.TutorialTests' --fail-skips on
 }
 

@@ -24,6 +24,7 @@ packages=(
     prometheus prometheus-hacluster-exporter                                       # the reader of our metrics, and their reference
     chromium fonts-dejavu-core                                                     # the browser of the interface's tests
     sqlite3 libcbor0.8 libconfig9 libhoel1.4 libiddawc1.1 liboath0 libulfius2.7    # what the OpenID Connect provider loads
+    podman crun containernetworking-plugins iptables libgnutls30                   # bundles, and the TLS of remote nodes
     shellcheck flake8 mypy                                                         # eng/lint.sh
 )
 

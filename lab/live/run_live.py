@@ -74,6 +74,12 @@ def main():
     for s in [s for s in scenarios if "needs orderly-stop" in s.config and a.remote == "pacemaker"]:
         print("skip %-34s the daemon of 2.1.5 cannot stop in order: --remote pacemaker3 or mainstay" % s.name)
         scenarios.remove(s)
+    for s in [s for s in scenarios if "needs own-daemon" in s.config and a.remote != "mainstay"]:
+        print("skip %-34s needs --remote mainstay" % s.name)
+        scenarios.remove(s)
+    for s in [s for s in scenarios if "needs own-manager" in s.config and a.stack != "mainstay"]:
+        print("skip %-34s needs --stack mainstay" % s.name)
+        scenarios.remove(s)
     if not scenarios:
         sys.exit("no scenarios")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended"))        # the lab goes down all the same

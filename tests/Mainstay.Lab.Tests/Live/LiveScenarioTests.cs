@@ -28,7 +28,16 @@ public sealed class LiveScenarioTests
     [InlineData("limit-migration-target")]
     [InlineData("promote-fails")]
     [InlineData("tools-restart-member")]
-    public void A_running_cluster_does_what_Pacemaker_did(string scenario)
+    public void A_running_cluster_does_what_Pacemaker_did(string scenario) => Play(scenario, "pacemaker");
+
+    [Theory]
+    [InlineData("remote-connection-moves", "pacemaker")]
+    [InlineData("remote-tools", "pacemaker")]
+    [InlineData("remote-limited", "mainstay")]
+    [InlineData("guest-machine-dies", "mainstay")]
+    public void A_running_cluster_drives_a_remote_daemon(string scenario, string daemon) => Play(scenario, daemon);
+
+    private static void Play(string scenario, string daemon)
     {
         LabCluster.SkipWhereImpossible();
         var judge = Path.Combine(Repository.Root, "lab", "live", "run_live.py");
@@ -37,7 +46,8 @@ public sealed class LiveScenarioTests
         try
         {
             // One scenario to a lab, which is kept: the judge would wipe the hosts' recordings for the next.
-            var result = Run(judge, ["--stack", "mainstay", "--bin", bin, "--verbose", "--keep", "--only", scenario], TimeSpan.FromMinutes(5), work);
+            string[] arguments = ["--stack", "mainstay", "--bin", bin, "--remote", daemon, "--verbose", "--keep", "--only", scenario];
+            var result = Run(judge, arguments, TimeSpan.FromMinutes(5), work);
             if (result.ExitCode != 0) Assert.Fail($"{result.Output}{result.Error}\nrecorded: mainstay replay {KeepRecordings(work, scenario)}");
             Assert.Contains($"pass {scenario}", result.Output, StringComparison.Ordinal);
         }
