@@ -8,6 +8,9 @@ namespace Mainstay.Hosts;
 /// <param name="name">The unit; for Mainstay's daemons also the program.</param>
 public sealed partial class HostService(HostPaths paths, string name)
 {
+    /// <summary>The daemon of remote and guest nodes.</summary>
+    public const string RemoteDaemon = "mainstay-remote";
+
     private const string Own = "mainstay-";
     private const int SigKill = 9;
     private const int SigTerm = 15;
@@ -44,7 +47,9 @@ public sealed partial class HostService(HostPaths paths, string name)
         && new FileInfo($"/proc/{pid}/exe").LinkTarget?.EndsWith(" (deleted)", StringComparison.Ordinal) == true;
 
     /// <summary>The local socket that one of Mainstay's daemons opens when it is ready.</summary>
-    public string SocketPath => Path.Combine(paths.RunDir, name.Replace(Own, "", StringComparison.Ordinal) + ".sock");
+    public string SocketPath => name == RemoteDaemon
+        ? paths.ManagerSocket
+        : Path.Combine(paths.RunDir, name.Replace(Own, "", StringComparison.Ordinal) + ".sock");
 
     private bool IsOwn => name.StartsWith(Own, StringComparison.Ordinal);
 
@@ -177,7 +182,10 @@ public sealed partial class HostService(HostPaths paths, string name)
             socket.Connect(new UnixDomainSocketEndPoint(SocketPath));
             Span<byte> credentials = stackalloc byte[12];
             socket.GetRawSocketOption(SocketLevel, PeerCredentials, credentials);
-            return BitConverter.ToInt32(credentials) is > 0 and var pid ? pid : null;
+            var pid = BitConverter.ToInt32(credentials);
+
+            // The remote daemon serves the manager's socket, and neither must be taken for the other.
+            return pid > 0 && IsRemoteDaemon(pid) == (name == RemoteDaemon) ? pid : null;
         }
         catch (SocketException)
         {
@@ -191,10 +199,23 @@ public sealed partial class HostService(HostPaths paths, string name)
         {
             // The line is empty for a moment while a program is loaded, and for good in a process that has ended.
             return File.ReadAllText($"/proc/{pid}/cmdline") is { Length: > 0 } line
-                ? line.Contains(name, StringComparison.Ordinal)
+                ? line.Contains(name, StringComparison.Ordinal) || (name == RemoteDaemon && IsRemoteDaemon(pid))
                 : new FileInfo($"/proc/{pid}/exe").LinkTarget is not null;
         }
         catch (IOException)
+        {
+            return false;
+        }
+    }
+
+    private static bool IsRemoteDaemon(int pid)
+    {
+        try
+        {
+            var program = File.ReadAllText($"/proc/{pid}/cmdline").Split('\0')[0];
+            return Path.GetFileName(program) is RemoteDaemon or "pacemaker-remoted" or "pacemaker_remoted";
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             return false;
         }

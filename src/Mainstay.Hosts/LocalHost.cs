@@ -19,6 +19,9 @@ public sealed class LocalHost(HostPaths paths)
     /// <summary>What pcs calls pcsd.</summary>
     public HostService Agent { get; } = new(paths, "mainstay-node");
 
+    /// <summary>What pcs calls pacemaker_remote.</summary>
+    public HostService Remote { get; } = new(paths, HostService.RemoteDaemon);
+
     /// <summary>The client of a quorum device.</summary>
     public HostService Qdevice { get; } = new(paths, "mainstay-qdevice");
 
@@ -87,6 +90,8 @@ public sealed class LocalHost(HostPaths paths)
     {
         Stop();
         SetEnabled(isEnabled: false);
+        Remote.Stop();
+        Remote.SetEnabled(isEnabled: false);
         Sbd.SetEnabled(isEnabled: false);
 
         // Setting up begins with this too, and who sets up a first cluster through the API stays signed in.

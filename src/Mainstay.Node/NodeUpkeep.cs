@@ -16,6 +16,7 @@ internal static class NodeUpkeep
         {
             Try(() => HostFile.Write(mark, ""), log);
             if (host.Ring is { IsUnit: false, IsEnabled: true }) Try(host.Start, log);
+            if (host.Remote is { IsUnit: false, IsEnabled: true }) Try(host.Remote.Start, log);
             if (host.Qnetd is { IsUnit: false, IsEnabled: true }) Try(host.Qnetd.Start, log);
         }
 

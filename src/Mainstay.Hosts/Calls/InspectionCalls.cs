@@ -101,7 +101,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         [
             ("pacemaker", host.Manager, PacemakerVersion), ("corosync", host.Ring, CorosyncVersion),
             ("pcsd", host.Agent, PcsVersion), ("sbd", host.Sbd, null),
-            ("qdevice", host.Qdevice, null), ("pacemaker_remote", new(host.Paths, "pacemaker_remote"), null),
+            ("qdevice", host.Qdevice, null), ("pacemaker_remote", host.Remote, null),
             ("booth", new(host.Paths, "booth@booth"), null),
         ];
         return all.ToJson(one => one.Name, one =>

@@ -101,7 +101,7 @@ internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
                 "managed-service-unknown", "only pacemaker_remote is managed by this call"));
         }
 
-        var service = new HostService(host.Paths, "pacemaker_remote");
+        var service = host.Remote;
         switch (action.TextAt("command"))
         {
             case "start": service.Start(); break;
