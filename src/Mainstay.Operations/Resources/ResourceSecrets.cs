@@ -6,7 +6,7 @@ namespace Mainstay.Operations.Resources;
 
 /// <summary>
 /// Parameters whose values the CIB must not show (spec/manager.md section 21). The manager keeps the values on all
-/// nodes, and the CIB has <c>lrm://</c> in their place.
+/// members, and the CIB has <c>lrm://</c> in their place.
 /// </summary>
 /// <param name="context">The caller.</param>
 /// <param name="skipsCib">Whether only the stored values change, and the CIB is neither read nor written.</param>
@@ -31,6 +31,7 @@ public sealed class ResourceSecrets(OperationContext context, bool skipsCib = fa
         // The secret is stored first, so that an agent never finds the marker without a value.
         Store(resource, name, value);
         parameter?.Write(SecretFiles.Marker);
+        parameter?.WarnOfRemoteNodes(context, isDeleted: false);
     }
 
     /// <summary>Reads a secret that this node has stored.</summary>
@@ -61,6 +62,7 @@ public sealed class ResourceSecrets(OperationContext context, bool skipsCib = fa
 
         Store(resource, name, value);
         parameter.Write(SecretFiles.Marker);
+        parameter.WarnOfRemoteNodes(context, isDeleted: false);
     }
 
     /// <summary>Moves a value from the store of secrets into the CIB.</summary>
@@ -76,6 +78,7 @@ public sealed class ResourceSecrets(OperationContext context, bool skipsCib = fa
 
         parameter.Write(Get(resource, name));
         Store(resource, name, value: null);
+        parameter.WarnOfRemoteNodes(context, isDeleted: true);
     }
 
     /// <summary>Deletes a secret, and its parameter in the CIB.</summary>
@@ -91,9 +94,10 @@ public sealed class ResourceSecrets(OperationContext context, bool skipsCib = fa
 
         parameter?.Delete();
         Store(resource, name, value: null);
+        parameter?.WarnOfRemoteNodes(context, isDeleted: true);
     }
 
-    /// <summary>Copies all secrets of this node to the other nodes.</summary>
+    /// <summary>Copies all secrets of this node to the other members.</summary>
     public void Synchronize() => LocalManager.Ask(context, static (client, token) => client.SyncSecretsAsync(token));
 
     private string ReadValue()

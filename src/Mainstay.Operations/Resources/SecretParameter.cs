@@ -41,6 +41,12 @@ internal sealed class SecretParameter(CibEditor editor, XElement resource, strin
         editor.Merge("resources", pair.ToResource(resource, SetKind));
     }
 
+    /// <summary>Says what is left to do on remote and guest nodes after the stored value has changed.</summary>
+    public void WarnOfRemoteNodes(OperationContext context, bool isDeleted)
+    {
+        if (RemoteSecrets.AfterChange(resource, name, isDeleted) is { } warning) context.Emit(warning);
+    }
+
     /// <summary>Deletes the parameter from the CIB, if it is there.</summary>
     public void Delete()
     {

@@ -14,6 +14,9 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
     /// <summary>Its name in <see cref="HostInspection.Digests"/>.</summary>
     public string Key => Secret is null ? Agent.ToString() : $"{Resource}/{Secret}";
 
+    /// <summary>The remote and guest nodes that may run the resource. They are not inspected.</summary>
+    public IReadOnlyList<string> RemoteNodes { get; init; } = [];
+
     /// <summary>The prerequisites of all resources that are not disabled.</summary>
     public static List<Prerequisite> AllOf(ClusterFacts cluster)
     {
@@ -31,6 +34,7 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
             .SelectMany(ResourceStatus.Primitives)
             .Where(primitive => !primitive.IsRemoved && !primitive.IsImplicit && !ResourceStatus.IsDisabled(primitive))
             .DistinctBy(ResourceFamily.ConfiguredId, StringComparer.Ordinal);
+        var remotes = state.Nodes.Where(node => node is { IsRemoteOrGuest: true, IsBundleNode: false }).ToList();
         var all = new List<Prerequisite>();
         foreach (var primitive in primitives)
         {
@@ -41,12 +45,18 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
             nodes = agent.Standard == AgentStandard.Stonith
                 ? nodes.FindAll(node => cluster.DevicesOf(node.Name).Exists(device => device.Id == id))
                 : nodes.FindAll(node => IsAllowed([.. scores[(top, node)]], isSymmetric));
-            all.Add(new Prerequisite(id, agent, Secret: null, nodes));
-            all.AddRange(SecretsOf(id, definitions).Select(name => new Prerequisite(id, agent, name, nodes)));
+            var needsMember = agent.Standard == AgentStandard.Stonith || remotes.Exists(node => IsBehind(node, primitive));
+            var hosts = needsMember ? [] : remotes.FindAll(node => IsAllowed([.. scores[(top, node)]], isSymmetric));
+            var needed = new Prerequisite(id, agent, Secret: null, nodes) { RemoteNodes = hosts.ConvertAll(node => node.Name) };
+            all.Add(needed);
+            all.AddRange(SecretsOf(id, definitions).Select(name => needed with { Secret = name }));
         }
 
         return all;
     }
+
+    private static bool IsBehind(ClusterNode node, ClusterResource resource) =>
+        node.Connection == resource || node.Connection?.Meta["container"] == resource.Id;
 
     private static bool IsAllowed(List<int> scores, bool isSymmetric) =>
         scores.Count == 0 ? isSymmetric : scores.Min() > -Mainstay.Cib.Score.InfinityValue;

@@ -35,12 +35,14 @@ internal sealed class FencingRules
         _hosts = hosts;
         _isInspected = isInspected;
 
-        // A single node has nobody who could fence it.
-        if (cluster.Means.IsEnabled && cluster.Members.Count > 1)
+        // A single member has nobody who could fence it, but it has to fence its remote nodes.
+        var targets = cluster.State.Nodes.Where(node => node is { Online: true, IsGuest: false })
+            .Where(node => cluster.Members.Count > 1 || node.IsRemoteOrGuest)
+            .ToList();
+        if (cluster.Means.IsEnabled && targets.Count > 0)
         {
             var live = cluster.Status is null ? null : PredictionFacts.Of(cluster, hosts);
             var readiness = new FencingReadiness(cluster.Cib, cluster.State, cluster.Time / 1000, live);
-            var targets = cluster.State.Nodes.Where(node => node is { Online: true, IsGuest: false });
             _paths.AddRange(targets.Select(node => (node, readiness.Of(node.Name))));
         }
 
@@ -127,7 +129,7 @@ internal sealed class FencingRules
         }
     }
 
-    private static HealthFinding Unfenceable(string node, Message summary)
+    internal static HealthFinding Unfenceable(string node, Message summary)
     {
         var command = $"{CreateDevice} pcmk_host_list={ShellScript.Quote(node)}";
         return Finding("node-unfenceable", Warning, summary, command) with { Node = node };
@@ -174,6 +176,10 @@ internal sealed class FencingRules
         if (unproven.Count == 0 || _cluster.Status is null) yield break;
         var names = Message.Join(ListStyle.And, unproven.Select(view => view.Node));
         var summary = Message.Of("health-fencing-unproven", $"No real fencing of {names:nodes} is on record.");
-        yield return Finding("fencing-unproven", Notice, summary, HealthRules.Command("mainstay drill", unproven[0].Node));
+
+        // A drill works only on members.
+        var first = unproven[0].Node;
+        var command = _cluster.State.FindNode(first) is { IsRemoteOrGuest: true } ? "mainstay stonith fence" : "mainstay drill";
+        yield return Finding("fencing-unproven", Notice, summary, HealthRules.Command(command, first));
     }
 }

@@ -25,6 +25,7 @@ public static class HealthRules
             .. ClusterRules.Find(cluster),
             .. NodeRules.Find(cluster),
             .. fencing.Find(),
+            .. RemoteNodeRules.Find(cluster),
             .. FenceRaceRule.Find(cluster, fencing.Nodes),
             .. failover.Find(),
             .. SharedStorageRules.Find(cluster, hosts),
