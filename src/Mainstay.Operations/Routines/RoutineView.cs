@@ -1,3 +1,4 @@
+using Mainstay.Operations.Health;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Routines;
@@ -15,13 +16,17 @@ public sealed record RoutineNode(string Name, bool IsOnline, bool IsStandby, IRe
 
 /// <summary>The cluster at one moment, as a routine sees it.</summary>
 /// <param name="Nodes">The cluster nodes.</param>
-/// <param name="Services">The services that run. Fence devices are left out, because they work without that.</param>
+/// <param name="Services">
+/// The services that run. Fence devices are left out, because they work without that. The connections of guests are left out, because
+/// they follow their machines and no constraint can name them.
+/// </param>
 public sealed record RoutineView(IReadOnlyList<RoutineNode> Nodes, IReadOnlyList<ServicePlace> Services)
 {
     /// <summary>Reads the view out of the scheduler's state.</summary>
     public static RoutineView Of(ClusterState state) => new(
         [.. state.Nodes.Where(node => !node.IsRemoteOrGuest).Select(NodeOf)],
-        [.. state.Resources.Select(PlaceOf).Where(place => place.Primitives > 0)]);
+        [.. state.Resources.Where(resource => !resource.IsImplicit).Select(resource => PlaceOf(state, resource))
+            .Where(place => place.Primitives > 0)]);
 
     internal bool IsOnline(string name) => Nodes.Any(node => node.Name == name && node.IsOnline);
 
@@ -43,8 +48,29 @@ public sealed record RoutineView(IReadOnlyList<RoutineNode> Nodes, IReadOnlyList
         };
     }
 
-    private static ServicePlace PlaceOf(ClusterResource resource)
+    // The replicas of a bundle count once, as the instances of a clone do. They are where their containers are.
+    private static ServicePlace PlaceOfBundle(ClusterState state, ClusterResource bundle)
     {
+        var replicas = state.Nodes.Where(node => node.IsBundleNode && ResourceFamily.TopOf(node.Connection!) == bundle).ToList();
+        var parts = replicas.Count > 0 ? replicas.SelectMany(node => node.ActiveResources) : ResourceStatus.Primitives(bundle);
+        var running = parts.Where(IsServing).ToList();
+        var locations = ResourceStatus.Locations(running);
+        return new ServicePlace(
+            bundle.Id,
+            Math.Min(running.Count, 1),
+            [.. locations.Select(location => HostOf(state, location.Node)).Distinct(StringComparer.Ordinal)],
+            [.. locations.Where(location => location.IsPromoted).Select(location => HostOf(state, location.Node))]);
+    }
+
+    private static string HostOf(ClusterState state, string node)
+    {
+        var container = state.FindNode(node) is { IsBundleNode: true } replica ? replica.Connection?.Meta["container"] : null;
+        return container is not null && state.FindResource(container)?.ActiveNodes is [var host, ..] ? host.Name : node;
+    }
+
+    private static ServicePlace PlaceOf(ClusterState state, ClusterResource resource)
+    {
+        if (resource.Variant == ResourceVariant.Bundle) return PlaceOfBundle(state, resource);
         var running = ResourceStatus.Primitives(resource).Where(IsServing).ToList();
         var locations = ResourceStatus.Locations(running);
         return new ServicePlace(
