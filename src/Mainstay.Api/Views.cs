@@ -61,6 +61,12 @@ public sealed record MemberView(
 {
     /// <summary>Whether the node still takes part in the cluster. An unclean node can be up.</summary>
     public bool IsUp { get; init; }
+
+    /// <summary><c>member</c>, <c>remote</c> or <c>guest</c>.</summary>
+    public string Kind { get => field ?? (IsRemote ? "remote" : "member"); init; }
+
+    /// <summary>The member that holds the connection of a remote or guest node; null if there is none.</summary>
+    public string? Owner { get; init; }
 }
 
 /// <summary>

@@ -55,6 +55,17 @@ public sealed class ComponentTests : BunitContext
         Assert.Empty(page.FindAll("[onerror]"));
     }
 
+    [Fact]
+    public async Task A_remote_node_shows_its_owner_and_cannot_be_stopped_like_a_member()
+    {
+        await BeginAsync(state => state with { Nodes = [state.Nodes[0] with { IsRemote = true, Kind = "guest", Owner = "n2" }] });
+        Services.GetRequiredService<NavigationManager>().NavigateTo("node?name=n1");
+        var page = Render<NodePage>();
+        page.WaitForAssertion(() => Assert.Matches(@"guest node\s*via n2", page.Find("[data-node]").TextContent));
+        Assert.Empty(page.FindAll("[aria-label='Stop: n1'], [aria-label='Start: n1']"));
+        Assert.Single(page.FindAll("[aria-label='Fence: n1']"));
+    }
+
     [Theory]
     [InlineData("viewer", "Why")]
     [InlineData("operator", "Start, Stop, Clean up, Move, Why")]

@@ -91,7 +91,7 @@ internal static class ReferencePages
     {
         ["mainstay", "health" or "fencing", ..] => "health",
         ["mainstay", "ring" or "link", ..] or ["ha", "cluster", "corosync", ..] => "ring",
-        ["mainstay", "operation" or "failed" or "maintenance", ..] or ["ha", "cluster", "pacemaker", ..] => "resources",
+        ["mainstay", "operation" or "failed" or "maintenance" or "remote", ..] or ["ha", "cluster", "pacemaker", ..] => "resources",
         ["ha", "cluster", "sbd" or "drbd", ..] => "storage",
         _ => "daemons",
     };

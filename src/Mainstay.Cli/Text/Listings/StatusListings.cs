@@ -101,7 +101,8 @@ internal sealed class StatusListings
             : new Listing("Nodes", "Node", "State", "Active") { WhenEmpty = "No nodes" };
         foreach (var node in _snapshot.State.Nodes.Where(_filter.Shows))
         {
-            var kind = node.Kind switch { NodeKind.Guest => " (guest)", NodeKind.Remote => " (remote)", _ => "" };
+            var owner = NodeConnections.OwnerOf(node) is { } member ? $", via {member}" : "";
+            var kind = node.Kind switch { NodeKind.Guest => $" (guest{owner})", NodeKind.Remote => $" (remote{owner})", _ => "" };
             var active = node.ActiveResources.Count(r => r.Variant == ResourceVariant.Primitive);
             Cell[] cells =
             [

@@ -7,6 +7,12 @@ internal static class MetricCatalog
     public static Metric Nodes { get; } = Metric.Gauge(
         "ha_cluster_pacemaker_nodes", "Whether a node is in a state.", "node", "status", "type");
 
+    /// <summary>The metric <c>mainstay_remote_node_connected</c>.</summary>
+    public static Metric RemoteNodes { get; } = Metric.Gauge(
+        "mainstay_remote_node_connected",
+        "Whether a member holds the connection of a remote or guest node. That member is the owner.",
+        "kind", "node", "owner");
+
     /// <summary>The metric <c>ha_cluster_pacemaker_node_attributes</c>.</summary>
     public static Metric NodeAttributes { get; } = Metric.Gauge(
         "ha_cluster_pacemaker_node_attributes", "An attribute of a node; always 1.", "name", "node", "value");

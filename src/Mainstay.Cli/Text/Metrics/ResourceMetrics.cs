@@ -21,6 +21,7 @@ internal static class ResourceMetrics
         var options = new MonitorOptions { Sections = StatusSections.All & ~StatusSections.Bans, ShowInactive = true };
         var status = new XElement("status", StatusXml.Elements(snapshot, options, now));
         AddNodes(set, status);
+        AddRemoteNodes(set, snapshot);
         AddResources(set, status);
         AddHistory(set, status);
         AddConfiguration(set, snapshot, status);
@@ -35,6 +36,16 @@ internal static class ResourceMetrics
         { IsMinusInfinity: true } => double.NegativeInfinity,
         var score => score.Value,
     };
+
+    private static void AddRemoteNodes(MetricSet set, ClusterSnapshot snapshot)
+    {
+        var connections = set.Family(MetricCatalog.RemoteNodes);
+        foreach (var node in snapshot.State.Nodes.Where(node => node.IsRemoteOrGuest))
+        {
+            var owner = NodeConnections.OwnerOf(node);
+            connections.Add(owner is not null, NodeConnections.KindOf(node), node.Name, owner);
+        }
+    }
 
     private static void AddNodes(MetricSet set, XElement status)
     {

@@ -129,6 +129,8 @@ internal static class ClusterViews
         node.Kind != NodeKind.Cluster)
     {
         IsUp = node.Online,
+        Kind = NodeConnections.KindOf(node),
+        Owner = NodeConnections.OwnerOf(node),
     };
 
     private static string State(ClusterNode node) => node switch
