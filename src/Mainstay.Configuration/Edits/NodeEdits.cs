@@ -10,10 +10,16 @@ public static class NodeEdits
 
     /// <summary>Sets attributes.</summary>
     public static void SetAttributes(
-        ICibDraft draft, XElement node, IEnumerable<KeyValuePair<string, string>> values) =>
+        ICibDraft draft, XElement node, IEnumerable<KeyValuePair<string, string>> values)
+    {
         NvSetEditor.Set(node, "instance_attributes", values, draft.Ids, UsualSetId(node));
+        NodeSection.Keep(draft.Cib, node);
+    }
 
     /// <summary>Sets capacities.</summary>
-    public static void SetUtilization(ICibDraft draft, XElement node, IReadOnlyDictionary<string, string> values) =>
+    public static void SetUtilization(ICibDraft draft, XElement node, IReadOnlyDictionary<string, string> values)
+    {
         NvSetEditor.Set(node, "utilization", values, draft.Ids, $"{UsualSetId(node)}-utilization");
+        NodeSection.Keep(draft.Cib, node);
+    }
 }

@@ -44,11 +44,15 @@ public sealed record NvScope(string Section, NamedNode? Node = null, bool IsUtil
         var set = pair.ToSet(SetKind);
         return Section switch
         {
+            // A remote or guest node gets its entry with its first value.
+            "nodes" when Node!.Kind != "cluster" => new XElement(
+                "node", new XAttribute("type", "remote"), new XAttribute("id", Node.Id), new XAttribute("uname", Node.Name), set),
             "nodes" => new XElement("node", new XAttribute("id", Node!.Id), set),
             "status" => new XElement(
                 "node_state",
                 new XAttribute("id", Node!.Id),
                 new XAttribute("uname", Node.Name),
+                Node.Kind == "cluster" ? null : new XAttribute("remote_node", "true"),
                 new XElement("transient_attributes", new XAttribute("id", Node.Id), set)),
             _ => set,
         };

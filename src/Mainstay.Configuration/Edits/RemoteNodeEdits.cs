@@ -39,14 +39,18 @@ public static class RemoteNodeEdits
         CheckNew(draft, resource);
     }
 
-    /// <summary>Removes the remote node that has this name or address.</summary>
-    public static void DeleteRemote(ICibDraft draft, string key) =>
-        DependantRemoval.Remove(draft, Find(draft, key, isGuest: false));
-
-    /// <summary>Makes the guest node with this name, address or resource id an ordinary resource.</summary>
-    public static void DeleteGuest(ICibDraft draft, string key)
+    /// <summary>Removes the connections of remote nodes.</summary>
+    public static void DeleteRemote(ICibDraft draft, List<XElement> connections)
     {
-        var pairs = Find(draft, key, isGuest: true).Elements("meta_attributes").Elements("nvpair");
+        foreach (var connection in connections) NodeSection.RemoveRemote(draft.Cib, connection.Id());
+        DependantRemoval.Remove(draft, connections);
+    }
+
+    /// <summary>Makes guest nodes ordinary resources.</summary>
+    public static void DeleteGuest(ICibDraft draft, List<XElement> resources)
+    {
+        foreach (var name in resources.Select(NodeName).OfType<string>()) NodeSection.RemoveRemote(draft.Cib, name);
+        var pairs = resources.Elements("meta_attributes").Elements("nvpair");
         pairs.Where(IsGuestOption).Remove();
     }
 
@@ -59,7 +63,8 @@ public static class RemoteNodeEdits
             .Select(NodeOf)
             .OfType<Attached>()
             .ToList();
-        if (others.Exists(other => other.Name == name) || (isGuest && draft.Ids.Contains(name)))
+        var isMember = CibTree.Nodes(draft.Cib).Any(node => node.Text("type") != "remote" && node.Text("uname") == name);
+        if (isMember || others.Exists(other => other.Name == name) || (isGuest && draft.Ids.Contains(name)))
         {
             throw CommandFailure.Of(
                 "node-name-taken",
@@ -75,10 +80,9 @@ public static class RemoteNodeEdits
         }
     }
 
-    private static bool IsGuestOption(XElement pair) =>
-        pair.Text("name") is { } name && (name == "remote-node" || s_guestOptions.ContainsKey(name));
-
-    private static List<XElement> Find(ICibDraft draft, string key, bool isGuest)
+    /// <summary>The resources of the remote or guest nodes that have this name, address or resource id.</summary>
+    /// <exception cref="CommandFailure">There is none, or there are several and the command is not forced.</exception>
+    public static List<XElement> Find(ICibDraft draft, string key, bool isGuest)
     {
         var found = CibTree.Resources(draft.Cib)
             .Where(resource =>
@@ -100,6 +104,9 @@ public static class RemoteNodeEdits
                 $"{(isGuest ? "guest" : "remote"):_} node '{key:id}' does not appear to exist in configuration",
                 ReportCategory.NotFound);
     }
+
+    private static bool IsGuestOption(XElement pair) =>
+        pair.Text("name") is { } name && (name == "remote-node" || s_guestOptions.ContainsKey(name));
 
     private static Attached? NodeOf(XElement resource)
     {

@@ -2,7 +2,6 @@ using System.Xml.Linq;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;
 using CibUpgrade = Mainstay.Cib.CibUpgrade;
-using UnsupportedResource = Mainstay.Cib.UnsupportedResource;
 
 namespace Mainstay.Operations.Local;
 
@@ -82,9 +81,6 @@ public sealed class ClusterSnapshot
 
     /// <summary>All status entries, in document order.</summary>
     public IEnumerable<XElement> NodeStates => Cib.Root?.Element("status")?.Elements("node_state") ?? [];
-
-    /// <summary>Resources that a running cluster has and cannot run.</summary>
-    public IReadOnlyList<UnsupportedResource> Unsupported => IsLive ? UnsupportedResource.Find(CibTree.FindSection(Cib, "resources")) : [];
 
     /// <summary>Whether members run different versions of the cluster's software.</summary>
     public bool HasMixedVersions => State.Nodes.Select(FeatureSet).OfType<string>().Distinct(StringComparer.Ordinal).Count() > 1;

@@ -5,7 +5,7 @@ using Mainstay.Cib;
 namespace Mainstay.Operations.Local;
 
 /// <summary>
-/// What of a configuration has no effect with this release and this host's agents. The configuration may be meant for others, so none of
+/// What of a configuration has no effect with this host's agents. The configuration may be meant for others, so none of
 /// it makes it invalid.
 /// </summary>
 public static class HostVerification
@@ -13,8 +13,6 @@ public static class HostVerification
     /// <summary>The findings.</summary>
     public static IEnumerable<CibProblem> Check(OperationContext context, CibDocument document) =>
     [
-        .. UnsupportedResource.Find(document.Section("resources"))
-            .Select(found => CibProblem.Of(CibSeverity.Info, found.Detail)),
         .. UnknownParameters(context, document),
         .. from alert in document.Section("alerts")?.Elements("alert") ?? []
            let path = alert.Value("path")

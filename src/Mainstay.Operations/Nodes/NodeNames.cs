@@ -24,8 +24,12 @@ public static class NodeNames
     public static NamedNode Resolve(CibDocument cib, string wanted)
     {
         var configured = All(cib).ToList();
-        var recorded = (cib.Status?.Elements("node_state") ?? []).Select(ClusterNodeOf);
-        var named = configured.Concat(recorded)
+        var recorded = (cib.Status?.Elements("node_state") ?? []).Select(EntryOf);
+
+        // The nodes of bundles have no primitive of their own, and an entry can outlast the resource of its node.
+        var defined = RemoteNodeList.Read(cib.Section("resources")).Nodes.Select(node => new NamedNode("remote", node.Name, node.Name));
+        var listed = (cib.Section("nodes")?.Elements("node") ?? []).Where(node => node.Text("type") == "remote").Select(EntryOf);
+        var named = configured.Concat(defined).Concat(listed).Concat(recorded)
             .FirstOrDefault(node => node.Name.Equals(wanted, StringComparison.OrdinalIgnoreCase));
         return named ?? configured.Find(node => node.Id == wanted) ?? throw CommandFailure.Of(
             "native-node-unknown", $"Could not map name={wanted:node} to a UUID", exitCode: NativeExit.NoSuchObject);
@@ -36,7 +40,7 @@ public static class NodeNames
     {
         var members = (cib.Section("nodes")?.Elements("node") ?? [])
             .Where(node => node.Text("type") is null or "member")
-            .Select(ClusterNodeOf);
+            .Select(EntryOf);
         var primitives = (cib.Section("resources")?.Descendants("primitive") ?? []).ToList();
         var guests = primitives
             .Select(primitive => NvSetEditor.Value(primitive, "meta_attributes", "remote-node"))
@@ -49,6 +53,9 @@ public static class NodeNames
         return members.Concat(guests).Concat(remotes);
     }
 
-    private static NamedNode ClusterNodeOf(XElement element) =>
-        new("cluster", CibTree.Id(element), element.Text("uname") ?? "");
+    private static NamedNode EntryOf(XElement element)
+    {
+        var isRemote = element.Text("type") == "remote" || CibBoolean.IsTrue(element.Text("remote_node"));
+        return new NamedNode(isRemote ? "remote" : "cluster", CibTree.Id(element), element.Text("uname") ?? "");
+    }
 }

@@ -31,6 +31,13 @@ public static class NodeRemoval
                 $"Node {known.Name:node} is a member of the cluster: stop the cluster there first");
         }
 
+        if (status.RemoteNodes.FirstOrDefault(node => node.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { Owner: { } owner })
+        {
+            throw CommandFailure.Of(
+                "native-node-is-connected",
+                $"Node {name:node} is connected to {owner:owner}: use 'mainstay cluster node delete-remote' or 'delete-guest'");
+        }
+
         var editor = CibEditor.Open(context);
         var id = NodeNames.Resolve(editor.Document, name).Id;
         editor.Delete("status", "node_state", id);

@@ -21,6 +21,13 @@ public static class PeerFiles
         return Send(peers, host, "put_file", file);
     }
 
+    /// <summary>Writes a key on a host unless the host has another one. The result says whether the host has the key now.</summary>
+    public static bool TryPutNewKey(this Peers peers, string host, string type, byte[] key)
+    {
+        var file = Json.Object(("type", type), ("data", Convert.ToBase64String(key)));
+        return Send(peers, host, "put_file", file, alsoAccepted: "conflict") != "conflict";
+    }
+
     /// <summary>Removes a file of a type on a host.</summary>
     public static string Remove(this Peers peers, string host, string type) =>
         Send(peers, host, "remove_file", Json.Object(("type", type)));
@@ -83,11 +90,12 @@ public static class PeerFiles
         return entry;
     }
 
-    private static string Send(Peers peers, string host, string call, JsonObject file)
+    private static string Send(Peers peers, string host, string call, JsonObject file, string? alsoAccepted = null)
     {
         var result = peers.Ask(host, HostCall.Of(call, Json.Object(("file", file)))).At("files", "file");
         var code = result.TextAt("code");
         if (code is "written" or "rewritten" or "same_content" or "deleted" or "not_found") return code;
+        if (code is not null && code == alsoAccepted) return code;
         throw HostReason.Of(result);
     }
 }

@@ -6,6 +6,15 @@ namespace Mainstay.Cli.Tests.Api;
 
 public sealed class StateTests
 {
+    [Fact]
+    public void A_node_has_its_kind_and_its_owner()
+    {
+        using var console = new ApiConsole();
+        File.Copy(ClusterTools.RemoteNodeToolTests.RecordedPath, console.CibPath, overwrite: true);
+        var nodes = console.Get<ClusterView>("state").Nodes.Select(node => $"{node.Name} {node.Kind} {node.State} {node.Owner}");
+        Assert.Equal(["ash member online ", "birch member online ", "far remote online ash", "inside guest online birch"], nodes);
+    }
+
     // The manager leaves them out for the live pages, by the same rule.
     [Fact]
     public void Probes_that_have_found_nothing_make_no_difference_to_the_state()

@@ -28,7 +28,7 @@ internal sealed class FakeManager : IDisposable
     public Action<string>? OnRequest { get; set; }
 
     /// <summary>A request that contains this text is refused for lack of permission.</summary>
-    public string? DeniedText { get; init; }
+    public string? DeniedText { get; set; }
 
     /// <summary>Prepares the answer to a method and path, such as <c>GET /v1/status</c>.</summary>
     public FakeManager Answer(string request, string body)

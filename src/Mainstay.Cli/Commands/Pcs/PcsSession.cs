@@ -5,7 +5,6 @@ using Mainstay.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;
-using UnsupportedResource = Mainstay.Cib.UnsupportedResource;
 
 namespace Mainstay.Cli.Commands.Pcs;
 
@@ -111,6 +110,35 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     /// <param name="policy">What is done about findings. The default is <see cref="PcsPolicy.Commands"/>.</param>
     public void Push(CheckPolicy? policy = null)
     {
+        Write(policy);
+        if (!Options.Has("dry-run")) WaitIfAsked();
+    }
+
+    /// <summary>With <c>--wait</c>, waits for the cluster to settle.</summary>
+    public void WaitIfAsked()
+    {
+        if (Options.Has("wait")) ClusterWait.UntilIdle(this, Options["wait"]);
+    }
+
+    /// <summary>Refuses the changed CIB if its write would be refused. A command calls this before it changes a host.</summary>
+    public void Rehearse()
+    {
+        CheckDraft(PcsPolicy.Commands);
+        if (Store is CibLiveSource live) live.Try(_original!, Cib);
+    }
+
+    /// <summary>Drops the changes that have not been written.</summary>
+    public void Discard()
+    {
+        _original = null;
+        _cib = null;
+        _ids = null;
+    }
+
+    /// <summary>Checks the changed CIB and writes it, and does not wait.</summary>
+    /// <param name="policy">What is done about findings. The default is <see cref="PcsPolicy.Commands"/>.</param>
+    public void Write(CheckPolicy? policy = null)
+    {
         if (Options.Has("wait") && !IsLive)
         {
             throw CommandFailure.Of("wait-needs-cluster", "Cannot use '-f' together with '--wait'");
@@ -138,23 +166,10 @@ internal sealed class PcsSession : ICibDraft, IDisposable
             return;
         }
 
-        // A running cluster refuses them itself.
-        foreach (var unsupported in IsLive
-            ? [] : UnsupportedResource.Added(CibTree.FindSection(_original!, "resources"), CibTree.FindSection(Cib, "resources")))
-        {
-            Emit(new Report(ReportSeverity.Warning, unsupported.Detail));
-        }
-
         IsAtFirstChange = _changes++ == 0;
         Store.Write(_original!, Cib);
         IsAtFirstChange = false;
-        _original = null;
-        _cib = null;
-        _ids = null;
-        if (Options.Has("wait"))
-        {
-            ClusterWait.UntilIdle(this, Options["wait"]);
-        }
+        Discard();
     }
 
     /// <summary>Runs the checks on what the command has changed so far.</summary>
@@ -232,13 +247,13 @@ internal sealed class PcsSession : ICibDraft, IDisposable
         return ResourceStatus.Locations(ResourceStatus.Find(state, resource.Id()));
     }
 
-    /// <summary>A node by name.</summary>
+    /// <summary>A node by name, as <see cref="NodeSection.Find"/> gives it.</summary>
     /// <exception cref="CommandFailure">There is none.</exception>
-    public XElement Node(string name) => CibTree.Nodes(Cib).FirstOrDefault(n => n.Text("uname") == name)
+    public XElement Node(string name) => NodeSection.Find(Cib, name)
         ?? throw CommandFailure.Of(
             "node-not-found",
             $"Node '{name:id}' does not appear to exist in "
-            + $"configuration{Suggestion.ForNode(name, CibTree.Nodes(Cib).Select(n => n.Text("uname") ?? "")):hint}",
+            + $"configuration{Suggestion.ForNode(name, NodeSection.Names(Cib)):hint}",
             ReportCategory.NotFound);
 
     /// <summary>

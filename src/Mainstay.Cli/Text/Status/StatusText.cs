@@ -50,7 +50,6 @@ internal sealed class StatusText
         }
 
         printer.Resources(resources);
-        printer.Section(StatusSections.Resources, "Not Supported", snapshot.Unsupported.Select(one => one.Message));
         var sections = new StatusSectionText(snapshot, options, printer._filter);
         printer.Section(StatusSections.Attributes, "Node Attributes", sections.Attributes());
         var withOperations = options.Shows(StatusSections.Operations);

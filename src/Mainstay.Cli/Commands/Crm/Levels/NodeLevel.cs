@@ -68,15 +68,15 @@ internal static class NodeLevel
 
     private static List<XElement> FindNodes(CrmShell shell, string[] names) => names switch
     {
-        ["--all"] => [.. CibTree.Nodes(shell.Draft.Cib)],
+        ["--all"] => NodeSection.Hosts(shell.Draft.Cib),
         [] => [FindNode(shell, LocalNode.Name(shell.Context))],
-        _ => [.. names.Select(name => FindNode(shell, name))],
+        _ => [.. names.Distinct(StringComparer.Ordinal).Select(name => FindNode(shell, name))],
     };
 
     private static XElement FindNode(CrmShell shell, string name)
     {
-        if (shell.Draft.FindNode(name) is { } node) return node;
-        var hint = Suggestion.ForNode(name, shell.Draft.NodeNames);
+        if (NodeSection.Find(shell.Draft.Cib, name) is { } node) return node;
+        var hint = Suggestion.ForNode(name, NodeSection.Names(shell.Draft.Cib));
         throw CommandFailure.Of("crm-node-unknown", $"Node \"{name:node}\" is not a cluster node{hint:hint}");
     }
 
@@ -90,12 +90,15 @@ internal static class NodeLevel
     {
         var cib = shell.Draft.Cib;
         var states = cib.Root!.Elements("status").Elements("node_state");
-        foreach (var node in CibTree.Nodes(cib))
+        foreach (var node in NodeSection.Hosts(cib))
         {
             var name = node.Text("uname");
             if (args is [var wanted] && name != wanted) continue;
             var state = states.FirstOrDefault(candidate => candidate.Id() == node.Id());
-            var offline = state?.Text("crmd") is "offline" or "0" ? "(offline)" : "";
+
+            // A remote node has no manager, so only its connection tells.
+            var presence = state?.Text(node.Text("type") == "remote" ? "in_ccm" : "crmd");
+            var offline = presence is "offline" or "0" or "false" ? "(offline)" : "";
             var id = node.Id() == name ? "" : $"({node.Id()})";
             shell.Context.Out.WriteLine($"{name}{id}: {node.Text("type") ?? "member"}{offline}");
             foreach (var set in node.Elements(PairSyntax.Parameters).Where(set => set.HasElements))
@@ -148,6 +151,7 @@ internal static class NodeLevel
         {
             if (isOn) draft.Change(node, () => Pairs.Set(node, PairSyntax.Parameters, Standby, "on", NewSetId));
             else draft.Change(node, () => Pairs.Remove(node, PairSyntax.Parameters, Standby));
+            NodeSection.Keep(draft.Cib, node);
 
             string NewSetId() => draft.Ids.Take(PartIds.Stem(node.Id()) + "-instance_attributes");
         }
@@ -183,6 +187,7 @@ internal static class NodeLevel
         foreach (var node in nodes)
         {
             draft.Change(node, () => Pairs.Set(node, PairSyntax.Parameters, "maintenance", value, NewSetId));
+            NodeSection.Keep(draft.Cib, node);
 
             string NewSetId() => draft.Ids.Take("nodes-" + node.Id());
         }
@@ -228,6 +233,13 @@ internal static class NodeLevel
     private static void Delete(CrmShell shell, string[] args)
     {
         var node = args[0];
+        if (NodeSection.Remotes(shell.Draft.Cib).Contains(node))
+        {
+            throw CommandFailure.Of(
+                "crm-node-is-resource",
+                $"a resource defines the node {node:node}: use 'mainstay cluster node delete-remote' or 'delete-guest'");
+        }
+
         _ = FindNodes(shell, args);
         var isInRing = shell.Paths.ReadConf()?.NodeNames.Contains(node, StringComparer.Ordinal) == true;
         if (isInRing && !shell.IsForced)

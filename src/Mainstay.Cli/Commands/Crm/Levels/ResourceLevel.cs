@@ -191,7 +191,7 @@ internal static class ResourceLevel
     private static (string? Node, string? Lifetime) ReadNodeAndLifetime(CrmShell shell, string[] args)
     {
         var words = Array.FindAll(args, word => word != Force);
-        var lifetime = Array.Find(words, word => shell.Draft.FindNode(word) is null && IsDuration(word));
+        var lifetime = Array.Find(words, word => IsDuration(word) && NodeSection.Find(shell.Draft.Cib, word) is null);
         var others = Array.FindAll(words, word => word != lifetime);
         if (others is [_, var surplus, ..])
         {

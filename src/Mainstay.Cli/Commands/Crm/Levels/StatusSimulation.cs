@@ -180,7 +180,8 @@ internal sealed class StatusSimulation
         var name = nameAndInterval[0];
         var interval = nameAndInterval.ElementAtOrDefault(1)
             ?? Configure.EditCommands.Operations(resource, name).FirstOrDefault()?.Text("interval");
-        var node = args.Skip(3).LastOrDefault(word => shell.Draft.FindNode(word) is not null) ?? ActiveNode(shell, id);
+        var node = args.Skip(3).LastOrDefault(word => NodeSection.Find(shell.Draft.Cib, word) is not null)
+            ?? ActiveNode(shell, id);
         var task = name == "probe" ? "monitor" : name;
         var operation = $"{id}_{task}_{Cib.Interval.Parse(interval)}@{node}={result}";
         var scenario = shell.Simulation._scenario;

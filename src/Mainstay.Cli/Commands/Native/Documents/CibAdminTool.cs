@@ -106,16 +106,6 @@ internal sealed class CibAdminTool : ClusterTool
             Force = options.Has("force"),
         };
         var result = CibRequests.Apply(output.Context, request, options["user"]);
-
-        // A deletion or a patchset may name an unsupported resource in order to remove it.
-        if (result.IsOk && kind is not (CibOperationKind.Delete or CibOperationKind.Patch))
-        {
-            foreach (var unsupported in UnsupportedResource.Find(input))
-            {
-                output.Warn(new Report(ReportSeverity.Warning, unsupported.Detail));
-            }
-        }
-
         CibResultText.Print(output, result);
         if (!result.IsOk) throw CibRequests.Refusal(result.Code, result.Message);
         if (kind is not CibOperationKind.Delete) WarnOfPastedCharacters(input, output);

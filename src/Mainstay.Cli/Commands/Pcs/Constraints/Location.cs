@@ -73,7 +73,7 @@ internal static class Location
 
     private static void CheckNode(PcsSession session, string node)
     {
-        var known = CibTree.Nodes(session.Cib).Select(entry => entry.Text("uname") ?? "").ToList();
+        var known = NodeSection.Names(session.Cib);
         if (!session.Store.KnowsNodes || known.Contains(node)) return;
         var error = Report.Error(
             "constraint-node-unknown",

@@ -186,16 +186,19 @@ internal static class ClusterNodeDeclarations
         "NODE [ADDRESS] [OPTION=VALUE...] [op ...] [meta ...]",
         RemoteNodes.AddRemote)
     {
-        Summary = "Add a remote node to a CIB file",
+        Summary = "Add a remote node",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.EditsConfiguration,
         Description = """
-            Mainstay does not run remote nodes, so the command works only with `-f`. Use it to plan a cluster, or to
-            prepare a file for Pacemaker. It creates a resource of the agent `ocf:pacemaker:remote`. The default ADDRESS
-            is the name of the node.
+            Run the command on a member that knows the new host (`host invite` or `host auth`). It checks the host,
+            gives it the key, and enables and starts its daemon. It then creates the connection, which is a resource of
+            the agent `ocf:pacemaker:remote`. The default ADDRESS is that of the known host, or else the name.
+
+            `--skip-offline` adds a host that does not answer. You must then copy the key and start the daemon yourself.
+            With `-f` the command changes only the file. Remember to give the new node a fence device.
             """,
-        Options = [NoDefaultOperations, WaitFor("Always refused, because the command works only on a file."), DryRun],
-        Examples = [new("-f plan.xml cluster node add-remote edge2 192.0.2.52")],
+        Options = [NoDefaultOperations, WaitFor("Wait until the node is online. The default limit is one hour."), DryRun],
+        Examples = [new("cluster node add-remote edge2 192.0.2.52")],
     };
 
     private static PcsCommand NodeAddGuest => new(
@@ -203,15 +206,16 @@ internal static class ClusterNodeDeclarations
         "NODE RESOURCE [OPTION=VALUE...]",
         RemoteNodes.AddGuest)
     {
-        Summary = "Make a resource a guest node in a CIB file",
+        Summary = "Make a resource a guest node",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.EditsConfiguration,
         Description = """
-            Mainstay does not run guest nodes, so the command works only with `-f`. RESOURCE is the primitive that runs
-            the virtual machine. The options are `remote-addr`, `remote-port` and `remote-connect-timeout`.
+            RESOURCE is the primitive that runs the virtual machine. The options are `remote-addr`, `remote-port` and
+            `remote-connect-timeout`. The command prepares the running guest as `cluster node add-remote` prepares a
+            host. With `-f` it changes only the file.
             """,
-        Options = [WaitFor("Always refused, because the command works only on a file."), DryRun],
-        Examples = [new("-f plan.xml cluster node add-guest guest2 backup remote-addr=192.0.2.62")],
+        Options = [WaitFor("Wait until the node is online. The default limit is one hour."), DryRun],
+        Examples = [new("cluster node add-guest guest2 backup remote-addr=192.0.2.62")],
     };
 
     private static PcsCommand NodeDeleteRemote => new(
@@ -219,15 +223,19 @@ internal static class ClusterNodeDeclarations
         "NODE",
         RemoteNodes.DeleteRemote)
     {
-        Summary = "Remove a remote node from the configuration",
+        Summary = "Remove a remote node",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.EditsConfiguration,
         Description = """
             Deletes the node's connection resource and all that refers to it. NODE is the name or the address of the
-            node. The command does not contact the remote host.
+            node.
+
+            The command first disables the connection and waits until the node is offline. It then stops and disables
+            the daemon on the host, and removes the key there. `--skip-offline` leaves out a host that does not answer.
+            With `-f` the command changes only the file.
             """,
-        Options = [Flag("no-stop", "Has no effect: the command never stops the connection first."), DryRun],
-        Examples = [new("-f plan.xml cluster node delete-remote edge1")],
+        Options = [Flag("no-stop", "Delete the connection without disabling it first."), Wait, DryRun],
+        Examples = [new("cluster node delete-remote edge1")],
     };
 
     private static PcsCommand NodeDeleteGuest => new(
@@ -241,9 +249,13 @@ internal static class ClusterNodeDeclarations
         Description = """
             Removes the meta attributes that make the resource a node. The resource stays. NODE is the name or the
             address of the node, or the id of the resource.
+
+            The command first puts the node into standby and waits until its resources have left. When the connection
+            has ended, it stops and disables the daemon in the guest, and removes the key there. `--skip-offline` leaves
+            out a guest that does not answer. With `-f` the command changes only the file.
             """,
-        Options = [WaitForNode, DryRun],
-        Examples = [new("-f plan.xml cluster node delete-guest guest1")],
+        Options = [Wait, DryRun],
+        Examples = [new("cluster node delete-guest guest1")],
     };
 
     /// <summary>The commands, in the order of the manual.</summary>

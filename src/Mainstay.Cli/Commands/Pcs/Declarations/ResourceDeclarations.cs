@@ -143,7 +143,7 @@ internal static class ResourceDeclarations
             and `migration-threshold`.
 
             `clone` runs the resource on several nodes. `promotable` does so with one copy in the promoted role.
-            `bundle` puts it into an existing bundle, which Mainstay can plan with `-f` but not run.
+            `bundle` puts it into an existing bundle.
             """,
         Options =
         [

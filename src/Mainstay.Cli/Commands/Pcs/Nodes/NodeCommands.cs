@@ -73,17 +73,17 @@ internal static class NodeCommands
     {
         if (session.Options.Has("all"))
         {
-            return [.. CibTree.Nodes(session.Cib)];
+            return NodeSection.Hosts(session.Cib);
         }
 
         if (names.Count > 0)
         {
-            var known = CibTree.Nodes(session.Cib).Select(n => n.Text("uname") ?? "").ToList();
+            var known = NodeSection.Names(session.Cib);
             var missing = names.Where(name => !known.Contains(name)).Select(name => Report.Error(
                 "node-not-found",
                 $"Node '{name:id}' does not appear to exist in configuration{Suggestion.ForNode(name, known):hint}",
                 ReportCategory.NotFound)).ToList();
-            return missing.Count > 0 ? throw new CommandFailure(missing) : [.. names.Select(session.Node)];
+            return missing.Count > 0 ? throw new CommandFailure(missing) : [.. names.Distinct(StringComparer.Ordinal).Select(session.Node)];
         }
 
         if (!session.Store.KnowsNodes)

@@ -1,32 +1,30 @@
 using System.Xml.Linq;
-
-using UnsupportedKind = Mainstay.Cib.UnsupportedKind;
-using UnsupportedResource = Mainstay.Cib.UnsupportedResource;
+using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
-/// <summary>
-/// Remote and guest nodes in a CIB. A file may have them, for planning or for a Pacemaker; a running cluster refuses new ones itself, and
-/// says what to do instead.
-/// </summary>
+/// <summary>Adds and deletes remote and guest nodes. On a running cluster the commands also prepare or clear the host.</summary>
 internal static class RemoteNodes
 {
     /// <summary><c>cluster node add-remote NODE [ADDRESS] ...</c>.</summary>
     public static int AddRemote(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count == 0) throw new UsageFailure();
-        RefuseLive(session, args[0], UnsupportedKind.RemoteNode, "");
         var hasAddress = args is [_, not ("op" or "meta") and var second, ..] && !PcsArguments.IsPair(second);
         if (args.Any(word => word.StartsWith("server=", StringComparison.Ordinal)))
         {
             throw new UsageFailure(Message.Of("remote-address-form", "give the address without 'server='"));
         }
 
-        string[] words = [$"server={args[hasAddress ? 1 : 0]}", .. args.Skip(hasAddress ? 2 : 1)];
-        var primitive = ResourceCreate.Primitive(session, args[0], RemoteNodeEdits.ConnectionAgent, words);
+        var node = args[0];
+        var address = hasAddress ? args[1] : DefaultAddress(session, node);
+        string[] words = [$"server={address}", .. args.Skip(hasAddress ? 2 : 1)];
+        var primitive = ResourceCreate.Primitive(session, node, RemoteNodeEdits.ConnectionAgent, words);
         RemoteNodeEdits.CheckNew(session, primitive);
         ResourceEdits.Add(session, primitive);
-        session.Push();
+        Admit(session, node, address);
+        AwaitedState.CheckNew(session, primitive);
         return 0;
     }
 
@@ -34,29 +32,22 @@ internal static class RemoteNodes
     public static int AddGuest(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count < 2) throw new UsageFailure();
-        RefuseLive(session, args[1], UnsupportedKind.GuestNode, args[0]);
-        RemoteNodeEdits.AddGuest(session, args[0], args[1], PcsArguments.Pairs(args.Skip(2)));
-        session.Push();
-        return 0;
+        var node = args[0];
+        var options = new Dictionary<string, string>(PcsArguments.Pairs(args.Skip(2)), StringComparer.Ordinal);
+        var address = options.GetValueOrDefault("remote-addr") ?? DefaultAddress(session, node);
+        options["remote-addr"] = address;
+        RemoteNodeEdits.AddGuest(session, node, args[1], options);
+        Admit(session, node, address);
+        if (!ChangesHosts(session) || !session.Options.Has("wait") || StateOf(session).FindNode(node) is { Online: true }) return 0;
+        throw CommandFailure.Of(
+            "awaited-guest-offline", $"the guest node {node:node} was added, but it is not online: 'mainstay explain {node:_}' says why");
     }
 
     /// <summary><c>cluster node delete-remote NODE|ADDRESS</c>.</summary>
-    public static int DeleteRemote(PcsSession session, IReadOnlyList<string> args)
-    {
-        if (args is not [var key]) throw new UsageFailure();
-        RemoteNodeEdits.DeleteRemote(session, key);
-        session.Push();
-        return 0;
-    }
+    public static int DeleteRemote(PcsSession session, IReadOnlyList<string> args) => Delete(session, args, isGuest: false);
 
     /// <summary><c>cluster node delete-guest NODE|ADDRESS|RESOURCE</c>.</summary>
-    public static int DeleteGuest(PcsSession session, IReadOnlyList<string> args)
-    {
-        if (args is not [var key]) throw new UsageFailure();
-        RemoteNodeEdits.DeleteGuest(session, key);
-        session.Push();
-        return 0;
-    }
+    public static int DeleteGuest(PcsSession session, IReadOnlyList<string> args) => Delete(session, args, isGuest: true);
 
     /// <summary>Guest nodes come and go by their own commands.</summary>
     public static void CheckMetaChange(PcsSession session, XElement resource, Dictionary<string, string> meta)
@@ -75,11 +66,115 @@ internal static class RemoteNodes
             $"this command is not sufficient for a guest node, use 'pcs cluster node {command:command}'"));
     }
 
-    private static void RefuseLive(PcsSession session, string resource, UnsupportedKind kind, string node)
+    private static bool ChangesHosts(PcsSession session) => session.IsLive && !session.Options.Has("dry-run");
+
+    private static string DefaultAddress(PcsSession session, string node) =>
+        session.IsLive ? new RemoteHosts(session.Hosts).DefaultAddress(node) : node;
+
+    private static void Admit(PcsSession session, string node, string address)
     {
-        if (!session.IsLive) return;
-        var unsupported = new UnsupportedResource(
-            resource, kind, new XElement("nvpair", new XAttribute("value", node)));
-        throw new CommandFailure(new Report(ReportSeverity.Error, unsupported.Detail));
+        if (session.IsLive) new RemoteHosts(session.Hosts).RefuseMember(node, address);
+        if (!ChangesHosts(session))
+        {
+            session.Push();
+            return;
+        }
+
+        Rehearse(session);
+        new RemoteHosts(session.Hosts).Add(node, () => session.Write());
+        session.WaitIfAsked();
     }
+
+    private static void Rehearse(PcsSession session)
+    {
+        _ = ClusterWait.Limit(session.Options["wait"]);
+        session.Rehearse();
+    }
+
+    // The daemon is stopped only after its node is offline. Pacemaker 2.1.5's daemon cannot end in order, and its host would be fenced.
+    private static int Delete(PcsSession session, IReadOnlyList<string> args, bool isGuest)
+    {
+        if (args is not [var key]) throw new UsageFailure();
+        var resources = RemoteNodeEdits.Find(session, key, isGuest);
+        var ids = resources.ConvertAll(resource => resource.Id());
+        var nodes = resources.ConvertAll(resource => RemoteNodeEdits.NodeName(resource)!);
+        Remove(session, ids, isGuest);
+        if (!ChangesHosts(session))
+        {
+            session.Push();
+            return 0;
+        }
+
+        Rehearse(session);
+        session.Discard();
+        var hosts = new RemoteHosts(session.Hosts);
+        var reached = hosts.ReachLeaving(nodes);
+        var drains = !session.Options.Has("no-stop");
+        if (drains) Drain(session, nodes, isGuest);
+
+        // While the CIB has the node, the command can be repeated. A guest's connection ends only with its definition.
+        var isDisconnected = drains && !isGuest;
+        if (isDisconnected) reached.ForEach(hosts.Clear);
+        session.Discard();
+        Remove(session, ids, isGuest);
+        session.Write();
+        if (isDisconnected || reached.Count == 0)
+        {
+            session.WaitIfAsked();
+            return 0;
+        }
+
+        AwaitDisconnection(session, reached);
+        reached.ForEach(hosts.Clear);
+        return 0;
+    }
+
+    private static void Remove(PcsSession session, List<string> ids, bool isGuest)
+    {
+        var resources = ids.ConvertAll(session.Resource);
+        if (isGuest) RemoteNodeEdits.DeleteGuest(session, resources);
+        else RemoteNodeEdits.DeleteRemote(session, resources);
+    }
+
+    // A guest's connection cannot be disabled without its machine, so a guest goes into standby instead.
+    private static void Drain(PcsSession session, List<string> nodes, bool isGuest)
+    {
+        foreach (var node in nodes)
+        {
+            session.Emit(Report.Info("remote-draining", $"Moving the resources off {node:node} before deleting it"));
+            if (isGuest) NodeEdits.SetAttributes(session, session.Node(node), [new("standby", "on")]);
+            else ResourceEdits.SetMeta(session, session.Resource(node), [new("target-role", "Stopped")]);
+        }
+
+        session.Write();
+        ClusterWait.UntilIdle(session, session.Options["wait"]);
+        var state = StateOf(session);
+        foreach (var node in nodes.Where(node => isGuest ? IsInUse(state, node) : IsConnected(state, node)))
+        {
+            var undo = isGuest ? "node unstandby" : "resource enable";
+            throw CommandFailure.Of(
+                "remote-still-in-use",
+                $"{node:node} is still in use, so it was not deleted: 'mainstay status' shows by what. Repeat the command "
+                + $"afterwards, or keep the node with 'mainstay {undo:command} {node:_}'");
+        }
+    }
+
+    private static void AwaitDisconnection(PcsSession session, List<string> nodes)
+    {
+        ClusterSettling.TryWait(session.Context, ClusterWait.Limit(session.Options["wait"]));
+        var state = StateOf(session);
+        if (nodes.Find(node => IsConnected(state, node)) is not { } connected) return;
+        throw CommandFailure.Of(
+            "remote-still-connected",
+            $"{connected:node} was deleted, but its connection has not ended, so its daemon still runs. When 'mainstay status' no "
+            + $"longer shows the node, {RemoteHosts.ClearByHand(connected):remedy}");
+    }
+
+    private static bool IsInUse(ClusterState state, string node) => state.FindNode(node) is { ActiveResources.Count: > 0 };
+
+    private static bool IsConnected(ClusterState state, string node) =>
+        IsInUse(state, node) || state.FindResource(node) is { ActiveNodes.Count: > 0 };
+
+    private static ClusterState StateOf(PcsSession session) =>
+        ClusterSnapshot.Read(session.Store.Read(), session.Context.Now.ToUnixTimeSeconds()).State;
 }

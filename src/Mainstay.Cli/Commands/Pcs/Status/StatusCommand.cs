@@ -198,11 +198,6 @@ internal static class StatusCommand
         }
 
         session.Show(StatusListings.All(snapshot, options, ClusterName(session, snapshot), now));
-        foreach (var unsupported in snapshot.Unsupported)
-        {
-            ListingWriter.WriteLine(session.Context, unsupported.Message, Tone.Warning);
-        }
-
         var daemons = new Listing("Daemons", "Daemon", "State", "At boot");
         foreach (var (name, isActive, isEnabled) in snapshot.IsLive ? Daemons(session) : [])
         {

@@ -20,6 +20,7 @@ internal static class StatusJson
                 ("name", n.Name),
                 ("id", n.Id),
                 ("kind", n.Kind.ToString().ToLowerInvariant()),
+                ("owner", NodeConnections.OwnerOf(n)),
                 ("state", NodeWords.Text(n)),
                 ("online", n.Online),
                 ("unclean", n.Unclean),
@@ -30,7 +31,9 @@ internal static class StatusJson
             ("resources", Json.Array(state.Resources.Where(r => !r.IsImplicit).Select(Resource))),
             ("health", Health(health)),
             ("watchdogs", Watchdogs(snapshot.Watchdogs)),
-            ("unsupported", Json.Array(snapshot.Unsupported.Select(u => Json.Object(("resource", u.Id), ("reason", u.Message))))),
+
+            // Released versions have this member, so scripts may read it.
+            ("unsupported", new JsonArray()),
             ("failures", Json.Array(state.FailedOperations.Where(f => !f.IsMaskableProbe).Select(f => Json.Object(
                 ("resource", f.ResourceId),
                 ("operation", f.Task),
