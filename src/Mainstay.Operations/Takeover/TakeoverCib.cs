@@ -38,13 +38,8 @@ public sealed class TakeoverCib(CibDocument document, DateTimeOffset now)
     /// <summary>Whether a manager that stops would leave every service running.</summary>
     internal bool IsFrozen => Primitives.All(resource => !resource.IsManaged);
 
-    /// <summary>Where the services run. Fence devices are left out, because they end with their manager.</summary>
-    internal IEnumerable<string> Places =>
-        from resource in Primitives
-        where resource.AgentClass != "stonith"
-        from node in resource.ActiveNodes
-        let role = resource.CurrentRole == Role.Promoted ? ", promoted" : ""
-        select $"{ResourceFamily.ConfiguredId(resource)} ({node.Name}{role})";
+    /// <summary>Where the services run.</summary>
+    internal IEnumerable<string> Places => PlacesOn(_ => true);
 
     /// <summary>The resources that have failed, each with its node.</summary>
     internal IEnumerable<string> Failures =>
@@ -66,6 +61,41 @@ public sealed class TakeoverCib(CibDocument document, DateTimeOffset now)
     internal static bool Disturbs(string? task, string? agentClass) =>
         task is "stonith" || (agentClass is not (null or "stonith")
             && task is not ("monitor" or "cancel" or "notify" or "delete" or "lrm_delete" or "clear_failcount"));
+
+    /// <summary>The services on some nodes. Fence devices and connections are left out, because they end with their manager.</summary>
+    internal IEnumerable<string> PlacesOn(Func<ClusterNode, bool> isMeant) =>
+        from resource in Primitives
+        where resource.AgentClass != "stonith"
+        where !RemoteNodeList.IsConnectionAgent(resource.AgentClass, resource.Provider, resource.AgentType)
+        from node in resource.ActiveNodes
+        where isMeant(node)
+        let role = resource.CurrentRole == Role.Promoted ? ", promoted" : ""
+        select $"{ResourceFamily.ConfiguredId(resource)} ({node.Name}{role})";
+
+    /// <summary>
+    /// Whether a planned action, written as <c>KEY (NODE)</c>, only brings back what this CIB has on its remote and guest nodes. It
+    /// makes a connection, or it starts a service on the node where that still runs.
+    /// </summary>
+    internal bool IsReconnection(string action)
+    {
+        if (action.TrimEnd(')').Split("_start_0 (") is not [var instance, var name]) return false;
+        if (State.FindNode(instance) is { IsRemoteOrGuest: true }) return true;
+        return State.FindNode(name) is { IsRemoteOrGuest: true } node
+            && node.ActiveResources.Any(resource => ResourceFamily.ConfiguredId(resource) == ResourceStatus.BaseId(instance));
+    }
+
+    /// <summary>The CIB as new managers have it, which have not connected to any remote or guest node.</summary>
+    internal TakeoverCib WithoutConnections()
+    {
+        var copy = document.Clone();
+        copy.Status?.Elements("node_state")
+            .Where(state => State.FindNode(state.Value("uname") ?? "") is { IsRemoteOrGuest: true })
+            .Remove();
+        copy.Status?.Descendants("lrm_resource")
+            .Where(history => RemoteNodeList.IsConnectionAgent(history.Value("class"), history.Value("provider"), history.Value("type")))
+            .Remove();
+        return new TakeoverCib(copy, now);
+    }
 
     internal IEnumerable<XElement> PropertiesNamed(string name) => Properties.Where(pair => pair.Value("name") == name);
 

@@ -41,19 +41,55 @@ internal static class TakeoverCibRules
         else
         {
             findings.AddRange(Status(cib));
+            findings.AddRange(ActionsWithoutConnections(cib));
         }
 
         if (isValid) findings.AddRange(InterruptedServices(cib));
+        findings.AddRange(RemoteDaemons(cib));
         return findings;
+    }
+
+    private static IEnumerable<TakeoverFinding> RemoteDaemons(TakeoverCib cib)
+    {
+        var nodes = RemoteNodeList.Read(cib.Document.Section("resources")).Nodes;
+        if (nodes.Count == 0) yield break;
+        yield return Note(Message.Of(
+            "takeover-remote-nodes",
+            $"the remote and guest nodes {Message.Join(ListStyle.And, nodes.Select(node => node.Name)):nodes} keep their daemon, "
+            + $"and their services run on. Their connections are dropped in maintenance mode, and are made again when it ends. "
+            + $"Their transient attributes are lost"));
+    }
+
+    // The new managers do not know what runs on a remote node until they have connected to it.
+    private static IEnumerable<TakeoverFinding> ActionsWithoutConnections(TakeoverCib cib)
+    {
+        if (!cib.State.Nodes.Any(node => node.IsRemoteOrGuest)) yield break;
+        var actions = cib.WithoutConnections().PlannedActions()
+            .Except(cib.PlannedActions(), StringComparer.Ordinal)
+            .Where(action => !cib.IsReconnection(action))
+            .ToList();
+        foreach (var node in cib.State.Nodes.Where(node => node is { IsRemoteOrGuest: true, Online: false }))
+        {
+            if (actions.RemoveAll(action => action.StartsWith($"stonith-{node.Name}-", StringComparison.Ordinal)) == 0) continue;
+            yield return Problem(Message.Of(
+                "takeover-remote-offline",
+                $"the remote node {node.Name:node} is offline, so the new cluster would fence it: bring it online, or delete it"));
+        }
+
+        if (actions.Count == 0) yield break;
+        var planned = Message.Of(
+            "takeover-remote-unseen",
+            $"before it has seen what runs on the remote and guest nodes, the cluster would run "
+            + $"{Message.Join(ListStyle.And, actions):actions}, so a service could run twice: keep these services on their nodes "
+            + $"with location constraints, or move them to members for the change");
+        yield return CibBoolean.IsTrue(cib.MaintenanceMode) ? Note(planned) : Problem(planned);
     }
 
     private static TakeoverFinding FindingOf(CibProblem problem) =>
         problem.Severity == CibSeverity.Error ? Problem(problem.ToReport().Message) : Note(problem.ToReport().Message);
 
     private static IEnumerable<TakeoverFinding> ForMainstay(TakeoverCib cib) =>
-        UnsupportedResource.Find(cib.Document.Section("resources")).Select(resource => resource.Detail)
-            .Concat(cib.AgentUsers.Select(ObstacleOf).OfType<Message>())
-            .Select(Problem);
+        cib.AgentUsers.Select(ObstacleOf).OfType<Message>().Select(Problem);
 
     private static Message? ObstacleOf(XElement resource) => (resource.Value("class"), resource.Value("type")) switch
     {

@@ -48,8 +48,16 @@ internal sealed class TakeoverSteps(
 
         hosts.WaitUntilIdle();
         var cib = ReadCib();
-        var differences = Differences(cib);
-        if (differences.Count == 0)
+        var unseen = StaysInMaintenance ? Unseen(cib) : [];
+        var differences = Differences(cib, unseen);
+        if (differences.Count == 0 && unseen.Count > 0)
+        {
+            context.Emit(Report.Warning(
+                "takeover-remote-unchecked",
+                $"The services on the members run where they ran before. The cluster cannot see "
+                + $"{Message.Join(ListStyle.And, unseen):resources} until maintenance mode ends."));
+        }
+        else if (differences.Count == 0)
         {
             context.Emit(Report.Info("takeover-in-place", "All services run where they ran before."));
         }
@@ -194,8 +202,10 @@ internal sealed class TakeoverSteps(
         WaitUntilOnline();
         hosts.WaitUntilIdle();
         var cib = ReadCib();
-        var surprises = Differences(cib);
-        var actions = StaysInMaintenance ? [] : hosts.Simulate(cib.WithoutMaintenanceMode());
+        var surprises = Differences(cib, Unseen(cib));
+        var snapshot = Snapshot;
+        var planned = StaysInMaintenance ? [] : hosts.Simulate(cib.WithoutMaintenanceMode());
+        var actions = planned.Where(action => !snapshot.IsReconnection(action)).ToList();
         if (actions.Count > 0)
         {
             surprises.Add(Report.Error(
@@ -220,9 +230,12 @@ internal sealed class TakeoverSteps(
         hosts.SetMaintenanceMode(Record.MaintenanceMode);
     }
 
-    private List<Report> Differences(TakeoverCib cib)
+    /// <summary>The services on remote and guest nodes to which the new managers have not connected yet.</summary>
+    private List<string> Unseen(TakeoverCib cib) => [.. Snapshot.PlacesOn(node => node.IsRemoteOrGuest && !cib.IsOnline(node.Name))];
+
+    private List<Report> Differences(TakeoverCib cib, List<string> unseen)
     {
-        var before = Snapshot.Places.ToList();
+        var before = Snapshot.Places.Except(unseen, StringComparer.Ordinal).ToList();
         return
         [
             .. before.Except(cib.Places, StringComparer.Ordinal).Select(place =>

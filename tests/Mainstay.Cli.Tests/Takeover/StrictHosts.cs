@@ -30,9 +30,16 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     public bool WaitsForAll { get; set; }
 
+    /// <summary>The constraints of a cluster whose service "job" runs on the remote node "far"; null for a cluster without them.</summary>
+    public string? RemoteConstraints { get; init; }
+
     public List<string> Planned { get; } = [];
 
     public override long TimestampFrequency => 1;
+
+    // New managers do not connect in maintenance mode.
+    private bool IsConnected => RemoteConstraints is not null && _isLoaded
+        && (MaintenanceMode != "true" || !Changes.Exists(change => change.StartsWith("stop ", StringComparison.Ordinal)));
 
     private IEnumerable<StrictHost> Included => All.Where(host => !host.IsLeftOut);
 
@@ -220,14 +227,29 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
         const string Service = """
             <clone id="webs"><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></clone>
             """;
+        const string Remote = """
+            <primitive id="far" class="ocf" provider="pacemaker" type="remote"/>
+            <primitive id="job" class="ocf" provider="heartbeat" type="Dummy"/>
+            """;
+        const string Placement = """
+            <rsc_location id="far-home" rsc="far" node="n1" score="100"/>
+            <rsc_location id="webs-not-far" rsc="webs" node="far" score="-INFINITY"/>
+            """;
+        var hasRemote = _isLoaded && RemoteConstraints is not null;
+        var remoteState = $"""
+            <node_state id="far" uname="far" remote_node="true" in_ccm="true">
+            <lrm id="far"><lrm_resources>{Started("job", "heartbeat", "Dummy")}</lrm_resources></lrm></node_state>
+            """;
         return $"""
             <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="{_epoch}" num_updates="0" have-quorum="1">
             <configuration><crm_config><cluster_property_set id="options">
             {Pair("stonith-enabled", "false")}{Pair("maintenance-mode", MaintenanceMode)}{Pair("cluster-delay", Delay)}
             </cluster_property_set></crm_config>
             <nodes>{string.Concat(Nodes.Select(node => $"<node id='{node[1]}' uname='{node}'/>"))}</nodes>
-            <resources>{(_isLoaded ? Service : "")}</resources><constraints/></configuration>
-            <status>{string.Concat(All.Where(host => host.RunsManager && !host.IsDown).Select(StateOf))}</status></cib>
+            <resources>{(_isLoaded ? Service : "")}{(hasRemote ? Remote : "")}</resources>
+            <constraints>{(hasRemote ? Placement + RemoteConstraints : "")}</constraints></configuration>
+            <status>{string.Concat(All.Where(host => host.RunsManager && !host.IsDown).Select(StateOf))}
+            {(IsConnected ? remoteState : "")}</status></cib>
             """;
     }
 
@@ -237,20 +259,23 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
     private static string Pair(string name, string? value) =>
         value is null ? "" : $"<nvpair id='{name}-{value}' name='{name}' value='{value}'/>";
 
+    private static string Started(string id, string provider, string type) => $"""
+        <lrm_resource id="{id}" class="ocf" provider="{provider}" type="{type}">
+        <lrm_rsc_op id="{id}_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0"
+         transition-key="1:1:0:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>
+        """;
+
     private string StateOf(StrictHost host)
     {
-        const string History = """
-            <lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy">
-            <lrm_rsc_op id="web_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0"
-             transition-key="1:1:0:x" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>
-            """;
+        var service = _isLoaded && host.RunsService ? Started("web", "heartbeat", "Dummy") : "";
+        var connection = IsConnected && host.Name == "n1" ? Started("far", "pacemaker", "remote") : "";
         var id = host.Name[1];
         return $"""
             <node_state id="{id}" uname="{host.Name}" in_ccm="true" crmd="online" join="member" expected="member">
             <transient_attributes id="{id}"><instance_attributes id="status-{id}">
             {string.Concat(host.Attributes.Select(pair => Pair(pair.Key, pair.Value)))}
             </instance_attributes></transient_attributes>
-            <lrm id="{id}"><lrm_resources>{(_isLoaded && host.RunsService ? History : "")}</lrm_resources></lrm>
+            <lrm id="{id}"><lrm_resources>{service}{connection}</lrm_resources></lrm>
             </node_state>
             """;
     }

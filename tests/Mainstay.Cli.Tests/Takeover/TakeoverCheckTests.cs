@@ -32,7 +32,6 @@ public sealed class TakeoverCheckTests
     }
 
     [Theory]
-    [InlineData("class='ocf' provider='pacemaker' type='remote'", "", "is a remote node")]
     [InlineData("class='ocf' provider='pacemaker' type='controld'", "", "needs DLM")]
     [InlineData("class='ocf' provider='pacemaker' type='booth-site'", "", "runs booth")]
     [InlineData("class='stonith' type='external/sbd'", "", "needs sbd")]
@@ -43,7 +42,48 @@ public sealed class TakeoverCheckTests
         AssertProblem(complaint, CheckFile("<resources>", $"<resources><primitive id='x' {agent}/>", option));
 
     [Fact]
-    public void Guest_nodes_and_bundles_are_named_together()
+    public void A_service_that_only_stickiness_keeps_on_a_remote_node_could_run_twice()
+    {
+        var hosts = new StrictHosts(ClusterStack.Pacemaker)
+        {
+            RemoteConstraints = "<rsc_location id='job-home' rsc='job' node='n2' score='10'/>",
+        };
+        const string Sticky = """
+            <rsc_defaults><meta_attributes id="defaults"><nvpair id="sticky" name="resource-stickiness" value="100"/></meta_attributes>
+            </rsc_defaults></configuration>
+            """;
+
+        var result = hosts.Run("check --xml-file -", hosts.CibText().Replace("</configuration>", Sticky, StringComparison.Ordinal));
+
+        AssertProblem("job_start_0 .n2., so a service could run twice", result);
+    }
+
+    [Fact]
+    public void A_cluster_with_connected_nodes_of_all_kinds_has_no_problem()
+    {
+        var result = _hosts.Run("check --xml-file -", File.ReadAllText(ClusterTools.RemoteNodeToolTests.RecordedPath));
+
+        Assert.DoesNotContain("Problem:", result.Text, StringComparison.Ordinal);
+        Assert.Contains("keep their daemon", result.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_disabled_remote_node_would_be_fenced()
+    {
+        var cib = _hosts.CibText()
+            .Replace("name='stonith-enabled' value='false'", "name='stonith-enabled' value='true'", StringComparison.Ordinal)
+            .Replace("</status>", "<node_state id='far' uname='far' remote_node='true'/></status>", StringComparison.Ordinal)
+            .Replace("<resources>", """
+                <resources><primitive id="power" class="stonith" type="fence_test"/>
+                <primitive id="far" class="ocf" provider="pacemaker" type="remote">
+                <meta_attributes id="m"><nvpair id="off" name="target-role" value="Stopped"/></meta_attributes></primitive>
+                """, StringComparison.Ordinal);
+
+        AssertProblem("far is offline, so the new cluster would fence it", _hosts.Run("check --xml-file -", cib));
+    }
+
+    [Fact]
+    public void Guest_nodes_and_bundles_are_only_noted()
     {
         var result = CheckFile("<resources>", """
             <resources>
@@ -53,8 +93,8 @@ public sealed class TakeoverCheckTests
             <primitive id="inner" class="ocf" provider="heartbeat" type="Dummy"/></bundle>
             """);
 
-        AssertProblem("'vm' is a guest node", result);
-        AssertProblem("bundle 'box'", result);
+        Assert.Matches("Note: .*guest and box-0 keep their daemon", result.Text);
+        Assert.DoesNotContain("supported", result.Text, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -12,6 +12,37 @@ public sealed class TakeoverRunTests
     };
 
     [Theory]
+    [InlineData(null, "All services run where they ran before")]
+    [InlineData("true", "cannot see job (far) until maintenance mode ends")]
+    public void A_remote_node_is_connected_again_when_maintenance_mode_ends(string? maintenance, string result)
+    {
+        var hosts = new StrictHosts(ClusterStack.Pacemaker)
+        {
+            MaintenanceMode = maintenance,
+            RemoteConstraints = "<rsc_location id='job-home' rsc='job' node='far' score='100'/>",
+        };
+        hosts.Planned.AddRange(["far_start_0 (n2)", "job_start_0 (far)"]);
+
+        var (code, text) = hosts.Run(To(ClusterStack.Mainstay));
+
+        Assert.True(code == 0 && text.Contains(result, StringComparison.Ordinal), text);
+    }
+
+    [Fact]
+    public void A_service_of_a_remote_node_is_not_started_elsewhere()
+    {
+        var hosts = new StrictHosts(ClusterStack.Pacemaker)
+        {
+            RemoteConstraints = "<rsc_location id='job-home' rsc='job' node='far' score='100'/>",
+        };
+        hosts.Planned.Add("job_start_0 (n2)");
+
+        Fail(hosts, To(ClusterStack.Mainstay), "would run job_start_0");
+
+        Assert.Equal("true", hosts.MaintenanceMode);
+    }
+
+    [Theory]
     [MemberData(nameof(Beginnings))]
     public void A_command_that_is_killed_after_any_change_is_resumed(ClusterStack from, string? maintenance)
     {
