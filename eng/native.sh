@@ -52,6 +52,8 @@ native() {
     [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
     # All pages of the web interface's program end up in memory, and it spends its time waiting for the API.
     [ "$project" != Web ] || aim=Size
+    # The remote daemon runs in small guests and containers, and waits for agents.
+    [ "$project" != Remote ] || aim=Size
     # A remote node may be a small container, and its daemon only waits for agents.
     [ "$project" != Remote ] || aim=Size
     dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" "${fixed[@]}" "$@" \

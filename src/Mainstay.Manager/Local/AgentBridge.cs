@@ -27,7 +27,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
 
     public void Run(RunAction run)
     {
-        var action = AgentActions.Of(run);
+        var action = ExecutorActions.Of(run);
         _batch.Expect(action);
         executor.Submit(action);
     }
@@ -140,7 +140,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
     {
         var metadata = result.Metadata ?? known.GetValueOrDefault(result.Action.Agent);
         if (metadata is not null) known[result.Action.Agent] = metadata;
-        return AgentActions.OutcomeOf(result, metadata);
+        return ExecutorActions.OutcomeOf(result, metadata);
     }
 
     private static RunAction Describe(ResourceAction action) => new()

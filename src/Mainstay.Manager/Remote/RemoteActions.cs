@@ -35,7 +35,7 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
         {
             switch (order)
             {
-                case RunAction run: Run(AgentActions.Of(run)); break;
+                case RunAction run: Run(ExecutorActions.Of(run)); break;
                 case CoreCancel cancel: Send(ExecutorMessages.Cancel(cancel.ResourceId, cancel.Name, cancel.IntervalMs)); break;
                 case ForgetResource forget: Forget(forget.ResourceId); break;
                 default: throw new InvalidOperationException($"no way to carry out {order.GetType().Name} on a remote node");
@@ -68,7 +68,7 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
 
         var metadata = action is null ? null : await FindMetadataAsync(action.Agent).ConfigureAwait(false);
         var parameters = action is null ? result.Parameters : null;
-        services.Loop.Post(new RemoteResultInput(session, AgentActions.OutcomeOf(result, metadata), parameters));
+        services.Loop.Post(new RemoteResultInput(session, ExecutorActions.OutcomeOf(result, metadata), parameters));
     }
 
     private void Send(XElement request) => send(request, nextNumber());

@@ -18,7 +18,7 @@ internal sealed class RemoteBridge(RemoteServices services) : IDisposable
             case OpenRemote open:
                 // The core never closes an attempt that has failed by itself, so the next one takes its place.
                 foreach (var earlier in _sessions.Keys.Where(session => session.Node == open.Session.Node).ToList()) Close(earlier);
-                var opened = new RemoteConnection(open, services);
+                var opened = new DaemonConnection(open, services);
                 Begin(open.Session, opened, opened.RunAsync);
                 break;
             case AwaitRemote wait: Begin(wait.Session, connection: null, closed => AwaitListenerAsync(wait, closed)); break;
@@ -36,7 +36,7 @@ internal sealed class RemoteBridge(RemoteServices services) : IDisposable
         foreach (var session in _sessions.Keys.ToList()) Close(session);
     }
 
-    private void Begin(RemoteSession session, RemoteConnection? connection, Func<CancellationToken, Task> run)
+    private void Begin(RemoteSession session, DaemonConnection? connection, Func<CancellationToken, Task> run)
     {
         var closing = new CancellationTokenSource();
         var closed = closing.Token;
@@ -59,7 +59,7 @@ internal sealed class RemoteBridge(RemoteServices services) : IDisposable
             try
             {
                 var port = services.Settings.ResolvePort(wait.Port);
-                using var socket = await RemoteConnection.DialAsync(wait.Server, port, closed).ConfigureAwait(false);
+                using var socket = await DaemonConnection.DialAsync(wait.Server, port, closed).ConfigureAwait(false);
                 services.Loop.Post(new RemoteSignalInput(wait.Session, RemoteSignal.Alive));
                 return;
             }
@@ -70,5 +70,5 @@ internal sealed class RemoteBridge(RemoteServices services) : IDisposable
         }
     }
 
-    private sealed record Entry(RemoteConnection? Connection, CancellationTokenSource Closing);
+    private sealed record Entry(DaemonConnection? Connection, CancellationTokenSource Closing);
 }

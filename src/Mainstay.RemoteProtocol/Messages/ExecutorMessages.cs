@@ -86,7 +86,8 @@ public static class ExecutorMessages
     }
 
     /// <summary>The element with the data of a request; an empty one if there is none.</summary>
-    public static XElement DataOf(XElement request) => request.Element("lrmd_calldata")?.Elements().FirstOrDefault() ?? new XElement("none");
+    public static XElement DataOf(XElement request) =>
+        request.Element("lrmd_calldata")?.Elements().FirstOrDefault() ?? new XElement("none");
 
     /// <summary>The attributes that name a resource and its agent.</summary>
     public static XAttribute?[] Describe(string resource, AgentId agent) =>

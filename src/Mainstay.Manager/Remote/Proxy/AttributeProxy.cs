@@ -46,7 +46,8 @@ internal sealed class AttributeProxy(ProxyContext context) : IToolService
     }
 
     /// <summary>The tools do not know the name of their own node.</summary>
-    private string NodeOf(XElement call) => call.Text("attr_host") is { Length: > 0 } and not "localhost" and var node ? node : context.Node;
+    private string NodeOf(XElement call) =>
+        call.Text("attr_host") is { Length: > 0 } and not "localhost" and var node ? node : context.Node;
 
     private async Task<XElement> QueryAsync(XElement call)
     {

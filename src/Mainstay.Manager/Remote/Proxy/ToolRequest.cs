@@ -42,7 +42,8 @@ internal sealed class ToolRequest(ProxyMessage message, Func<ProxyMessage, bool>
         Forward(new ProxyMessage(ProxyOperation.Response, message.Session) { Number = message.Number, Content = answer });
     }
 
-    public void Notify(XElement notification) => Forward(new ProxyMessage(ProxyOperation.Event, message.Session) { Content = notification });
+    public void Notify(XElement notification) =>
+        Forward(new ProxyMessage(ProxyOperation.Event, message.Session) { Content = notification });
 
     /// <summary>Releases a tool that still blocks.</summary>
     public void Acknowledge()

@@ -10,7 +10,7 @@ namespace Mainstay.Manager.Remote;
 /// One connection to the daemon of a remote node (spec/remote.md section 4). It decides nothing: what happens goes to the core. Whatever
 /// the daemon sends can end this connection, and nothing else.
 /// </summary>
-internal sealed class RemoteConnection(OpenRemote order, RemoteServices services)
+internal sealed class DaemonConnection(OpenRemote order, RemoteServices services)
 {
     /// <summary>After so many documents the reader waits for the core, so that a daemon cannot fill this manager's memory.</summary>
     private const int DocumentsPerTurn = 64;
@@ -121,9 +121,9 @@ internal sealed class RemoteConnection(OpenRemote order, RemoteServices services
             if (order.WatchdogMs is { } watchdogMs) await CheckWatchdogAsync(watchdogMs, limit.Token).ConfigureAwait(false);
             return Describe(welcome);
         }
-        catch (OperationCanceledException) when (!ended.IsCancellationRequested)
+        catch (OperationCanceledException late) when (!ended.IsCancellationRequested)
         {
-            throw new IOException($"the daemon has not answered within {s_greetingLimit.TotalSeconds} s");
+            throw new IOException($"the daemon has not answered within {s_greetingLimit.TotalSeconds} s", late);
         }
     }
 

@@ -4,7 +4,7 @@ using Mainstay.Manager.Core;
 namespace Mainstay.Manager.Local;
 
 /// <summary>Translates between the core's actions and those of an executor, on this node or on a remote one.</summary>
-internal static class AgentActions
+internal static class ExecutorActions
 {
     public static ResourceAction Of(RunAction run) => new()
     {
