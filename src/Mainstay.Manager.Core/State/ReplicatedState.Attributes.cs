@@ -88,14 +88,18 @@ internal sealed partial class ReplicatedState
         return [.. node.Attributes.Keys.Where(name => pattern.IsMatch(name) && isSeen(node, name))];
     }
 
-    private bool IsKnown(string name) => Data.Dampenings.ContainsKey(name) || FindAttribute(name) is not null;
+    private bool IsKnown(string name) =>
+        Data.Dampenings.ContainsKey(name) || Data.Nodes.Values.Any(node => node.Attributes.ContainsKey(name));
 
-    /// <summary>The attribute on some node that has it: all nodes' values of a name are of one kind.</summary>
+    /// <summary>
+    /// The attribute on some member that has it: all members' values of a name are of one kind. A remote node does not count, because it
+    /// could otherwise make a name such as <c>shutdown</c> private for all.
+    /// </summary>
     private NodeAttribute? FindAttribute(string name)
     {
         foreach (var node in Data.Nodes.Values)
         {
-            if (node.Attributes.TryGetValue(name, out var attribute)) return attribute;
+            if (node.Remote is null && node.Attributes.TryGetValue(name, out var attribute)) return attribute;
         }
 
         return null;

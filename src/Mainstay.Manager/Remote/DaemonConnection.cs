@@ -20,6 +20,9 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
     private static readonly TimeSpan s_dialLimit = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_greetingLimit = TimeSpan.FromSeconds(15);
 
+    /// <summary>What a daemon reports unasked goes to all members. A pause after each report keeps it from flooding the ring.</summary>
+    private static readonly TimeSpan s_unaskedPause = TimeSpan.FromMilliseconds(10);
+
     /// <summary>What the daemon has sent before the core knew of the connection.</summary>
     private readonly List<XElement> _early = [];
 
@@ -201,7 +204,7 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
 
         if (ProxyMessage.Read(document) is { } message)
         {
-            if (message.Operation == ProxyOperation.ShutdownRequest) Signal(RemoteSignal.ShutdownRequest);
+            if (message.Operation == ProxyOperation.ShutdownRequest) await AskForShutdownAsync().ConfigureAwait(false);
             else _proxy!.Take(message);
             return;
         }
@@ -209,7 +212,8 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
         switch (document.Text(ExecutorMessages.OperationName))
         {
             case ExecutorOperations.Execute:
-                await _actions!.TakeResultAsync(document).ConfigureAwait(false);
+                var wasOrdered = await _actions!.TakeResultAsync(document).ConfigureAwait(false);
+                if (!wasOrdered) await Task.Delay(s_unaskedPause).ConfigureAwait(false);
                 break;
             case ExecutorOperations.Poke when _awaitsPoke:
                 _awaitsPoke = false;
@@ -221,6 +225,12 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
             default:
                 break;
         }
+    }
+
+    private Task AskForShutdownAsync()
+    {
+        Signal(RemoteSignal.ShutdownRequest);
+        return Task.Delay(s_unaskedPause);
     }
 
     private void Signal(RemoteSignal signal) => services.Loop.Post(new RemoteSignalInput(Session, signal));

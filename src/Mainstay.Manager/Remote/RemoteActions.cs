@@ -17,6 +17,7 @@ namespace Mainstay.Manager.Remote;
 internal sealed class RemoteActions(RemoteSession session, RemoteServices services, Func<int> nextNumber, Func<XElement, int, bool> send)
 {
     private static readonly TimeSpan s_metadataPatience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_metadataGlance = TimeSpan.FromMilliseconds(10);
     private static readonly AgentId s_unknownAgent = new(AgentStandard.Unknown, "", "");
 
     private readonly Lock _gate = new();
@@ -27,6 +28,12 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
 
     /// <summary>The actions of this member that can still have a result, by their transition keys.</summary>
     private readonly Dictionary<string, ResourceAction> _ordered = new(StringComparer.Ordinal);
+
+    /// <summary>The keys of those that have had no result yet.</summary>
+    private readonly HashSet<string> _unanswered = new(StringComparer.Ordinal);
+
+    /// <summary>The agents whose description has been late. The reader waits only once for each, because it also reads the pokes.</summary>
+    private readonly HashSet<AgentId> _slowAgents = [];
 
     /// <summary>Passes on an order of the core.</summary>
     public void Order(CoreOutput order)
@@ -53,15 +60,19 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
         }
     }
 
-    public async Task TakeResultAsync(XElement notification)
+    /// <summary>Passes a result on to the core.</summary>
+    /// <returns>Whether this member has asked for it: it is the first result of an ordered action, or its cancellation.</returns>
+    public async Task<bool> TakeResultAsync(XElement notification)
     {
         var result = ExecutorMessages.ReadResult(notification, s_unknownAgent);
 
         // Pacemaker says so while systemd is still starting a unit. The real result follows.
-        if (result.Status == ExecutionStatus.Pending) return;
+        if (result.Status == ExecutionStatus.Pending) return true;
         ResourceAction? action;
+        bool isFirst;
         lock (_gate)
         {
+            isFirst = _unanswered.Remove(result.Action.Tag);
             action = _ordered.GetValueOrDefault(result.Action.Tag);
             if (action?.IsRecurring == false || result.Status == ExecutionStatus.Cancelled) _ordered.Remove(result.Action.Tag);
         }
@@ -69,6 +80,7 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
         var metadata = action is null ? null : await FindMetadataAsync(action.Agent).ConfigureAwait(false);
         var parameters = action is null ? result.Parameters : null;
         services.Loop.Post(new RemoteResultInput(session, ExecutorActions.OutcomeOf(result, metadata), parameters));
+        return isFirst || (action is not null && result.Status == ExecutionStatus.Cancelled);
     }
 
     private void Send(XElement request) => send(request, nextNumber());
@@ -83,17 +95,24 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
 
         // The daemon goes on with a recurring action that it has, under the new key.
         var replaced = action.IsRecurring ? _ordered.Values.FirstOrDefault(earlier => earlier.Key == action.Key) : null;
-        if (replaced is not null) _ordered.Remove(replaced.Tag);
+        if (replaced is not null) Drop(replaced);
 
         var number = nextNumber();
         _ordered[action.Tag] = action;
+        _unanswered.Add(action.Tag);
         _unconfirmed[number] = action;
         if (!send(ExecutorMessages.Execute(action), number)) Refuse(action, "The action's parameters are too large for a remote node");
     }
 
-    private void Refuse(ResourceAction action, string reason)
+    private void Drop(ResourceAction action)
     {
         _ordered.Remove(action.Tag);
+        _unanswered.Remove(action.Tag);
+    }
+
+    private void Refuse(ResourceAction action, string reason)
+    {
+        Drop(action);
         _registered.Remove(action.ResourceId);
         var outcome = new ActionOutcome
         {
@@ -126,10 +145,11 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
         try
         {
             var fetch = services.Catalog.GetMetadataAsync(agent, refresh: false, CancellationToken.None);
-            return await fetch.WaitAsync(s_metadataPatience).ConfigureAwait(false);
+            return await fetch.WaitAsync(_slowAgents.Contains(agent) ? s_metadataGlance : s_metadataPatience).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
+            _slowAgents.Add(agent);
             return null;
         }
     }

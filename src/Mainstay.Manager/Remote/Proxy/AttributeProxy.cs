@@ -60,7 +60,8 @@ internal sealed class AttributeProxy(ProxyContext context) : IToolService
         var isLimited = await context.IsLimitedAsync().ConfigureAwait(false);
         var values = all
             .Where(value => value.Name == name && view.ShowsAttribute(value.Node, name))
-            .Where(value => !isLimited || context.IsOwnName(value.Node) || !(value.IsPrivate || value.Name.StartsWith('#')))
+            .Where(value => !isLimited || !value.Name.StartsWith('#'))
+            .Where(value => !isLimited || !value.IsPrivate || context.IsOwnName(value.Node))
             .ToList();
         var shown = values.Where(value => node is null || value.Node.Equals(node, StringComparison.OrdinalIgnoreCase)).ToList();
         return new XElement(
@@ -90,10 +91,12 @@ internal sealed class AttributeProxy(ProxyContext context) : IToolService
             var present = await context.Loop.QueryAsync(static core => core.GetAttributes()).ConfigureAwait(false);
             if (!LimitedAccess.Allows(context, change, present)) return ProxyContext.Forbidden;
 
-            // All nodes share the dampening of a name, and whether it is private.
-            var isShared = present.Any(other => other.Name == change.Name && !context.IsOwnName(other.Node));
-            if (isShared) dampeningMs = null;
+            // A member passes the kind of an attribute on to all nodes.
+            if (!context.IsOwnName(change.Node)) change = change with { IsPrivate = false, IsUtilization = false };
         }
+
+        // All nodes share the dampening of a name, and no access control list speaks of it.
+        if (dampeningMs is not null && (isLimited || (await context.ViewNodesAsync().ConfigureAwait(false)).IsLimited)) dampeningMs = null;
 
         return await context.AskAsync(id => new SetAttribute(id, change, dampeningMs), ended).ConfigureAwait(false) as Refused;
     }

@@ -13,10 +13,11 @@ namespace Mainstay.Manager.Remote.Proxy;
 /// <param name="mayWrite">Whether the tool has asked for the service that can write.</param>
 internal sealed partial class CibProxy(ProxyContext context, SemaphoreSlim queryTurn, bool mayWrite) : IToolService
 {
-    private static readonly TimeSpan s_followPeriod = TimeSpan.FromMilliseconds(500);
-
-    private static readonly Refused s_unreadable = new(AnswerCodes.Permission, Message.Of(
+    /// <summary>The answer to a node that may read nothing.</summary>
+    public static readonly Refused Unreadable = new(AnswerCodes.Permission, Message.Of(
         "remote-read-denied", "Permission denied: the access control lists have no acl_target with the name of this node."));
+
+    private static readonly TimeSpan s_followPeriod = TimeSpan.FromMilliseconds(500);
 
     private string _client = "remote";
     private bool _isFollowing;
@@ -39,7 +40,7 @@ internal sealed partial class CibProxy(ProxyContext context, SemaphoreSlim query
                 Follow(request);
                 break;
             case "cib_query":
-                await QueryAsync(request, ended).ConfigureAwait(false);
+                await QueryAsync(request).ConfigureAwait(false);
                 break;
             case "cib_schemas":
                 // The tools get no further schemas. They get a CIB that names one of their own.
@@ -80,18 +81,24 @@ internal sealed partial class CibProxy(ProxyContext context, SemaphoreSlim query
             data is null ? null : new XElement("cib_calldata", data)));
     }
 
-    private async Task QueryAsync(ToolRequest request, CancellationToken ended)
+    private async Task QueryAsync(ToolRequest request)
     {
         var options = OptionsOf(request.Content);
         var section = request.Content.Text("cib_section") is { Length: > 0 } and not ("all" or "cib") and var given ? given : null;
         var isXPath = options.HasFlag(CibCallOptions.XPath) && section is not null;
         var isShallow = options.HasFlag(CibCallOptions.NoChildren);
-        await queryTurn.WaitAsync(ended).ConfigureAwait(false);
+        await queryTurn.WaitAsync(request.SessionEnded).ConfigureAwait(false);
         try
         {
             if (await ReadAsync(ReaderFor(section, isXPath, isShallow)).ConfigureAwait(false) is not { } cib)
             {
-                Reply(request, s_unreadable, data: null);
+                Reply(request, Unreadable, data: null);
+                return;
+            }
+
+            if (isXPath && !XPathTrial.IsAffordable(cib, section!))
+            {
+                Reply(request, XPathTrial.TooCostly, data: null);
                 return;
             }
 

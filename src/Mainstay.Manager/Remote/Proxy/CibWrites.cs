@@ -35,14 +35,14 @@ internal sealed class CibWrites(ProxyContext context, string client)
 
         foreach (var input in requests.Select(request => request!.Input).OfType<XElement>()) context.Tools.Restore(input, present);
         var isLimited = await context.IsLimitedAsync().ConfigureAwait(false);
+        if (isLimited && !requests.TrueForAll(request => LimitedAccess.MayTry(request!))) return ProxyContext.Forbidden;
+        if (await JudgeXPathsAsync(requests!).ConfigureAwait(false) is { } refused) return refused;
         if (!isLimited && !isTransaction)
         {
             return await SendAsync(call, Describe(requests[0]!) with { IfVersion = call.Text(CallResults.IfVersionName) }, ended)
                 .ConfigureAwait(false);
         }
 
-        // An XPath could test for hidden values, so a limited node gets no answer to one.
-        if (isLimited && requests.Exists(request => request is not { XPath: null, Scope: "nodes" })) return ProxyContext.Forbidden;
         return await ReplaceAsync(call, present, requests!, isLimited, ended).ConfigureAwait(false);
     }
 
@@ -75,11 +75,23 @@ internal sealed class CibWrites(ProxyContext context, string client)
         };
     }
 
+    /// <summary>Every member evaluates the XPath of a change between two inputs, so a costly one would stall the whole cluster.</summary>
+    private async Task<Refused?> JudgeXPathsAsync(List<CibRequest> requests)
+    {
+        var xpaths = requests.Select(request => request.XPath).OfType<string>().ToList();
+        if (xpaths.Count == 0) return null;
+        var view = await context.ViewAsync(static core => core.GetCib()).ConfigureAwait(false);
+        if (view.Cib is not { } readable) return CibProxy.Unreadable;
+        return xpaths.TrueForAll(xpath => XPathTrial.IsAffordable(readable, xpath)) ? null : XPathTrial.TooCostly;
+    }
+
     /// <summary>Works the result out here, and stores it only if the configuration has not changed meanwhile.</summary>
     private async Task<Refused?> ReplaceAsync(
         XElement call, CibDocument present, List<CibRequest> requests, bool isLimited, CancellationToken ended)
     {
-        var result = CibOperations.ApplyAll(present, requests);
+        // Without the user, the answers would tell a node about values that it may not read.
+        var view = await context.ViewNodesAsync().ConfigureAwait(false);
+        var result = CibOperations.ApplyAll(present, requests, user: view.IsLimited ? new CibUser(context.Node, []) : null);
         if (!result.IsOk) return new Refused((int)result.Code, result.Message ?? "", []);
         if (isLimited && !LimitedAccess.ChangesOnlyOwnEntry(context.Node, present, result.Document)) return ProxyContext.Forbidden;
         var scope = isLimited ? "nodes" : "configuration";

@@ -10,6 +10,7 @@ internal static class LimitedAccess
     private const string ScorePrefix = "master-";
     private const int AttributeLengthMax = 4096;
     private const int AttributesMax = 1000;
+    private const int EntryLengthMax = 65_536;
 
     private static readonly string[] s_digests = ["op-digest", "op-restart-digest"];
 
@@ -46,13 +47,32 @@ internal static class LimitedAccess
         return existing.Count < AttributesMax || existing.Exists(attribute => attribute.Name == change.Name);
     }
 
-    /// <summary>Whether a change of the configuration leaves everything alone but the node's own entry.</summary>
+    /// <summary>Whether a node gets an answer to a change. An XPath or a patch could test for hidden values.</summary>
+    public static bool MayTry(CibRequest request) => request is
+    {
+        XPath: null,
+        Scope: "nodes",
+        Kind: CibOperationKind.Create or CibOperationKind.Modify or CibOperationKind.Delete or CibOperationKind.Replace,
+    };
+
+    /// <summary>Whether a change of the configuration does nothing but set plain attributes in the node's own entry.</summary>
     public static bool ChangesOnlyOwnEntry(string node, CibDocument before, CibDocument after)
     {
+        var entryBefore = new XElement("own", before.Section("nodes")?.Elements("node").Where(IsOwn));
+        var entryAfter = new XElement("own", after.Section("nodes")?.Elements("node").Where(IsOwn));
+        var length = entryAfter.ToString(SaveOptions.DisableFormatting).Length;
+        if (length > EntryLengthMax && length > entryBefore.ToString(SaveOptions.DisableFormatting).Length) return false;
+        if (ReservedParts(entryAfter).Except(ReservedParts(entryBefore), StringComparer.Ordinal).Any()) return false;
+
         var others = new[] { before, after }.Select(document => new XElement(document.Configuration ?? new XElement("none"))).ToList();
         foreach (var configuration in others) configuration.Elements("nodes").Elements("node").Where(IsOwn).Remove();
         return XNode.DeepEquals(others[0], others[1]);
 
         bool IsOwn(XElement entry) => entry.Id() == node && entry.Value("uname") == node && entry.Value("type") == "remote";
     }
+
+    /// <summary>The parts of an entry that only an administrator may write: the cluster's own names, rules and references.</summary>
+    private static IEnumerable<string> ReservedParts(XElement entry) => entry.Descendants()
+        .Where(part => part.Is("rule") || part.Value("id-ref") is not null || part.Value("name")?.StartsWith('#') == true)
+        .Select(part => part.ToString(SaveOptions.DisableFormatting));
 }

@@ -15,7 +15,6 @@ namespace Mainstay.Manager.Remote.Proxy;
 internal sealed class ToolProxy(ProxyContext context, Func<ProxyMessage, bool> forward, CancellationToken ended)
 {
     private const int SessionsMax = 256;
-    private const int WaitingRequestsMax = 1024;
 
     // Only the connection's reader uses this table.
     private readonly Dictionary<string, Session> _sessions = new(StringComparer.Ordinal);
@@ -23,10 +22,12 @@ internal sealed class ToolProxy(ProxyContext context, Func<ProxyMessage, bool> f
     /// <summary>A query can cost much, so one host gets one at a time.</summary>
     private readonly SemaphoreSlim _queryTurn = new(1);
 
-    private int _waitingRequests;
+    private readonly ToolAllowance _dataAllowance = new();
 
-    /// <summary>Takes an envelope from the daemon.</summary>
-    /// <exception cref="InvalidDataException">The host floods this member with requests.</exception>
+    /// <summary>The daemon renews its watchdog's lease through two services, which other tools must not crowd out.</summary>
+    private readonly ToolAllowance _controlAllowance = new();
+
+    /// <summary>Takes an envelope from the daemon. A tool that passes a limit loses its session, and the connection stays.</summary>
     public void Take(ProxyMessage message)
     {
         if (message.Session is not { } id) return;
@@ -35,24 +36,31 @@ internal sealed class ToolProxy(ProxyContext context, Func<ProxyMessage, bool> f
             case ProxyOperation.New when !_sessions.ContainsKey(id):
                 Open(id, message.Service);
                 break;
-            case ProxyOperation.Request when _sessions.TryGetValue(id, out var session):
-                if (Interlocked.Increment(ref _waitingRequests) > WaitingRequestsMax)
-                {
-                    throw new InvalidDataException($"more than {WaitingRequestsMax} requests of its tools are waiting");
-                }
-
-                session.Requests.Writer.TryWrite(message);
-                break;
-            case ProxyOperation.Request:
+            case ProxyOperation.Request when !TryQueue(id, message):
+                Close(id);
                 forward(new ProxyMessage(ProxyOperation.Destroy, id));
                 break;
-            case ProxyOperation.Destroy when _sessions.Remove(id, out var session):
-                // A tool may leave right after its request, which is carried out all the same.
-                session.Requests.Writer.TryComplete();
+            case ProxyOperation.Destroy:
+                Close(id);
                 break;
             default:
                 break;
         }
+    }
+
+    private bool TryQueue(string id, ProxyMessage request)
+    {
+        if (!_sessions.TryGetValue(id, out var session)) return false;
+        var bytes = ToolAllowance.Weigh(request.Content);
+        return session.Allowance.TryTake(bytes) && session.Requests.Writer.TryWrite((request, bytes));
+    }
+
+    /// <summary>A tool may leave right after a change, which is carried out all the same. Its queries are dropped.</summary>
+    private void Close(string id)
+    {
+        if (!_sessions.Remove(id, out var session)) return;
+        session.Requests.Writer.TryComplete();
+        session.HasLeft.TrySetResult();
     }
 
     private void Open(string id, string? name)
@@ -66,34 +74,33 @@ internal sealed class ToolProxy(ProxyContext context, Func<ProxyMessage, bool> f
             "stonith-ng" => new FencerProxy(context),
             _ => null,
         };
-        if (service is null || _sessions.Count >= SessionsMax)
+        var allowance = service is ControllerProxy or FencerProxy ? _controlAllowance : _dataAllowance;
+        if (service is null || _sessions.Values.Count(other => other.Allowance == allowance) >= SessionsMax)
         {
             forward(new ProxyMessage(ProxyOperation.Destroy, id));
             return;
         }
 
-        var session = _sessions[id] = new Session(id, service, Channel.CreateUnbounded<ProxyMessage>());
+        var session = new Session(id, service, allowance);
+        _sessions[id] = session;
         _ = Task.Run(() => ServeAsync(session), ended);
     }
 
     private async Task ServeAsync(Session session)
     {
         using var leaving = CancellationTokenSource.CreateLinkedTokenSource(ended);
-        try
+        var serving = ServeRequestsAsync(session, leaving.Token);
+        await Task.WhenAny(serving, session.HasLeft.Task).ConfigureAwait(false);
+        await leaving.CancelAsync().ConfigureAwait(false);
+        await serving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task ServeRequestsAsync(Session session, CancellationToken leaving)
+    {
+        await foreach (var (message, bytes) in session.Requests.Reader.ReadAllAsync(ended).ConfigureAwait(false))
         {
-            await foreach (var message in session.Requests.Reader.ReadAllAsync(ended).ConfigureAwait(false))
-            {
-                await ServeAsync(session, new ToolRequest(message, forward, leaving.Token)).ConfigureAwait(false);
-                Interlocked.Decrement(ref _waitingRequests);
-            }
-        }
-        catch (OperationCanceledException)
-        {
-            // The connection has ended.
-        }
-        finally
-        {
-            await leaving.CancelAsync().ConfigureAwait(false);
+            await ServeAsync(session, new ToolRequest(message, forward, leaving)).ConfigureAwait(false);
+            session.Allowance.Return(bytes);
         }
     }
 
@@ -112,5 +119,10 @@ internal sealed class ToolProxy(ProxyContext context, Func<ProxyMessage, bool> f
         }
     }
 
-    private sealed record Session(string Id, IToolService Service, Channel<ProxyMessage> Requests);
+    private sealed record Session(string Id, IToolService Service, ToolAllowance Allowance)
+    {
+        public Channel<(ProxyMessage Message, long Bytes)> Requests { get; } = Channel.CreateUnbounded<(ProxyMessage, long)>();
+
+        public TaskCompletionSource HasLeft { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
 }
