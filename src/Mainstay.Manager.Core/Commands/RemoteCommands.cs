@@ -14,6 +14,9 @@ internal enum ConnectionChange
 
     /// <summary>The daemon has ended during a maintenance, and has left its resources running.</summary>
     Released,
+
+    /// <summary>The member has stopped its connection after the daemon has told it of the new owner.</summary>
+    HandedOver,
 }
 
 /// <summary>What the cluster knows of an open connection.</summary>

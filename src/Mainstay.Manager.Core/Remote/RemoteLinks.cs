@@ -228,7 +228,12 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
     private void Stop(RunAction stop, RemoteLink? link, CoreOutbox outbox)
     {
         if (link is not null) Drop(link, outbox);
-        var change = link?.Shutdown == ShutdownAnswer.Declined ? ConnectionChange.Released : ConnectionChange.Closed;
+        var change = link switch
+        {
+            { Shutdown: ShutdownAnswer.Declined } => ConnectionChange.Released,
+            { Phase: LinkPhase.HandedOver } => ConnectionChange.HandedOver,
+            _ => ConnectionChange.Closed,
+        };
         context.Finish(Outcome(stop.TransitionKey, RemoteResults.Success), change, facts: null, outbox);
         if (link is not { Shutdown: ShutdownAnswer.Accepted, Phase: LinkPhase.Open }) return;
 

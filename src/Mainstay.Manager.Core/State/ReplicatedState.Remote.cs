@@ -136,13 +136,16 @@ internal sealed partial class ReplicatedState
         guest.Remote!.Unanswered.Clear();
     }
 
-    private void Close(NodeRecord node, uint member, Command command, List<Effect> effects)
+    private void Close(NodeRecord node, uint member, ConnectionResultCommand command, List<Effect> effects)
     {
         var remote = node.Remote!;
+
+        // If the old owner has not heard of the new one, they may have talked to different daemons, and the host may have rebooted.
+        if (remote.FormerOwner == member && command.Change != ConnectionChange.HandedOver) ComeUp(node, effects);
         if (remote.FormerOwner == member) remote.FormerOwner = 0;
         if (remote.Owner != member && remote.Owner != 0) return;
         if (node.IsShuttingDown) remote.Leave = new RemoteLeave(Data.Position, command.Seconds);
-        if (command is ConnectionResultCommand { Change: ConnectionChange.Released } && remote.Facts is { } facts)
+        if (command.Change == ConnectionChange.Released && remote.Facts is { } facts)
         {
             remote.Facts = facts with { SelfResetMs = 0 };
         }
