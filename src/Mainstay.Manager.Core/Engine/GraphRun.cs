@@ -73,6 +73,7 @@ internal sealed class GraphRun
     private readonly SortedSet<int> _ready = [];
     private readonly SortedDictionary<uint, Queue<Step>> _deferredProbes = [];
     private OrdinalMap<List<Step>>? _beginnings;
+    private List<Step>? _fencings;
     private int _fired;
     private int _openProbes;
 
@@ -156,6 +157,16 @@ internal sealed class GraphRun
         }
 
         return _beginnings.GetValueOrDefault(resource) ?? [];
+    }
+
+    /// <summary>Whether a fencing that takes a node down is under way, or waits for no other step.</summary>
+    public bool IsFencing(string node)
+    {
+        _fencings ??= [.. _steps.Values.Where(step => step.Action is { Kind: GraphActionKind.CrmEvent, Task: "stonith" })];
+        return _fencings.Exists(step =>
+            step is { State: StepState.Fired } or { State: StepState.Waiting, Missing: 0 }
+            && step.Action.NodeName == node
+            && step.Action.Attribute("CRM_meta_stonith_action") != "on");
     }
 
     public int Count(StepState state) => _steps.Values.Count(step => step.State == state);

@@ -199,6 +199,15 @@ internal sealed class TransitionEngine
 
     private static string FenceAction(GraphAction action) => action.Attribute("CRM_meta_stonith_action") ?? "reboot";
 
+    /// <summary>
+    /// A plan starts a connection without waiting for the fencing of its owner. An owner that still lives would see its connection
+    /// fail, and the healthy remote node would be fenced too. If the fencing fails, the start goes ahead as planned.
+    /// </summary>
+    private static bool AwaitsOwnersFencing(GraphRun run, GraphAction action, ReplicatedState state) =>
+        action.Task == "start"
+        && state.FindRemote(action.Resource?.Id)?.Remote is { IsUp: true } remote
+        && run.IsFencing(state.NodeName(remote.LastOwner));
+
     private bool IsHeld(string resource) => _held.Count > 0 && _held.Contains(_families.Find(resource));
 
     private bool MustWaitForFamily(Step step, ReplicatedState state)
@@ -335,6 +344,7 @@ internal sealed class TransitionEngine
         }
 
         var nodeId = route.NodeId;
+        if (AwaitsOwnersFencing(run, action, firing.State)) return false;
         if (AwaitedProbes.Delay(run, step, nodeId, firing.State)) return false;
         if (!firing.Policy.ReplaysOldRelease && _notified.IsExhausted(step))
         {
