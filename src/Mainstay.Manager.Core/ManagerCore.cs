@@ -347,6 +347,10 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 _engine.OnActionEnded(ended.Action.TransitionKey, ended.IsSuccess);
                 if (ended is { IsSuccess: true, IsUnexpectedProbe: true } && !ReplaysOldRelease) _engine.RequestPlan();
                 break;
+            case ActionDropped dropped when KnowsRemotes:
+                // Earlier releases went on waiting for the action, and their recordings must replay.
+                _engine.OnActionEnded(dropped.TransitionKey, isSuccess: false);
+                break;
             case HistoryErased erased:
                 OnHistoryErased(erased, outbox);
                 break;

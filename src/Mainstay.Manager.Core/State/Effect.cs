@@ -22,6 +22,9 @@ internal sealed record ActionEnded(InFlightAction Action, bool IsSuccess) : Effe
     public bool IsUnexpectedProbe { get; init; }
 }
 
+/// <summary>The member on which an action was in flight has left or is fenced, so no result will come.</summary>
+internal sealed record ActionDropped(string TransitionKey) : Effect;
+
 /// <summary>A history was erased: the node's executor forgets the resource.</summary>
 internal sealed record HistoryErased(uint NodeId, string Resource) : Effect;
 

@@ -339,7 +339,7 @@ internal sealed partial class ReplicatedState
         node.History.Clear();
         DoubtMigrationsFrom(node);
         node.OpenMigrations = null;
-        DropInFlight(node.Id);
+        DropInFlight(node.Id, effects);
         LoseOwner(node.Id, effects);
     }
 

@@ -21,7 +21,7 @@ internal sealed partial class ReplicatedState
             if (departure.Reason == DepartureReason.NodeDown) node.RingSince = 0;
             DoubtMigrationsFrom(node);
             ForgetAttributes(node);
-            DropInFlight(node.Id);
+            DropInFlight(node.Id, effects);
             LoseOwner(node.Id, effects);
             ForgetFencer(node.Id);
             DropQueueOf(node);
@@ -133,7 +133,8 @@ internal sealed partial class ReplicatedState
             effects.Add(new Noted(TraceTopic.Node, joined, node.Name));
         }
 
-        DropInFlight(node.Id);
+        // Every coordinator begins anew after an exchange, so none waits for these actions.
+        DropInFlight(node.Id, effects: null);
         DropQueueOf(node);
         ForgetAttributes(node);
         node.History.Clear();
@@ -207,7 +208,7 @@ internal sealed partial class ReplicatedState
         return node;
     }
 
-    private void DropInFlight(uint nodeId)
+    private void DropInFlight(uint nodeId, List<Effect>? effects)
     {
         List<string>? dropped = null;
         foreach (var (key, action) in Data.InFlight)
@@ -215,6 +216,10 @@ internal sealed partial class ReplicatedState
             if (action.NodeId == nodeId) (dropped ??= []).Add(key);
         }
 
-        foreach (var key in dropped ?? []) Data.InFlight.Remove(key);
+        foreach (var key in dropped ?? [])
+        {
+            Data.InFlight.Remove(key);
+            effects?.Add(new ActionDropped(key));
+        }
     }
 }
