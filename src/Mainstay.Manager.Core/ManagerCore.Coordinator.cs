@@ -281,7 +281,7 @@ public sealed partial class ManagerCore
             return false;
         }
 
-        _engine.Begin(state, graph, _identity.Incarnation, _now.MonotonicMs, awaitsProbes: !ReplaysOldRelease);
+        _engine.Begin(state, graph, _identity.Incarnation, _now.MonotonicMs, awaitsProbes: !ReplaysOldRelease, RunsRemotes);
         ArmRecheck(options);
         var actions = graph.Synapses.Sum(synapse => synapse.Actions.Count);
         var isRunning = actions > 0 || _returned.IsWaiting;

@@ -77,7 +77,7 @@ internal sealed class GraphRun
     private int _fired;
     private int _openProbes;
 
-    public GraphRun(TransitionGraph graph, long id, string coordinator, bool awaitsProbes)
+    public GraphRun(TransitionGraph graph, long id, string coordinator, bool awaitsProbes, bool runsRemotes = false)
     {
         Graph = graph;
         Id = id;
@@ -86,6 +86,7 @@ internal sealed class GraphRun
             foreach (var action in synapse.Actions) _steps[action.Id] = new Step(action, synapse, id, coordinator);
         }
 
+        if (runsRemotes) ProbeCircles.Break(_steps);
         if (awaitsProbes) ProbeDependencies.Add(_steps);
         foreach (var synapse in graph.Synapses)
         {

@@ -42,7 +42,8 @@ internal static class ProbeDependencies
 
     private static string NodeOf(Step step) => step.Action.NodeId ?? "";
 
-    private static bool WaitsFor(Step later, Step earlier, IReadOnlyDictionary<int, Step> steps)
+    /// <summary>Whether one step waits for another, directly or through further steps.</summary>
+    public static bool WaitsFor(Step later, Step earlier, IReadOnlyDictionary<int, Step> steps)
     {
         var open = new Stack<int>(later.Inputs);
         var seen = new HashSet<int>();

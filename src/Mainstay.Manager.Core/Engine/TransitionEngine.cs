@@ -85,7 +85,9 @@ internal sealed class TransitionEngine
     /// <param name="coordinator">The incarnation of this manager.</param>
     /// <param name="nowMs">The monotonic time.</param>
     /// <param name="awaitsProbes">Whether <see cref="ProbeDependencies"/> apply. In a replay of release 0.2.0 they do not.</param>
-    public void Begin(ReplicatedState state, TransitionGraph graph, string coordinator, long nowMs, bool awaitsProbes)
+    /// <param name="runsRemotes">Whether all members know remote nodes.</param>
+    public void Begin(
+        ReplicatedState state, TransitionGraph graph, string coordinator, long nowMs, bool awaitsProbes, bool runsRemotes = false)
     {
         _plannedAt = nowMs;
         var isFollowUp = Base >= state.Data.LastTrigger && _mustPlan;
@@ -101,7 +103,7 @@ internal sealed class TransitionEngine
         Id = Math.Max(Id, state.Data.Transition.Id) + 1;
         Base = state.Data.Position;
         RecheckBy = graph.RecheckBy;
-        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, awaitsProbes) { Base = Base };
+        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, awaitsProbes, runsRemotes) { Base = Base };
         foreach (var step in _run?.Steps ?? []) AdoptFencing(step, state);
         _notified.KeepFor(_run, IsHeld);
     }
