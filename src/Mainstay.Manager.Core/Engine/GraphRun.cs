@@ -128,6 +128,9 @@ internal sealed class GraphRun
         waiting.Enqueue(probe);
     }
 
+    /// <summary>Leaves a ready step undone. It counts as incomplete, and the next plan decides anew.</summary>
+    public void Skip(Step step) => _ready.Remove(step.Action.Id);
+
     /// <summary>Makes as many deferred probes ready again as each node has room for. It returns whether there were any.</summary>
     public bool Resume(Func<uint, int> roomOf)
     {

@@ -347,6 +347,13 @@ internal sealed class TransitionEngine
 
         var nodeId = route.NodeId;
         if (AwaitsOwnersFencing(run, action, firing.State)) return false;
+        if (firing.Unconfirmed.Forbid(step, nodeId))
+        {
+            // While anything is under way, a probe may still answer.
+            if (!run.IsBusy) run.Skip(step);
+            return false;
+        }
+
         if (AwaitedProbes.Delay(run, step, nodeId, firing.State)) return false;
         if (!firing.Policy.ReplaysOldRelease && _notified.IsExhausted(step))
         {
@@ -412,6 +419,8 @@ internal sealed class TransitionEngine
         public FiringPolicy Policy { get; } = policy;
 
         public long WallMs { get; } = wallMs;
+
+        public UnconfirmedCopies Unconfirmed { get; } = new(state);
 
         public List<Command> Commands { get; } = [];
 

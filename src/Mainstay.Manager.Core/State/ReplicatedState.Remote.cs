@@ -290,10 +290,12 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>An agent has told the truth about a resource, so older knowledge is no longer needed.</summary>
-    private static void Confirm(NodeRecord node, ResultCommand command)
+    private void Confirm(NodeRecord node, ResultCommand command)
     {
         if (node.Remote is not { } remote || command.Record.Status != 0 || !IsOneOffOnResource(command.Record)) return;
-        remote.Unconfirmed.Remove(command.ResourceId);
+
+        // The plan may have skipped a start because of this resource.
+        if (remote.Unconfirmed.Remove(command.ResourceId)) Trigger();
         remote.Unanswered.Remove(command.ResourceId);
     }
 

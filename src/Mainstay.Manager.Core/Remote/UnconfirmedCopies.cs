@@ -1,0 +1,33 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// Resources that ran on a remote node when their history was set aside, and that no probe has reported on since. A plan takes them
+/// for stopped. It normally probes them before any start, but not if it cannot start the node's connection, as in a maintenance.
+/// </summary>
+internal sealed class UnconfirmedCopies(ReplicatedState state)
+{
+    private ILookup<string, NodeRecord>? _nodes;
+
+    /// <summary>Whether a step would start or promote a resource that may be active on another node.</summary>
+    public bool Forbid(Step step, uint nodeId)
+    {
+        if (step is not { Action.Task: "start" or "promote", Resource: { } resource }) return false;
+        _nodes ??= state.RemoteNodes
+            .SelectMany(node => node.Remote!.Unconfirmed.Keys, (node, id) => (Node: node, Resource: id))
+            .ToLookup(copy => copy.Resource, copy => copy.Node, StringComparer.Ordinal);
+        if (!_nodes[resource].Any(node => node.Id != nodeId && !IsMachineDown(node.Remote!))) return false;
+
+        // The instances of an anonymous clone share one id, and may well run side by side.
+        var isShared = step.Action.Attribute("CRM_meta_clone") is not null && InstanceName.Base(resource) == resource;
+        return step.Action.Task == "promote" || !isShared;
+    }
+
+    /// <summary>Whether a guest's machine is known to run on no node. A member that has no history of it has not been probed yet.</summary>
+    private bool IsMachineDown(RemoteRecord remote)
+    {
+        if (remote is not { Owner: 0, Facts.Container: { } machine }) return false;
+        return state.Data.Nodes.Values.All(node => node.History.TryGetValue(machine, out var history)
+            ? LocalRest.IsStopped(history)
+            : node.Id != remote.LastOwner || node is { IsMember: false, IsExpectedDown: true });
+    }
+}
