@@ -12,8 +12,13 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
     // How many nodes can be asked.
     private readonly int _probing = state.NodeList.Count(static n => n is { Online: true, Unclean: false, ProbesAllowed: true });
 
+    // How many of them are members of the ring. Connections are probed on no others.
+    private readonly int _probingMembers =
+        state.NodeList.Count(static n => n is { Online: true, Unclean: false, ProbesAllowed: true, IsRemoteOrGuest: false });
+
     public void Run()
     {
+        var candidates = CandidatesOnRemotes();
         if (state.Options.StartupProbes) state.Actions.EnsureCapacity(state.Actions.Count + ExpectedAtMost());
         foreach (var node in state.NodeList)
         {
@@ -29,8 +34,32 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
             }
 
             if (node.Unclean || !node.ProbesAllowed) continue;
-            foreach (var resource in state.ResourceList) Probe(resource, node);
+            foreach (var resource in candidates[node.Index] ?? state.ResourceList) Probe(resource, node);
         }
+    }
+
+    /// <summary>
+    /// The resources that may need a probe, by the number of each remote or guest node; null for a member. With thousands of such
+    /// nodes most resources are connections or have exclusive discovery, and asking each of them about each node takes seconds.
+    /// </summary>
+    private List<ClusterResource>?[] CandidatesOnRemotes()
+    {
+        var candidates = new List<ClusterResource>?[state.NodesCreated];
+        var remotes = state.NodeList.FindAll(static node => node is { IsRemoteOrGuest: true, Online: true });
+        foreach (var node in remotes) candidates[node.Index] = [];
+        foreach (var resource in state.ResourceList)
+        {
+            if (resource.IsRemoteConnection) continue;
+            bool isExclusive = resource is { IsPrimitive: true, HasExclusiveProbes: true };
+            var table = resource.Table;
+            foreach (var node in remotes)
+            {
+                if (isExclusive && (!table.Contains(node) || table.Discovery(node) != DiscoveryMode.Exclusive)) continue;
+                candidates[node.Index]!.Add(resource);
+            }
+        }
+
+        return candidates;
     }
 
     private bool Probe(ClusterResource resource, ClusterNode node)
@@ -125,8 +154,11 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
     }
 
     /// <summary>How many probes of a resource there will be at most, where that is known.</summary>
-    private int Expected(ClusterResource resource) =>
-        resource.HasExclusiveProbes || resource.Top.HasExclusiveProbes ? 1 : Math.Max(1, _probing - resource.Probed.Count);
+    private int Expected(ClusterResource resource)
+    {
+        if (resource.HasExclusiveProbes || resource.Top.HasExclusiveProbes) return 1;
+        return Math.Max(1, (resource.IsRemoteConnection ? _probingMembers : _probing) - resource.Probed.Count);
+    }
 
     // With a start, a stop and a monitor of each.
     private int ExpectedAtMost()

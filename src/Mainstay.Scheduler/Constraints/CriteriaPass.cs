@@ -49,13 +49,13 @@ internal sealed class CriteriaPass(ClusterState state, ActionStore actions)
         var locations = new LocationPass(state.Reasons);
         for (int i = state.Locations.Count - 1; i >= 0; i--) locations.Apply(state.Locations[i], state.Locations[i].Resource);
         foreach (var resource in state.ResourceList) ApplyStickiness(resource);
-        foreach (var node in state.NodeList)
+
+        // Each resource's table is finished before the next one's, because jumping between thousands of tables defeats the caches.
+        var failing = state.NodeList.FindAll(static node => node.HasFailures);
+        foreach (var resource in state.ResourceList)
         {
-            foreach (var resource in state.ResourceList)
-            {
-                ApplyThreshold(resource, node);
-                ApplyExclusive(resource, node);
-            }
+            foreach (var node in failing) ApplyThreshold(resource, node);
+            ApplyExclusive(resource);
         }
     }
 
@@ -113,13 +113,15 @@ internal sealed class CriteriaPass(ClusterState state, ActionStore actions)
         state.Reasons?.ThresholdReached(banned, resource, node);
     }
 
-    private void ApplyExclusive(ClusterResource resource, ClusterNode node)
+    private void ApplyExclusive(ClusterResource resource)
     {
-        foreach (var child in resource.ChildList) ApplyExclusive(child, node);
+        foreach (var child in resource.ChildList) ApplyExclusive(child);
         if (!resource.HasExclusiveProbes && !resource.Top.HasExclusiveProbes) return;
-        if (resource.Table.Contains(node) && resource.Table.Discovery(node) != DiscoveryMode.Exclusive)
+        var table = resource.Table;
+        foreach (var node in state.NodeList)
         {
-            resource.Table.SetScore(node, -Scores.Infinity);
+            if (!table.Contains(node) || table.Discovery(node) == DiscoveryMode.Exclusive) continue;
+            table.SetScore(node, -Scores.Infinity);
             state.Reasons?.NotExclusive(resource, node);
         }
     }

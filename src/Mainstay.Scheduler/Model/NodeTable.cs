@@ -8,6 +8,9 @@ internal sealed class NodeTable
 {
     private Entry[] _entries;
 
+    // Only the tables of collectives count instances. Thousands of remote nodes make the other tables most of a plan's memory.
+    private int[] _counts = [];
+
     public NodeTable(int capacity) => _entries = new Entry[capacity];
 
     private NodeTable(Entry[] entries) => _entries = entries;
@@ -36,11 +39,19 @@ internal sealed class NodeTable
     {
         if (node.Index >= _entries.Length) Array.Resize(ref _entries, Math.Max(node.Index + 4, _entries.Length * 2));
         _entries[node.Index] = new Entry { IsPresent = true, Score = score, Discovery = discovery };
+        ClearCount(node);
+    }
+
+    /// <summary>Makes room for so many nodes at once.</summary>
+    public void Reserve(int capacity)
+    {
+        if (_entries.Length < capacity) Array.Resize(ref _entries, capacity);
     }
 
     public void Remove(ClusterNode node)
     {
         if (Contains(node)) _entries[node.Index] = default;
+        ClearCount(node);
     }
 
     public void SetScore(ClusterNode node, int score) => _entries[node.Index].Score = score;
@@ -52,26 +63,33 @@ internal sealed class NodeTable
     public void SetDiscovery(ClusterNode node, DiscoveryMode mode) => _entries[node.Index].Discovery = mode;
 
     /// <summary>Number of instances assigned to the node (meaningful in the tables of collectives).</summary>
-    public int Count(ClusterNode node) => _entries[node.Index].Count;
+    public int Count(ClusterNode node) => node.Index < _counts.Length ? _counts[node.Index] : 0;
 
     public void AddCount(ClusterNode node, int delta)
     {
-        if (Contains(node)) _entries[node.Index].Count += delta;
+        if (!Contains(node)) return;
+        if (node.Index >= _counts.Length) Array.Resize(ref _counts, _entries.Length);
+        _counts[node.Index] += delta;
     }
 
-    public void ClearCounts()
+    public void ClearCounts() => Array.Clear(_counts);
+
+    public void Clear()
     {
-        for (int i = 0; i < _entries.Length; i++) _entries[i].Count = 0;
+        Array.Clear(_entries);
+        ClearCounts();
     }
 
-    public void Clear() => Array.Clear(_entries);
+    public NodeTable Copy() => new((Entry[])_entries.Clone()) { _counts = [.. _counts] };
 
-    public NodeTable Copy() => new((Entry[])_entries.Clone());
+    private void ClearCount(ClusterNode node)
+    {
+        if (node.Index < _counts.Length) _counts[node.Index] = 0;
+    }
 
     private struct Entry
     {
         public int Score;
-        public int Count;
         public DiscoveryMode Discovery;
         public bool IsPresent;
     }

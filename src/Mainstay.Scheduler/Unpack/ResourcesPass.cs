@@ -251,6 +251,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
     {
         foreach (var child in resource.ChildList) AddNodes(child);
         if (resource.HasExclusiveProbes) return;
+        resource.Table.Reserve(state.NodesCreated);
         foreach (var node in state.NodeList)
         {
             if (node.BaseDiscovery == DiscoveryMode.Never) continue;
