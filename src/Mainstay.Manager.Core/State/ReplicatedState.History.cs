@@ -70,7 +70,9 @@ internal sealed partial class ReplicatedState
             TryAgainWith(command.ResourceId);
         }
 
-        var isAsWanted = !isFailed || IsIgnored(command);
+        // A notification leaves no record, so a new plan would send it again at once to a remote node that has no connection.
+        var isMissedNotice = node.Remote is not null && record.Operation == "notify";
+        var isAsWanted = !isFailed || IsIgnored(command) || isMissedNotice;
         if (!isAsWanted || action is null) Trigger();
         var isUnexpectedProbe = isFailed && record is { Operation: "monitor", IntervalMs: 0 };
         if (action is not null)
