@@ -401,6 +401,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private void OnDispatched(InFlightAction action, CoreOutbox outbox)
     {
         ArmDeadline(action);
+
+        // A plan may resume an interrupted migration without another migrate_to.
+        if (action is { Task: "migrate_from", IsConnection: true }) _remotes.ExpectTakeover(action.ResourceId);
         if ((action.RouterId ?? action.NodeId) != _identity.NodeId || HoldsBack(action)) return;
         if (action.RouterId is not null)
         {

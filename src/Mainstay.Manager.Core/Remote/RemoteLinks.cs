@@ -58,7 +58,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
                 context.Finish(Outcome(action.TransitionKey, isHeld ? RemoteResults.Success : RemoteResults.Inactive), outbox);
                 break;
             case "migrate_to":
-                if (link?.Phase == LinkPhase.Open) link.Phase = LinkPhase.HandingOver;
+                ExpectTakeover(action.ResourceId);
                 context.Finish(Outcome(action.TransitionKey, RemoteResults.Success), outbox);
                 break;
             case "reload" or "reload-agent":
@@ -68,6 +68,12 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
                 context.Finish(Outcome(action.TransitionKey, RemoteResults.Unimplemented), outbox);
                 break;
         }
+    }
+
+    /// <summary>Another member is going to connect to a node, so that is no failure of this member's connection.</summary>
+    public void ExpectTakeover(string node)
+    {
+        if (_links.GetValueOrDefault(node) is { Phase: LinkPhase.Open } link) link.Phase = LinkPhase.HandingOver;
     }
 
     /// <summary>Ends monitors of a resource, if it is a connection. An interval of null stands for all.</summary>

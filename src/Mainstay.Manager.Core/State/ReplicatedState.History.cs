@@ -147,7 +147,11 @@ internal sealed partial class ReplicatedState
         else if (record.IntervalMs == 0)
         {
             // The scheduler would take an old migration to this node for the end of the next one.
-            if (!isFailed && record.Operation is "start" or "stop") history.Entries.Remove($"{resource}_migrate_from_0");
+            var isFresh = !isFailed && record.Operation is "start" or "stop";
+            if (isFresh) history.Entries.Remove($"{resource}_migrate_from_0");
+
+            // It would also resume an old migration of a connection, whose owner then does not expect the new client.
+            if (isFresh && history.IsConnection) history.Entries.Remove($"{resource}_migrate_to_0");
             Put(history, $"{resource}_last_0", record);
         }
         else if (!isFailed)
