@@ -86,6 +86,7 @@ internal sealed class GraphRun
             foreach (var action in synapse.Actions) _steps[action.Id] = new Step(action, synapse, id, coordinator);
         }
 
+        if (runsRemotes) ConnectionOrders.Loosen(_steps);
         if (runsRemotes) ProbeCircles.Break(_steps);
         if (awaitsProbes) ProbeDependencies.Add(_steps);
         foreach (var synapse in graph.Synapses)
