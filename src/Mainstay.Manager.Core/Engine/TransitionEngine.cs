@@ -347,9 +347,9 @@ internal sealed class TransitionEngine
 
         var nodeId = route.NodeId;
         if (AwaitsOwnersFencing(run, action, firing.State)) return false;
-        if (firing.Unconfirmed.Forbid(step, nodeId))
+        if (firing.Unconfirmed.Forbid(step, nodeId) || ConnectionOrders.AwaitsConnection(run, step, firing.State))
         {
-            // While anything is under way, a probe may still answer.
+            // While anything is under way, a probe may still answer, or the connection may come about.
             if (!run.IsBusy) run.Skip(step);
             return false;
         }

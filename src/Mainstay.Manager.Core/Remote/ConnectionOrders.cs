@@ -21,6 +21,21 @@ internal static class ConnectionOrders
         }
     }
 
+    /// <summary>
+    /// Whether an action must wait because its node has no connection, and the cluster is about to deal with that. A probe that failed
+    /// there would count as a second copy, so the resource would be restarted wherever it runs well.
+    /// </summary>
+    public static bool AwaitsConnection(GraphRun run, Step step, ReplicatedState state)
+    {
+        if (step.Action is not { Task: "monitor" or "start" or "promote", RouterNode: not null }) return false;
+        if (state.FindRemote(step.Action.NodeName) is not { Remote: { Owner: 0 } remote } node) return false;
+        if (run.Beginnings(node.Name).Any(start => start.State is StepState.Waiting or StepState.Fired)) return true;
+
+        // The last owner is going to report that its monitor has failed. Without a monitor only a failed action shows the loss.
+        var history = state.Data.Nodes.GetValueOrDefault(remote.LastOwner)?.History.GetValueOrDefault(node.Name);
+        return history?.Entries.Values.Any(entry => entry.IntervalMs > 0) == true;
+    }
+
     private static bool FencesOtherRemote(GraphAction? action, string node) =>
         action is { Task: "stonith" } && action.NodeName != node && ActionRoute.MemberId(action) is null;
 }
