@@ -42,8 +42,8 @@ internal static class SelfFencing
     /// <summary>Whether lost nodes reset themselves (<c>have-watchdog</c>); null while members have not said yet what they have.</summary>
     public static bool? HasWatchdog(ReplicatedState state)
     {
-        if (state.Data.Nodes.Values.Any(node => IsCountedOn(state, node))) return true;
-        return state.Data.Nodes.Values.Any(node => node is { IsMember: true, SelfResetMs: null, Remote: null }) ? null : false;
+        if (state.RingNodes.Any(node => IsCountedOn(state, node))) return true;
+        return state.RingNodes.Any(node => node is { IsMember: true, SelfResetMs: null }) ? null : false;
     }
 
     /// <summary>

@@ -205,6 +205,7 @@ internal sealed partial class ReplicatedState
         if (Data.Nodes.TryGetValue(id, out var node)) return node;
         node = new NodeRecord { Id = id, Name = NodeName(id), IsExpectedDown = true };
         Data.Nodes[id] = node;
+        _ringNodes = null;
         return node;
     }
 

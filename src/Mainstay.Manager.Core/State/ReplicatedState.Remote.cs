@@ -16,10 +16,14 @@ internal sealed partial class ReplicatedState
 
     // These are derived from the state, and null until they are needed.
     private Dictionary<string, NodeRecord>? _remotesByName;
+    private List<NodeRecord>? _ringNodes;
     private (CibDocument? Configuration, RemoteNodeList? Nodes) _remotesOf;
 
     /// <summary>The records of remote and guest nodes.</summary>
     public IEnumerable<NodeRecord> RemoteNodes => RemotesByName.Count == 0 ? [] : Data.Nodes.Values.Where(node => node.Remote is not null);
+
+    /// <summary>The records of the other nodes, which are few even in a cluster with thousands of remote nodes.</summary>
+    public IReadOnlyList<NodeRecord> RingNodes => _ringNodes ??= [.. Data.Nodes.Values.Where(node => node.Remote is null)];
 
     private Dictionary<string, NodeRecord> RemotesByName => _remotesByName ??= Data.Nodes.Values
         .Where(node => node.Remote is not null)
@@ -56,6 +60,7 @@ internal sealed partial class ReplicatedState
         var result = command.Result;
         if (!IsMember(result.NodeId)) return;
         ApplyResult(result, effects);
+        if (command.Change != ConnectionChange.TakenOver) ForgetHandOversTo(result.NodeId, result.ResourceId);
         if (command.Facts is not { } facts)
         {
             if (FindRemote(result.ResourceId) is { } closed) Close(closed, result.NodeId, command, effects);
@@ -75,6 +80,20 @@ internal sealed partial class ReplicatedState
         if (facts.Daemon.StartsInStandby is { } isStandby) node.Attributes[StartState.Attribute] = StartState.Value(isStandby);
         Connect(node, result.NodeId, facts);
         ComeUp(node, effects);
+    }
+
+    /// <summary>
+    /// A start or a stop erases the member's record of a takeover. The other half of that migration would then look like a failure
+    /// of the connection, and the node would be fenced.
+    /// </summary>
+    private void ForgetHandOversTo(uint member, string connection)
+    {
+        var id = $"{connection}_migrate_to_0";
+        foreach (var source in RingNodes)
+        {
+            var entries = source.History.GetValueOrDefault(connection)?.Entries;
+            if (entries?.GetValueOrDefault(id)?.MigrateTarget == NodeName(member)) entries.Remove(id);
+        }
     }
 
     /// <summary>Whether the same daemon has run all the time since the owner was lost, so that its attributes still hold.</summary>
