@@ -230,6 +230,9 @@ internal sealed partial class ReplicatedState
             if (remote.FormerOwner == member) ComeUp(node, effects);
             if (remote.Owner != member) continue;
             remote.OwnerLostAt = LossTimeUnknown;
+
+            // No stop of this connection will ever end the request, and the node would never be connected again.
+            node.Attributes.Remove("shutdown");
             Disconnect(node);
         }
     }
