@@ -27,13 +27,24 @@ internal static class ConnectionOrders
     /// </summary>
     public static bool AwaitsConnection(GraphRun run, Step step, ReplicatedState state)
     {
-        if (step.Action is not { Task: "monitor" or "start" or "promote", RouterNode: not null }) return false;
+        if (step.Action.RouterNode is null) return false;
         if (state.FindRemote(step.Action.NodeName) is not { Remote: { Owner: 0 } remote } node) return false;
+        if (step.Action.Task is not ("monitor" or "start" or "promote")) return HasFailedUnconnected(step, node);
         if (run.Beginnings(node.Name).Any(start => start.State is StepState.Waiting or StepState.Fired)) return true;
 
         // The last owner is going to report that its monitor has failed. Without a monitor only a failed action shows the loss.
         var history = state.Data.Nodes.GetValueOrDefault(remote.LastOwner)?.History.GetValueOrDefault(node.Name);
         return history?.Entries.Values.Any(entry => entry.IntervalMs > 0) == true;
+    }
+
+    /// <summary>
+    /// A stop that fails for want of a connection gets the node fenced. If that cannot be done, as for a guest whose machine is
+    /// unmanaged, every plan wants the same stop again.
+    /// </summary>
+    private static bool HasFailedUnconnected(Step step, NodeRecord node)
+    {
+        var last = node.History.GetValueOrDefault(step.Resource ?? "")?.Entries.GetValueOrDefault($"{step.Resource}_last_0");
+        return last?.Operation == step.Action.Task && last.Status == RemoteResults.NotConnected.Status;
     }
 
     private static bool FencesOtherRemote(GraphAction? action, string node) =>
