@@ -169,9 +169,23 @@ internal sealed partial class ReplicatedState
             remote.Facts = facts with { SelfResetMs = 0 };
         }
 
+        var followsMachine = remote.Owner == member && HasMachineLeft(remote, member);
         Disconnect(node);
         GoDown(node, effects);
+
+        // A plan made before the connection has started again would take the guest with its active resources for failed.
+        if (followsMachine) SetAllAside(node);
         ForgetRemovedRemotes([node]);
+    }
+
+    /// <summary>Whether the machine of a guest has migrated live from a member, and runs on the target.</summary>
+    private bool HasMachineLeft(RemoteRecord remote, uint member)
+    {
+        if (remote.Facts?.Container is not { } machine) return false;
+        return RingNodes.Any(target =>
+            target.Id != member
+            && target.History.GetValueOrDefault(machine)?.Entries.GetValueOrDefault($"{machine}_migrate_from_0") is { } arrival
+            && !IsFailed(arrival));
     }
 
     /// <summary>No member reaches the node any more. What runs there is what was last known to run.</summary>
