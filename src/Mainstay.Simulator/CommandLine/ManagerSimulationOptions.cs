@@ -8,8 +8,8 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
 {
     public const string Usage =
         """
-        usage: mainstay sim [--profile storm|endurance|failover|self-fencing] [--nodes N] [--time T] [--seed N] [--count N]
-                            [--jobs N] [--coverage] [--json] [--progress] [--trace] [--record DIR]
+        usage: mainstay sim [--profile storm|endurance|failover|self-fencing|remote] [--nodes N] [--time T] [--seed N]
+                            [--count N] [--jobs N] [--coverage] [--json] [--progress] [--trace] [--record DIR]
 
         Runs whole clusters in one process under virtual time: the managers as they are, with simulated ring, agents, fence devices,
         disks and people, under faults. Checks that no service ever runs twice, that everything runs again, and what else is promised.
@@ -18,6 +18,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
                              endurance: a week of faults, recovery and hours of calm
                              failover: one failover after the other
                              self-fencing: watchdog drivers, a quorum device and reloads of the ring
+                             remote: services on remote nodes and guests, whose hosts, daemons and owners fail
           --nodes N          number of nodes, 1 to 32 (default: drawn)
           --time T           virtual time of each run, as 90s, 10m, 12h or 30d (default: the profile's)
           --seed N           first seed (default 1)
@@ -76,6 +77,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         ManagerProfile.Endurance => "endurance",
         ManagerProfile.Failover => "failover",
         ManagerProfile.SelfFencing => "self-fencing",
+        ManagerProfile.Remote => "remote",
         _ => "storm",
     };
 
@@ -85,6 +87,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         "endurance" => ManagerProfile.Endurance,
         "failover" => ManagerProfile.Failover,
         "self-fencing" => ManagerProfile.SelfFencing,
+        "remote" => ManagerProfile.Remote,
         _ => null,
     };
 

@@ -28,7 +28,7 @@ internal sealed class AgentCourses(Prng random)
         HangChance = 0;
     }
 
-    public AgentCourse Draw(SimNode node, RunAction action)
+    public AgentCourse Draw(SimHost node, RunAction action)
     {
         _ = node;
         var duration = random.Between(DurationMs.Least, DurationMs.Most);

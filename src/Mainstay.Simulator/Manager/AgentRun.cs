@@ -9,9 +9,9 @@ namespace Mainstay.Simulator.Manager;
 internal readonly record struct AgentCourse(long DurationMs, int ExitCode, bool Hangs);
 
 /// <summary>An agent at work: a process of its own, which outlives its manager.</summary>
-internal sealed class AgentRun(SimNode node, RunAction action, long began, AgentCourse course)
+internal sealed class AgentRun(SimHost node, RunAction action, long began, AgentCourse course)
 {
-    public SimNode Node { get; } = node;
+    public SimHost Node { get; } = node;
 
     public RunAction Action { get; } = action;
 

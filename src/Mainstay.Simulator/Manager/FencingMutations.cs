@@ -11,6 +11,8 @@ internal static class FencingMutations
     {
         ManagerMutation.FencingUnderWayIgnored when state is not null => HideEarlierFencing(state),
         ManagerMutation.UnfencedBeforeJoining when state is not null => AdmitBootingNodes(state),
+        ManagerMutation.BusyConnectionMoves when state is not null => RemoteMutations.HideRouters(state),
+        ManagerMutation.RemoteResetAwaitedTooBriefly when state is not null => RemoteMutations.ShortenPromises(state),
         _ => null,
     };
 

@@ -33,12 +33,21 @@ internal sealed class ManagerFaults
             _kinds.AddRange(scenario.Faults.Where(SelfFencingFaults.Kinds.Contains));
         }
 
+        if (scenario.Remote is { } remotes)
+        {
+            Remote = new RemoteFaults(cluster, remotes, people, random);
+            _kinds.AddRange(scenario.Faults.Where(RemoteFaults.Kinds.Contains));
+        }
+
         // A killed manager moves no service: enough of them to come in between.
         if (scenario.Profile == ManagerProfile.Failover) _kinds.AddRange(_kinds.Where(kind => kind != ManagerFault.ManagerKill).ToList());
     }
 
     /// <summary>The faults of a cluster that fences by watchdogs; null in any other.</summary>
     public SelfFencingFaults? SelfFencing { get; }
+
+    /// <summary>The faults of a cluster with remote nodes; null in any other.</summary>
+    public RemoteFaults? Remote { get; }
 
     /// <summary>How many of each kind there were.</summary>
     public long[] Counts { get; } = new long[Enum.GetValues<ManagerFault>().Length];
@@ -49,7 +58,7 @@ internal sealed class ManagerFaults
         if (_kinds.Count == 0) return;
         var kind = _kinds[_random.Below(_kinds.Count)];
         Counts[(int)kind]++;
-        var node = _cluster.Nodes[_random.Below(_cluster.Nodes.Count)];
+        var node = Remote?.AnyOwner() ?? _cluster.Nodes[_random.Below(_cluster.Nodes.Count)];
         if (kind != ManagerFault.Changes) _cluster.Disturb();
         switch (kind)
         {
@@ -68,6 +77,7 @@ internal sealed class ManagerFaults
             case ManagerFault.Scheduler: _planner.FailNext(_random.Between(1, 4)); break;
             case ManagerFault.Shutdown: ShutDown(node); break;
             case ManagerFault.Changes: _operator.Change(); break;
+            case var _ when RemoteFaults.Kinds.Contains(kind): Remote?.Make(kind, node); break;
             default: SelfFencing?.Make(kind, node); break;
         }
     }
@@ -81,6 +91,7 @@ internal sealed class ManagerFaults
         _cluster.Courses?.Heal();
         _planner.Heal();
         SelfFencing?.Heal();
+        Remote?.Heal();
         _isolated.Clear();
         _sides.Clear();
         foreach (var node in _cluster.Nodes)
@@ -105,7 +116,7 @@ internal sealed class ManagerFaults
     private SimService? AnyService()
     {
         List<SimService> running =
-            [.. _cluster.Nodes.SelectMany(node => node.Agents.Services).Where(service => service.Life == ServiceLife.Up)];
+            [.. _cluster.Hosts.SelectMany(node => node.Agents.Services).Where(service => service.Life == ServiceLife.Up)];
         return running.Count == 0 ? null : running[_random.Below(running.Count)];
     }
 

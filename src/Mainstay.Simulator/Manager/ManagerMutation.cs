@@ -42,7 +42,7 @@ internal enum ManagerMutation
     /// <summary>A dampened attribute is kept back by the manager that was asked, until it is written.</summary>
     DampenedKeptBack,
 
-    /// <summary>Guest nodes are planned for, although nobody carries out what is to be done on them.</summary>
+    /// <summary>Guest nodes are planned for, although the members are of a release that cannot connect to them.</summary>
     GuestNodesPlanned,
 
     /// <summary>What cannot exist, as a template of systemd without an instance, fails to stop.</summary>
@@ -74,4 +74,19 @@ internal enum ManagerMutation
 
     /// <summary>A watchdog with <c>nowayout</c> is closed like any other.</summary>
     NoWayOutLeftUnfed,
+
+    /// <summary>What ran on a remote node is forgotten for good when it is to be probed again, even if the probe never answers.</summary>
+    UnconfirmedHistoriesForgotten,
+
+    /// <summary>A start on a remote node is forgotten when the member that has passed it on is lost.</summary>
+    UnansweredStartsForgotten,
+
+    /// <summary>A member that has taken a connection over ignores the monitors that another member has started.</summary>
+    InheritedMonitorsIgnored,
+
+    /// <summary>A connection moves although actions are under way behind it.</summary>
+    BusyConnectionMoves,
+
+    /// <summary>A remote node counts as reset after half the time that it has promised.</summary>
+    RemoteResetAwaitedTooBriefly,
 }

@@ -14,6 +14,9 @@ public enum ManagerProfile
 
     /// <summary>Fencing by watchdogs, with real drivers' habits, a ring that takes its time, a quorum device and reloads.</summary>
     SelfFencing,
+
+    /// <summary>Services on remote nodes and guests, whose hosts, daemons, networks and owners fail.</summary>
+    Remote,
 }
 
 /// <summary>Kinds of trouble a simulated cluster may have.</summary>
@@ -84,6 +87,30 @@ public enum ManagerFault
 
     /// <summary>A host reboots, and another program has its watchdog.</summary>
     WatchdogBusy,
+
+    /// <summary>A remote host loses its power, or the machine of a guest dies.</summary>
+    RemotePowerLoss,
+
+    /// <summary>A remote daemon is killed.</summary>
+    DaemonKill,
+
+    /// <summary>A remote daemon is stopped in order.</summary>
+    DaemonStop,
+
+    /// <summary>A remote host is cut off from its owner, or from all members.</summary>
+    NetworkCut,
+
+    /// <summary>Somebody who is no member completes a handshake with a remote daemon.</summary>
+    StrayHandshake,
+
+    /// <summary>An owner goes into standby, so that its connections move; or a remote node does.</summary>
+    Standby,
+
+    /// <summary>All resources are cleaned up or refreshed.</summary>
+    Cleanup,
+
+    /// <summary>The cluster or a remote node enters or leaves maintenance.</summary>
+    Maintenance,
 }
 
 /// <summary>A simulated cluster's size, services and trouble; drawn from a seed.</summary>
@@ -122,6 +149,12 @@ public sealed record ManagerScenario
     /// <summary>The hosts' watchdogs and the ring's timeouts; null for a cluster that fences by a device alone.</summary>
     internal SelfFencingSetup? SelfFencing { get; init; }
 
+    /// <summary>The remote hosts and guests, whose resources replace <see cref="Services"/>; null for a cluster without any.</summary>
+    internal RemoteSetup? Remote { get; init; }
+
+    /// <summary>The protocol of the managers; null for that of this release.</summary>
+    internal int? Protocol { get; init; }
+
     /// <summary>Draws a scenario.</summary>
     /// <param name="seed">The seed of the run.</param>
     /// <param name="profile">The kind of life.</param>
@@ -131,6 +164,7 @@ public sealed record ManagerScenario
     {
         var random = new Prng(seed, stream: 1);
         if (profile == ManagerProfile.SelfFencing) return DrawSelfFencing(random, nodes, length);
+        if (profile == ManagerProfile.Remote) return DrawRemote(random, nodes, length);
         var count = nodes > 0 ? nodes : DrawNodes(random, profile);
         var isStorm = profile == ManagerProfile.Storm;
         var scenario = new ManagerScenario
@@ -180,6 +214,28 @@ public sealed record ManagerScenario
         };
     }
 
+    /// <summary>Some runs have their faults within moments of each other, so that they hit a recovery that is under way.</summary>
+    private static ManagerScenario DrawRemote(Prng random, int nodes, TimeSpan length)
+    {
+        ManagerFault[] occasional =
+        [
+            ManagerFault.ServiceCrash, ManagerFault.PowerLoss, ManagerFault.ManagerKill, ManagerFault.Partition, ManagerFault.Agents,
+            .. RemoteFaults.Kinds,
+        ];
+        var periodMs = (int)(random.Below(3) == 0 ? random.Between(30, 1000) : random.Between(1000, 20_000));
+        return new ManagerScenario
+        {
+            Nodes = nodes > 0 ? nodes : 3,
+            Profile = ManagerProfile.Remote,
+            Length = length > TimeSpan.Zero ? length : TimeSpan.FromMinutes(20),
+            Faults = [ManagerFault.RemotePowerLoss, .. occasional.Where(_ => random.Below(2) == 0)],
+            FaultPeriodMs = periodMs,
+            EpisodeMs = periodMs * 8,
+            CalmMs = 20_000,
+            Remote = RemoteSetup.Draw(random),
+        };
+    }
+
     private static int DrawNodes(Prng random, ManagerProfile profile) =>
         profile == ManagerProfile.Failover ? 3 : random.Below(10) switch { 0 => 2, < 7 => 3, 7 => 4, _ => 5 };
 
@@ -195,7 +251,8 @@ public sealed record ManagerScenario
     {
         if (profile == ManagerProfile.Failover) return [ManagerFault.ServiceCrash, ManagerFault.PowerLoss, ManagerFault.ManagerKill];
         var share = random.Between(1, 6);
-        return [.. Enum.GetValues<ManagerFault>().Except(SelfFencingFaults.Kinds).Where(_ => random.Below(10) < share)];
+        var kinds = Enum.GetValues<ManagerFault>().Except(SelfFencingFaults.Kinds).Except(RemoteFaults.Kinds);
+        return [.. kinds.Where(_ => random.Below(10) < share)];
     }
 
     private static string DrawServices(Prng random)

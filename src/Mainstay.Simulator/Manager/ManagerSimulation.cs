@@ -18,6 +18,7 @@ public sealed class ManagerSimulation
     private const long ReplaceMaxMs = 60_000;
     private const long PollMs = 200;
     private const int SettleMs = 2000;
+    private const int EpisodePlansMax = 1500;
 
     private readonly ManagerScenario _scenario;
     private readonly SimCluster _cluster;
@@ -37,7 +38,7 @@ public sealed class ManagerSimulation
         _scenario = scenario;
         _random = new Prng(seed, stream: 2);
         _planner = new TroubledPlanner(new RealPlanner(), scenario.Mutation);
-        _plans = Compose(scenario);
+        _plans = scenario.Remote?.Compose(scenario.Nodes) ?? Compose(scenario);
         var xml = _plans.ToXml(scenario.Nodes);
         _cluster = new SimCluster(scenario.Nodes, xml, (int)seed, _planner)
         {
@@ -46,6 +47,9 @@ public sealed class ManagerSimulation
             Mutation = scenario.Mutation,
             Courses = new AgentCourses(new Prng(seed, stream: 3)),
         };
+
+        scenario.Remote?.Equip(_cluster);
+        _cluster.Nodes.ForEach(node => node.OwnProtocol = scenario.Protocol);
 
         // On a real host the manager starts some time after the ring daemon.
         _cluster.Devices.ManagerStartMs = seed % 2 == 0 ? 0 : 300;
@@ -57,7 +61,8 @@ public sealed class ManagerSimulation
             if (service.Kind == ServiceKind.Hopeless) _cluster.Courses.Hopeless[service.Id] = 5;
         }
 
-        _operator = new SimOperator(_cluster, Settings.For(_plans, scenario.Nodes), xml, new Prng(seed, stream: 5));
+        var settings = scenario.Remote is null ? Settings.For(_plans, scenario.Nodes) : Settings.ForRemotes(_cluster.Remotes);
+        _operator = new SimOperator(_cluster, settings, xml, new Prng(seed, stream: 5));
         _faults = new ManagerFaults(_cluster, scenario, _operator, _planner, new Prng(seed, stream: 6));
         _rest = _cluster.Add(new RestChecker(_planner));
         _failovers = _cluster.Add(new FailoverCounter());
@@ -153,9 +158,11 @@ public sealed class ManagerSimulation
             var end = (long)_scenario.Length.TotalMilliseconds;
             while (_cluster.Now < end && _cluster.Violations.Count == 0)
             {
+                var plans = _planner.Count;
                 Suffer();
                 _faults.Heal();
                 if (!Recover("after the faults") || !Replace()) return;
+                CheckPlans(_planner.Count - plans);
                 Rest();
             }
         }
@@ -163,6 +170,12 @@ public sealed class ManagerSimulation
         {
             _cluster.Violate("CRASH", exception.ToString());
         }
+    }
+
+    /// <summary>LIVE-3: an action that fails at once on an unconnected remote node must not cause one plan after another.</summary>
+    private void CheckPlans(long count)
+    {
+        if (_scenario.Remote is not null && count > EpisodePlansMax) _cluster.Violate("LIVE-3", $"{count} plans for one episode");
     }
 
     private void Suffer()
@@ -209,6 +222,7 @@ public sealed class ManagerSimulation
         _cluster.CheckReplicas();
         _operator.Check();
         _healthy.Recovered();
+        _faults.Remote?.Recovered();
         foreach (var node in _cluster.Nodes) node.HasLostTime = false;
         return _cluster.Violations.Count == 0;
     }
@@ -224,6 +238,7 @@ public sealed class ManagerSimulation
     /// <summary>People start what has been shut down, and reboot a host whose manager refuses to run on.</summary>
     private void Restart()
     {
+        _faults.Remote?.Heal();
         foreach (var node in _cluster.Nodes)
         {
             if (node.IsRunning) continue;
@@ -285,7 +300,7 @@ public sealed class ManagerSimulation
     /// <summary>People forgive failures of agents, once the last has shown: who has failed too often runs nowhere until then.</summary>
     private bool Clean(long since)
     {
-        if (_cluster.Nodes.Exists(node => node.Agents.IsBusySince(since))) return false;
+        if (_cluster.Hosts.Any(node => node.Agents.IsBusySince(since))) return false;
         if (_cluster.Nodes.Find(node => node.IsRunning && node.Core.Mode == ReplicaMode.Member) is not { } node) return false;
         _cluster.Note($"CLEANUP");
         node.Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, IsRefresh: false), _ => { });
@@ -301,16 +316,18 @@ public sealed class ManagerSimulation
             if (!node.IsRunning) return $"the manager of {node.Name} does not run";
         }
 
+        if (_faults.Remote?.WhatIsWrong() is { } problem) return problem;
+        var cloneSize = _scenario.Remote is null ? _cluster.Nodes.Count : _cluster.Remotes.Count;
         foreach (var service in _plans.Services)
         {
-            var copies = _cluster.Nodes.Count(node => node.Agents.IsActive(service.Id));
-            var wanted = service.Kind switch { ServiceKind.Single => 1, ServiceKind.Hopeless => 0, _ => _cluster.Nodes.Count };
+            var copies = _cluster.Hosts.Count(node => node.Agents.IsActive(service.Id));
+            var wanted = service.Kind switch { ServiceKind.Single => 1, ServiceKind.Hopeless => 0, _ => cloneSize };
             if (copies != wanted) return $"{service.Id} has {copies} copies instead of {wanted}";
-            var promoted = _cluster.Nodes.Count(node => node.Agents.IsPromoted(service.Id));
+            var promoted = _cluster.Hosts.Count(node => node.Agents.IsPromoted(service.Id));
             if (service.Kind == ServiceKind.Promotable && promoted != 1) return $"{service.Id} has {promoted} promoted copies";
         }
 
-        if (_cluster.Nodes.Exists(node => node.Agents.IsBusy)) return "agents are at work";
+        if (_cluster.Hosts.Any(node => node.Agents.IsBusy)) return "agents are at work";
         if (_cluster.Ring.Pauses.IsAnySilent) return "the ring is forming";
         if (_cluster.Devices.Running > 0) return "a fence device is at work";
         var coordinators = _cluster.Nodes.Select(node => node.Core.GetStatus().Coordinator).Distinct(StringComparer.Ordinal).Count();

@@ -33,19 +33,27 @@ internal sealed class PromotionScores(SimCluster cluster, Prng random)
     }
 
     /// <summary>A monitor says it again where it did not arrive, or a new manager has forgotten it.</summary>
-    public void Repeat(SimNode node, RunAction action)
+    public void Repeat(SimHost node, RunAction action)
     {
         if (!_scores.TryGetValue((action.ResourceId, node.Id), out var score) || score.Boot != node.Boot) return;
-        if (score.Value is not null && (!score.IsKnown || score.Run != node.Run)) SetScore(node, action.ResourceId, score.Value);
+
+        // The attributes of a remote node can be erased while its daemon runs on.
+        var mayBeLost = !score.IsKnown || score.Run != node.Run || node is SimRemoteHost;
+        if (score.Value is not null && mayBeLost) SetScore(node, action.ResourceId, score.Value);
     }
 
-    private void SetScore(SimNode node, string resource, string? value)
+    private void SetScore(SimHost node, string resource, string? value)
     {
         var score = new Score(value, node.Boot, node.Run);
         _scores[(resource, node.Id)] = score;
-        if (!node.IsRunning) return;
+        if (node.FindToolServer() is not { } server)
+        {
+            if (node is SimRemoteHost) node.Agents.Look(resource);
+            return;
+        }
+
         var change = new AttributeChange { Name = "master-" + resource, Node = node.Name, Value = value };
-        node.Ask(id => new SetAttribute(id, change, DampeningMs: null), answer =>
+        server.Ask(id => new SetAttribute(id, change, DampeningMs: null), answer =>
         {
             score.IsKnown = answer is Accepted;
             if (!score.IsKnown) node.Agents.Look(resource);

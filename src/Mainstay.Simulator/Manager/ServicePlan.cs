@@ -51,10 +51,10 @@ internal sealed class ServicePlans
     /// <summary>The resource is to run on one node.</summary>
     public bool IsSingle(string id) => Services.Exists(service => service.Id == id && service.Kind == ServiceKind.Single);
 
-    /// <summary>A fence device for all nodes.</summary>
-    public void AddDevice(int nodes, bool isUnfencing)
+    /// <summary>A fence device for all members, and for the given remote nodes.</summary>
+    public void AddDevice(int nodes, bool isUnfencing, IEnumerable<string>? remotes = null)
     {
-        var names = string.Join(',', Enumerable.Range(1, nodes).Select(id => $"node{id}"));
+        var names = string.Join(',', Enumerable.Range(1, nodes).Select(id => $"node{id}").Concat(remotes ?? []));
         var meta = isUnfencing
             ? "<meta_attributes id=\"fence-meta\"><nvpair id=\"fence-u\" name=\"provides\" value=\"unfencing\"/></meta_attributes>"
             : "";
@@ -76,6 +76,33 @@ internal sealed class ServicePlans
     {
         _resources.Append(Primitive(id, GuestSetting(id)));
         Services.Add(new ServicePlan(id, ServiceKind.Single, id));
+    }
+
+    /// <summary>The connection to a remote node. It gets a <c>reconnect_interval</c> if the seconds are not 0.</summary>
+    public void AddConnection(string node, int reconnectSeconds = 0)
+    {
+        var reconnect = reconnectSeconds > 0 ? Pair(node, "reconnect_interval", $"{reconnectSeconds}s") : "";
+        _resources.Append(CultureInfo.InvariantCulture, $"""
+            <primitive id="{node}" class="ocf" provider="pacemaker" type="remote">
+            <instance_attributes id="{node}-p">{Pair(node, "server", node)}{reconnect}</instance_attributes>
+            <operations><op id="{node}-m" name="monitor" interval="{MonitorSeconds}s" timeout="10s"/></operations></primitive>
+            """);
+    }
+
+    /// <summary>The virtual machine of a guest node. It stays where it is for as long as it may.</summary>
+    public void AddMachine(string id, string guest, bool migrates)
+    {
+        var migration = migrates ? Pair(id, "allow-migrate", "true") + Pair(id, "remote-allow-migrate", "true") : "";
+        _resources.Append(Primitive(id, Pair(id, "remote-node", guest) + Pair(id, "resource-stickiness", "INFINITY") + migration));
+        Services.Add(new ServicePlan(id, ServiceKind.Single, id) { IsMigratable = migrates });
+    }
+
+    /// <summary>A location constraint. Its <c>resource-discovery</c> says where the resource is probed.</summary>
+    public void Locate(string id, string node, string score, string discovery = "always")
+    {
+        _constraints.Append(CultureInfo.InvariantCulture, $"""
+            <rsc_location id="{id}-on-{node}" rsc="{id}" node="{node}" score="{score}" resource-discovery="{discovery}"/>
+            """);
     }
 
     /// <summary>The meta attribute that makes a guest node of a resource.</summary>
@@ -185,6 +212,8 @@ internal sealed class ServicePlans
         return $"<primitive id=\"{id}\" class=\"ocf\" provider=\"sim\" type=\"{SimAgentType.For(id).Name}\">{attributes}"
             + $"<operations>{monitors}</operations></primitive>";
     }
+
+    private static string Pair(string id, string name, string value) => $"<nvpair id=\"{id}-{name}\" name=\"{name}\" value=\"{value}\"/>";
 
     private string Primitive(string id, string meta) => Primitive(id, meta, MonitorSeconds, isPromotable: false);
 

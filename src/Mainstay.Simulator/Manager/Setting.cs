@@ -128,6 +128,13 @@ internal static class Settings
         return settings;
     }
 
+    /// <summary>The ways in which remote nodes come into maintenance.</summary>
+    public static List<Setting> ForRemotes(IEnumerable<SimRemoteHost> hosts) =>
+    [
+        Option("maintenance-mode", "false", "true", "false"),
+        .. hosts.Select(host => Meta("primitive", host.Machine ?? host.Name, "maintenance", "false", "true", "false")),
+    ];
+
     /// <summary>A number that only rises, and concerns no resource.</summary>
     private static Setting Token(int number) => new()
     {

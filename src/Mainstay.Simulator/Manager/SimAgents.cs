@@ -6,7 +6,7 @@ namespace Mainstay.Simulator.Manager;
 /// Agents of one node: one action of a resource at a time, in order; recurring monitors; failures on demand. An agent goes on when its
 /// manager dies, and the next manager runs nothing for that resource before it has ended (<see cref="SimCluster.IsAdopting"/>).
 /// </summary>
-internal sealed class SimAgents(SimCluster cluster, SimNode node)
+internal sealed class SimAgents(SimCluster cluster, SimHost node)
 {
     private readonly SortedDictionary<string, SimService> _services = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, Lane> _lanes = new(StringComparer.Ordinal);
@@ -119,6 +119,15 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
     {
         if (_lanes.TryGetValue(resource, out var lane)) CancelAll(lane);
     }
+
+    /// <summary>A remote daemon does this when its last client has gone.</summary>
+    public void CancelMonitors()
+    {
+        foreach (var lane in _lanes.Values) CancelAll(lane);
+    }
+
+    /// <summary>Whether a recurring monitor runs for a service.</summary>
+    public bool Watches(SimService service) => _lanes.GetValueOrDefault(service.Id)?.Recurring.Count > 0;
 
     private Lane LaneOf(string resource)
     {
@@ -304,7 +313,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
     /// <summary>The service goes on on the other node, without a break.</summary>
     private int Migrate(SimService service, string? target)
     {
-        var there = cluster.Nodes.Find(other => other.Name == target);
+        var there = cluster.FindHost(target);
         if (service.Life != ServiceLife.Up || there is not { IsPowered: true, IsPaused: false }) return 1;
         service.Die();
         there.Agents.Service(service.Id).Life = ServiceLife.Up;
@@ -376,7 +385,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
         Report(node.Run, recurring.Action, code, 0);
     }
 
-    private void Report(int run, RunAction action, int exitCode, int status) => node.Input(run, new ActionResultInput(new ActionOutcome
+    private void Report(int run, RunAction action, int exitCode, int status) => node.Report(run, action, new ActionOutcome
     {
         TransitionKey = action.TransitionKey,
         ExitCode = exitCode,
@@ -385,7 +394,7 @@ internal sealed class SimAgents(SimCluster cluster, SimNode node)
         ExecTimeMs = 1,
         ReloadAction = SimAgentType.Of(action.Type).ReloadAction,
         RestartParameters = SimAgentType.Of(action.Type).RestartParameters,
-    }));
+    });
 
     /// <summary>Everything about one resource on the node, in its order.</summary>
     private sealed class Lane(string resource)

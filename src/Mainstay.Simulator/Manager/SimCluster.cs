@@ -11,9 +11,11 @@ namespace Mainstay.Simulator.Manager;
 internal sealed class SimCluster
 {
     private const int LogMax = 20_000;
+    private const uint FirstRemoteId = 1001;
 
     private readonly EventQueue<Action> _events = new();
     private readonly List<ManagerChecker> _checkers = [];
+    private readonly Dictionary<string, SimRemoteHost> _remotesByName = new(StringComparer.Ordinal);
 
     public SimCluster(int nodes, string configuration, int seed = 1, ITransitionPlanner? planner = null)
     {
@@ -46,6 +48,12 @@ internal sealed class SimCluster
 
     public List<SimNode> Nodes { get; } = [];
 
+    /// <summary>Remote hosts and guests.</summary>
+    public List<SimRemoteHost> Remotes { get; } = [];
+
+    /// <summary>Members, remote hosts and guests.</summary>
+    public IEnumerable<SimHost> Hosts => Nodes.Concat<SimHost>(Remotes);
+
     public SimRing Ring { get; }
 
     /// <summary>Option <c>two_node</c> of the ring: each of two nodes has quorum alone.</summary>
@@ -65,7 +73,7 @@ internal sealed class SimCluster
     /// <summary>What is wrong on purpose.</summary>
     public ManagerMutation Mutation { get; init; }
 
-    /// <summary>The protocol of the managers. The one before this release let a node that was declared fenced rejoin.</summary>
+    /// <summary>The protocol of the managers. That of release 0.2.0 let a node that was declared fenced rejoin.</summary>
     public int Protocol => Mutation == ManagerMutation.FencedNodeRejoins ? HelloCommand.RollCallProtocol : HelloCommand.CurrentProtocol;
 
     /// <summary>A new manager waits for the agents that an earlier one began.</summary>
@@ -103,6 +111,18 @@ internal sealed class SimCluster
         return checker;
     }
 
+    /// <summary>Adds a remote host or a guest, which is made with its number.</summary>
+    public SimRemoteHost AddRemote(Func<uint, SimRemoteHost> make)
+    {
+        var host = make(FirstRemoteId + (uint)Remotes.Count);
+        Remotes.Add(host);
+        _remotesByName[host.Name] = host;
+        return host;
+    }
+
+    public SimHost? FindHost(string? name) =>
+        Nodes.Find(node => node.Name == name) ?? (SimHost?)_remotesByName.GetValueOrDefault(name ?? "");
+
     public void Notify(Action<ManagerChecker> happened)
     {
         foreach (var checker in _checkers) happened(checker);
@@ -134,6 +154,7 @@ internal sealed class SimCluster
     public void StartAll()
     {
         foreach (var node in Nodes) node.PowerOn();
+        foreach (var host in Remotes.Where(host => host.Machine is null)) host.PowerOn(managerStartMs: 0);
     }
 
     /// <summary>Runs until the time has passed.</summary>
@@ -181,7 +202,7 @@ internal sealed class SimCluster
     }
 
     /// <summary>Nodes on which the resource runs, by ground truth.</summary>
-    public List<string> Where(string resource) => [.. Nodes.Where(node => node.Agents.IsActive(resource)).Select(node => node.Name)];
+    public List<string> Where(string resource) => [.. Hosts.Where(node => node.Agents.IsActive(resource)).Select(node => node.Name)];
 
     /// <summary>Compares the replicas as they are now.</summary>
     public void CheckReplicas() => ReplicaChecker.Compare(this);

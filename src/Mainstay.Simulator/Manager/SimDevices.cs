@@ -122,7 +122,7 @@ internal sealed class SimDevices(SimCluster cluster)
             // The order has left the node: the device acts even if the node that sent it is gone.
             Running--;
             cluster.Note($"{(mood == DeviceMood.Fails ? "REFUSED" : "DEVICE")} {fence.Device} {fence.Action} {fence.Target}: {mood}");
-            var target = cluster.Nodes.Find(other => other.Name == fence.Target);
+            var target = cluster.FindHost(fence.Target);
             var isActing = mood is DeviceMood.Works or DeviceMood.Slow or DeviceMood.DeniesSuccess || isLate;
             if (target is not null && isActing && !isFabric) Switch(target, fence.Action);
             var outcome = mood switch
@@ -145,7 +145,7 @@ internal sealed class SimDevices(SimCluster cluster)
     /// <summary>A device of the storage network: it leaves the node's power alone.</summary>
     private static bool IsFabric(DeviceConfiguration device) => device.Agent == "fence_fabric";
 
-    private void Switch(SimNode target, string action)
+    private void Switch(SimHost target, string action)
     {
         var isBooting = (action == "on" && RevivesHosts) || (action == "reboot" && target.RestartsAfterFencing);
         var boot = cluster.Random.Between(BootMs.Least, BootMs.Most);

@@ -101,6 +101,7 @@ internal sealed partial class SimNode
         var restore = input is SettleInput ? FencingMutations.Mislead(_cluster.Mutation, Core.State) : null;
         Core.Handle(Time, input, _outbox);
         restore?.Invoke();
+        RemoteMutations.Forget(_cluster.Mutation, Core.State);
         _flight?.Add(Time, input, _outbox.After(before));
     }
 
@@ -162,6 +163,7 @@ internal sealed partial class SimNode
             case RunAction action: Agents.Submit(action); break;
             case CancelAction cancel: Agents.Cancel(cancel.ResourceId, cancel.Name, cancel.IntervalMs); break;
             case ForgetResource forget: Agents.Forget(forget.ResourceId); break;
+            case RemoteOutput remote: _remotes.CarryOut(remote); break;
             case RegisterDevices register: Devices = register.Devices; break;
             case FindDevices find: _cluster.Devices.Find(this, find); break;
             case RunFence fence: _cluster.Devices.Fence(this, fence); break;

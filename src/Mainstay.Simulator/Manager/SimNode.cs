@@ -6,7 +6,7 @@ namespace Mainstay.Simulator.Manager;
 
 /// <summary>A host: power, disk, ring daemon, the manager's process, its agents.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "a recording ends with its manager (EndRecording)")]
-internal sealed partial class SimNode
+internal sealed partial class SimNode : SimHost
 {
     /// <summary>What a manager handles before it settles, as the daemon does.</summary>
     private const int BatchMax = 256;
@@ -15,7 +15,7 @@ internal sealed partial class SimNode
     private readonly CoreOutbox _outbox = new();
     private readonly Queue<CoreInput> _held = new();
     private readonly Dictionary<long, Action<RequestAnswer>> _asked = [];
-    private readonly List<Action> _resumed = [];
+    private readonly SimRemoteBridge _remotes;
     private ManagerCore? _core;
     private FlightWriter? _flight;
     private long _wakeAt = long.MaxValue;
@@ -27,22 +27,17 @@ internal sealed partial class SimNode
     private long _lostMs;
 
     public SimNode(SimCluster cluster, uint id)
+        : base(cluster, id, "node" + id.ToString(CultureInfo.InvariantCulture))
     {
         _cluster = cluster;
-        Id = id;
-        Name = "node" + id.ToString(CultureInfo.InvariantCulture);
-        Agents = new SimAgents(cluster, this);
+        _remotes = new SimRemoteBridge(cluster, this);
         Watchdog = new SimWatchdog(cluster, this);
     }
 
-    public uint Id { get; }
-
-    public string Name { get; }
-
-    public bool IsPowered { get; private set; }
-
     /// <summary>Its manager's process exists.</summary>
-    public bool IsRunning => IsPowered && _core is not null;
+    public override bool IsRunning => IsPowered && _core is not null;
+
+    public override bool IsDownInTime => Watchdog.Device.Works;
 
     /// <summary>Its ring daemon works.</summary>
     public bool IsOnRing { get; private set; } = true;
@@ -50,17 +45,8 @@ internal sealed partial class SimNode
     /// <summary>Its manager takes part in the group.</summary>
     public bool IsInGroup => IsRunning && IsOnRing;
 
-    /// <summary>Nothing on the host moves: a stopped virtual machine.</summary>
-    public bool IsPaused { get; private set; }
-
     /// <summary>The manager's process exists and handles nothing.</summary>
     public bool IsHung { get; private set; }
-
-    /// <summary>Counts starts of the manager.</summary>
-    public int Run { get; private set; }
-
-    /// <summary>Counts starts of the host.</summary>
-    public int Boot { get; private set; }
 
     public int Component { get; set; }
 
@@ -73,8 +59,6 @@ internal sealed partial class SimNode
 
     /// <summary>The last message handed to the manager.</summary>
     public long LastProcessed { get; private set; }
-
-    public SimAgents Agents { get; }
 
     public SimWatchdog Watchdog { get; }
 
@@ -90,13 +74,13 @@ internal sealed partial class SimNode
     /// <summary>Its manager speaks the protocol of release 0.2.0, as during a rolling upgrade.</summary>
     public bool IsOlderRelease { get; set; }
 
-    private int Protocol => IsOlderRelease ? HelloCommand.RollCallProtocol : _cluster.Protocol;
+    /// <summary>Its manager speaks this protocol, whatever the others speak; null if it has none of its own.</summary>
+    public int? OwnProtocol { get; set; }
+
+    private int Protocol => OwnProtocol ?? (IsOlderRelease ? HelloCommand.RollCallProtocol : _cluster.Protocol);
 
     /// <summary>Its clocks and its watchdog stand still while it is paused.</summary>
     public bool IsVirtualMachine { get; set; }
-
-    /// <summary>Its clocks have stood still since its boot, so it may have outlived its own promise. Cleared by the simulation.</summary>
-    public bool HasLostTime { get; set; }
 
     /// <summary>True time, without the times for which its clocks stood still.</summary>
     public long UptimeMs => (IsPaused && IsVirtualMachine ? _pausedAtMs : _cluster.Now) - _lostMs;
@@ -109,8 +93,6 @@ internal sealed partial class SimNode
 
     /// <summary>No device can be reached from here.</summary>
     public bool IsFencingBroken { get; set; }
-
-    public bool RestartsAfterFencing { get; set; } = true;
 
     /// <summary>How long a device takes to say that it is done, after the target is down.</summary>
     public int FencingReplyMs { get; set; }
@@ -134,7 +116,7 @@ internal sealed partial class SimNode
     public void PowerOn() => PowerOn(managerStartMs: 0);
 
     /// <summary>The host boots. Its ring daemon is there at once, its manager after the given time.</summary>
-    public void PowerOn(int managerStartMs)
+    public override void PowerOn(int managerStartMs)
     {
         if (IsPowered) return;
         _cluster.Note($"POWER ON {Name}");
@@ -148,9 +130,7 @@ internal sealed partial class SimNode
         else _cluster.At(managerStartMs, StartManager);
     }
 
-    /// <summary>The host loses power.</summary>
-    /// <param name="isMissed">The ring forms without it; else it forms only when the host is back, which is to be soon.</param>
-    public void PowerOff(bool isMissed = true)
+    public override void PowerOff(bool isMissed = true)
     {
         if (!IsPowered) return;
         _cluster.Note($"POWER OFF {Name}");
@@ -159,7 +139,7 @@ internal sealed partial class SimNode
         IsPowered = false;
         EndPause();
         HasLostTime = false;
-        _resumed.Clear();
+        _ = TakeWaiting();
         Agents.PowerOff();
         Watchdog.PowerOff();
         _cluster.Ring.Pauses.Forget(this);
@@ -271,13 +251,12 @@ internal sealed partial class SimNode
         if (!IsPaused) return;
         _cluster.Note($"RESUME {Name}");
         EndPause();
-        List<Action> waiting = [.. _resumed];
-        _resumed.Clear();
-        foreach (var action in waiting) action();
+        foreach (var action in TakeWaiting()) action();
     }
 
-    /// <summary>Does what came due while the host stood still.</summary>
-    public void WhenResumed(Action action) => _resumed.Add(action);
+    public override void Report(int run, RunAction action, ActionOutcome outcome) => Input(run, new ActionResultInput(outcome));
+
+    public override SimNode? FindToolServer() => IsRunning ? this : null;
 
     /// <summary>The ring daemon ends; the manager is told, the resources go on.</summary>
     /// <param name="isMissed">As for <see cref="PowerOff"/>.</param>
@@ -318,7 +297,7 @@ internal sealed partial class SimNode
         var id = ++_lastRequest;
         _asked[id] = answered;
         var request = make(id);
-        if (request is ConfirmFenced confirm && _cluster.Nodes.Find(node => node.Name == confirm.Target) is { } target)
+        if (request is ConfirmFenced confirm && _cluster.FindHost(confirm.Target) is { } target)
         {
             // Who says so without force is believed only where it is true.
             if (confirm.Force || !target.IsPowered) _cluster.Notify(checker => checker.Confirmed(target));
@@ -382,6 +361,7 @@ internal sealed partial class SimNode
         _held.Clear();
         _asked.Clear();
         Agents.ManagerGone();
+        _remotes.CloseAll();
         _wakeAt = long.MaxValue;
         _outbox.Clear();
     }

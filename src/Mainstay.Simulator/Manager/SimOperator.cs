@@ -43,22 +43,33 @@ internal sealed class SimOperator
                 SetAttribute(node, node.Name, "colour", colour, harmless: true);
                 break;
             case 2:
-                var target = _cluster.Nodes[_random.Below(_cluster.Nodes.Count)];
-                _standby.Add(target.Name);
-                SetAttribute(node, target.Name, "standby", "true", harmless: false);
+                PutInStandby(node, _cluster.Nodes[_random.Below(_cluster.Nodes.Count)].Name);
                 break;
             case 3:
-                _cluster.Disturb();
-                var isRefresh = _random.Below(2) == 0;
-                node.Ask(
-                    id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, isRefresh),
-                    _ => _cluster.Disturb());
+                CleanUp(node, isRefresh: _random.Below(2) == 0);
                 break;
             default:
-                var setting = _settings[_random.Below(_settings.Count)];
-                Set(node, setting, setting.IsHarmless ? NextToken() : setting.Values[_random.Below(setting.Values.Length)]);
+                ChangeSetting(node);
                 break;
         }
+    }
+
+    /// <summary>Puts a node into standby until its next start.</summary>
+    public void PutInStandby(string target)
+    {
+        if (Anyone() is { } node) PutInStandby(node, target);
+    }
+
+    /// <summary>Cleans all resources up on all nodes.</summary>
+    public void CleanUp(bool isRefresh)
+    {
+        if (Anyone() is { } node) CleanUp(node, isRefresh);
+    }
+
+    /// <summary>Changes one of the settings.</summary>
+    public void ChangeSetting()
+    {
+        if (Anyone() is { } node) ChangeSetting(node);
     }
 
     /// <summary>A change that concerns no resource.</summary>
@@ -120,6 +131,26 @@ internal sealed class SimOperator
     {
         List<SimNode> able = [.. _cluster.Nodes.Where(node => node is { IsRunning: true, IsHung: false, IsPaused: false })];
         return able.Count > 0 ? able[_random.Below(able.Count)] : null;
+    }
+
+    private void PutInStandby(SimNode by, string target)
+    {
+        _standby.Add(target);
+        _cluster.Notify(checker => checker.StandbyOrdered(target));
+        SetAttribute(by, target, "standby", "true", harmless: false);
+    }
+
+    private void CleanUp(SimNode by, bool isRefresh)
+    {
+        _cluster.Note($"{(isRefresh ? "REFRESH" : "CLEAN UP")} through {by.Name}");
+        _cluster.Disturb();
+        by.Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, isRefresh), _ => _cluster.Disturb());
+    }
+
+    private void ChangeSetting(SimNode by)
+    {
+        var setting = _settings[_random.Below(_settings.Count)];
+        Set(by, setting, setting.IsHarmless ? NextToken() : setting.Values[_random.Below(setting.Values.Length)]);
     }
 
     private string NextToken() => (++_token).ToString(CultureInfo.InvariantCulture);

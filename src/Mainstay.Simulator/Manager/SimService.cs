@@ -14,11 +14,11 @@ internal enum ServiceLife
 }
 
 /// <summary>The truth about a service on a node; managers learn of it through agents only.</summary>
-internal sealed class SimService(string id, SimNode node)
+internal sealed class SimService(string id, SimHost node)
 {
     public string Id { get; } = id;
 
-    public SimNode Node { get; } = node;
+    public SimHost Node { get; } = node;
 
     public ServiceLife Life { get; set; }
 

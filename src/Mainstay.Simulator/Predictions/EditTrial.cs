@@ -82,7 +82,7 @@ internal sealed class EditTrial(JudgedCluster judged)
             if (run.Action.Name is "stop" or "demote" && run.Node.Agents.IsActive(id)) Interrupted.Add(id);
         }
 
-        public override void PoweredOff(SimNode node) =>
+        public override void PoweredOff(SimHost node) =>
             Interrupted.UnionWith(node.Agents.Services.Select(service => service.Id).Where(node.Agents.IsActive));
     }
 }

@@ -8,41 +8,42 @@ namespace Mainstay.Simulator.Manager.Checkers;
 /// </summary>
 internal sealed class ActionChecker : ManagerChecker
 {
-    private readonly Dictionary<(uint Node, string Resource), RunAction> _ordered = [];
-    private readonly HashSet<(uint Node, string Key)> _keys = [];
+    private readonly Dictionary<uint, Orders> _orders = [];
 
-    public override void Submitted(SimNode node, RunAction action)
+    public override void Submitted(SimHost node, RunAction action)
     {
-        if (!_keys.Add((node.Id, action.TransitionKey)))
+        if (!_orders.TryGetValue(node.Id, out var orders)) _orders[node.Id] = orders = new Orders([], []);
+        if (!orders.Keys.Add(action.TransitionKey))
         {
             Report("ACT-1", $"{Describe(action)} on {node.Name} is ordered twice as {action.TransitionKey.TrimEnd()}");
         }
 
         if (action.Name == "monitor" || action.IntervalMs > 0) return;
-        if (_ordered.TryGetValue((node.Id, action.ResourceId), out var earlier))
+        if (orders.Open.TryGetValue(action.ResourceId, out var earlier))
         {
             Report("ACT-2", $"{Describe(action)} on {node.Name} is ordered while {Describe(earlier)} is not over");
         }
 
-        _ordered[(node.Id, action.ResourceId)] = action;
+        orders.Open[action.ResourceId] = action;
     }
 
     public override void Ended(AgentRun run)
     {
-        var key = (run.Node.Id, run.Action.ResourceId);
-        if (_ordered.TryGetValue(key, out var earlier) && earlier.TransitionKey == run.Action.TransitionKey) _ordered.Remove(key);
+        var resource = run.Action.ResourceId;
+        var open = _orders.GetValueOrDefault(run.Node.Id)?.Open;
+        if (open?.GetValueOrDefault(resource)?.TransitionKey == run.Action.TransitionKey) open.Remove(resource);
     }
 
-    public override void PoweredOff(SimNode node) => Forget(node);
+    public override void PoweredOff(SimHost node) => Forget(node);
 
     /// <summary>A manager has gone, and all it had ordered with it.</summary>
-    public override void ManagerGone(SimNode node) => Forget(node);
+    public override void ManagerGone(SimHost node) => Forget(node);
 
     private static string Describe(RunAction action) => $"{action.Name} of {action.ResourceId}";
 
-    private void Forget(SimNode node)
-    {
-        foreach (var key in _ordered.Keys.Where(key => key.Node == node.Id).ToList()) _ordered.Remove(key);
-        _keys.RemoveWhere(key => key.Node == node.Id);
-    }
+    private void Forget(SimHost node) => _orders.Remove(node.Id);
+
+    /// <param name="Keys">The keys of all actions that a node was given.</param>
+    /// <param name="Open">The action that is not over, by resource.</param>
+    private sealed record Orders(HashSet<string> Keys, Dictionary<string, RunAction> Open);
 }

@@ -17,13 +17,13 @@ internal sealed class FailoverCounter : ManagerChecker
 
     public override void Crashed(SimService service) => Lose(service, isCrash: true);
 
-    public override void Monitored(SimNode node, RunAction action, int exitCode)
+    public override void Monitored(SimHost node, RunAction action, int exitCode)
     {
         if (exitCode is 0 or 7 or 8) return;
         if (node.Agents.Find(action.ResourceId) is { Life: ServiceLife.Up } service) Lose(service, isCrash: true);
     }
 
-    public override void PoweredOff(SimNode node)
+    public override void PoweredOff(SimHost node)
     {
         foreach (var service in node.Agents.Services)
         {

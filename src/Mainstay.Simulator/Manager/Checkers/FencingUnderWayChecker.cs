@@ -19,16 +19,17 @@ internal sealed class FencingUnderWayChecker : ManagerChecker
 
     public override void FencingAnswered(SimNode by, RunFence fence) => _calls.RemoveAll(call => call.Fence == fence);
 
-    public override void Submitted(SimNode node, RunAction action)
+    public override void Submitted(SimHost node, RunAction action)
     {
+        if (node is not SimNode member) return;
         foreach (var (fence, run) in _calls)
         {
             // A manager that ran before the call may only now get to an order that was given in good time.
             if (fence.Target != node.Name || run == node.Run) continue;
 
             // A node without quorum has to find and stop its resources, whatever else is under way.
-            if (!node.Core.GetStatus().IsQuorate && action.Name is not ("start" or "promote")) continue;
-            var history = node.Core.GetFencingHistory();
+            if (!member.Core.GetStatus().IsQuorate && action.Name is not ("start" or "promote")) continue;
+            var history = member.Core.GetFencingHistory();
             if (!history.Any(entry => entry.Id == fence.FenceId && entry.State == "pending")) continue;
             Report(
                 "ACT-3",

@@ -33,17 +33,17 @@ internal sealed class HealthyNodeChecker : ManagerChecker
         if (run.Action.Name == "stop" && run.ExitCode != 0) _unwell.Add(run.Node.Id);
     }
 
-    public override void Resetting(SimNode node)
+    public override void Resetting(SimHost node)
     {
-        if (_unwell.Contains(node.Id)) return;
+        if (node is not SimNode || _unwell.Contains(node.Id)) return;
         var state = _stopped.Contains(node.Id) ? "stopped in order" : "healthy and has quorum";
         Report("HEALTHY-1", $"{node.Name} is reset although it is {state}");
     }
 
-    public override void Switching(SimNode target)
+    public override void Switching(SimHost target)
     {
         // Managers that have all restarted cannot know that a node has stopped in order.
-        if (_unwell.Contains(target.Id) || _stopped.Contains(target.Id)) return;
+        if (target is not SimNode || _unwell.Contains(target.Id) || _stopped.Contains(target.Id)) return;
         Report("HEALTHY-1", $"{target.Name} is fenced although it is healthy and has quorum");
     }
 

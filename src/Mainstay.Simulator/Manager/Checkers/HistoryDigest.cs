@@ -16,7 +16,7 @@ internal sealed class HistoryDigest : ManagerChecker
         Add(run.Action.Name);
     }
 
-    public override void Fenced(SimNode by, SimNode target, string action, DeviceMood mood, bool saysSuccess)
+    public override void Fenced(SimNode by, SimHost target, string action, DeviceMood mood, bool saysSuccess)
     {
         _digest.Add((ulong)Cluster.Now);
         _digest.Add(((ulong)by.Id << 32) | target.Id);

@@ -15,7 +15,7 @@ internal abstract class ManagerChecker
     public void Join(SimCluster cluster) => Cluster = cluster;
 
     /// <summary>A manager has given an action to its agents.</summary>
-    public virtual void Submitted(SimNode node, RunAction action)
+    public virtual void Submitted(SimHost node, RunAction action)
     {
     }
 
@@ -30,7 +30,7 @@ internal abstract class ManagerChecker
     }
 
     /// <summary>A recurring monitor has a new result.</summary>
-    public virtual void Monitored(SimNode node, RunAction action, int exitCode)
+    public virtual void Monitored(SimHost node, RunAction action, int exitCode)
     {
     }
 
@@ -40,17 +40,17 @@ internal abstract class ManagerChecker
     }
 
     /// <summary>A host has power.</summary>
-    public virtual void PoweredOn(SimNode node)
+    public virtual void PoweredOn(SimHost node)
     {
     }
 
     /// <summary>A host is about to lose its power.</summary>
-    public virtual void PoweredOff(SimNode node)
+    public virtual void PoweredOff(SimHost node)
     {
     }
 
     /// <summary>A manager's process has ended; its agents may go on.</summary>
-    public virtual void ManagerGone(SimNode node)
+    public virtual void ManagerGone(SimHost node)
     {
     }
 
@@ -65,27 +65,32 @@ internal abstract class ManagerChecker
     }
 
     /// <summary>A fence device has acted, or not, and says so, or not.</summary>
-    public virtual void Fenced(SimNode by, SimNode target, string action, DeviceMood mood, bool saysSuccess)
+    public virtual void Fenced(SimNode by, SimHost target, string action, DeviceMood mood, bool saysSuccess)
     {
     }
 
     /// <summary>A host is down: a person says so, or its own watchdog has reset it.</summary>
-    public virtual void Confirmed(SimNode target)
+    public virtual void Confirmed(SimHost target)
     {
     }
 
     /// <summary>A host is about to reset itself: by its watchdog, or because its manager has asked for it.</summary>
-    public virtual void Resetting(SimNode node)
+    public virtual void Resetting(SimHost node)
     {
     }
 
     /// <summary>A fence device is about to cut a host's power.</summary>
-    public virtual void Switching(SimNode target)
+    public virtual void Switching(SimHost target)
     {
     }
 
     /// <summary>A host has begun to stand still.</summary>
     public virtual void Paused(SimNode node)
+    {
+    }
+
+    /// <summary>Somebody has asked for a node to go into standby.</summary>
+    public virtual void StandbyOrdered(string node)
     {
     }
 

@@ -13,6 +13,9 @@ internal sealed class OwnershipChecker : ManagerChecker
     private readonly HashSet<(string Resource, uint Node)> _promoted = [];
     private readonly HashSet<uint> _liedAbout = [];
 
+    /// <summary>The remote hosts and guests on which each resource has ever been started. A cluster may have thousands of others.</summary>
+    private readonly Dictionary<string, List<SimHost>> _remoteHosts = new(StringComparer.Ordinal);
+
     public override void Begun(AgentRun run)
     {
         var (resource, node) = (run.Action.ResourceId, run.Node);
@@ -21,7 +24,7 @@ internal sealed class OwnershipChecker : ManagerChecker
         {
             case "start":
                 if (!Cluster.Shared.Contains(resource)) CheckAlone(resource, node, "started");
-                _owners.Add((resource, node.Id));
+                Own(resource, node);
                 break;
             case "promote":
                 CheckAlonePromoted(resource, node);
@@ -50,20 +53,20 @@ internal sealed class OwnershipChecker : ManagerChecker
                 break;
             case "migrate_to":
                 Release(key);
-                var target = Cluster.Nodes.Find(node => node.Name == run.Action.Parameters.GetValueOrDefault("CRM_meta_migrate_target"));
-                if (target is not null) _owners.Add((run.Action.ResourceId, target.Id));
+                var target = Cluster.FindHost(run.Action.Parameters.GetValueOrDefault("CRM_meta_migrate_target"));
+                if (target is not null) Own(run.Action.ResourceId, target);
                 break;
             default:
                 break;
         }
     }
 
-    public override void Monitored(SimNode node, Mainstay.Manager.Core.RunAction action, int exitCode) =>
+    public override void Monitored(SimHost node, Mainstay.Manager.Core.RunAction action, int exitCode) =>
         Learn((action.ResourceId, node.Id), exitCode);
 
-    public override void PoweredOff(SimNode node) => _liedAbout.Remove(node.Id);
+    public override void PoweredOff(SimHost node) => _liedAbout.Remove(node.Id);
 
-    public override void Fenced(SimNode by, SimNode target, string action, DeviceMood mood, bool saysSuccess)
+    public override void Fenced(SimNode by, SimHost target, string action, DeviceMood mood, bool saysSuccess)
     {
         if (action == "on" || !saysSuccess) return;
         if (mood == DeviceMood.Lies && target.IsPowered) _liedAbout.Add(target.Id);
@@ -71,13 +74,13 @@ internal sealed class OwnershipChecker : ManagerChecker
         _promoted.RemoveWhere(owner => owner.Node == target.Id);
     }
 
-    public override void Confirmed(SimNode target)
+    public override void Confirmed(SimHost target)
     {
         _owners.RemoveWhere(owner => owner.Node == target.Id);
         _promoted.RemoveWhere(owner => owner.Node == target.Id);
     }
 
-    private bool IsExcused(SimNode node) => _liedAbout.Contains(node.Id) || node.HasLostTime;
+    private bool IsExcused(SimHost node) => _liedAbout.Contains(node.Id) || node.HasLostTime;
 
     private void Learn((string Resource, uint Node) key, int exitCode)
     {
@@ -91,46 +94,53 @@ internal sealed class OwnershipChecker : ManagerChecker
         _promoted.Remove(key);
     }
 
-    /// <summary>A host with a watchdog is down when its time is over, and nobody says so.</summary>
-    private static bool IsDownInTime(SimNode node) => node.Watchdog.Device.Works;
+    private IEnumerable<SimHost> HostsOf(string resource) => Cluster.Nodes.Concat(_remoteHosts.GetValueOrDefault(resource) ?? []);
+
+    private void Own(string resource, SimHost host)
+    {
+        _owners.Add((resource, host.Id));
+        if (host is SimNode) return;
+        if (!_remoteHosts.TryGetValue(resource, out var hosts)) _remoteHosts[resource] = hosts = [];
+        if (!hosts.Contains(host)) hosts.Add(host);
+    }
 
     /// <summary>An agent that nobody waits for has started its service after all.</summary>
-    private void CheckNotLate(string resource, SimNode node)
+    private void CheckNotLate(string resource, SimHost node)
     {
         if (Cluster.Shared.Contains(resource) || IsExcused(node)) return;
-        foreach (var other in Cluster.Nodes)
+        foreach (var other in HostsOf(resource))
         {
             if (other == node || IsExcused(other) || !other.Agents.IsActive(resource)) continue;
             Report("RES-1", $"{resource} is up on {node.Name} while it runs on {other.Name}");
         }
     }
 
-    private void CheckAlone(string resource, SimNode node, string what)
+    private void CheckAlone(string resource, SimHost node, string what)
     {
-        foreach (var other in Cluster.Nodes)
+        foreach (var other in HostsOf(resource))
         {
             if (other == node || IsExcused(other)) continue;
             if (other.Agents.Find(resource) is { Life: not ServiceLife.Down } service)
             {
                 Report("RES-1", $"{resource} is {what} on {node.Name} while it runs ({service.Life}) on {other.Name}");
             }
-            else if (_owners.Contains((resource, other.Id)) && !IsDownInTime(other))
+            else if (_owners.Contains((resource, other.Id)) && !other.IsDownInTime)
             {
                 Report("RES-2", $"{resource} is {what} on {node.Name} before it is known to be down on {other.Name}");
             }
         }
     }
 
-    private void CheckAlonePromoted(string resource, SimNode node)
+    private void CheckAlonePromoted(string resource, SimHost node)
     {
-        foreach (var other in Cluster.Nodes)
+        foreach (var other in HostsOf(resource))
         {
             if (other == node || IsExcused(other)) continue;
             if (other.Agents.Find(resource) is { MayBePromoted: true })
             {
                 Report("RES-1", $"{resource} is promoted on {node.Name} while it is on {other.Name}");
             }
-            else if (_promoted.Contains((resource, other.Id)) && !IsDownInTime(other))
+            else if (_promoted.Contains((resource, other.Id)) && !other.IsDownInTime)
             {
                 Report("RES-2", $"{resource} is promoted on {node.Name} before it is known not to be on {other.Name}");
             }

@@ -35,13 +35,13 @@ internal sealed class RestChecker(TroubledPlanner planner) : ManagerChecker
         if (plans > allowed) Report("REST-2", $"{plans} plans in {Cluster.Now - _since} ms of calm, {allowed} would do");
     }
 
-    public override void Submitted(SimNode node, RunAction action)
+    public override void Submitted(SimHost node, RunAction action)
     {
         ActionCount++;
         if (_isResting) Once("REST-1", $"{action.Name} of {action.ResourceId} on {node.Name} without a reason");
     }
 
-    public override void Fenced(SimNode by, SimNode target, string action, DeviceMood mood, bool saysSuccess)
+    public override void Fenced(SimNode by, SimHost target, string action, DeviceMood mood, bool saysSuccess)
     {
         ActionCount++;
         if (_isResting) Once("FEN-2", $"{by.Name} fences {target.Name} ({action}) without a reason");

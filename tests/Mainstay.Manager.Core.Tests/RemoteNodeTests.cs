@@ -1,0 +1,219 @@
+using Mainstay.Simulator.Manager;
+using Mainstay.Simulator.Manager.Checkers;
+
+namespace Mainstay.Manager.Core.Tests;
+
+/// <summary>Remote nodes in single situations. A test with a mutation also shows that a checker notices when the rule is broken.</summary>
+public sealed class RemoteNodeTests
+{
+    private const string Service = "svc1";
+
+    private static readonly RemoteSetup s_one = new() { Remotes = 1, Singles = 1 };
+
+    private SimCluster _cluster = null!;
+
+    private SimRemoteHost Host => _cluster.Remotes[0];
+
+    private SimNode Owner => Assert.Single(Host.Owners);
+
+    [Fact]
+    public void A_failed_connection_is_not_tried_again_before_its_reconnect_interval()
+    {
+        Start(s_one with { ReconnectSeconds = 60 });
+        Host.EndDaemon();
+        _cluster.RunFor(55_000);
+        Assert.True(Host.IsListening, _cluster.Tail());
+        Assert.Empty(Host.Owners);
+
+        _cluster.RunUntil(() => Host.Agents.IsActive(Service), "the node is used again", 15_000);
+        AssertFound("");
+    }
+
+    [Theory]
+    [InlineData(nameof(ManagerMutation.None), "")]
+    [InlineData(nameof(ManagerMutation.RemoteResetAwaitedTooBriefly), "RES-1")]
+    public void A_node_that_is_cut_off_resets_itself_before_its_service_starts_elsewhere(string rule, string found)
+    {
+        Start(s_one with { HasWatchdogs = true }, rule);
+        Host.Cut(_cluster.Nodes);
+
+        _cluster.RunUntil(() => _cluster.Nodes.Exists(node => node.Agents.IsActive(Service)), "the service runs on a member", 200_000);
+        AssertFound(found);
+    }
+
+    [Fact]
+    public void A_connection_that_is_lost_before_the_probes_answer_causes_no_second_copy()
+    {
+        Start(s_one);
+        var owner = Owner;
+        Host.Agents.DurationMs = 5000;
+        Ask(id => new CleanUp(id, Service, Node: null, Operation: null, IntervalMs: null, IsRefresh: true));
+        _cluster.RunUntil(() => Host.Agents.IsBusy, "the probe begins");
+        owner.KillManager();
+        DisableConnection();
+        _cluster.At(500, owner.StartManager);
+
+        _cluster.RunFor(200_000);
+        AssertFound("");
+    }
+
+    [Theory]
+    [InlineData(nameof(ManagerMutation.None), "")]
+    [InlineData(nameof(ManagerMutation.UnansweredStartsForgotten), "RES-1")]
+    public void A_start_whose_router_is_lost_causes_no_second_copy(string rule, string found)
+    {
+        Start(s_one, rule);
+        SetStandby(Host.Name, "true");
+        _cluster.RunFor(1000);
+        var owner = Owner;
+        Host.Agents.DurationMs = 5000;
+        SetStandby(Host.Name, value: null);
+        _cluster.RunUntil(() => Host.Agents.Find(Service)?.Life == ServiceLife.Half, "the start begins");
+        owner.PowerOff();
+        DisableConnection();
+
+        _cluster.RunFor(200_000);
+        AssertFound(found);
+    }
+
+    [Theory]
+    [InlineData(nameof(ManagerMutation.None), true)]
+    [InlineData(nameof(ManagerMutation.InheritedMonitorsIgnored), false)]
+    public void A_crash_is_noticed_after_the_connection_has_migrated(string rule, bool isRecovered)
+    {
+        Start(s_one, rule);
+        var owner = Owner;
+        var actions = Host.Agents.History.Count;
+        SetStandby(owner.Name, "true");
+        _cluster.RunFor(5000);
+        Assert.NotSame(owner, Owner);
+        Assert.Equal(actions, Host.Agents.History.Count);
+
+        Host.Agents.Crash(Service);
+        Assert.Equal(isRecovered, _cluster.TryRunUntil(() => _cluster.Where(Service).Count > 0, 60_000));
+    }
+
+    [Theory]
+    [InlineData(nameof(ManagerMutation.None), true)]
+    [InlineData(nameof(ManagerMutation.BusyConnectionMoves), false)]
+    public void A_connection_stays_until_the_actions_behind_it_have_ended(string rule, bool isStarted)
+    {
+        Start(s_one, rule);
+        var owner = Owner;
+        Host.Agents.DurationMs = 5000;
+        Host.Agents.Crash(Service);
+        _cluster.RunUntil(() => Host.Agents.Find(Service)?.Life == ServiceLife.Half, "the service starts again");
+        SetStandby(owner.Name, "true");
+
+        _cluster.RunFor(60_000);
+        Assert.NotSame(owner, Owner);
+        Assert.True(isStarted != IsLogged("Action was pending"), _cluster.Tail());
+    }
+
+    [Fact]
+    public void A_reboot_just_before_a_migration_is_noticed()
+    {
+        Start(s_one);
+        var owner = Owner;
+        Host.PowerOff();
+        Host.PowerOn(managerStartMs: 0);
+        SetStandby(owner.Name, "true");
+
+        _cluster.RunUntil(() => _cluster.Where(Service).Count > 0, "the service runs again");
+    }
+
+    [Fact]
+    public void A_healthy_node_is_not_fenced_along_with_an_owner_that_fails_to_stop_something()
+    {
+        Start(s_one);
+        _cluster.Add(new HealthyRemoteChecker());
+        var owner = Owner;
+        owner.Agents.FailOnce[$"{Service}_stop"] = 1;
+        owner.Agents.Service(Service).Life = ServiceLife.Up;
+        Ask(id => new CleanUp(id, Service, owner.Name, Operation: null, IntervalMs: null, IsRefresh: true));
+        _cluster.RunFor(60_000);
+
+        Assert.Equal(2, owner.Boot);
+        Assert.Equal(1, Host.Boot);
+    }
+
+    [Fact]
+    public void A_node_whose_owner_is_lost_during_its_shutdown_is_connected_again()
+    {
+        Start(s_one);
+        var owner = Owner;
+        Host.StopDaemon();
+        _cluster.RunUntil(() => IsLogged("execution of stop operation for remote1"), "the last stop begins");
+        owner.KillManager();
+        _cluster.At(1000, Host.StartDaemon);
+
+        _cluster.RunUntil(() => Host.Agents.IsActive(Service), "the node is used again", 60_000);
+    }
+
+    [Theory]
+    [InlineData(nameof(ManagerMutation.None), "")]
+    [InlineData(nameof(ManagerMutation.UnconfirmedHistoriesForgotten), "RES-1")]
+    public void A_restart_of_the_owner_during_a_guests_maintenance_causes_no_second_copy(string rule, string found)
+    {
+        Start(s_one with { Remotes = 0, Guests = 1 }, rule);
+        var owner = Owner;
+        SetOption(Host.Machine!, "maintenance", "true");
+        _cluster.RunFor(1000);
+        owner.KillManager();
+        _cluster.At(500, owner.StartManager);
+        _cluster.RunFor(10_000);
+
+        AssertFound(found);
+    }
+
+    [Theory]
+    [InlineData(10UL)]
+    [InlineData(29UL)]
+    [InlineData(115UL)]
+    [InlineData(128UL)]
+    [InlineData(153UL)]
+    [InlineData(250UL)]
+    [InlineData(344UL)]
+    public void Seeds_that_have_found_bugs_are_sound(ulong seed)
+    {
+        var scenario = ManagerScenario.Draw(seed, ManagerProfile.Remote, nodes: 0, TimeSpan.FromMinutes(5));
+        var result = ManagerSimulation.Run(seed, scenario, trace: null, isLogging: false);
+
+        Assert.Empty(result.Violations);
+        Assert.NotEqual(0, result.Failovers);
+    }
+
+    private void Start(RemoteSetup setup, string rule = nameof(ManagerMutation.None))
+    {
+        _cluster = new SimCluster(3, setup.Compose(3).ToXml(3)) { Mutation = Enum.Parse<ManagerMutation>(rule) };
+        setup.Equip(_cluster);
+        _cluster.StartAll();
+        _cluster.RunUntil(() => Host.Agents.IsActive(Service) && _cluster.IsIdle(), "the service runs on the remote node");
+    }
+
+    private void Ask(Func<long, Request> make) => _cluster.Nodes.First(node => node.IsRunning).Request(make);
+
+    private void SetStandby(string node, string? value) =>
+        Ask(id => new SetAttribute(id, new AttributeChange { Name = "standby", Node = node, Value = value }, DampeningMs: null));
+
+    /// <summary>No start of the connection is tried then, whose failure would get the node fenced in any case.</summary>
+    private void DisableConnection() => SetOption(Host.Name, "target-role", "Stopped");
+
+    private void SetOption(string resource, string name, string value)
+    {
+        var xml = $"""
+            <primitive id="{resource}"><meta_attributes id="options">
+            <nvpair id="options-{name}" name="{name}" value="{value}"/></meta_attributes></primitive>
+            """;
+        var change = new CibChange { Operation = "modify", Scope = "resources", AllowCreate = true, Xml = xml };
+        Ask(id => new ChangeCib(id, change, IsDryRun: false));
+    }
+
+    private bool IsLogged(string text) => _cluster.Log.Exists(line => line.Contains(text, StringComparison.Ordinal));
+
+    private void AssertFound(string rule)
+    {
+        var isFound = _cluster.Violations.Exists(violation => violation.StartsWith(rule, StringComparison.Ordinal));
+        Assert.True(isFound == rule.Length > 0, _cluster.Tail());
+    }
+}
