@@ -15,6 +15,7 @@ public sealed class CheckpointTests
         _options _optionsOf _optionsAt _areOptionsTimeless _ownDigestOf _versionOf _engine._families _engine._familiesOf _engine._size
         _effects _unsentResults _asking _round _call _backlog _postponed _codec._partial
         _engine._run _engine._givenUp _engine._held _engine._byTransitionKey _engine._byFencing _engine._notified
+        _executor.IsRemote _remotes._deadlines _remotes._executors
         """;
 
     /// <summary>The names that recordings have. A later release finds its fields by them.</summary>
@@ -25,7 +26,7 @@ public sealed class CheckpointTests
         _isPromiseNew _isQuorumOld _isReceiving _isUnsure _isWatchdogLeft _isWatchdogWanted _lastCoordinator
         _lostManagers _needsAnswerSoon _now _observed _observedNodes _owedSince _owesAnswer _ownAttributes _ownDigest
         _planRetryMs _promise _promises _protocols _pulseAt _pulses _quorumSinceMs _registered _reportedMembership
-        _reportedQuorum _requests _returned _ringPauseHeldUntilMs _ringPauseMs _ringQuorum _selfFencing
+        _reportedQuorum _remoteResets _remotes _requests _returned _ringPauseHeldUntilMs _ringPauseMs _ringQuorum _selfFencing
         _silentSinceHit _state _storageError _storeGoal _storeTicket _storing _timers _timings _undelivered _watchdog
         _watchdogOption
         """;
@@ -77,6 +78,20 @@ public sealed class CheckpointTests
     }
 
     [Fact]
+    public void So_does_one_that_is_connected_to_remote_nodes_and_guests()
+    {
+        var scenario = ManagerScenario.Draw(1, ManagerProfile.Remote, nodes: 3, TimeSpan.FromMinutes(2)) with
+        {
+            Faults = [ManagerFault.RemotePowerLoss, ManagerFault.DaemonStop, ManagerFault.Standby, ManagerFault.ServiceCrash],
+            FaultPeriodMs = 3000,
+            EpisodeMs = 60_000,
+            Remote = new RemoteSetup { Remotes = 1, Guests = 1, Singles = 2 },
+        };
+        _ = ManagerSimulation.Run(1, scenario, trace: null, isLogging: false, (_, _) => Open());
+        Assert.InRange(_recordings.Sum(ReplayWithCheckpoints), 100, int.MaxValue);
+    }
+
+    [Fact]
     public void No_field_of_the_core_is_forgotten()
     {
         var saved = SavedNames();
@@ -105,7 +120,10 @@ public sealed class CheckpointTests
         if (member.Name.EndsWith(">P", StringComparison.Ordinal)) return [];
         if (s_unprefixed.Contains(member.FieldType)) return FieldsOf(member.FieldType);
         var name = member.Name.TrimStart('<').Split('>')[0];
-        if (member.FieldType.GetMethod("Keep") is null) return [s_storedAs.GetValueOrDefault(name, name)];
+        var storedAs = s_unprefixed.Contains(member.DeclaringType) || member.DeclaringType == typeof(ManagerCore)
+            ? s_storedAs.GetValueOrDefault(name, name)
+            : name;
+        if (member.FieldType.GetMethod("Keep") is null) return [storedAs];
         return FieldsOf(member.FieldType).Select(inner => $"{name}.{inner}");
     }
 

@@ -238,6 +238,7 @@ public sealed class ManagerMutationTests
     public void What_cannot_run_leaves_the_rest_of_the_cluster_in_peace(string rule, string services, string found)
     {
         var scenario = ManagerScenario.Draw(1, ManagerProfile.Failover, nodes: 3, TimeSpan.FromMinutes(2)) with { Services = services };
+        if (rule == nameof(ManagerMutation.GuestNodesPlanned)) scenario = scenario with { Protocol = HelloCommand.BatchProtocol };
         var sound = ManagerSimulation.Run(1, scenario, trace: null, isLogging: false);
         var broken = ManagerSimulation.Run(1, scenario with { Mutation = Enum.Parse<ManagerMutation>(rule) }, trace: null, isLogging: false);
 

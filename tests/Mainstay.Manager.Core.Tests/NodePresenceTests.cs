@@ -58,7 +58,7 @@ public sealed class NodePresenceTests
         var cluster = Start("<nvpair id='o-pending' name='node-pending-timeout' value='60s'/>");
         var document = cluster[1].Core.GetCib();
         var entry = new XElement("node_state", new XAttribute("id", "3"), new XAttribute("uname", "node3"));
-        NodePresence.Write(entry, new NodeRecord { RingSince = joined }, showsTimes: false);
+        NodePresence.Write(entry, new NodeRecord { RingSince = joined, IsExpectedDown = true }, showsTimes: false);
         document.Root.Descendants("node_state").Single(node => node.Id() == "3").ReplaceWith(entry);
 
         var graph = new RealPlanner().Plan(document, new CibDateTime(joined + seconds));

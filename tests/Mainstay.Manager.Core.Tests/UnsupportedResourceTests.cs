@@ -10,15 +10,16 @@ public sealed class UnsupportedResourceTests
     private const string Remote = "<primitive id=\"far\" class=\"ocf\" provider=\"pacemaker\" type=\"remote\"/>";
 
     [Fact]
-    public void Adding_a_remote_node_is_refused_in_words_and_importing_one_is_not()
+    public void With_an_older_member_adding_a_remote_node_is_refused_in_words_and_importing_one_is_not()
     {
         var cluster = new SimCluster(3, Configurations.Standard(3));
+        cluster[3].OwnProtocol = HelloCommand.BatchProtocol;
         cluster.StartAll();
         cluster.RunUntilIdle();
 
         var refused = Assert.IsType<Refused>(Ask(cluster, new CibChange { Operation = "create", Scope = "resources", Xml = Remote }));
         Assert.Equal((int)CibCode.Unsupported, refused.Code);
-        Assert.Contains("remote nodes are not supported", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("Upgrade the remaining members first", refused.Message, StringComparison.Ordinal);
 
         var resources = cluster[1].Core.GetCib().Section("resources")!.Copy();
         resources.Add(System.Xml.Linq.XElement.Parse(Remote));
@@ -31,6 +32,23 @@ public sealed class UnsupportedResourceTests
         const string Other = "<primitive id=\"near\" class=\"ocf\" provider=\"pacemaker\" type=\"Dummy\"/>";
         var other = new CibChange { Operation = "create", Scope = "resources", Xml = Other };
         Assert.IsType<CibChanged>(Ask(cluster, other));
+    }
+
+    [Fact]
+    public void Once_all_members_are_upgraded_a_remote_node_can_be_added()
+    {
+        var cluster = new SimCluster(3, Configurations.Standard(3));
+        var host = cluster.AddRemote(id => new SimRemoteHost(cluster, id, "far"));
+        cluster[3].OwnProtocol = HelloCommand.BatchProtocol;
+        cluster.StartAll();
+        cluster.RunUntilIdle();
+        cluster[3].OwnProtocol = null;
+        cluster[3].KillManager();
+        cluster[3].StartManager();
+        cluster.RunFor(1000);
+
+        Assert.IsType<CibChanged>(Ask(cluster, new CibChange { Operation = "create", Scope = "resources", Xml = Remote }));
+        cluster.RunUntil(() => host.Owners.Count == 1, "the node is connected");
     }
 
     [Theory]
