@@ -10,9 +10,10 @@ try
 {
     if (args is ["ring", .. var ofRing]) return RingSimulationTool.Run(terminal, ofRing);
     if (args is ["cluster", .. var ofCluster]) return ManagerSimulationTool.Run(terminal, ofCluster);
+    if (args is ["large", .. var ofLarge]) return LargeClusterTool.Run(terminal, ofLarge);
     if (args is ["quorum", .. var ofQuorum]) return DeviceSimulationTool.Run(terminal, ofQuorum);
     if (args is ["predictions", .. var ofPredictions]) return PredictionTool.Run(terminal, ofPredictions);
-    terminal.Error.WriteLine("usage: mainstay-sim ring|cluster|quorum|predictions [OPTION...]; each has a --help");
+    terminal.Error.WriteLine("usage: mainstay-sim ring|cluster|large|quorum|predictions [OPTION...]; each has a --help");
     return 64;
 }
 catch (IOException)
