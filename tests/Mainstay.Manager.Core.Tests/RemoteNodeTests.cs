@@ -158,6 +158,10 @@ public sealed class RemoteNodeTests
         Start(s_one with { Remotes = 0, Guests = 1 }, rule);
         var owner = Owner;
         SetOption(Host.Machine!, "maintenance", "true");
+
+        // No start waits for a probe on the owner then, so one could begin before the owner has found the machine again.
+        var ban = $"<rsc_location id='ban' rsc='{Service}' node='{owner.Name}' score='-INFINITY' resource-discovery='never'/>";
+        Ask(id => new ChangeCib(id, new CibChange { Operation = "create", Scope = "constraints", Xml = ban }, IsDryRun: false));
         _cluster.RunFor(1000);
         owner.KillManager();
         _cluster.At(500, owner.StartManager);
