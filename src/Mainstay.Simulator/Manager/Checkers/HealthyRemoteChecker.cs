@@ -11,19 +11,21 @@ namespace Mainstay.Simulator.Manager.Checkers;
 internal sealed class HealthyRemoteChecker(bool areMachinesProbedOnRemotes = false) : ManagerChecker
 {
     private readonly HashSet<SimHost> _excused = [];
-    private readonly HashSet<string> _standby = new(StringComparer.Ordinal);
+
+    /// <summary>The members that may hold no connection: they are in standby, or are to be fenced for a failed stop.</summary>
+    private readonly HashSet<string> _unfit = new(StringComparer.Ordinal);
 
     /// <summary>The excuses end, except where a start of the connection has failed and still bans it from a member.</summary>
     public void Recovered()
     {
         var attributes = Cluster[1].Core.GetAttributes();
         _excused.RemoveWhere(host => !attributes.Any(attribute => attribute.Name == $"fail-count-{host.Name}#start_0"));
-        _standby.Clear();
+        _unfit.Clear();
     }
 
     public override void ConditionChanged()
     {
-        var canConnect = Cluster.Nodes.Exists(node => node.IsInGroup && Cluster.Ring.IsQuorate(node) && !_standby.Contains(node.Name));
+        var canConnect = Cluster.Nodes.Exists(node => node.IsInGroup && Cluster.Ring.IsQuorate(node) && !_unfit.Contains(node.Name));
         foreach (var host in Cluster.Remotes)
         {
             if (!canConnect || (host.Carrier is { } carrier && !Cluster.Ring.IsQuorate(carrier))) Excuse(host);
@@ -32,7 +34,7 @@ internal sealed class HealthyRemoteChecker(bool areMachinesProbedOnRemotes = fal
 
     public override void StandbyOrdered(string node)
     {
-        _standby.Add(node);
+        _unfit.Add(node);
         ConditionChanged();
 
         // The machine may be on its way to that member.
@@ -60,6 +62,9 @@ internal sealed class HealthyRemoteChecker(bool areMachinesProbedOnRemotes = fal
         if (run.ExitCode == 0 || isAnswer) return;
         Excuse(run.Node);
         ExcuseGuestIn(run.Action.ResourceId);
+        if (run.Action.Name != "stop") return;
+        _unfit.Add(run.Node.Name);
+        ConditionChanged();
     }
 
     public override void Submitted(SimHost node, RunAction action)
