@@ -263,7 +263,7 @@ public sealed partial class ManagerCore
         LeftNodes.KeepDown(document.PackedRoot.Element("status"), state, _now.EpochSeconds, recheckMs);
 
         // A member that has just returned may be the only one that can take a connection, and the remote node would be fenced.
-        if (_returned.IsWaiting && state.RemoteNodes.Any(node => node.Remote is { IsUp: true, Owner: 0 })) _returned.Admit();
+        if (_returned.IsWaiting && state.RemoteNodes.Any(node => node.Remote is { IsUp: true })) _returned.Admit();
         _returned.Hide(document.PackedRoot.Element("status"));
         Scheduler.TransitionGraph graph;
         try
