@@ -136,6 +136,7 @@ simulate() {
 simulate_clusters() {
     simulate cluster \
         '--profile self-fencing --count 1000' \
+        '--profile remote --time 5m --count 3500' \
         '--seed 1 --count 750' '--seed 751 --count 750' \
         '--profile endurance --seed 30001 --count 260' '--profile endurance --seed 30261 --count 260' \
         '--profile failover --seed 1 --count 3450' '--profile failover --seed 3451 --count 3450'

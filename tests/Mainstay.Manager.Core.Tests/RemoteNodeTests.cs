@@ -42,6 +42,33 @@ public sealed class RemoteNodeTests
     }
 
     [Fact]
+    public void A_longer_promise_counts_although_its_answer_is_lost()
+    {
+        Start(s_one with { HasWatchdogs = true });
+        SetProperty("stonith-watchdog-timeout", "150s");
+        _cluster.RunFor(5000);
+        SetStandby(Owner.Name, "on");
+        _cluster.RunUntil(() => Host.PromisedMs == 150_000, "the daemon hears of the new time");
+        Host.Cut(_cluster.Nodes);
+
+        _cluster.RunUntil(() => _cluster.Nodes.Exists(node => node.Agents.IsActive(Service)), "the service runs on a member", 600_000);
+        AssertFound("");
+    }
+
+    [Fact]
+    public void A_node_promises_no_reset_where_the_cluster_ignores_quorum()
+    {
+        Start(s_one with { HasWatchdogs = true });
+        Assert.NotEqual(0, Host.PromisedMs);
+        SetProperty("no-quorum-policy", "ignore");
+        _cluster.RunFor(5000);
+        SetStandby(Owner.Name, "on");
+
+        _cluster.RunFor(30_000);
+        Assert.Equal(0, Host.PromisedMs);
+    }
+
+    [Fact]
     public void A_connection_that_is_lost_before_the_probes_answer_causes_no_second_copy()
     {
         Start(s_one);
@@ -210,6 +237,16 @@ public sealed class RemoteNodeTests
             <nvpair id="options-{name}" name="{name}" value="{value}"/></meta_attributes></primitive>
             """;
         var change = new CibChange { Operation = "modify", Scope = "resources", AllowCreate = true, Xml = xml };
+        Ask(id => new ChangeCib(id, change, IsDryRun: false));
+    }
+
+    private void SetProperty(string name, string value)
+    {
+        var xml = $"""
+            <cluster_property_set id="cib-bootstrap-options">
+            <nvpair id="cib-bootstrap-options-{name}" name="{name}" value="{value}"/></cluster_property_set>
+            """;
+        var change = new CibChange { Operation = "modify", Scope = "crm_config", AllowCreate = true, Xml = xml };
         Ask(id => new ChangeCib(id, change, IsDryRun: false));
     }
 

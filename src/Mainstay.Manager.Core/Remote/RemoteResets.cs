@@ -1,5 +1,3 @@
-using Mainstay.Cib;
-
 namespace Mainstay.Manager.Core;
 
 /// <summary>
@@ -22,10 +20,10 @@ internal sealed class RemoteResets
     public long DeadlineMs => _waits.Count == 0 ? long.MaxValue : _waits.Values.Min(wait => wait.DueMs);
 
     /// <summary>The time within which a remote node must promise to reset itself; 0 if the cluster does not count on it.</summary>
-    public static int PromiseMs(CibDocument configuration, ClusterOptionValues options, string node)
+    public static int PromiseMs(ReplicatedState state, string node)
     {
-        var option = SelfFencing.Option(options);
-        if (option == 0 || !SelfFencing.IsListed(configuration, node)) return 0;
+        if (!SelfFencing.IsInForce(state) || !SelfFencing.IsListed(state.Configuration, node)) return 0;
+        var option = SelfFencing.Option(state.TimelessOptions);
         return option < 0 ? AutomaticMs : (int)Math.Min(option, int.MaxValue / 2);
     }
 

@@ -30,6 +30,7 @@ internal sealed partial class ReplicatedState
 
             // The source of a connection's migration does nothing that could arrive anywhere.
             if (action is { Task: "migrate_to", IsConnection: false }) OpenMigration(started);
+            if (action is { Task: "start" or "migrate_from", IsConnection: true }) ExpectNewPromise(action.ResourceId);
             effects.Add(new ActionDispatched(started));
             StatusChanged();
         }

@@ -55,6 +55,17 @@ internal sealed partial class ReplicatedState
         return node;
     }
 
+    /// <summary>
+    /// A new connection tells the daemon its time, and can fail before the daemon's answer arrives. Until the answer, the cluster must
+    /// wait for the longer of the two promises. A time of zero ends the promise.
+    /// </summary>
+    private void ExpectNewPromise(string connection)
+    {
+        if (FindRemote(connection)?.Remote is not { Facts: { SelfResetMs: > 0 } facts } remote) return;
+        var askedMs = RemoteResets.PromiseMs(this, connection);
+        remote.Facts = facts with { SelfResetMs = askedMs == 0 ? 0 : Math.Max(askedMs, facts.SelfResetMs) };
+    }
+
     private void ApplyConnectionResult(ConnectionResultCommand command, List<Effect> effects)
     {
         var result = command.Result;

@@ -14,7 +14,6 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
     private bool _isShuttingDown;
     private bool _isShutdownAccepted;
     private long _startedAt;
-    private int _promisedMs;
     private long? _resetAt;
 
     /// <summary>The resource that runs this guest; null for a remote host.</summary>
@@ -27,6 +26,9 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
     public bool TellsUptime { get; init; } = true;
 
     public bool HasWatchdog { get; init; }
+
+    /// <summary>The time within which the daemon has promised to reset the host; 0 for none.</summary>
+    public int PromisedMs { get; private set; }
 
     public override bool IsRunning => IsPowered && _isDaemonRunning;
 
@@ -61,7 +63,7 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
         Cluster.Notify(checker => checker.PoweredOff(this));
         IsPowered = false;
         _isDaemonRunning = false;
-        _promisedMs = 0;
+        PromisedMs = 0;
         _resetAt = null;
         _clients.Clear();
         Agents.PowerOff();
@@ -117,7 +119,7 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
         if (isAccepted) return;
 
         // The cluster has released the host, which goes on with its resources.
-        _promisedMs = 0;
+        PromisedMs = 0;
         EndDaemon();
     }
 
@@ -139,7 +141,7 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
         }
 
         _clients.Add(client);
-        _promisedMs = watchdogMs;
+        PromisedMs = watchdogMs;
         ReviewContact();
         return new RemoteDaemonFacts("sim") { UptimeSeconds = TellsUptime ? (Cluster.Now - _startedAt) / 1000 : null };
     }
@@ -187,15 +189,15 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
     /// <summary>A host that has lost the cluster resets itself at the last moment that its promise allows.</summary>
     public void ReviewContact()
     {
-        if (_promisedMs == 0 || _clients.Exists(client => client.IsUsable))
+        if (PromisedMs == 0 || _clients.Exists(client => client.IsUsable))
         {
             _resetAt = null;
             return;
         }
 
         if (_resetAt is not null) return;
-        _resetAt = Cluster.Now + _promisedMs;
-        Cluster.At(_promisedMs, ResetIfDue);
+        _resetAt = Cluster.Now + PromisedMs;
+        Cluster.At(PromisedMs, ResetIfDue);
     }
 
     private void ResetIfDue()
