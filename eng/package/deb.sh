@@ -16,8 +16,8 @@ build_deb() {
     install -D -m 644 packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/mainstay"
     gzip -9n <packaging/debian/changelog >"$root/usr/share/doc/mainstay/changelog.gz"
 
-    # Debian has the other ocf:pacemaker agents in a package of their own, but this one in the package that Mainstay replaces.
-    install -D -m 755 -t "$root/usr/lib/ocf/resource.d/pacemaker" packaging/ocf/resource.d/pacemaker/controld
+    # Debian has the other ocf:pacemaker agents in a package of their own, but these two in the package that Mainstay replaces.
+    install -D -m 755 -t "$root/usr/lib/ocf/resource.d/pacemaker" packaging/ocf/resource.d/pacemaker/{controld,remote}
     install -D -m 644 -t "$root/usr/lib/ocf/lib/mainstay" packaging/ocf/lib/mainstay/*
 
     # A link is not a conffile, so it goes when the package is removed.
