@@ -54,7 +54,7 @@ internal sealed class DaemonUnderTest : IDisposable
     {
         var program = Path.Combine(Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") ?? AppContext.BaseDirectory, "mainstay-remote");
         string[] arguments = ["--run-dir", PathOf("run"), "--address", Address.ToString(), "--port", $"{Port}", .. options];
-        var info = new ProcessStartInfo(program, arguments) { RedirectStandardError = true };
+        var info = new ProcessStartInfo(program, arguments) { RedirectStandardError = true, UseShellExecute = false };
         foreach (var (name, value) in Variables) info.Environment[name] = value;
         _process?.Dispose();
         _process = Process.Start(info)!;

@@ -11,6 +11,7 @@ public sealed class TutorialPageTests
     [InlineData("first-cluster.md")]
     [InlineData("two-nodes.md")]
     [InlineData("postgresql.md")]
+    [InlineData("remote-node.md")]
     public void Every_command_of_a_tutorial_is_in_a_console_block(string page) => Assert.NotEmpty(TutorialPage.Read($"tutorials/{page}"));
 
     [Fact]

@@ -39,11 +39,13 @@ internal static class XPathTrial
 
     private sealed class Budget(long steps)
     {
-        public bool IsSpent => steps < 0;
+        private long _spent;
+
+        public bool IsSpent => _spent > steps;
 
         public void Spend(int count)
         {
-            steps -= count;
+            _spent += count;
             if (IsSpent) throw new XPathException("The XPath has used up its steps.");
         }
     }
