@@ -42,6 +42,26 @@ public sealed class RemoteNodeTests
     }
 
     [Fact]
+    public void A_node_that_is_disabled_and_then_deleted_is_not_fenced()
+    {
+        Start(s_one);
+        var boot = Host.Boot;
+        DisableConnection();
+        _cluster.RunUntil(() => Host.Owners.Count == 0 && _cluster.IsIdle(), "the connection has stopped");
+        string[] xpaths = [$"//rsc_location[@rsc='{Host.Name}' or @node='{Host.Name}']", $"//primitive[@id='{Host.Name}']"];
+        foreach (var xpath in xpaths)
+        {
+            Ask(id => new ChangeCib(id, new CibChange { Operation = "delete", XPath = xpath, All = true }, IsDryRun: false));
+            _cluster.RunFor(1000);
+        }
+
+        _cluster.RunFor(60_000);
+        Assert.All(_cluster.Nodes, node => Assert.Empty(node.Core.GetStatus().RemoteNodes));
+        Assert.False(IsLogged("Fence (reboot)"), _cluster.Tail());
+        Assert.Equal(boot, Host.Boot);
+    }
+
+    [Fact]
     public void A_longer_promise_counts_although_its_answer_is_lost()
     {
         Start(s_one with { HasWatchdogs = true });

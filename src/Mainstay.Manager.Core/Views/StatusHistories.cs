@@ -66,7 +66,12 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
 
     private bool IsWanted(string id) => Only is null || Only.Contains(id) || Only.Contains(InstanceName.Base(id));
 
-    private bool IsShown(string id, ResourceHistory history) => IsWanted(id) && (!IsBrief || !IsNeverSeen(history) || HasMigrated(id));
+    private bool IsShown(string id, ResourceHistory history) =>
+        IsWanted(id) && !IsOfForgottenNode(id, history) && (!IsBrief || !IsNeverSeen(history) || HasMigrated(id));
+
+    /// <summary>The scheduler makes a node for every connection with a history, and would fence one that has no state any more.</summary>
+    private bool IsOfForgottenNode(string id, ResourceHistory history) =>
+        history.IsConnection && state.FindRemote(id) is null && !state.ConfiguredRemotes.Contains(id) && LocalRest.IsStopped(history);
 
     // How a migration has ended is judged by what is known of its other node, so those resources keep all their probes.
     private bool HasMigrated(string id)
