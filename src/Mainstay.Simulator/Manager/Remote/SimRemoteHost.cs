@@ -151,9 +151,11 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
     /// <summary>The daemon has learned that a client is gone.</summary>
     public void Drop(SimConnection client)
     {
-        if (!_clients.Remove(client) || _clients.Count > 0) return;
-        Agents.CancelMonitors();
-        if (_isShuttingDown) EndDaemon();
+        if (!_clients.Remove(client)) return;
+        if (_clients.Count == 0) Agents.CancelMonitors();
+
+        // Like mainstay-remote, a daemon that stops does not wait for the lingering connection of a lost member.
+        if (_isShuttingDown && !_clients.Exists(other => other.IsHeld)) EndDaemon();
     }
 
     /// <summary>Every client gets every result, whoever has ordered the action.</summary>
