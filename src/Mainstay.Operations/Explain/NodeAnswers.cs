@@ -51,7 +51,11 @@ public sealed class NodeAnswers(PlannedCluster cluster)
     {
         var words = new List<Message>();
         if (node.Unclean) words.Add(Message.Of("why-state-unclean", "unclean"));
-        words.Add(node.Online ? Message.Of("why-state-online", "online") : Message.Of("why-state-offline", "offline"));
+
+        // The plan counts a remote node as online as soon as it has a start of the node's connection.
+        var isAwaited = node is { Online: true, Connection: { CurrentRole: not Role.Started } or { IsFailed: true } };
+        words.Add(node.Online && !isAwaited ? Message.Of("why-state-online", "online") : Message.Of("why-state-offline", "offline"));
+        if (isAwaited) words.Add(Message.Of("why-state-connecting", "waiting for its connection to start"));
         if (node.Pending) words.Add(Message.Of("why-state-joining", "joining"));
         else if (node.Standby) words.Add(Message.Of("why-state-standby", "in standby"));
         if (node.Maintenance) words.Add(Message.Of("why-state-maintenance", "in maintenance"));
