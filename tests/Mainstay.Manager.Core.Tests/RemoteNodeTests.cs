@@ -225,6 +225,7 @@ public sealed class RemoteNodeTests
     [InlineData(153UL)]
     [InlineData(250UL)]
     [InlineData(344UL)]
+    [InlineData(470UL)] // A cleanup comes between the takeover of a connection and its stop on the old owner.
     public void Seeds_that_have_found_bugs_are_sound(ulong seed)
     {
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.Remote, nodes: 0, TimeSpan.FromMinutes(5));

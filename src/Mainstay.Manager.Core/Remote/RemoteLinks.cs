@@ -53,6 +53,11 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
             case "monitor" when action.IntervalMs > 0:
                 Watch(action, link, outbox);
                 break;
+            case "monitor" when link is { Phase: LinkPhase.HandedOver }:
+                // After this answer no plan stops the connection here, so it must end now.
+                Drop(link, outbox);
+                context.Finish(Outcome(action.TransitionKey, RemoteResults.Inactive), ConnectionChange.HandedOver, facts: null, outbox);
+                break;
             case "monitor":
                 var isHeld = link?.Phase is LinkPhase.Open or LinkPhase.HandingOver;
                 context.Finish(Outcome(action.TransitionKey, isHeld ? RemoteResults.Success : RemoteResults.Inactive), outbox);
