@@ -53,7 +53,7 @@ share() {
     cp "${MAINSTAY_SSHD:-/opt/mainstay-lab/usr/sbin/sshd}" "$1/sshd"
     head -c 256 /dev/urandom >"$1/authkey"
 
-    for library in libstdc++.so.6 libgcc_s.so.1 libpam.so.0 libsystemd.so.0 libssl.so.1.1; do
+    for library in libstdc++.so.6 libgcc_s.so.1 libgnutls.so.30 libpam.so.0 libsystemd.so.0 libssl.so.1.1; do
         libraries+=("Provides: $library()(64bit)")
     done
     for minor in $(seq 28 36); do libraries+=("Provides: libc.so.6(GLIBC_2.$minor)(64bit)"); done
