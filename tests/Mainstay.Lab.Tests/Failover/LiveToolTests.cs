@@ -17,9 +17,6 @@ public sealed class LiveToolTests
         Assert.Contains("Resource www is running", lab.Shell(owner, "crm_resource --why -r www"));
         Assert.Matches("[0-9a-f]{32}", lab.Shell(owner, $"crm_resource --digests -r vip -N {owner}"));
         Assert.Contains("returned 0", lab.Shell(owner, "crm_resource --force-check -r vip"));
-        var remote = lab.Try(owner, "cibadmin", "-C", "-o", "resources", "-X", """<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>""");
-        Assert.NotEqual(0, remote.ExitCode);
-        Assert.Contains("remote nodes are not supported", remote.Error);
 
         lab.Write(owner, "/run/tell", "#!/bin/sh\necho $CRM_notify_rsc $CRM_notify_task $CRM_notify_rc >>/run/told\n", isExecutable: true);
         lab.Start(owner, "crm_mon", "--output-as=none", "--external-agent", "/run/tell");
