@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Xml.Linq;
@@ -34,14 +35,17 @@ public sealed class RemoteDaemonTests
             () => daemon.ConnectAsync(new RemoteSettings { KeyFile = daemon.PathOf("other") }));
         using var rubbish = await daemon.DialAsync();
         await rubbish.SendAsync(RandomNumberGenerator.GetBytes(5000));
-        var silent = await Task.WhenAll(Enumerable.Range(0, 200).Select(_ => daemon.DialAsync()));
+
+        // The daemon resets the oldest silent client to make room. Dialled all at once, one could be reset before its dial returns.
+        var silent = new List<Socket>();
+        while (silent.Count < 200) silent.Add(await daemon.DialAsync());
         await member.AskAsync(ExecutorMessages.Poke());
 
         Assert.Contains("both hosts need the same key", refusal.Message, StringComparison.Ordinal);
         Assert.False(member.HasHeard(ExecutorOperations.NewClient));
         using var next = await daemon.ConnectAsync();
         Assert.Equal(7, await next.RunAsync("monitor"));
-        Array.ForEach(silent, socket => socket.Dispose());
+        silent.ForEach(socket => socket.Dispose());
     }
 
     [Fact]
