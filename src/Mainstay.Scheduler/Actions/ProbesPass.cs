@@ -52,10 +52,11 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
             if (resource.IsRemoteConnection) continue;
             bool isExclusive = resource is { IsPrimitive: true, HasExclusiveProbes: true };
             var table = resource.Table;
-            foreach (var node in remotes)
+            var nodes = isExclusive ? table.MaybeExclusive() : null;
+            foreach (var node in nodes ?? remotes)
             {
                 if (isExclusive && (!table.Contains(node) || table.Discovery(node) != DiscoveryMode.Exclusive)) continue;
-                candidates[node.Index]!.Add(resource);
+                candidates[node.Index]?.Add(resource);
             }
         }
 

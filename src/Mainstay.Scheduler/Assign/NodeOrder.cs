@@ -23,14 +23,14 @@ internal static class NodeOrder
     /// </summary>
     public static ClusterNode? Best(ClusterState state, NodeTable table, ClusterNode? current)
     {
-        ClusterNode? best = null;
-        foreach (var node in state.NodeList)
+        // A banned node can be the first only where no other is available.
+        if (table.NotBanned() is { } candidates)
         {
-            if (!table.Contains(node)) continue;
-            if (best is null || Compare(state.Options.Placement, table, node, best, current) < 0) best = node;
+            var best = BestOf(candidates, state, table, current);
+            if (best is { IsAvailable: true } && table.Score(best) > -Scores.Infinity) return best;
         }
 
-        return best;
+        return BestOf(state.NodeList, state, table, current);
     }
 
     /// <summary>Negative if <paramref name="a"/> is better.</summary>
@@ -87,5 +87,17 @@ internal static class NodeOrder
         }
 
         return false;
+    }
+
+    private static ClusterNode? BestOf(IEnumerable<ClusterNode> nodes, ClusterState state, NodeTable table, ClusterNode? current)
+    {
+        ClusterNode? best = null;
+        foreach (var node in nodes)
+        {
+            if (!table.Contains(node)) continue;
+            if (best is null || Compare(state.Options.Placement, table, node, best, current) < 0) best = node;
+        }
+
+        return best;
     }
 }

@@ -117,12 +117,11 @@ internal sealed class CriteriaPass(ClusterState state, ActionStore actions)
     {
         foreach (var child in resource.ChildList) ApplyExclusive(child);
         if (!resource.HasExclusiveProbes && !resource.Top.HasExclusiveProbes) return;
-        var table = resource.Table;
+        resource.Table.Ban(state, NodeBan.NotExclusive);
+        if (state.Reasons is not { } reasons) return;
         foreach (var node in state.NodeList)
         {
-            if (!table.Contains(node) || table.Discovery(node) == DiscoveryMode.Exclusive) continue;
-            table.SetScore(node, -Scores.Infinity);
-            state.Reasons?.NotExclusive(resource, node);
+            if (resource.Table.IsHitBy(NodeBan.NotExclusive, node)) reasons.NotExclusive(resource, node);
         }
     }
 }

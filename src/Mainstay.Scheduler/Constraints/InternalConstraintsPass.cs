@@ -50,14 +50,16 @@ internal sealed partial class InternalConstraintsPass(ClusterState state, Action
         if (resource.Settings.NeedsUnfencing && !resource.Settings.IsFenceDevice) Unfencing.Order(state, actions, orders, resource);
         if (state.Options.Placement != PlacementStrategy.Default && resource.Settings.Utilization.Count > 0) AddLoadStopped(resource);
         if (resource.Launcher is { } launcher) AddLaunched(resource, launcher);
-        if (resource.IsRemoteConnection || resource.Settings.IsFenceDevice)
+        if (resource.IsRemoteConnection || resource.Settings.IsFenceDevice) BanFromRemotes(resource);
+    }
+
+    private void BanFromRemotes(ClusterResource resource)
+    {
+        resource.Table.Ban(state, NodeBan.Remotes);
+        if (state.Reasons is not { } reasons) return;
+        foreach (var node in state.NodeList)
         {
-            foreach (var node in state.NodeList.Where(n => n is { IsRemoteOrGuest: true, Connection: not null }
-                && resource.Table.Contains(n)))
-            {
-                resource.Table.SetScore(node, -Scores.Infinity);
-                state.Reasons?.NotRemote(resource, node);
-            }
+            if (resource.Table.IsHitBy(NodeBan.Remotes, node)) reasons.NotRemote(resource, node);
         }
     }
 

@@ -8,6 +8,7 @@ namespace Mainstay.Scheduler;
 /// </summary>
 public sealed partial class ClusterState
 {
+    private SharedNodeEntries? _initialEntries;
     private readonly Dictionary<string, ClusterResource> _byHistoryId = new(StringComparer.Ordinal);
 
     /// <summary>Cluster options in force.</summary>
@@ -184,14 +185,39 @@ public sealed partial class ClusterState
     internal ClusterNode AddNode(string id, string name, NodeKind kind, int score)
     {
         var node = new ClusterNode(NodesCreated++, id, name, kind) { BaseScore = score };
-        int position = NodeList.FindIndex(other => NaturalOrder.Comparer.Compare(other.Name, name) >= 0);
-        NodeList.Insert(position < 0 ? NodeList.Count : position, node);
+        NodeList.Insert(PositionOf(name), node);
+        _initialEntries = null;
         NodesById.TryAdd(id, node);
         NodesByName.TryAdd(name, node);
         return node;
     }
 
     internal int NodesCreated { get; private set; }
+
+    /// <summary>The table with which a resource begins, as the nodes are now.</summary>
+    internal SharedNodeEntries InitialEntries => _initialEntries ??= SharedNodeEntries.Initial(this);
+
+    /// <summary>Changes what a node's entry is in the tables that are made from now on.</summary>
+    internal void SetBase(ClusterNode node, int score, DiscoveryMode discovery)
+    {
+        node.BaseScore = score;
+        node.BaseDiscovery = discovery;
+        _initialEntries = null;
+    }
+
+    /// <summary>The place of the first node whose name does not come before the given one.</summary>
+    private int PositionOf(string name)
+    {
+        var (low, high) = (0, NodeList.Count);
+        while (low < high)
+        {
+            int middle = (low + high) / 2;
+            if (NaturalOrder.Comparer.Compare(NodeList[middle].Name, name) >= 0) high = middle;
+            else low = middle + 1;
+        }
+
+        return low;
+    }
 }
 
 /// <summary>What a location constraint says of a node, rules evaluated.</summary>

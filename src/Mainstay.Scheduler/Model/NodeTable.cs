@@ -1,66 +1,109 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// The allowed nodes of a resource with their scores (spec/scheduler-placement.md section 0): arrays indexed by the dense
-/// number of the node. A node that is not in the table is something else than a node with score 0.
+/// The allowed nodes of a resource with their scores (spec/scheduler-placement.md section 0). A node that is not in the table is
+/// something else than a node with score 0. A table begins as shared entries with a few changes of its own. After more changes it
+/// becomes an array of its own, indexed by the dense number of the node.
 /// </summary>
 internal sealed class NodeTable
 {
-    private Entry[] _entries;
+    private const int ChangesMax = 8;
 
-    // Only the tables of collectives count instances. Thousands of remote nodes make the other tables most of a plan's memory.
+    // While _shared is set, _entries belongs to it, and _changes overrides it.
+    private SharedNodeEntries? _shared;
+    private (ClusterNode Node, NodeEntry Entry)[] _changes = [];
+    private NodeEntry[] _entries;
+
+    // Only the tables of collectives count instances.
     private int[] _counts = [];
 
-    public NodeTable(int capacity) => _entries = new Entry[capacity];
+    public NodeTable(int capacity) => _entries = capacity == 0 ? [] : new NodeEntry[capacity];
 
-    private NodeTable(Entry[] entries) => _entries = entries;
+    public NodeTable(SharedNodeEntries shared)
+    {
+        _shared = shared;
+        _entries = shared.Entries;
+    }
 
     /// <summary>True if no node is in the table.</summary>
-    public bool IsEmpty => Array.TrueForAll(_entries, entry => !entry.IsPresent);
+    public bool IsEmpty
+    {
+        get
+        {
+            if (_changes.Length > 0) Unshare();
+            return Array.TrueForAll(_entries, entry => !entry.IsPresent);
+        }
+    }
 
-    public bool Contains(ClusterNode node) => node.Index < _entries.Length && _entries[node.Index].IsPresent;
+    /// <summary>Whether the table has never had a node.</summary>
+    public bool IsNew => _entries.Length == 0 && _shared is null;
 
-    public int Score(ClusterNode node) => _entries[node.Index].Score;
+    public bool Contains(ClusterNode node) => Read(node).IsPresent;
+
+    public int Score(ClusterNode node) => Read(node).Score;
 
     public bool TryScore(ClusterNode node, out int score)
     {
-        if (Contains(node))
-        {
-            score = _entries[node.Index].Score;
-            return true;
-        }
-
-        score = 0;
-        return false;
+        var entry = Read(node);
+        score = entry.IsPresent ? entry.Score : 0;
+        return entry.IsPresent;
     }
+
+    /// <summary>
+    /// Nodes among which are all that have a score above -INFINITY, in no order; null if only a look at every node can tell.
+    /// </summary>
+    public IEnumerable<ClusterNode>? NotBanned() => _shared?.NotBanned.Concat(ChangedNodes());
+
+    /// <summary>Nodes among which are all with exclusive discovery, in no order; null if only a look at every node can tell.</summary>
+    public IEnumerable<ClusterNode>? MaybeExclusive() => _shared is null ? null : ChangedNodes();
 
     /// <summary>Inserts a node, or replaces its entry.</summary>
     public void Put(ClusterNode node, int score, DiscoveryMode discovery)
     {
-        if (node.Index >= _entries.Length) Array.Resize(ref _entries, Math.Max(node.Index + 4, _entries.Length * 2));
-        _entries[node.Index] = new Entry { IsPresent = true, Score = score, Discovery = discovery };
+        Write(node) = new NodeEntry { IsPresent = true, Score = score, Discovery = discovery };
         ClearCount(node);
     }
 
     /// <summary>Makes room for so many nodes at once.</summary>
     public void Reserve(int capacity)
     {
-        if (_entries.Length < capacity) Array.Resize(ref _entries, capacity);
+        if (_shared is null && _entries.Length < capacity) Array.Resize(ref _entries, capacity);
     }
 
     public void Remove(ClusterNode node)
     {
-        if (Contains(node)) _entries[node.Index] = default;
+        if (Contains(node)) Write(node) = default;
         ClearCount(node);
     }
 
-    public void SetScore(ClusterNode node, int score) => _entries[node.Index].Score = score;
+    public void SetScore(ClusterNode node, int score) => Write(node).Score = score;
 
-    public void AddScore(ClusterNode node, int score) => _entries[node.Index].Score = Scores.Add(_entries[node.Index].Score, score);
+    public void AddScore(ClusterNode node, int score)
+    {
+        ref var entry = ref Write(node);
+        entry.Score = Scores.Add(entry.Score, score);
+    }
 
-    public DiscoveryMode Discovery(ClusterNode node) => _entries[node.Index].Discovery;
+    /// <summary>Gives -INFINITY to those nodes of the table that a ban is for.</summary>
+    public void Ban(ClusterState state, NodeBan ban)
+    {
+        if (_shared is not null)
+        {
+            _shared = _shared.With(ban);
+            _entries = _shared.Entries;
+        }
 
-    public void SetDiscovery(ClusterNode node, DiscoveryMode mode) => _entries[node.Index].Discovery = mode;
+        foreach (var node in _shared is null ? state.NodeList : ChangedNodes())
+        {
+            if (IsHitBy(ban, node)) SetScore(node, -Scores.Infinity);
+        }
+    }
+
+    public bool IsHitBy(NodeBan ban, ClusterNode node) => SharedNodeEntries.Hits(ban, node, Read(node));
+
+    public DiscoveryMode Discovery(ClusterNode node) => Read(node).Discovery;
+
+    public void SetDiscovery(ClusterNode node, DiscoveryMode mode) => Write(node).Discovery = mode;
 
     /// <summary>Number of instances assigned to the node (meaningful in the tables of collectives).</summary>
     public int Count(ClusterNode node) => node.Index < _counts.Length ? _counts[node.Index] : 0;
@@ -68,7 +111,7 @@ internal sealed class NodeTable
     public void AddCount(ClusterNode node, int delta)
     {
         if (!Contains(node)) return;
-        if (node.Index >= _counts.Length) Array.Resize(ref _counts, _entries.Length);
+        if (node.Index >= _counts.Length) Array.Resize(ref _counts, Math.Max(node.Index + 1, _entries.Length));
         _counts[node.Index] += delta;
     }
 
@@ -76,22 +119,63 @@ internal sealed class NodeTable
 
     public void Clear()
     {
+        Unshare();
         Array.Clear(_entries);
         ClearCounts();
     }
 
-    public NodeTable Copy() => new((Entry[])_entries.Clone()) { _counts = [.. _counts] };
+    public NodeTable Copy() => new(0)
+    {
+        _shared = _shared,
+        _changes = [.. _changes],
+        _entries = _shared is null ? [.. _entries] : _entries,
+        _counts = [.. _counts],
+    };
+
+    private List<ClusterNode> ChangedNodes() => [.. _changes.Select(change => change.Node)];
+
+    private NodeEntry Read(ClusterNode node)
+    {
+        foreach (var change in _changes)
+        {
+            if (change.Node == node) return change.Entry;
+        }
+
+        return node.Index < _entries.Length ? _entries[node.Index] : default;
+    }
+
+    private ref NodeEntry Write(ClusterNode node)
+    {
+        for (int i = 0; i < _changes.Length; i++)
+        {
+            if (_changes[i].Node == node) return ref _changes[i].Entry;
+        }
+
+        // A small table is cheaper to copy than to keep changes for.
+        if (_shared is not null && _changes.Length < Math.Min(ChangesMax, _entries.Length / 2))
+        {
+            _changes = [.. _changes, (node, Read(node))];
+            return ref _changes[^1].Entry;
+        }
+
+        Unshare();
+        if (node.Index >= _entries.Length) Array.Resize(ref _entries, Math.Max(node.Index + 4, _entries.Length * 2));
+        return ref _entries[node.Index];
+    }
+
+    private void Unshare()
+    {
+        if (_shared is null) return;
+        var changes = _changes;
+        _shared = null;
+        _changes = [];
+        _entries = [.. _entries];
+        foreach (var (node, entry) in changes) Write(node) = entry;
+    }
 
     private void ClearCount(ClusterNode node)
     {
         if (node.Index < _counts.Length) _counts[node.Index] = 0;
-    }
-
-    private struct Entry
-    {
-        public int Score;
-        public DiscoveryMode Discovery;
-        public bool IsPresent;
     }
 }
 

@@ -20,7 +20,7 @@ internal static class NodeStates
         if (state.Options.FencingEnabled) WithFencing(state, actions, node, element, facts);
         else WithoutFencing(state, actions, node, facts);
 
-        if (!node.Online || node.ShuttingDown) node.BaseScore = -Scores.Infinity;
+        if (!node.Online || node.ShuttingDown) state.SetBase(node, -Scores.Infinity, node.BaseDiscovery);
         if (!state.HasQuorum && node.Online && state.Options.QuorumPolicy == QuorumPolicy.Fence)
         {
             Fencing.Fence(state, actions, node, DueTo.ClusterWithoutQuorum, false);

@@ -106,8 +106,7 @@ internal sealed partial class ResourcesPass
         node.Kind = NodeKind.Guest;
         node.Unclean = false;
         node.IsBundleNode = true;
-        node.BaseScore = -Scores.Infinity;
-        node.BaseDiscovery = DiscoveryMode.Never;
+        state.SetBase(node, -Scores.Infinity, DiscoveryMode.Never);
         foreach (var resource in state.ResourceList.SelectMany(r => r.SelfAndDescendants()).Where(r => r.Table.Contains(node)))
         {
             resource.Table.SetScore(node, -Scores.Infinity);

@@ -251,6 +251,12 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
     {
         foreach (var child in resource.ChildList) AddNodes(child);
         if (resource.HasExclusiveProbes) return;
+        if (resource.Table.IsNew)
+        {
+            resource.Table = new NodeTable(state.InitialEntries);
+            return;
+        }
+
         resource.Table.Reserve(state.NodesCreated);
         foreach (var node in state.NodeList)
         {
