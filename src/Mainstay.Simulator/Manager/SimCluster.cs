@@ -82,6 +82,9 @@ internal sealed class SimCluster
     /// <summary>Whether <see cref="Log"/> is kept.</summary>
     public bool IsLogging { get; set; } = true;
 
+    /// <summary>How long a manager gathers inputs before it acts on them. With 0 it acts on each at once.</summary>
+    public int TurnMs { get; init; }
+
     /// <summary>Gets every line of the log as it comes.</summary>
     public TextWriter? Trace { get; set; }
 

@@ -108,6 +108,19 @@ internal sealed partial class SimNode
     /// <summary>After a batch of inputs.</summary>
     private void Finish()
     {
+        if (_cluster.TurnMs == 0)
+        {
+            EndTurn();
+            return;
+        }
+
+        if (_turnEndsAt > _cluster.Now) return;
+        _turnEndsAt = _cluster.Now + _cluster.TurnMs;
+        _cluster.At(_cluster.TurnMs, EndTurn);
+    }
+
+    private void EndTurn()
+    {
         if (!IsRunning) return;
         Handle(new SettleInput());
         CarryOut();

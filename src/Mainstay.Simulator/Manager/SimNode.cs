@@ -14,6 +14,7 @@ internal sealed partial class SimNode : SimHost
     private readonly SimCluster _cluster;
     private readonly CoreOutbox _outbox = new();
     private readonly Queue<CoreInput> _held = new();
+    private long _turnEndsAt;
     private readonly Dictionary<long, Action<RequestAnswer>> _asked = [];
     private readonly SimRemoteBridge _remotes;
     private ManagerCore? _core;

@@ -6,6 +6,10 @@ namespace Mainstay.Simulator.Manager;
 internal sealed class LargeCluster
 {
     private const int Members = 3;
+
+    /// <summary>A plan takes longer the more remote nodes there are, and the inputs that arrive meanwhile make one batch.</summary>
+    private const int RemotesPerTurnMs = 10;
+
     private const int PollMs = 1000;
     private const long PhaseMaxMs = 3_600_000;
 
@@ -30,7 +34,11 @@ internal sealed class LargeCluster
             }
         }
 
-        _cluster = new SimCluster(Members, plans.ToXml(Members), planner: planner) { IsLogging = false };
+        _cluster = new SimCluster(Members, plans.ToXml(Members), planner: planner)
+        {
+            IsLogging = false,
+            TurnMs = remotes / RemotesPerTurnMs,
+        };
         foreach (var name in names) _cluster.AddRemote(id => new SimRemoteHost(_cluster, id, name));
     }
 
