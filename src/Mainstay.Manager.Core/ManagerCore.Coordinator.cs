@@ -259,6 +259,7 @@ public sealed partial class ManagerCore
         NodeEntries.Complete(document.Section("nodes"), leaving.Select(node => (node.Id, node.Name)));
         StartState.Apply(document.Section("nodes"), state);
         if (!RunsRemotes) UnsupportedResources.Disable(document.Section("resources"));
+        if (KnowsRemotes) BegunMigrations.PreferTargets(document.Section("constraints"), state);
         var recheckMs = options.Milliseconds("cluster-recheck-interval");
         LeftNodes.KeepDown(document.PackedRoot.Element("status"), state, _now.EpochSeconds, recheckMs);
 
@@ -365,6 +366,17 @@ public sealed partial class ManagerCore
         }
     }
 
+    /// <summary>
+    /// Without a number, a lost result would count as newer than all results that another coordinator has asked for. The resource
+    /// would then be stopped again and again.
+    /// </summary>
+    private static int NextCallId(ReplicatedState state, InFlightAction action)
+    {
+        var history = state.Data.Nodes.GetValueOrDefault(action.NodeId)?.History.GetValueOrDefault(action.ResourceId);
+        var last = history?.Entries.Values.Max(record => (int?)record.CallId) ?? 0;
+        return Math.Max(last, 0) + 1;
+    }
+
     /// <summary>The node did not answer in time (spec/manager.md section 8.2).</summary>
     private ResultCommand LostResult(ReplicatedState state, InFlightAction action)
     {
@@ -386,7 +398,7 @@ public sealed partial class ManagerCore
                 Operation = action.Task,
                 IntervalMs = action.IntervalMs,
                 TransitionKey = action.TransitionKey,
-                CallId = -1,
+                CallId = KnowsRemotes ? NextCallId(state, action) : -1,
                 ExitCode = 1,
                 Status = 2,
                 ExitReason = OperationResultText.Lost(node).Text,

@@ -351,6 +351,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 // Earlier releases went on waiting for the action, and their recordings must replay.
                 _engine.OnActionEnded(dropped.TransitionKey, isSuccess: false);
                 break;
+            case ConnectionFailureCleared cleared when cleared.NodeId == _identity.NodeId:
+                _executor.ForgetFailure(cleared.Connection);
+                break;
             case HistoryErased erased:
                 OnHistoryErased(erased, outbox);
                 break;
@@ -402,8 +405,13 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     {
         ArmDeadline(action);
 
-        // A plan may resume an interrupted migration without another migrate_to.
-        if (action is { Task: "migrate_from", IsConnection: true }) _remotes.ExpectTakeover(action.ResourceId);
+        // A plan may resume an interrupted migration without another migrate_to. It may also start the connection of a member that
+        // is still to be fenced.
+        if (action is { Task: "migrate_from" or "start", IsConnection: true })
+        {
+            _remotes.ExpectTakeover(action.ResourceId, action.TimeoutMs);
+        }
+
         if ((action.RouterId ?? action.NodeId) != _identity.NodeId || HoldsBack(action)) return;
         if (action.RouterId is not null)
         {

@@ -156,11 +156,12 @@ internal sealed class FiringPolicy
         && RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)
         && IsConnectionChange(action.Task);
 
-    private static bool IsConnectionChange(string task) => task is "start" or "stop" or "migrate_from";
+    private static bool IsConnectionChange(string task) => task is "start" or "stop" or "migrate_to" or "migrate_from";
 
     /// <summary>
-    /// Whether a connection must stay as it is for now. Its owner would lose the results of the actions behind it. And a node that
-    /// is connected during its fencing could be given resources that the fence device then takes down.
+    /// Whether a connection must stay as it is for now. Its owner would lose the results of the actions behind it, or would wait
+    /// for them without the connection's monitor. And a node that is connected during its fencing could be given resources that the
+    /// fence device then takes down.
     /// </summary>
     private bool MustLeaveConnection(ReplicatedState state, GraphAction action)
     {

@@ -200,6 +200,9 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         outbox.Add(new ForgetResource(resource));
     }
 
+    /// <summary>Forgets the last failure of a resource.</summary>
+    public void ForgetFailure(string resource) => _own.History.GetValueOrDefault(resource)?.Entries.Remove($"{resource}_last_failure_0");
+
     /// <summary>Saves or restores what it knows.</summary>
     public void Keep(Checkpoint checkpoint)
     {

@@ -42,11 +42,14 @@ internal sealed class RemoteLink
 
     public LinkPhase Phase { get; set; }
 
-    /// <summary>The <c>start</c> or <c>migrate_from</c> that has made the connection.</summary>
+    /// <summary>The <c>start</c> or <c>migrate_from</c> that has made the connection, or the <c>stop</c> that has ended it.</summary>
     public required RunAction Start { get; init; }
 
     /// <summary>When the start runs out of time, or when the wait for the daemon ends.</summary>
     public long LimitMs { get; set; }
+
+    /// <summary>Until when another member may connect because a plan has told it to.</summary>
+    public long TakeoverUntilMs { get; set; }
 
     /// <summary>When the next attempt to connect begins.</summary>
     public long RetryMs { get; set; }

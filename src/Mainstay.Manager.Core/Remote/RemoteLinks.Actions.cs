@@ -14,7 +14,7 @@ internal sealed partial class RemoteLinks
     public void Route(InFlightAction action, CoreOutbox outbox)
     {
         var link = _links.GetValueOrDefault(action.RemoteName);
-        var isHeld = link?.Phase is LinkPhase.Open or LinkPhase.HandingOver;
+        var isHeld = link is not null && IsHeld(link);
         var executor = isHeld ? _executors[action.RemoteName] : NewExecutor(action.NodeId);
         if (!isHeld && context.State?.FindRemote(action.RemoteName) is { } record) executor.ContinueAfter(record.History);
 
@@ -51,6 +51,11 @@ internal sealed partial class RemoteLinks
             .ToList();
         return held.Count > 0 ? held : null;
     }
+
+    /// <summary>A member that has connected for a takeover may be lost before it can say so. The old connection then still serves.</summary>
+    private bool IsHeld(RemoteLink link) => link.Phase == LinkPhase.HandedOver
+        ? context.State?.FindRemote(link.Session.Node)?.Remote?.Owner == context.Identity.NodeId
+        : link.IsConnected;
 
     private static void PassOn(RemoteLink link, CoreOutbox orders, CoreOutbox outbox)
     {

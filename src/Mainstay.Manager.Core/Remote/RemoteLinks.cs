@@ -63,7 +63,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
                 context.Finish(Outcome(action.TransitionKey, isHeld ? RemoteResults.Success : RemoteResults.Inactive), outbox);
                 break;
             case "migrate_to":
-                ExpectTakeover(action.ResourceId);
+                ExpectTakeover(action.ResourceId, withinMs: 0);
                 context.Finish(Outcome(action.TransitionKey, RemoteResults.Success), outbox);
                 break;
             case "reload" or "reload-agent":
@@ -76,9 +76,13 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
     }
 
     /// <summary>Another member is going to connect to a node, so that is no failure of this member's connection.</summary>
-    public void ExpectTakeover(string node)
+    /// <param name="node">The node.</param>
+    /// <param name="withinMs">How long that member tries. It goes on even if the ring loses it and the migration is given up.</param>
+    public void ExpectTakeover(string node, long withinMs)
     {
-        if (_links.GetValueOrDefault(node) is { Phase: LinkPhase.Open } link) link.Phase = LinkPhase.HandingOver;
+        if (_links.GetValueOrDefault(node) is not { IsConnected: true } link) return;
+        if (link.Phase == LinkPhase.Open) link.Phase = LinkPhase.HandingOver;
+        link.TakeoverUntilMs = Math.Max(link.TakeoverUntilMs, NowMs + withinMs);
     }
 
     /// <summary>Ends monitors of a resource, if it is a connection. An interval of null stands for all.</summary>
@@ -246,11 +250,22 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
             _ => ConnectionChange.Closed,
         };
         context.Finish(Outcome(stop.TransitionKey, RemoteResults.Success), change, facts: null, outbox);
-        if (link is not { Shutdown: ShutdownAnswer.Accepted, Phase: LinkPhase.Open }) return;
+        if (change != ConnectionChange.Closed) return;
 
-        link.Session = link.Session with { Number = ++_lastSession };
-        link.Phase = LinkPhase.AwaitingDaemon;
-        link.LimitMs = NowMs + DaemonWaitMs;
+        // The connection may have ended before its stop. The node then stays out all the same until its daemon is seen again.
+        var isLeaving = link?.Shutdown == ShutdownAnswer.Accepted || context.State?.FindRemote(stop.ResourceId)?.IsShuttingDown == true;
+        if (isLeaving) AwaitDaemon(stop, outbox);
+    }
+
+    private void AwaitDaemon(RunAction stop, CoreOutbox outbox)
+    {
+        var link = new RemoteLink
+        {
+            Start = stop,
+            Session = new RemoteSession(stop.ResourceId, ++_lastSession),
+            Phase = LinkPhase.AwaitingDaemon,
+            LimitMs = NowMs + DaemonWaitMs,
+        };
         _links[stop.ResourceId] = link;
         Schedule(link);
         outbox.Add(new AwaitRemote(link.Session, link.Server, link.Port));
@@ -258,7 +273,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
 
     private void Watch(RunAction action, RemoteLink? link, CoreOutbox outbox)
     {
-        if (link is not { Phase: LinkPhase.Open or LinkPhase.HandingOver })
+        if (link is null || !IsHeld(link))
         {
             context.Finish(Outcome(action.TransitionKey, RemoteResults.Lost("this member has no connection")), outbox);
             return;
@@ -309,6 +324,8 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         {
             case RemoteSignal.Alive:
                 TakeAnswer(link, outbox);
+                break;
+            case RemoteSignal.NewClient when link.Phase == LinkPhase.Open && NowMs < link.TakeoverUntilMs:
                 break;
             case RemoteSignal.NewClient when link.Phase == LinkPhase.Open:
                 Fail(link, RemoteResults.Lost("another client has connected to its daemon"), outbox);

@@ -28,6 +28,9 @@ internal sealed record ActionDropped(string TransitionKey) : Effect;
 /// <summary>A history was erased: the node's executor forgets the resource.</summary>
 internal sealed record HistoryErased(uint NodeId, string Resource) : Effect;
 
+/// <summary>The failure of a connection has expired. A member must not bring it back with its own history when it joins again.</summary>
+internal sealed record ConnectionFailureCleared(uint NodeId, string Connection) : Effect;
+
 /// <summary>The node may leave.</summary>
 internal sealed record ShutdownPermitted(uint NodeId) : Effect;
 

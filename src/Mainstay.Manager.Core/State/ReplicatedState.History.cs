@@ -201,11 +201,12 @@ internal sealed partial class ReplicatedState
     private bool StartFailureIsFatal() =>
         TimelessOptions.Boolean("start-failure-is-fatal");
 
-    private void ApplyClearFailure(ClearFailureCommand command)
+    private void ApplyClearFailure(ClearFailureCommand command, List<Effect> effects)
     {
         if (!Data.Nodes.TryGetValue(command.NodeId, out var node)) return;
         ClearFailures(node, command.Resource, command.Operation, command.IntervalMs);
         if (node.History.TryGetValue(command.Resource, out var history)) ForgetLastFailure(history, command.Resource);
+        if (FindRemote(command.Resource) is not null) effects.Add(new ConnectionFailureCleared(node.Id, command.Resource));
         StatusChanged();
         Trigger();
     }
@@ -282,6 +283,12 @@ internal sealed partial class ReplicatedState
                 cleaned.Add((resource, node.Name));
                 effects.Add(new HistoryErased(node.Id, resource));
             }
+
+            if (node.Remote is null || command.IsHistoryOnly) continue;
+            foreach (var resource in FailedWithoutHistory(node, names))
+            {
+                if (ClearFailures(node, resource, command.Operation, command.IntervalMs)) cleaned.Add((resource, node.Name));
+            }
         }
 
         if (!command.IsHistoryOnly && LimitedUser(command, _configuration) is null) TryFencingAgain();
@@ -300,6 +307,16 @@ internal sealed partial class ReplicatedState
         node is { IsMember: false } and ({ IsExpectedDown: true } or { Remote: not null })
         && history.Class != "stonith"
         && !LocalRest.IsStopped(history);
+
+    /// <summary>A remote node keeps its fail counts when its history is set aside, which this very cleanup may have done.</summary>
+    private static List<string> FailedWithoutHistory(NodeRecord node, HashSet<string>? names) =>
+    [
+        .. node.Attributes.Keys
+            .Where(key => key.StartsWith(FailCountPrefix, StringComparison.Ordinal))
+            .Select(key => key[FailCountPrefix.Length..].Split('#')[0])
+            .Where(id => !node.History.ContainsKey(id))
+            .Where(id => names is null || names.Contains(id) || names.Contains(InstanceName.Base(id))),
+    ];
 
     /// <summary>An administrator who names a remote node that cannot be reached knows what runs there.</summary>
     private static void ForgetUnconfirmed(NodeRecord node, HashSet<string>? resources)

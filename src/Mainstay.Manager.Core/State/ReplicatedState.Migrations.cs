@@ -43,7 +43,7 @@ internal sealed partial class ReplicatedState
 
     private NodeRecord? TargetOf(InFlightAction migration) => FindNode(migration.Attribute("CRM_meta_migrate_target") ?? "");
 
-    private static OperationRecord? EntryOf(NodeRecord? node, string resource, string name) =>
+    public static OperationRecord? EntryOf(NodeRecord? node, string resource, string name) =>
         node?.History.GetValueOrDefault(resource)?.Entries.GetValueOrDefault($"{resource}_{name}_0");
 
     private static bool IsOneOffOnResource(OperationRecord record) => record is { IntervalMs: 0, Operation: not "notify" };

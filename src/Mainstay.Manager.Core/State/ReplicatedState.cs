@@ -133,7 +133,7 @@ internal sealed partial class ReplicatedState
             case AttributeCommand attribute: ApplyAttribute(attribute, effects); break;
             case WriteAttributesCommand write: ApplyWrite(write, effects); break;
             case CleanupCommand cleanup: ApplyCleanup(cleanup, effects); break;
-            case ClearFailureCommand clear: ApplyClearFailure(clear); break;
+            case ClearFailureCommand clear: ApplyClearFailure(clear, effects); break;
             case PermitShutdownCommand permit: ApplyPermit(permit, effects); break;
             case FenceStartCommand start: ApplyFenceStart(start, effects); break;
             case FenceOffersCommand offers: ApplyFenceOffers(offers); break;

@@ -33,7 +33,9 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
         var shown = new List<RecordedResource>();
         foreach (var (id, history) in node.History)
         {
-            if (IsShown(id, history)) shown.Add(Resource(AttributesOf(id, history), history.Entries.Values, pending[id], node));
+            if (!IsShown(id, history)) continue;
+            var records = history.IsConnection ? ConnectionHistory.Shown(state, node, id, history) : history.Entries.Values;
+            shown.Add(Resource(AttributesOf(id, history), records, pending[id], node));
         }
 
         var finishedCount = shown.Count;

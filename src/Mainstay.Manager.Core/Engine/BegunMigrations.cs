@@ -1,0 +1,27 @@
+using System.Xml.Linq;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// Live migrations that are half done. Among nodes of equal score the scheduler takes the one with the fewest resources. If that count
+/// changes during a migration, a new plan would choose another target, and would restart the service to get it there.
+/// </summary>
+internal static class BegunMigrations
+{
+    /// <summary>Gives each target the least score that breaks a tie, in the document that a plan is made from.</summary>
+    public static void PreferTargets(XElement? constraints, ReplicatedState state)
+    {
+        foreach (var migration in state.Data.Nodes.Values.SelectMany(node => node.OpenMigrations?.Values.ToList() ?? []))
+        {
+            // A constraint cannot name the instance of a clone, and a connection keeps its target without one.
+            if (migration.IsConnection || migration.Attribute("CRM_meta_clone") is not null) continue;
+            if (migration.Attribute("CRM_meta_migrate_target") is not { } target) continue;
+            constraints?.Add(new XElement(
+                "rsc_location",
+                new XAttribute("id", $"mainstay-migration-{migration.ResourceId}-{target}"),
+                new XAttribute("rsc", migration.ResourceId),
+                new XAttribute("node", target),
+                new XAttribute("score", "1")));
+        }
+    }
+}
