@@ -172,8 +172,8 @@ public sealed class AgentClient : IDisposable
             SocketException { SocketErrorCode: SocketError.ConnectionRefused } => new(
                 Message.Of(
                     "host-connection-refused",
-                    $"Unable to connect to {place:endpoint}, refused: run 'systemctl enable --now pcsd' or "
-                    + $"'mainstay host invite' there"),
+                    $"Unable to connect to {place:endpoint}, refused: run 'systemctl enable --now mainstay-node' or "
+                    + $"'mainstay host invite' there (without Mainstay: 'systemctl enable --now pcsd')"),
                 HostLayer.Port),
             TimeoutException =>
                 new(Message.Of(

@@ -34,6 +34,9 @@ public sealed class LocalHost(HostPaths paths)
     /// <summary>Whether a manager has stored a configuration here.</summary>
     public bool HasCib => Directory.Exists(paths.CibDir) && Directory.EnumerateFiles(paths.CibDir).Any();
 
+    /// <summary>Whether this is the host of a remote or guest node. The key is no sign of that, because any host may have one.</summary>
+    public bool IsRemoteHost => !HasRingConfiguration() && (Remote.IsAnswering || Remote.IsEnabled);
+
     /// <summary>Starts ring, quorum device and manager.</summary>
     public void Start()
     {
@@ -169,4 +172,17 @@ public sealed class LocalHost(HostPaths paths)
     }
 
     private bool UsesDevice => Qdevice.IsInstalled && paths.ReadConf()?.Device?["model"] == "net";
+
+    private bool HasRingConfiguration()
+    {
+        try
+        {
+            return paths.ReadConf() is not null;
+        }
+        catch (HostException)
+        {
+            // A file that this user cannot read, or that has a mistake, still belongs to a member.
+            return true;
+        }
+    }
 }

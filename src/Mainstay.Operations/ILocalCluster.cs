@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Cib;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations;
@@ -13,6 +14,10 @@ public interface ILocalCluster
 
     /// <summary>Checks the health of the cluster. The result is null if no manager runs on this host.</summary>
     HealthReport? CheckHealth();
+
+    /// <summary>The remote and guest nodes. The list is empty if this host cannot read a CIB.</summary>
+    /// <param name="isRunning">Whether the list is that of the running cluster. The one on the disk may be outdated.</param>
+    RemoteNodeList RemoteNodes(out bool isRunning);
 
     /// <summary>Whether the running cluster counts on the watchdogs of its nodes.</summary>
     bool UsesSelfFencing();

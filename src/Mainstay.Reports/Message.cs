@@ -49,6 +49,10 @@ public sealed record Message(string Code, string Text, IReadOnlyList<MessageArgu
     /// <summary>The value of an argument, or null if the message has none of that name.</summary>
     public string? ValueOf(string name) => Arguments.FirstOrDefault(argument => argument.Name == name)?.Value;
 
+    /// <summary>The same message, followed by advice. A translation shows the argument <c>advice</c> without naming it.</summary>
+    public Message WithAdvice(Message advice) =>
+        new(Code, $"{Text.TrimEnd('.')}; {advice.Text}", [.. Arguments, new MessageArgument("advice", advice.Text, advice)]);
+
     /// <summary>Two messages are equal if they have the same code and read the same.</summary>
     public bool Equals(Message? other) => other is not null && Code == other.Code && Text == other.Text;
 

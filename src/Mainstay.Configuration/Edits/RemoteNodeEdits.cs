@@ -97,13 +97,33 @@ public static class RemoteNodeEdits
                 + $"{OptionNames.Quoted(found.Select(resource => resource.Id())):resources}"));
         }
 
-        return found.Count > 0
-            ? found
-            : throw CommandFailure.Of(
-                "attached-node-not-found",
-                $"{(isGuest ? "guest" : "remote"):_} node '{key:id}' does not appear to exist in configuration",
-                ReportCategory.NotFound);
+        if (found.Count > 0) return found;
+        var missing = Message.Of(
+            "attached-node-not-found",
+            $"{(isGuest ? "guest" : "remote"):_} node '{key:id}' does not appear to exist in configuration");
+        if (RemoteNodeAdvice.KindAndDeletion(draft, key) is { } advice) missing = missing.WithAdvice(advice);
+        throw new CommandFailure(new Report(ReportSeverity.Error, missing, ReportCategory.NotFound));
     }
+
+    /// <summary>Refuses the name of a new remote node if its connection cannot have it as its id.</summary>
+    public static void CheckConnectionId(ICibDraft draft, string name)
+    {
+        if (!draft.Ids.Contains(name)) return;
+        var advice = RemoteNodeAdvice.KindAndDeletion(draft, name) ?? Message.Of(
+            "remote-id-is-resource",
+            $"{name:id} is no node, and the name of a remote node is also the id of its connection. To make a virtual machine "
+            + $"a node, use 'mainstay cluster node add-guest'");
+        var taken = Message.Of("id-taken", $"id '{name:id}' already exists, choose another one");
+        throw new CommandFailure(new Report(ReportSeverity.Error, taken.WithAdvice(advice), ReportCategory.AlreadyExists));
+    }
+
+    /// <summary>The ids of the location constraints that name one of the nodes.</summary>
+    public static List<string> ConstraintsOn(XDocument cib, IReadOnlyList<string> nodes) =>
+    [
+        .. from constraint in CibTree.FindSection(cib, "constraints")?.Elements("rsc_location") ?? []
+           where nodes.Contains(constraint.Text("node"), StringComparer.OrdinalIgnoreCase)
+           select constraint.Id(),
+    ];
 
     private static bool IsGuestOption(XElement pair) =>
         pair.Text("name") is { } name && (name == "remote-node" || s_guestOptions.ContainsKey(name));

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Mainstay.Operations.Nodes;
 
 namespace Mainstay.Operations;
 
@@ -18,6 +19,15 @@ public sealed class ClusterDaemons(HostSession session)
         if (!isAll) return named.Count > 0 ? named : [session.Paths.Name];
         if (named.Count == 0) return AllNodes;
         throw CommandFailure.Of("all-with-node-list", "Cannot specify both --all and a list of nodes.");
+    }
+
+    /// <summary>Like <see cref="Choose"/>, but it refuses remote and guest nodes, which run none of these daemons.</summary>
+    public IReadOnlyList<string> ChooseMembers(IReadOnlyList<string> named, bool isAll, MemberWork work)
+    {
+        var chosen = Choose(named, isAll);
+        if (chosen.Any(session.Peers.IsLocal)) NonMembers.RefuseThisHost(session, work);
+        NonMembers.Refuse(session, named, work);
+        return chosen;
     }
 
     /// <summary>Starts the cluster.</summary>

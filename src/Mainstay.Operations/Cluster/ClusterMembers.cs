@@ -1,3 +1,5 @@
+using Mainstay.Operations.Nodes;
+
 namespace Mainstay.Operations;
 
 /// <summary>Adds, removes and renames nodes while services run (spec/pcsd-protocol.md section 3.4).</summary>
@@ -31,7 +33,11 @@ public sealed class ClusterMembers(HostSession session)
     }
 
     /// <summary>Stops nodes, takes them out of the cluster, and removes the cluster's files from them.</summary>
-    public void Remove(IReadOnlyList<string> names) => Remove(names, isReplaced: false);
+    public void Remove(IReadOnlyList<string> names)
+    {
+        NonMembers.Refuse(session, names, MemberWork.Delete);
+        Remove(names, isReplaced: false);
+    }
 
     /// <summary>
     /// Refuses a replacement that would fail after the old node has been removed.

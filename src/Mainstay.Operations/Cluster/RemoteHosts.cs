@@ -1,3 +1,5 @@
+using Mainstay.Cib;
+
 namespace Mainstay.Operations;
 
 /// <summary>Prepares and clears the hosts of remote and guest nodes through their node agents (spec/remote.md section 14).</summary>
@@ -40,7 +42,7 @@ public sealed class RemoteHosts(HostSession session)
         var members = key is null ? peers.Reach(peers.Members) : [];
         var isReached = Answers(node, Message.Of(
             "remote-prepare-by-hand",
-            $"copy {session.Paths.RemoteKey:file} to {node:node}, and enable and start pacemaker_remote there"));
+            $"copy {session.Paths.RemoteKey:file} to {node:node}, and enable and start mainstay-remote (or pacemaker_remote) there"));
         peers.Claim(isReached ? [.. members, node] : members);
         var found = isReached ? Check(node) : default;
         try
@@ -67,24 +69,48 @@ public sealed class RemoteHosts(HostSession session)
     /// <summary>Stops and disables the daemon of a node that is offline, and removes its key.</summary>
     public void Clear(string node)
     {
-        var answer = Peers.Try(node, host =>
-        {
-            Manage(host, "stop");
-            Manage(host, "disable");
-            return session.Peers.Remove(host, KeyType);
-        });
-        if (answer.Error is { } error)
+        if (Peers.Try(node, StopAndRemoveKey).Error is { } error)
         {
             throw new CommandFailure([error, Report.Error(
                 "remote-host-not-cleared", $"{node:node} may still accept the cluster's key: {ClearByHand(node):remedy}")]);
         }
 
-        session.Emit(Report.Info("remote-host-cleared", $"{node:node}: the daemon is stopped and disabled, and the key is removed"));
+        session.Emit(Cleared(node));
     }
+
+    /// <summary>Clears hosts after their cluster was destroyed. It only warns of a host that it cannot clear.</summary>
+    public void ClearAfterDestruction(IEnumerable<string> nodes)
+    {
+        foreach (var answer in Peers.Each(nodes, StopAndRemoveKey))
+        {
+            if (answer.Error is { } error) session.Emit(error.AsWarning());
+            session.Emit(answer.Failure is null ? Cleared(answer.Name) : Remains(answer.Name, RemoteNodeKind.Remote));
+        }
+    }
+
+    /// <summary>The warning about a host that has outlived its cluster.</summary>
+    public static Report Remains(string node, RemoteNodeKind kind) => kind == RemoteNodeKind.Guest
+        ? Report.Warning(
+            "remote-guest-remains",
+            $"The guest {node:node} still has the cluster's key on its disk: run 'mainstay cluster destroy' in it when it next runs")
+        : Report.Warning(
+            "remote-host-remains", $"{node:node} still has its daemon and the cluster's key: run 'mainstay cluster destroy' there");
 
     /// <summary>What an administrator does in place of <see cref="Clear"/>.</summary>
     public static Message ClearByHand(string node) => Message.Of(
-        "remote-clear-by-hand", $"stop and disable pacemaker_remote on {node:node}, and remove /etc/pacemaker/authkey there");
+        "remote-clear-by-hand",
+        $"stop and disable mainstay-remote (or pacemaker_remote) on {node:node}, and remove /etc/pacemaker/authkey there");
+
+    private static Report Cleared(string node) =>
+        Report.Info("remote-host-cleared", $"{node:node}: the daemon is stopped and disabled, and the key is removed");
+
+    private bool StopAndRemoveKey(string host)
+    {
+        Manage(host, "stop");
+        Manage(host, "disable");
+        session.Peers.Remove(host, KeyType);
+        return true;
+    }
 
     private bool Answers(string node, Message remedy)
     {

@@ -1,6 +1,8 @@
 using System.Globalization;
+using Mainstay.Cib;
 using Mainstay.Client;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Nodes;
 
 namespace Mainstay.Operations.Fencing;
 
@@ -13,8 +15,21 @@ public static class NodeFencing
 
     /// <summary>Has a node fenced, and waits for the result.</summary>
     /// <exception cref="CommandFailure">The node was not fenced.</exception>
-    public static void Fence(OperationContext context, string node, FenceRequest request) =>
-        LocalManager.Ask(context, (client, token) => client.FenceAsync(node, request, token));
+    public static void Fence(OperationContext context, string node, FenceRequest request)
+    {
+        try
+        {
+            LocalManager.Ask(context, (client, token) => client.FenceAsync(node, request, token));
+        }
+        catch (CommandFailure failure) when (failure.ExitCode != NativeExit.Disconnected)
+        {
+            // A guest is not refused beforehand, because an administrator may have a device that can reset it.
+            if (FindGuest(context, node) is not { } guest) throw;
+            var first = failure.Reports[0];
+            var advised = first with { Message = first.Message.WithAdvice(NonMembers.GuestFencing(guest)) };
+            throw new CommandFailure([advised, .. failure.Reports.Skip(1)], failure.ExitCode);
+        }
+    }
 
     /// <summary>
     /// Tells the cluster that a node is off, so that its resources are recovered. If the node still runs, this can
@@ -28,5 +43,13 @@ public static class NodeFencing
     {
         var request = new ConfirmFencedRequest { Force = true, Client = clientName };
         LocalManager.Ask(context, (client, token) => client.ConfirmFencedAsync(node, request, token));
+    }
+
+    private static ConfiguredRemoteNode? FindGuest(OperationContext context, string name)
+    {
+        if (context.Cancellation.IsCancellationRequested) return null;
+        var cib = new CibLiveSource(context, user: null).Load().Document;
+        var node = RemoteNodeList.Read(cib?.Section("resources")).Find(name);
+        return node?.Kind == RemoteNodeKind.Remote ? null : node;
     }
 }

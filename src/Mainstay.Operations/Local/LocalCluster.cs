@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
+using Mainstay.Cib;
 using Mainstay.Operations.Health;
 
 namespace Mainstay.Operations.Local;
@@ -27,6 +28,22 @@ public sealed class LocalCluster(OperationContext context) : ILocalCluster
 
     /// <inheritdoc/>
     public HealthReport? CheckHealth() => _host.Manager.IsAnswering ? ClusterHealth.Check(context) : null;
+
+    /// <inheritdoc/>
+    public RemoteNodeList RemoteNodes(out bool isRunning)
+    {
+        isRunning = false;
+        try
+        {
+            if (ReadCib(out isRunning) is { } cib) return NodeSection.Remotes(cib);
+        }
+        catch (CommandFailure)
+        {
+            // Work on hosts must go on while the manager is joining, or while the access control lists hide the CIB.
+        }
+
+        return new RemoteNodeList();
+    }
 
     /// <inheritdoc/>
     public bool UsesSelfFencing() => Promises().Count > 0;

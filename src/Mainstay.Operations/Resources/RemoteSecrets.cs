@@ -5,7 +5,7 @@ using Mainstay.Cib;
 namespace Mainstay.Operations.Resources;
 
 /// <summary>The managers copy secrets only among the members. The daemon of a remote or guest node reads its own files.</summary>
-internal static class RemoteSecrets
+public static class RemoteSecrets
 {
     /// <summary>Says which files the nodes need.</summary>
     public static Message CopyAdvice(string resource, string name, IEnumerable<string> nodes)
@@ -42,6 +42,25 @@ internal static class RemoteSecrets
             $"If you have copied this secret to {Message.Join(ListStyle.And, nodes):nodes}, remove '{name:name}' and its .sign "
             + $"file from {folder:folder} there");
     }
+
+    /// <summary>The warnings about the secrets that a new node lacks. The CIB must already have the node.</summary>
+    public static List<Report> ForNewNode(XDocument cib, string node) =>
+    [
+        .. from secret in SecretsIn(cib)
+           where HostsFor(secret.Resource).Contains(node)
+           select new Report(ReportSeverity.Warning, CopyAdvice(CibTree.Id(secret.Resource), secret.Name, [node])),
+    ];
+
+    /// <summary>The warnings after all secrets were copied to the members.</summary>
+    public static IEnumerable<Report> AfterSynchronization(XDocument cib) =>
+        SecretsIn(cib).Select(secret => AfterChange(secret.Resource, secret.Name, isDeleted: false)).OfType<Report>();
+
+    private static IEnumerable<(XElement Resource, string Name)> SecretsIn(XDocument cib) =>
+        from resource in CibTree.Resources(cib)
+        where resource.Parent?.Name != "bundle"
+        from pair in resource.Elements("instance_attributes").Elements("nvpair")
+        where pair.Text("value") == SecretFiles.Marker
+        select (resource, pair.Text("name") ?? "");
 
     // Fence devices and connections run only on members.
     private static List<string> HostsFor(XElement resource)

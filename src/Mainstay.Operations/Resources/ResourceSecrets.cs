@@ -97,8 +97,13 @@ public sealed class ResourceSecrets(OperationContext context, bool skipsCib = fa
         parameter?.WarnOfRemoteNodes(context, isDeleted: true);
     }
 
-    /// <summary>Copies all secrets of this node to the other members.</summary>
-    public void Synchronize() => LocalManager.Ask(context, static (client, token) => client.SyncSecretsAsync(token));
+    /// <summary>Copies all secrets of this node to the other members, and names the remote and guest nodes that get none.</summary>
+    public void Synchronize()
+    {
+        LocalManager.Ask(context, static (client, token) => client.SyncSecretsAsync(token));
+        if (skipsCib || CibSource.Of(context).Load().Document is not { } cib) return;
+        foreach (var warning in RemoteSecrets.AfterSynchronization(cib.Xml)) context.Emit(warning);
+    }
 
     private string ReadValue()
     {

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Nodes;
 
 namespace Mainstay.Operations.Routines;
 
@@ -31,6 +32,7 @@ public sealed class Drills(OperationContext context)
         var node = _view.Service(id)?.Home ?? throw CommandFailure.Of(
             "drill-service-unsuitable",
             $"{id:resource} has no failover to measure: name a service that runs, or is promoted, on exactly one node");
+        NonMembers.Refuse(NodeSection.Remotes(_cib), [node], fences ? MemberWork.FencingDrill : MemberWork.FailoverDrill);
         if (fences) RequireProof(node, id);
         if (probe is not null) ConnectionProbe.Check(probe);
         var kind = fences ? RoutineKind.FailoverByFencing : RoutineKind.Failover;

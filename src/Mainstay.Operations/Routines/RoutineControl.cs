@@ -1,4 +1,5 @@
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Nodes;
 
 namespace Mainstay.Operations.Routines;
 
@@ -168,6 +169,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
     private RoutineRecord Plan(RoutineRequest request)
     {
         RefuseOpen(Latest());
+        NonMembers.Refuse(NodeSection.Remotes(CibSource.Of(context).Read()), request.Nodes, MemberWork.Restart);
         var named = request.Nodes.Count > 0 ? request.Nodes : _cluster.View().Nodes.Select(node => node.Name);
 
         // This node comes last, so that the routine changes its driver only once.

@@ -151,10 +151,10 @@ public sealed partial class RemoteHostTests : IDisposable
     [Fact]
     public void A_skipped_host_is_named_with_the_work_that_is_left()
     {
-        Run("add-remote stranger --skip-offline", exitCode: 0, "enable and start pacemaker_remote there");
+        Run("add-remote stranger --skip-offline", exitCode: 0, "enable and start mainstay-remote (or pacemaker_remote) there");
         Run("delete-remote stranger", exitCode: 1, "--skip-offline");
         Assert.Empty(_steps);
-        Run("delete-remote stranger --skip-offline", exitCode: 0, "stop and disable pacemaker_remote on stranger");
+        Run("delete-remote stranger --skip-offline", exitCode: 0, "stop and disable mainstay-remote (or pacemaker_remote) on stranger");
         Assert.DoesNotContain("stranger", Definitions(), StringComparison.Ordinal);
     }
 
@@ -248,18 +248,21 @@ public sealed partial class RemoteHostTests : IDisposable
         }
     }
 
-    private void Run(string command, int exitCode, string expected = "")
+    private void Run(string command, int exitCode, string expected = "") => Type("pcs cluster node " + command, exitCode, expected);
+
+    private void Type(string line, int exitCode, string expected = "")
     {
         _steps.Clear();
         _text.GetStringBuilder().Clear();
         var environment = _paths.Variables.ToDictionary(pair => pair.Name, pair => pair.Value, StringComparer.Ordinal);
         environment[ManagerClient.SocketVariable] = _manager.SocketPath;
         environment["HOME"] = _folder.Path;
-        var context = new ToolContext("pcs", _text, _text, TextReader.Null, environment.GetValueOrDefault, TerminalFacts.Plain)
+        var words = line.Split(' ');
+        var context = new ToolContext(words[0], _text, _text, TextReader.Null, environment.GetValueOrDefault, TerminalFacts.Plain)
         {
             StandIns = [new EveryAgent()],
         };
-        var code = ToolRegistry.Run(context, ["cluster", "node", .. command.Split(' ')]);
+        var code = ToolRegistry.Run(context, words[1..]);
         NoteCalls();
         Assert.True(code == exitCode && _text.ToString().Contains(expected, StringComparison.Ordinal), $"exit code {code}: {_text}");
     }

@@ -1,5 +1,6 @@
 using Mainstay.Cli.Text.Ring;
 using Mainstay.Hosts;
+using Mainstay.Operations.Nodes;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 
@@ -16,7 +17,7 @@ internal static class ServiceCommands
     {
         var arguments = new HostArguments(args, s_all, s_wait);
         var wait = arguments.Given["wait"];
-        Run(shell, "start", arguments, (daemons, nodes) =>
+        Run(shell, MemberWork.Start, arguments, (daemons, nodes) =>
             daemons.Start(nodes, wait is null ? null : LimitWords.WaitForHosts(wait)));
         shell.Reporter.Info(s_started);
     }
@@ -26,7 +27,7 @@ internal static class ServiceCommands
     {
         var arguments = new HostArguments(args, s_all, s_wait);
         if (!arguments.Given.Has("force")) arguments.Given.Add(Option.Flag("force"), "");
-        Run(shell, "stop", arguments, (daemons, nodes) => daemons.StopRegardless(nodes));
+        Run(shell, MemberWork.Stop, arguments, (daemons, nodes) => daemons.StopRegardless(nodes));
         shell.Reporter.Info(s_stopped);
     }
 
@@ -46,7 +47,8 @@ internal static class ServiceCommands
         shell.OnHosts(arguments.ToHostOptions(), hosts =>
         {
             var daemons = new ClusterDaemons(hosts);
-            daemons.Restart(daemons.Choose(given.Rest, given.Has("all")), wait, () => shell.Reporter.Info(s_stopped));
+            var nodes = daemons.ChooseMembers(given.Rest, given.Has("all"), MemberWork.Restart);
+            daemons.Restart(nodes, wait, () => shell.Reporter.Info(s_stopped));
         });
         shell.Reporter.Info(s_started);
     }
@@ -54,14 +56,14 @@ internal static class ServiceCommands
     /// <summary><c>cluster enable</c>.</summary>
     public static void Enable(CrmShell shell, string[] args)
     {
-        Run(shell, "enable", new HostArguments(args, s_all), (daemons, nodes) => daemons.Enable(nodes));
+        Run(shell, MemberWork.Enable, new HostArguments(args, s_all), (daemons, nodes) => daemons.Enable(nodes));
         shell.Reporter.Info(Report.Info("crm-services-enabled", "Cluster services enabled"));
     }
 
     /// <summary><c>cluster disable</c>.</summary>
     public static void Disable(CrmShell shell, string[] args)
     {
-        Run(shell, "disable", new HostArguments(args, s_all), (daemons, nodes) => daemons.Disable(nodes));
+        Run(shell, MemberWork.Disable, new HostArguments(args, s_all), (daemons, nodes) => daemons.Disable(nodes));
         shell.Reporter.Info(Report.Info("crm-services-disabled", "Cluster services disabled"));
     }
 
@@ -102,14 +104,15 @@ internal static class ServiceCommands
     }
 
     private static void Run(
-        CrmShell shell, string verb, HostArguments arguments, Action<ClusterDaemons, IReadOnlyList<string>> operation)
+        CrmShell shell, MemberWork work, HostArguments arguments, Action<ClusterDaemons, IReadOnlyList<string>> operation)
     {
         var given = arguments.Given;
+        var verb = work.ToString().ToLowerInvariant();
         var relayed = new RelayedCommand(["cluster", verb, .. given.Rest], [.. arguments.RelayedOptions]);
         shell.OnHostsOrThroughAgent(arguments.ToHostOptions(), relayed, hosts =>
         {
             var daemons = new ClusterDaemons(hosts);
-            operation(daemons, daemons.Choose(given.Rest, given.Has("all")));
+            operation(daemons, daemons.ChooseMembers(given.Rest, given.Has("all"), work));
         });
     }
 

@@ -1,3 +1,5 @@
+using Mainstay.Operations.Nodes;
+
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
 /// <summary>Starting and stopping of the cluster on this host, on named ones, or on all.</summary>
@@ -7,7 +9,7 @@ internal static class ClusterServices
     public static int Start(PcsSession session, IReadOnlyList<string> nodes)
     {
         var wait = Wait(session);
-        new ClusterDaemons(session.Hosts).Start(Chosen(session, nodes), wait);
+        new ClusterDaemons(session.Hosts).Start(Chosen(session, nodes, MemberWork.Start), wait);
         return 0;
     }
 
@@ -15,22 +17,23 @@ internal static class ClusterServices
     public static int Stop(PcsSession session, IReadOnlyList<string> nodes)
     {
         var daemons = new ClusterDaemons(session.Hosts);
-        if (session.Options.Has("all")) daemons.StopRegardless(Chosen(session, nodes));
-        else daemons.Stop(Chosen(session, nodes));
+        var chosen = Chosen(session, nodes, MemberWork.Stop);
+        if (session.Options.Has("all")) daemons.StopRegardless(chosen);
+        else daemons.Stop(chosen);
         return 0;
     }
 
     /// <summary><c>cluster enable [--all | NODE...]</c>.</summary>
     public static int Enable(PcsSession session, IReadOnlyList<string> nodes)
     {
-        new ClusterDaemons(session.Hosts).Enable(Chosen(session, nodes));
+        new ClusterDaemons(session.Hosts).Enable(Chosen(session, nodes, MemberWork.Enable));
         return 0;
     }
 
     /// <summary><c>cluster disable [--all | NODE...]</c>.</summary>
     public static int Disable(PcsSession session, IReadOnlyList<string> nodes)
     {
-        new ClusterDaemons(session.Hosts).Disable(Chosen(session, nodes));
+        new ClusterDaemons(session.Hosts).Disable(Chosen(session, nodes, MemberWork.Disable));
         return 0;
     }
 
@@ -51,17 +54,17 @@ internal static class ClusterServices
         }
 
         session.RefuseFileOption();
-        var chosen = Chosen(session, []);
+        var destruction = new ClusterDestruction(session.Hosts, session.Options.Has("all"));
 
         // Scripts for pcs do not expect a question (spec/automation.md section 1.5).
         if (!session.IsPcs || session.Context.Terminal.IsInteractive)
         {
             Confirmation.Require(session, Message.Of(
                 "destroy-confirmation",
-                $"All cluster configuration and state of {OptionNames.Quoted(chosen):nodes} will be removed permanently"));
+                $"All cluster configuration and state of {OptionNames.Quoted(destruction.Hosts):nodes} will be removed permanently"));
         }
 
-        new ClusterDaemons(session.Hosts).Destroy(chosen);
+        destruction.Run();
         return 0;
     }
 
@@ -76,6 +79,6 @@ internal static class ClusterServices
     public static TimeSpan? Wait(PcsSession session) =>
         session.Options["wait"] is { } text ? LimitWords.WaitForHosts(text) : null;
 
-    private static IReadOnlyList<string> Chosen(PcsSession session, IReadOnlyList<string> nodes) =>
-        new ClusterDaemons(session.Hosts).Choose(nodes, session.Options.Has("all"));
+    private static IReadOnlyList<string> Chosen(PcsSession session, IReadOnlyList<string> nodes, MemberWork work) =>
+        new ClusterDaemons(session.Hosts).ChooseMembers(nodes, session.Options.Has("all"), work);
 }

@@ -1,3 +1,4 @@
+using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Routines;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
@@ -12,6 +13,7 @@ internal static class DrillCommands
         var isAll = session.Options.Has("all");
         if (isAll && args.Count > 0) throw new UsageFailure();
         foreach (var node in args) session.Node(node);
+        if (args.Count > 0) NonMembers.Refuse(NodeSection.Remotes(session.Cib), args, MemberWork.FencingDrill);
         var request = isAll || args.Count > 0
             ? new RoutineRequest(RoutineKind.Drill, args)
             : new Drills(session.Context).MostOverdue();

@@ -150,6 +150,9 @@ internal static class ClusterDeclarations
             the stored state. You cannot undo this; run `config backup` first. With `--all`, every service of the
             cluster stops.
 
+            With `--all`, a running cluster also stops the daemons of its remote nodes and removes their keys. The
+            command names each remote or guest node that it has not cleared.
+
             Without `--all`, the other nodes still count this host as a member. Use `cluster node delete` to take one
             node out.
 

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Resources;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
@@ -18,6 +19,7 @@ internal static class RemoteNodes
         }
 
         var node = args[0];
+        RemoteNodeEdits.CheckConnectionId(session, node);
         var address = hasAddress ? args[1] : DefaultAddress(session, node);
         string[] words = [$"server={address}", .. args.Skip(hasAddress ? 2 : 1)];
         var primitive = ResourceCreate.Primitive(session, node, RemoteNodeEdits.ConnectionAgent, words);
@@ -81,7 +83,9 @@ internal static class RemoteNodes
         }
 
         Rehearse(session);
+        var secretAdvice = RemoteSecrets.ForNewNode(session.Cib, node);
         new RemoteHosts(session.Hosts).Add(node, () => session.Write());
+        secretAdvice.ForEach(session.Emit);
         session.WaitIfAsked();
     }
 
@@ -117,7 +121,9 @@ internal static class RemoteNodes
         if (isDisconnected) reached.ForEach(hosts.Clear);
         session.Discard();
         Remove(session, ids, isGuest);
+        var constraints = RemoteNodeEdits.ConstraintsOn(session.Cib, nodes);
         session.Write();
+        WarnOfConstraints(session, constraints);
         if (isDisconnected || reached.Count == 0)
         {
             session.WaitIfAsked();
@@ -134,6 +140,17 @@ internal static class RemoteNodes
         var resources = ids.ConvertAll(session.Resource);
         if (isGuest) RemoteNodeEdits.DeleteGuest(session, resources);
         else RemoteNodeEdits.DeleteRemote(session, resources);
+    }
+
+    // The constraints are not deleted, because a host often comes back under its name, and a ban must then still hold.
+    private static void WarnOfConstraints(PcsSession session, List<string> ids)
+    {
+        if (ids.Count == 0) return;
+        var command = $"mainstay constraint delete {ShellScript.Words(ids)}";
+        session.Emit(Report.Warning(
+            "remote-constraints-stay",
+            $"These location constraints still name the deleted node: {OptionNames.Quoted(ids):constraints}. "
+            + $"'{command:command}' removes them"));
     }
 
     // A guest's connection cannot be disabled without its machine, so a guest goes into standby instead.
