@@ -48,6 +48,24 @@ public sealed class RemoteNodeRulesTests
         Assert.Null(Find(WithRemote(Monitor, isOnline: true), "node-offline"));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void An_offline_remote_node_has_one_finding(bool hasFailedStart)
+    {
+        var cluster = WithRemote(Monitor, isOnline: false);
+        if (hasFailedStart)
+        {
+            cluster.Find("far_last_0").AddBeforeSelf(XElement.Parse("""
+                <lrm_rsc_op id="far_last_failure_0" operation_key="far_start_0" operation="start" call-id="5" interval="0" rc-code="1"
+                            op-status="0" transition-key="1:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"/>
+                """));
+        }
+
+        var finding = Assert.Single(cluster.Check().Findings, finding => finding.Resource == "far" || finding.Code == "node-offline");
+        Assert.Equal(("node-offline", hasFailedStart ? 1 : 0), (finding.Code, finding.Evidence.Count));
+    }
+
     [Fact]
     public void A_secret_is_named_while_its_resource_may_run_on_a_remote_node()
     {

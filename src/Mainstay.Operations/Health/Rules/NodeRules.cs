@@ -8,7 +8,19 @@ namespace Mainstay.Operations.Health;
 internal static class NodeRules
 {
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster) =>
-        cluster.State.Nodes.Select(node => Judge(cluster.State, node)).OfType<HealthFinding>();
+        cluster.State.Nodes.Select(node => WithConnectionFailures(cluster.State, node)).OfType<HealthFinding>();
+
+    /// <summary>Whether a resource is the connection of a node that is not online. The node's finding then stands for both.</summary>
+    public static bool IsLostConnection(ClusterState state, string resource) =>
+        state.FindNode(resource) is { IsRemoteOrGuest: true, IsBundleNode: false, Online: false };
+
+    private static HealthFinding? WithConnectionFailures(ClusterState state, ClusterNode node)
+    {
+        var finding = Judge(state, node);
+        if (finding is null || !IsLostConnection(state, node.Name)) return finding;
+        var failures = state.FailedOperations.Where(failure => failure.ResourceId == node.Name && !failure.IsMaskableProbe);
+        return finding with { Evidence = [.. failures.Select(ServiceRules.Describe)] };
+    }
 
     private static HealthFinding? Judge(ClusterState state, ClusterNode node) => node switch
     {

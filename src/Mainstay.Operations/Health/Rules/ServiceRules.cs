@@ -22,7 +22,9 @@ internal sealed class ServiceRules(ClusterFacts cluster)
     public IEnumerable<HealthFinding> Find() =>
     [
         .. cluster.State.Resources.SelectMany(OfService),
-        .. cluster.State.FailedOperations.Where(failure => !failure.IsMaskableProbe).Select(OfFailure),
+        .. cluster.State.FailedOperations
+            .Where(failure => !failure.IsMaskableProbe && !NodeRules.IsLostConnection(cluster.State, failure.ResourceId))
+            .Select(OfFailure),
         .. Constraints.Where(constraint => constraint.Id().StartsWith("cli-", StringComparison.Ordinal)).Select(OfMove),
     ];
 
@@ -96,7 +98,8 @@ internal sealed class ServiceRules(ClusterFacts cluster)
         if (cluster.State.Options.Values!.Boolean("stop-all-resources")) yield break;
 
         // The cluster does not know the state of what it does not manage.
-        var down = wanted.GroupBy(ResourceStatus.Name, StringComparer.Ordinal)
+        var down = wanted.Where(primitive => !NodeRules.IsLostConnection(cluster.State, primitive.Id))
+            .GroupBy(ResourceStatus.Name, StringComparer.Ordinal)
             .Where(instances => !instances.Any(Runs) && instances.Any(instance => instance.IsManaged))
             .SelectMany(instances => instances)
             .ToList();
