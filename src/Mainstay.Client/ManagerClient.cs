@@ -32,10 +32,12 @@ public sealed class ManagerClient
     /// <summary>Creates a client that acts for a user: it sees and may change what that user may.</summary>
     /// <param name="socketPath">Socket of the manager; see <see cref="ResolveSocketPath"/> for the usual choice.</param>
     /// <param name="user">The user; honoured for root and hacluster only. Null or empty: the caller.</param>
-    public ManagerClient(string socketPath, string? user)
+    /// <param name="isRemoteHost">Is asked if nothing listens, so that the error can name the daemon that belongs on this host.</param>
+    public ManagerClient(string socketPath, string? user, Func<bool>? isRemoteHost = null)
     {
         ArgumentException.ThrowIfNullOrEmpty(socketPath);
-        _http = new UnixHttp(socketPath, string.IsNullOrEmpty(user) ? "" : $"{UserHeader}: {Uri.EscapeDataString(user)}\r\n");
+        var headers = string.IsNullOrEmpty(user) ? "" : $"{UserHeader}: {Uri.EscapeDataString(user)}\r\n";
+        _http = new UnixHttp(socketPath, headers, isRemoteHost);
     }
 
     /// <summary>The socket named on the command line, else by <see cref="SocketVariable"/>, else <see cref="DefaultSocketPath"/>.</summary>

@@ -12,7 +12,7 @@ namespace Mainstay.Client;
 /// HTTP/1.1 over a unix socket, as much as the API needs: one request per connection, bodies with a length, in chunks or until the end.
 /// Hand-written because agents call tools built on this in every monitor, and the framework's client alone costs their start-up budget.
 /// </summary>
-internal sealed class UnixHttp(string socketPath, string headers)
+internal sealed class UnixHttp(string socketPath, string headers, Func<bool>? isRemoteHost)
 {
     public async Task<string> GetTextAsync(string path, CancellationToken cancellationToken) =>
         Encoding.UTF8.GetString(await GetAsync(path, cancellationToken).ConfigureAwait(false));
@@ -79,20 +79,26 @@ internal sealed class UnixHttp(string socketPath, string headers)
         }
     }
 
-    private static Message WhyUnreachable(Exception exception) => (exception as SocketException)?.SocketErrorCode switch
+    private Message WhyUnreachable(Exception exception) => (exception as SocketException)?.SocketErrorCode switch
     {
         SocketError.AccessDenied =>
             Message.Of("manager-socket-denied", "permission denied (root or group haclient may connect)"),
 
         // The framework reports a missing socket file as the first, and the file of a killed manager as the second.
-        SocketError.AddressNotAvailable or SocketError.ConnectionRefused => Message.Of(
-            "manager-socket-absent",
-            "mainstay-manager is not running on this node; 'mainstay cluster start' starts it"),
+        SocketError.AddressNotAvailable or SocketError.ConnectionRefused => MissingDaemon(),
         SocketError.WouldBlock or SocketError.TryAgain =>
             Message.Of("manager-socket-full", "it does not accept connections: it hangs or is overloaded"),
         null => Message.Of("manager-socket-path-long", "the path is too long for a socket"),
         _ => Message.Verbatim(exception.Message),
     };
+
+    private Message MissingDaemon() => isRemoteHost?.Invoke() == true
+        ? Message.Of(
+            "remote-socket-absent",
+            "mainstay-remote is not running on this remote node; 'systemctl start mainstay-remote' starts it")
+        : Message.Of(
+            "manager-socket-absent",
+            "mainstay-manager is not running on this node; 'mainstay cluster start' starts it");
 
     private async Task SendRequestAsync(Socket socket, string method, string path, byte[] body, CancellationToken cancellationToken)
     {

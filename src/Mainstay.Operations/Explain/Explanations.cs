@@ -12,6 +12,7 @@ public static class Explanations
     {
         var input = PlanningInput.Load(context, request.File, request.Date);
         var cluster = new PlannedCluster(input.Document, input.Options, showsLines: input.IsFile);
+        if (!input.IsFile) RefuseReducedCib(context, input, cluster.State);
         return request.Subject switch
         {
             ExplainSubject.Node => new NodeAnswers(cluster).Explain(Node(cluster, request.Name), request.TriesChanges),
@@ -45,4 +46,16 @@ public static class Explanations
         $"there is no node '{name:id}'{Suggestion.ForNode(name, known):hint}",
         ReportCategory.NotFound,
         NativeExit.NoSuchObject);
+
+    // A plan for a CIB without parameters would restart every resource that has some.
+    private static void RefuseReducedCib(OperationContext context, PlanningInput input, ClusterState state)
+    {
+        var isLimited = state.Options.Values!.Choice(Cib.ClusterOptions.RemoteNodeAccess) == "limited";
+        if (!isLimited || !LocalNode.IsRemoteIn(context, input.Document)) return;
+        throw CommandFailure.Of(
+            "explain-needs-member",
+            "remote-node-access is 'limited', so this remote node cannot read the parameters of resources, and an answer would be "
+            + "wrong: run 'mainstay explain' on a member",
+            exitCode: (int)Cib.CibCode.Permission);
+    }
 }

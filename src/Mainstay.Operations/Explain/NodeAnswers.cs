@@ -1,3 +1,4 @@
+using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Explain;
@@ -16,6 +17,7 @@ public sealed class NodeAnswers(PlannedCluster cluster)
         var staying = Primitives().Where(p => Plan.WillRunOn(p) == node).ToList();
         answer.SummaryDetail.Add(Message.Of(
             "why-node-summary", $"{node:node} is {State(node):state}; {Resources(staying):resources} will run there."));
+        if (node.IsRemoteOrGuest) answer.SummaryDetail.Add(Attachment(node));
         AddFencing(node, answer);
         var unavailable = cluster.Explanation.Unavailability(node);
         if (unavailable is not null)
@@ -52,8 +54,7 @@ public sealed class NodeAnswers(PlannedCluster cluster)
         var words = new List<Message>();
         if (node.Unclean) words.Add(Message.Of("why-state-unclean", "unclean"));
 
-        // The plan counts a remote node as online as soon as it has a start of the node's connection.
-        var isAwaited = node is { Online: true, Connection: { CurrentRole: not Role.Started } or { IsFailed: true } };
+        var isAwaited = IsAwaited(node);
         words.Add(node.Online && !isAwaited ? Message.Of("why-state-online", "online") : Message.Of("why-state-offline", "offline"));
         if (isAwaited) words.Add(Message.Of("why-state-connecting", "waiting for its connection to start"));
         if (node.Pending) words.Add(Message.Of("why-state-joining", "joining"));
@@ -61,6 +62,23 @@ public sealed class NodeAnswers(PlannedCluster cluster)
         if (node.Maintenance) words.Add(Message.Of("why-state-maintenance", "in maintenance"));
         if (node.ShuttingDown) words.Add(Message.Of("why-state-shutting-down", "shutting down"));
         return Message.Join(ListStyle.Commas, words);
+    }
+
+    // The plan counts a remote node as online as soon as it has a start of the node's connection.
+    private static bool IsAwaited(ClusterNode node) =>
+        node is { Online: true, Connection: { CurrentRole: not Role.Started } or { IsFailed: true } };
+
+    private static Message Attachment(ClusterNode node)
+    {
+        var kind = node switch
+        {
+            { IsBundleNode: true } => Message.Of("why-node-kind-bundle", "the node of a bundle's container"),
+            { IsGuest: true } => Message.Of("why-node-kind-guest", "a guest node"),
+            _ => Message.Of("why-node-kind-remote", "a remote node"),
+        };
+        return !IsAwaited(node) && NodeConnections.OwnerOf(node) is { } owner
+            ? Message.Of("why-node-owner", $"It is {kind:kind}, and its owner {owner:owner} holds the connection.")
+            : Message.Of("why-node-unowned", $"It is {kind:kind}, and no member is connected to it.");
     }
 
     private static Message Fate(ActionExplanation fencing)

@@ -56,6 +56,9 @@ public sealed class ClusterFacts(CibDocument cib, long time)
     internal List<ClusterNode> Members =>
         field ??= [.. State.Nodes.Where(node => node is { Kind: NodeKind.Cluster, Online: true, Unclean: false })];
 
+    /// <summary>Whether the facts were read on a remote or guest node, which has no ring and cannot ask the members' agents.</summary>
+    internal bool IsSeenFromRemoteNode => Status is { } status && State.FindNode(status.Node) is { IsRemoteOrGuest: true };
+
     internal bool IsFencingNeeded =>
         State.Nodes.Any(node => node.Unclean) || Fencing.Any(entry => entry.State == "pending");
 

@@ -13,6 +13,7 @@ public static class ClusterHealth
         OfRunningCluster(context, () =>
         {
             var cluster = ClusterFacts.ReadLive(context, isBrief: false);
+            if (cluster.IsSeenFromRemoteNode) return HealthRules.Evaluate(cluster, HealthMemory.Empty);
             return Judge(context, cluster, HealthSurvey.Of(cluster, Inspect(context, cluster, devices)));
         });
 
@@ -58,7 +59,10 @@ public static class ClusterHealth
             var causes = failure.Reports.SelectMany(report => report.Message.Arguments);
             var isDenied = causes.Any(cause => cause.Message?.Code == "manager-socket-denied");
             if (isDenied) return HealthRules.OfFailedCheck(failure.Reason);
-            return HealthRules.OfStoppedNode(HostPaths.Of(context.Environment).Name, failure.Reason);
+            var host = new LocalHost(HostPaths.Of(context.Environment));
+            return host.IsRemoteHost
+                ? HealthRules.OfDetachedRemoteNode(host.Paths.Name, failure.Reason, isDaemonDown: !host.Remote.IsAnswering)
+                : HealthRules.OfStoppedNode(host.Paths.Name, failure.Reason);
         }
     }
 
@@ -68,12 +72,14 @@ public static class ClusterHealth
         DeviceCheckScope devices,
         params IReadOnlyList<AgentId> furtherAgents)
     {
-        var inspections = new MemberInspections(context, cluster) { FurtherAgents = furtherAgents };
-        if (!cluster.IsLimitedByAcls) return inspections.Collect(devices);
+        if (cluster.IsSeenFromRemoteNode) return Uninspected(HealthRules.NeedsMember);
 
         // An inspection names resources and devices that the access control lists may hide.
-        return cluster.Members.ConvertAll(
-            node => new InspectedHost(node.Name, Inspection: null, HealthRules.HiddenByAcls, SkewMs: 0));
+        if (cluster.IsLimitedByAcls) return Uninspected(HealthRules.HiddenByAcls);
+        return new MemberInspections(context, cluster) { FurtherAgents = furtherAgents }.Collect(devices);
+
+        List<InspectedHost> Uninspected(Message reason) =>
+            cluster.Members.ConvertAll(node => new InspectedHost(node.Name, Inspection: null, reason, SkewMs: 0));
     }
 
     private static HealthSurvey? RecentSurvey(OperationContext context, ClusterFacts cluster)

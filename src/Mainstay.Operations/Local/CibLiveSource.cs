@@ -9,7 +9,7 @@ namespace Mainstay.Operations.Local;
 public sealed class CibLiveSource(OperationContext context, string? user) : CibSource
 {
     private readonly string? _user = user ?? context.Environment("CIB_user");
-    private readonly ManagerClient _client = new(LocalManager.SocketPath(context), user ?? context.Environment("CIB_user"));
+    private readonly ManagerClient _client = LocalManager.ClientFor(context, user);
 
     /// <summary>The operation that writes a configuration, and a newer schema with it; null for no change.</summary>
     public static CibOperationRequest? RequestFor(XDocument original, XDocument changed)
@@ -114,8 +114,24 @@ public sealed class CibLiveSource(OperationContext context, string? user) : CibS
     {
         if (RequestFor(original, changed) is not { } request) return;
 
+        // With remote-node-access=limited, a remote node may replace no other section than that of the nodes.
+        if (request.Operation == CibOperation.Replace && NodesIfOnlyChange(original, changed) is { } nodes
+            && LocalNode.IsRemoteHost(context))
+        {
+            request = request with { Scope = "nodes", Xml = nodes.ToString(SaveOptions.DisableFormatting) };
+        }
+
         // The manager refuses where another change came in between: nobody's work is overwritten.
         Send(request with { IfVersion = Version(original), DryRun = isDryRun, Client = context.InvokedName });
+    }
+
+    private static XElement? NodesIfOnlyChange(XDocument original, XDocument changed)
+    {
+        var isRestSame = OtherSections(original).SequenceEqual<XNode>(OtherSections(changed), XNode.EqualityComparer);
+        return isRestSame ? CibTree.FindSection(changed, "nodes") : null;
+
+        static IEnumerable<XElement> OtherSections(XDocument cib) =>
+            CibTree.Configuration(cib).Elements().Where(section => section.Name != "nodes");
     }
 
     private CibOperationRequest WithAuthor(CibOperationRequest request)

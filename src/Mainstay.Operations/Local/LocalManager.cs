@@ -9,15 +9,17 @@ public static class LocalManager
     public static string SocketPath(OperationContext context) =>
         ManagerClient.ResolveSocketPath(null, context.Environment(ManagerClient.SocketVariable));
 
+    /// <summary>A client that acts for a user. As with the reference's tools, the default is the user that CIB_user names.</summary>
+    public static ManagerClient ClientFor(OperationContext context, string? user) =>
+        new(SocketPath(context), user ?? context.Environment("CIB_user"), () => LocalNode.IsRemoteHost(context));
+
     /// <summary>Asks, and waits for the answer.</summary>
     /// <exception cref="CommandFailure">It is not running, or refused: with its reason and the exit code it names.</exception>
     public static T Ask<T>(OperationContext context, Func<ManagerClient, CancellationToken, Task<T>> request)
     {
         try
         {
-            // As with the reference's tools, root acts for the user that CIB_user names.
-            var client = new ManagerClient(SocketPath(context), context.Environment("CIB_user"));
-            return request(client, context.Cancellation).GetAwaiter().GetResult();
+            return request(ClientFor(context, user: null), context.Cancellation).GetAwaiter().GetResult();
         }
         catch (ManagerException e)
         {

@@ -1,3 +1,5 @@
+using Mainstay.Cib;
+
 namespace Mainstay.Operations.Local;
 
 /// <summary>The cluster's name of this host.</summary>
@@ -27,5 +29,15 @@ public static class LocalNode
         {
             return HostName.Local(context);
         }
+    }
+
+    /// <summary>Whether this host is set up as a remote or guest node. The cluster need not answer.</summary>
+    public static bool IsRemoteHost(OperationContext context) => new LocalHost(HostPaths.Of(context.Environment)).IsRemoteHost;
+
+    /// <summary>Whether the running cluster, whose CIB is given, knows this host as a remote or guest node.</summary>
+    public static bool IsRemoteIn(OperationContext context, CibDocument cib)
+    {
+        var remotes = RemoteNodeList.Read(cib.Section("resources"));
+        return remotes.Nodes.Count > 0 && remotes.Contains(Name(context));
     }
 }

@@ -26,6 +26,7 @@ public sealed class RemoteNodeExplanationTests
             var answer = ExplainRun.Text(["node", "r4", "--file", file]);
 
             Assert.StartsWith("r4 is offline, waiting for its connection to start;", answer, StringComparison.Ordinal);
+            Assert.Contains("It is a remote node, and no member is connected to it.", answer, StringComparison.Ordinal);
         }
         finally
         {

@@ -24,8 +24,8 @@ internal sealed class ExplainTool : ITool
                                     do not work out what would have to change (faster on large clusters)
               --output-format text|json
 
-        Exit status: 0 answered, 64 wrong arguments, 65 not well-formed, 66 no such file, 78 the configuration is not valid,
-        102 the cluster does not answer, 105 no such resource, node or action.
+        Exit status: 0 answered, 4 this host may not read enough, 64 wrong arguments, 65 not well-formed, 66 no such file,
+        78 the configuration is not valid, 102 the cluster does not answer, 105 no such resource, node or action.
 
         """;
 

@@ -13,6 +13,14 @@ public static class ClusterResilience
     {
         var input = PlanningInput.Load(context, request.File, date: null);
         var isLive = !input.IsFile && CibSource.Of(context).IsLive;
+        if (isLive && LocalNode.IsRemoteIn(context, input.Document))
+        {
+            throw CommandFailure.Of(
+                "resilience-needs-member",
+                "this host is a remote node, which knows neither the votes nor the members' hosts: run 'mainstay check resilience' "
+                + "on a member");
+        }
+
         var liveFacts = isLive ? ReadLiveFacts(context, input) : null;
         var check = new ResilienceCheck(input.Document, input.Options, request.Quorum, liveFacts);
         RequireOnlineNodes(check, request);

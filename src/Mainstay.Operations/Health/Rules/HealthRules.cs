@@ -12,9 +12,13 @@ public static class HealthRules
     internal static Message HiddenByAcls { get; } = Message.Of(
         "health-hidden-by-acls", "while ACLs are enabled, only root and hacluster can see the inspection of the hosts");
 
+    internal static Message NeedsMember { get; } = Message.Of(
+        "health-needs-member", "this host is a remote node, and only a member can check that; run 'mainstay health' on a member");
+
     /// <summary>Judges the present state together with what the node remembers.</summary>
     public static HealthReport Evaluate(ClusterFacts cluster, HealthMemory memory)
     {
+        if (cluster.IsSeenFromRemoteNode) return OfRemoteView(cluster);
         var survey = memory.Survey?.IsYoungerThan(HealthSurvey.MaximumAge, cluster.Time) == true ? memory.Survey : null;
         var isCurrent = survey is not null && survey.Situation == cluster.Situation;
         var hosts = (survey?.Hosts ?? []).Where(host => cluster.Members.Exists(node => node.Name == host.Node)).ToList();
@@ -38,10 +42,7 @@ public static class HealthRules
         if (isCurrent) findings.AddRange(survey!.Losses);
         if (!isCurrent || cluster.Status is null) findings.Add(NotInspected(cluster, hasSurvey: survey is not null));
 
-        var sorted = findings.DistinctBy(finding => finding.Key, StringComparer.Ordinal)
-            .Select(memory.Date)
-            .OrderBy(finding => Array.IndexOf(s_gravestFirst, finding.Severity))
-            .ToList();
+        var sorted = Sort(findings.Select(memory.Date));
         var verdict = sorted is [{ Severity: not Notice } gravest, ..] ? gravest.Severity : Ok;
         return new HealthReport(verdict, sorted, fencing.Nodes, cluster.Status is null ? null : survey?.Time)
         {
@@ -63,6 +64,24 @@ public static class HealthRules
         return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null);
     }
 
+    /// <summary>The report of a remote or guest node that cannot reach the cluster.</summary>
+    /// <param name="node">This host.</param>
+    /// <param name="reason">Why the cluster does not answer.</param>
+    /// <param name="isDaemonDown">Whether the daemon of this host does not run. Otherwise no member is connected to it.</param>
+    public static HealthReport OfDetachedRemoteNode(string node, Message reason, bool isDaemonDown)
+    {
+        var summary = Message.Of(
+            "health-remote-detached",
+            $"The remote node {node:node} has no connection to the cluster. Run 'mainstay health' on a member to check the cluster.");
+        var finding = new HealthFinding(ApiCodes.ClusterDown, Critical, HealthArea.Cluster, summary)
+        {
+            Node = node,
+            Evidence = [reason],
+            Command = isDaemonDown ? "systemctl start mainstay-remote" : "journalctl -u mainstay-remote",
+        };
+        return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null);
+    }
+
     /// <summary>The report of a check that could not read the cluster.</summary>
     public static HealthReport OfFailedCheck(Message reason)
     {
@@ -77,11 +96,31 @@ public static class HealthRules
     /// <summary>A command line with names of nodes and resources, which are quoted for a shell.</summary>
     internal static string Command(string words, params string[] names) => $"{words} {ShellScript.Words(names)}";
 
+    // The other rules need the ring, the members' hosts, or parameters that a remote node may not be allowed to read.
+    private static HealthReport OfRemoteView(ClusterFacts cluster)
+    {
+        var sorted = Sort(
+        [
+            .. ClusterRules.Find(cluster),
+            .. NodeRules.Find(cluster),
+            .. new ServiceRules(cluster).Find(),
+            NotInspected(cluster, hasSurvey: false),
+        ]);
+        return new HealthReport(sorted[0].Severity, sorted, Fencing: [], InspectedAt: null);
+    }
+
+    private static List<HealthFinding> Sort(IEnumerable<HealthFinding> findings) =>
+    [
+        .. findings.DistinctBy(finding => finding.Key, StringComparer.Ordinal)
+            .OrderBy(finding => Array.IndexOf(s_gravestFirst, finding.Severity)),
+    ];
+
     private static HealthFinding NotInspected(ClusterFacts cluster, bool hasSurvey)
     {
         var reason = cluster switch
         {
             { Status: null } => Message.Of("health-no-live-cluster", "only a running cluster has hosts to inspect"),
+            { IsSeenFromRemoteNode: true } => NeedsMember,
             { IsLimitedByAcls: true } => HiddenByAcls,
             _ when hasSurvey => Message.Of("health-survey-outdated", "the cluster has changed since the last check"),
             _ => Message.Of(

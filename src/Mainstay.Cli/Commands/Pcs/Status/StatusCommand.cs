@@ -211,13 +211,25 @@ internal static class StatusCommand
     }
 
     private static IEnumerable<(string Name, bool IsActive, bool IsEnabled)> Daemons(PcsSession session) =>
-        new[]
+        DaemonSockets(session).Select(daemon => (
+            daemon.Name,
+            IsActive: DaemonSocket.IsOpen(daemon.Socket),
+            IsEnabled: File.Exists($"/etc/systemd/system/multi-user.target.wants/{daemon.Name}.service")));
+
+    private static IEnumerable<(string Name, string Socket)> DaemonSockets(PcsSession session)
+    {
+        var host = new LocalHost(session.Paths);
+        if (host.IsRemoteHost)
         {
-            ("mainstay-ring", LocalRing.SocketPath(session.Context, null)),
-            ("mainstay-manager", LocalManager.SocketPath(session.Context)),
-            ("mainstay-node", new LocalHost(session.Paths).Agent.SocketPath),
-            ("mainstay-qdevice", new LocalHost(session.Paths).Qdevice.SocketPath),
-        }.Where(d => d.Item1 != "mainstay-qdevice" || LiveVotes.IsDeviceConfigured(session.Context)).Select(d => (
-            Name: d.Item1, IsActive: DaemonSocket.IsOpen(d.Item2),
-            IsEnabled: File.Exists($"/etc/systemd/system/multi-user.target.wants/{d.Item1}.service")));
+            yield return (host.Remote.Name, LocalManager.SocketPath(session.Context));
+        }
+        else
+        {
+            yield return (host.Ring.Name, LocalRing.SocketPath(session.Context, null));
+            yield return (host.Manager.Name, LocalManager.SocketPath(session.Context));
+        }
+
+        yield return (host.Agent.Name, host.Agent.SocketPath);
+        if (LiveVotes.IsDeviceConfigured(session.Context)) yield return (host.Qdevice.Name, host.Qdevice.SocketPath);
+    }
 }
