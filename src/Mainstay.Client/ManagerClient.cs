@@ -32,8 +32,16 @@ public sealed class ManagerClient
     /// <summary>Creates a client that acts for a user: it sees and may change what that user may.</summary>
     /// <param name="socketPath">Socket of the manager; see <see cref="ResolveSocketPath"/> for the usual choice.</param>
     /// <param name="user">The user; honoured for root and hacluster only. Null or empty: the caller.</param>
+    public ManagerClient(string socketPath, string? user)
+        : this(socketPath, user, isRemoteHost: null)
+    {
+    }
+
+    /// <summary>Creates a client that may run on a remote node.</summary>
+    /// <param name="socketPath">Socket of the manager; see <see cref="ResolveSocketPath"/> for the usual choice.</param>
+    /// <param name="user">The user; honoured for root and hacluster only. Null or empty: the caller.</param>
     /// <param name="isRemoteHost">Is asked if nothing listens, so that the error can name the daemon that belongs on this host.</param>
-    public ManagerClient(string socketPath, string? user, Func<bool>? isRemoteHost = null)
+    public ManagerClient(string socketPath, string? user, Func<bool>? isRemoteHost)
     {
         ArgumentException.ThrowIfNullOrEmpty(socketPath);
         var headers = string.IsNullOrEmpty(user) ? "" : $"{UserHeader}: {Uri.EscapeDataString(user)}\r\n";
