@@ -218,14 +218,87 @@ public sealed class RemoteNodeTests
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_migration_that_loses_one_of_its_members_leaves_the_node_alone(bool losesTarget)
+    {
+        Start(s_one);
+        var source = Owner;
+        SetStandby(source.Name, "true");
+        var half = losesTarget ? "execution of migrate_from operation" : "Result of migrate_to operation";
+        _cluster.RunUntil(() => IsLogged(half), "the migration is half done");
+        (losesTarget ? Taker() : source).PowerOff();
+        _cluster.RunFor(120_000);
+
+        Assert.True(Host.Boot == 1, _cluster.Tail());
+        Assert.DoesNotContain(Host.Agents.History, action => action.Contains("stop", StringComparison.Ordinal));
+        Assert.Single(Host.Owners);
+    }
+
+    [Fact]
+    public void A_member_that_connects_after_the_ring_has_lost_it_is_no_intruder()
+    {
+        Start(s_one);
+        SetStandby(Owner.Name, "true");
+        _cluster.RunUntil(() => IsLogged("execution of migrate_from operation"), "the migration is half done");
+        var taker = Taker();
+        Host.Cut([taker]);
+        SetStandby(Owner.Name, value: null);
+        _cluster.RunFor(100);
+        _cluster.Devices.Mood = DeviceMood.Slow;
+        _cluster.Ring.Reconfigure(node => node == taker ? 1 : 0);
+        _cluster.At(2000, Host.Mend);
+        _cluster.RunFor(60_000);
+
+        Assert.True(IsLogged($"CONNECTED {Host.Name} to {taker.Name}"), _cluster.Tail());
+        Assert.True(Host.Boot == 1, _cluster.Tail());
+    }
+
+    [Fact]
+    public void An_old_failure_of_the_connection_does_not_take_a_node_in_maintenance_offline()
+    {
+        Start(s_one);
+        Host.EndDaemon();
+        _cluster.RunUntil(() => Host.Boot == 2 && Host.Agents.IsActive(Service) && _cluster.IsIdle(), "the node is used again");
+        SetOption(Host.Name, "maintenance", "true");
+        Host.Agents.Crash(Service);
+        _cluster.RunFor(60_000);
+
+        Assert.True(IsLogged($"cancel {Service} on {Host.Name}"), _cluster.Tail());
+        Assert.True(Host.Boot == 2, _cluster.Tail());
+    }
+
+    [Fact]
+    public void A_cleanup_of_everything_clears_the_fail_counts_on_a_guest_that_has_failed_before()
+    {
+        Start(s_one with { Remotes = 0, Guests = 1 });
+        Host.EndDaemon();
+        _cluster.RunUntil(() => Host.Boot == 2 && Host.Agents.IsActive(Service) && _cluster.IsIdle(), "the guest is used again");
+        Host.Agents.Crash(Service);
+        _cluster.RunFor(30_000);
+        Assert.Contains($"fail-count-{Service}#monitor_10000", FailCounts());
+
+        Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, IsRefresh: false));
+        _cluster.RunFor(5000);
+        Assert.Empty(FailCounts());
+    }
+
+    [Theory]
     [InlineData(10UL)]
     [InlineData(29UL)]
     [InlineData(115UL)]
     [InlineData(128UL)]
     [InlineData(153UL)]
     [InlineData(250UL)]
+    [InlineData(211UL)] // The target of a connection's migration is killed, and comes back at once.
     [InlineData(344UL)]
+    [InlineData(447UL)] // The coordinator is to be fenced last, and its connections start elsewhere before that.
     [InlineData(470UL)] // A cleanup comes between the takeover of a connection and its stop on the old owner.
+    [InlineData(1036UL)] // A daemon shuts down during the migration of its connection.
+    [InlineData(1088UL)] // A member joins with a failure of a connection that has long expired.
+    [InlineData(1100UL)] // Starts are given up for lost after the coordinator has changed.
+    [InlineData(1213UL)] // The load of the members changes during the live migration of a guest.
+    [InlineData(1647UL)] // A failed migration has no fail count, and its reconnect_interval must end all the same.
     public void Seeds_that_have_found_bugs_are_sound(ulong seed)
     {
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.Remote, nodes: 0, TimeSpan.FromMinutes(5));
@@ -242,6 +315,16 @@ public sealed class RemoteNodeTests
         _cluster.StartAll();
         _cluster.RunUntil(() => Host.Agents.IsActive(Service) && _cluster.IsIdle(), "the service runs on the remote node");
     }
+
+    private SimNode Taker() =>
+        _cluster.Nodes.Single(node => IsLogged($"{node.Name} Resource: Requesting local execution of migrate_from operation"));
+
+    private List<string> FailCounts() =>
+    [
+        .. _cluster[1].Core.GetAttributes()
+            .Select(attribute => attribute.Name)
+            .Where(name => name.StartsWith("fail-count-", StringComparison.Ordinal)),
+    ];
 
     private void Ask(Func<long, Request> make) => _cluster.Nodes.First(node => node.IsRunning).Request(make);
 

@@ -102,7 +102,7 @@ internal sealed class TransitionEngine
         // Also where the last plan is announced and the announcement not delivered: an action's key is never given twice.
         Id = Math.Max(Id, state.Data.Transition.Id) + 1;
         Base = state.Data.Position;
-        RecheckBy = graph.RecheckBy;
+        RecheckBy = new[] { graph.RecheckBy, graph.ReconnectBy }.Min();
         _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, awaitsProbes, runsRemotes) { Base = Base };
         foreach (var step in _run?.Steps ?? []) AdoptFencing(step, state);
         _notified.KeepFor(_run, IsHeld);

@@ -17,6 +17,7 @@ internal sealed partial class ReplicatedState
     // These are derived from the state, and null until they are needed.
     private Dictionary<string, NodeRecord>? _remotesByName;
     private List<NodeRecord>? _ringNodes;
+    private HashSet<string>? _machines;
     private (CibDocument? Configuration, RemoteNodeList? Nodes) _remotesOf;
 
     /// <summary>The records of remote and guest nodes.</summary>
@@ -28,6 +29,12 @@ internal sealed partial class ReplicatedState
     private Dictionary<string, NodeRecord> RemotesByName => _remotesByName ??= Data.Nodes.Values
         .Where(node => node.Remote is not null)
         .ToDictionary(node => node.Name, StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>The resources that run guests. Any other needs no look at all remote nodes, and a name too many only costs time.</summary>
+    private HashSet<string> Machines => _machines ??= RemoteNodes
+        .Select(node => node.Remote!.Facts?.Container)
+        .OfType<string>()
+        .ToHashSet(StringComparer.Ordinal);
 
     public NodeRecord? FindRemote(string? name) => name is null ? null : RemotesByName.GetValueOrDefault(name);
 
@@ -111,8 +118,9 @@ internal sealed partial class ReplicatedState
     private static bool HasOutlivedOwner(RemoteRecord remote, RemoteDaemonFacts daemon, long now) =>
         remote.OwnerLostAt is { } lostAt && daemon.UptimeSeconds + UptimeToleranceSeconds >= now - lostAt;
 
-    private static void Connect(NodeRecord node, uint owner, ConnectionFacts facts)
+    private void Connect(NodeRecord node, uint owner, ConnectionFacts facts)
     {
+        if (facts.Container is { } machine) Machines.Add(machine);
         var remote = node.Remote!;
         remote.Facts = facts;
         remote.Owner = owner;
@@ -158,7 +166,8 @@ internal sealed partial class ReplicatedState
         }
     }
 
-    private List<NodeRecord?> GuestsIn(string container) => [.. RemoteNodes.Where(guest => guest.Remote!.Facts?.Container == container)];
+    private List<NodeRecord?> GuestsIn(string container) =>
+        Machines.Contains(container) ? [.. RemoteNodes.Where(guest => guest.Remote!.Facts?.Container == container)] : [];
 
     private void SetAllAside(NodeRecord guest)
     {

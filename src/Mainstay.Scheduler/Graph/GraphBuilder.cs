@@ -27,6 +27,7 @@ internal sealed class GraphBuilder(ClusterState state, ConfigReader config, Acti
             BatchLimit = ConfigReader.Integer(options.Text("batch-limit", "0")),
             MigrationLimit = ConfigReader.Integer(options.Text("migration-limit", "-1")),
             RecheckBy = Recheck(),
+            ReconnectBy = state.ReconnectBy,
             Synapses = new PlannedSynapses(_added, _factory),
             Unattainable = Unattainable(),
         };

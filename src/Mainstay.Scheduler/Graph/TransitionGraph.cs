@@ -32,6 +32,12 @@ public sealed class TransitionGraph
     /// <summary>When the scheduler has to run again at the latest though nothing happened (seconds since 1970), if it knows.</summary>
     public long? RecheckBy { get; init; }
 
+    /// <summary>
+    /// When the <c>reconnect_interval</c> of a failed connection ends. Pacemaker's <see cref="RecheckBy"/> misses that time for a
+    /// failure without a fail count, such as a failed migration.
+    /// </summary>
+    public long? ReconnectBy { get; init; }
+
     /// <summary>The synapses in ascending order of their ids, which count from 0.</summary>
     public required IReadOnlyList<Synapse> Synapses { get; init; }
 

@@ -180,6 +180,14 @@ public sealed partial class ClusterState
         if (at > Now && (RecheckBy is null || at < RecheckBy)) RecheckBy = at;
     }
 
+    /// <summary>See <see cref="TransitionGraph.ReconnectBy"/>.</summary>
+    internal long? ReconnectBy { get; private set; }
+
+    internal void UpdateReconnect(long at)
+    {
+        if (at > Now && (ReconnectBy is null || at < ReconnectBy)) ReconnectBy = at;
+    }
+
     internal void ReplaceResources(List<ClusterResource> sorted) => ResourceList = sorted;
 
     internal ClusterNode AddNode(string id, string name, NodeKind kind, int score)

@@ -22,6 +22,11 @@ internal sealed partial class HistoryPass
             {
                 state.UpdateRecheck(last + resource.Settings.FailureTimeout + 1);
             }
+
+            if (effective == 0 && entry.IsLastFailure && resource.Settings.ReconnectInterval != 0)
+            {
+                state.UpdateReconnect(changed + resource.Settings.FailureTimeout + 1);
+            }
         }
 
         DueTo? reason = null;
