@@ -301,6 +301,9 @@ public sealed class ManagerSimulation
     private bool Clean(long since)
     {
         if (_cluster.Hosts.Any(node => node.Agents.IsBusySince(since))) return false;
+
+        // A daemon that still shuts down for a lost owner refuses all members, and their starts of its connection are yet to fail.
+        if (_cluster.Remotes.Exists(host => host is { IsRunning: true, IsListening: false })) return false;
         if (_cluster.Nodes.Find(node => node.IsRunning && node.Core.Mode == ReplicaMode.Member) is not { } node) return false;
         _cluster.Note($"CLEANUP");
         node.Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, IsRefresh: false), _ => { });

@@ -74,7 +74,13 @@ internal sealed class HealthyRemoteChecker(bool areMachinesProbedOnRemotes = fal
         if (guest is not null) Check(guest, "stopped");
     }
 
-    public override void Resetting(SimHost node) => Check(node, "reset");
+    /// <summary>No member connects to a node in maintenance, and its promise still holds (docs/concepts/remote-nodes.md).</summary>
+    public override void Resetting(SimHost node)
+    {
+        var states = Cluster.Nodes.Where(member => member.IsRunning).Select(member => member.Core.State);
+        if (states.Any(state => state?.FindRemote(node.Name)?.Remote is { IsInMaintenance: true, Owner: 0 })) Excuse(node);
+        Check(node, "reset");
+    }
 
     public override void Switching(SimHost target) => Check(target, "fenced");
 
