@@ -15,9 +15,11 @@ public interface ILocalCluster
     /// <summary>Checks the health of the cluster. The result is null if no manager runs on this host.</summary>
     HealthReport? CheckHealth();
 
-    /// <summary>The remote and guest nodes. The list is empty if this host cannot read a CIB.</summary>
-    /// <param name="isRunning">Whether the list is that of the running cluster. The one on the disk may be outdated.</param>
-    RemoteNodeList RemoteNodes(out bool isRunning);
+    /// <summary>The remote and guest nodes; null if the manager runs and does not give this host the CIB.</summary>
+    RemoteNodeList? RemoteNodes();
+
+    /// <summary>The remote and guest nodes that a member is connected to. The list is empty unless this host is a running member.</summary>
+    IReadOnlyList<string> ConnectedRemoteNodes();
 
     /// <summary>Whether the running cluster counts on the watchdogs of its nodes.</summary>
     bool UsesSelfFencing();

@@ -131,7 +131,8 @@ public sealed class ClusterDaemons(HostSession session)
     }
 
     /// <summary>Stops the cluster and removes its configuration and state.</summary>
-    public void Destroy(IReadOnlyList<string> nodes)
+    /// <returns>The nodes, without those that were skipped as offline.</returns>
+    public IReadOnlyList<string> Destroy(IReadOnlyList<string> nodes)
     {
         if (!session.Peers.AreStrangers(nodes))
         {
@@ -145,6 +146,7 @@ public sealed class ClusterDaemons(HostSession session)
             HostCall.Of("cluster_destroy"),
             host => Report.Info("hosts-destroyed", $"{host:host}: Successfully destroyed cluster"));
         Peers.Require<string>([.. stopped, .. destroyed]);
+        return nodes;
     }
 
     // All managers end before any ring does, so that resources stop under quorum.

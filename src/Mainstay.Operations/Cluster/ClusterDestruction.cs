@@ -8,7 +8,8 @@ public sealed class ClusterDestruction
     private readonly HostSession _session;
     private readonly IReadOnlyList<string> _members;
     private readonly List<ConfiguredRemoteNode> _attached = [];
-    private readonly List<string> _cleared = [];
+    private readonly List<string> _toClear = [];
+    private readonly bool _areRemotesUnknown;
 
     /// <summary>Finds the hosts. It changes nothing.</summary>
     public ClusterDestruction(HostSession session, bool isAll)
@@ -18,23 +19,30 @@ public sealed class ClusterDestruction
 
         // On a host that is no member, the command destroys no cluster, so the other remote nodes must keep their daemons.
         if (!isAll || session.Paths.ReadConf() is null) return;
-        var remotes = session.Cluster.RemoteNodes(out var isRunning);
+        if (session.Cluster.RemoteNodes() is not { } remotes)
+        {
+            _areRemotesUnknown = true;
+            return;
+        }
+
         _attached = [.. remotes.Nodes.Where(node => node.Kind != RemoteNodeKind.Bundle)];
 
-        // A stored CIB may name a host that has since gone to another cluster. A guest stops with the members.
-        if (isRunning) _cleared = [.. _attached.Where(node => node.Kind == RemoteNodeKind.Remote).Select(node => node.Name)];
+        // A host that is not connected may have gone to another cluster. A guest stops with the members.
+        var hosts = _attached.Where(node => node.Kind == RemoteNodeKind.Remote).Select(node => node.Name);
+        _toClear = [.. hosts.Intersect(session.Cluster.ConnectedRemoteNodes(), StringComparer.Ordinal)];
     }
 
     /// <summary>The hosts that <see cref="Run"/> changes.</summary>
-    public IReadOnlyList<string> Hosts => [.. _members, .. _cleared];
+    public IReadOnlyList<string> Hosts => [.. _members, .. _toClear];
 
     /// <summary>Destroys the members first, because the cluster would fence a connected node whose daemon ends.</summary>
     /// <exception cref="CommandFailure">A member was not destroyed.</exception>
     public void Run()
     {
+        IReadOnlyList<string> destroyed;
         try
         {
-            new ClusterDaemons(_session).Destroy(_members);
+            destroyed = new ClusterDaemons(_session).Destroy(_members);
         }
         catch (CommandFailure) when (!File.Exists(_session.Paths.CorosyncConf))
         {
@@ -43,8 +51,14 @@ public sealed class ClusterDestruction
             throw;
         }
 
-        new RemoteHosts(_session).ClearAfterDestruction(_cleared);
-        WarnOf(_attached.Where(node => !_cleared.Contains(node.Name)));
+        // A member that was skipped as offline may still run, and hold the connections.
+        var cleared = destroyed.Count == _members.Count ? _toClear : [];
+        new RemoteHosts(_session).ClearAfterDestruction(cleared);
+        WarnOf(_attached.Where(node => !cleared.Contains(node.Name)));
+        if (!_areRemotesUnknown) return;
+        _session.Emit(Report.Warning(
+            "remote-hosts-unknown",
+            "The CIB could not be read. If the cluster had remote or guest nodes, run 'mainstay cluster destroy' on each of them"));
     }
 
     private void WarnOf(IEnumerable<ConfiguredRemoteNode> nodes)

@@ -30,19 +30,25 @@ public sealed class LocalCluster(OperationContext context) : ILocalCluster
     public HealthReport? CheckHealth() => _host.Manager.IsAnswering ? ClusterHealth.Check(context) : null;
 
     /// <inheritdoc/>
-    public RemoteNodeList RemoteNodes(out bool isRunning)
+    public RemoteNodeList? RemoteNodes()
     {
-        isRunning = false;
         try
         {
-            if (ReadCib(out isRunning) is { } cib) return NodeSection.Remotes(cib);
+            return ReadCib(out _) is { } cib ? NodeSection.Remotes(cib) : new RemoteNodeList();
         }
         catch (CommandFailure)
         {
             // Work on hosts must go on while the manager is joining, or while the access control lists hide the CIB.
+            return null;
         }
+    }
 
-        return new RemoteNodeList();
+    /// <inheritdoc/>
+    public IReadOnlyList<string> ConnectedRemoteNodes()
+    {
+        // The remote daemon answers on the manager's socket too, with the status of a cluster that this host is no member of.
+        if (_host.Remote.IsAnswering || _host.Status() is not { } status) return [];
+        return [.. status.RemoteNodes.Where(node => node.Owner is not null).Select(node => node.Name)];
     }
 
     /// <inheritdoc/>

@@ -20,7 +20,7 @@ public static class NonMembers
     public static void Refuse(HostSession session, IEnumerable<string> names, MemberWork work)
     {
         var others = names.Except(RingNames(session), StringComparer.Ordinal).ToList();
-        if (others.Count > 0) Refuse(session.Cluster.RemoteNodes(out _), others, work);
+        if (others.Count > 0 && session.Cluster.RemoteNodes() is { } remotes) Refuse(remotes, others, work);
     }
 
     /// <summary>Refuses work on the daemons of this host if it is a remote or guest node.</summary>

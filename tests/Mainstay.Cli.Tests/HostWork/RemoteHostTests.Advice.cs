@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
@@ -42,17 +43,6 @@ public sealed partial class RemoteHostTests
     }
 
     [Theory]
-    [InlineData("pcs")]
-    [InlineData("mainstay")]
-    public void The_line_after_several_errors_names_the_program_that_was_called(string program)
-    {
-        _far.Answer = """
-            {"services":{"pacemaker_remote":{"installed":true},"corosync":{"running":true}},"cluster_configuration_exists":true}
-            """;
-        Type($"{program} cluster node add-remote far", exitCode: 1, $"therefore {program} is unable to continue");
-    }
-
-    [Theory]
     [InlineData("add-remote far", "delete-remote far")]
     [InlineData("add-guest far vm", "delete-guest far")]
     public void A_deletion_names_the_constraints_that_stay(string addition, string deletion)
@@ -90,6 +80,16 @@ public sealed partial class RemoteHostTests
     }
 
     [Fact]
+    public void The_end_of_the_cluster_leaves_a_host_alone_that_it_is_not_connected_to()
+    {
+        AttachNodes();
+        AnswerStatus(ownerOfFar: null);
+        LeaveOnlyOtherMember();
+        Type("pcs cluster destroy --all", exitCode: 0, "far still has its daemon and the cluster's key");
+        Assert.Empty(_steps);
+    }
+
+    [Fact]
     public void The_remote_hosts_stay_if_a_member_is_not_destroyed()
     {
         AttachNodes();
@@ -124,6 +124,13 @@ public sealed partial class RemoteHostTests
         }
         """);
 
+    private void AnswerStatus(string? ownerOfFar)
+    {
+        var status = JsonNode.Parse("""{"node":"here","replica":"member","cibVersion":"0.1.0","nodes":[]}""")!;
+        status["remoteNodes"] = new JsonArray(new JsonObject { ["name"] = "far", ["kind"] = "remote", ["owner"] = ownerOfFar });
+        _manager.Answer("GET /v1/status", status.ToJsonString());
+    }
+
     private void AttachNodes()
     {
         _cib.Descendants("primitive").Single().Add(
@@ -131,7 +138,7 @@ public sealed partial class RemoteHostTests
         _cib.Descendants("resources").Single().Add(
             XElement.Parse("<primitive id='far' class='ocf' provider='pacemaker' type='remote'/>"),
             XElement.Parse("<primitive id='db' class='ocf' provider='heartbeat' type='Dummy'/>"));
-        _manager.Answer("GET /v1/status", """{"node":"here","replica":"member","cibVersion":"0.1.0","nodes":[]}""");
+        AnswerStatus(ownerOfFar: "other");
         Directory.CreateDirectory(_paths.RunDir);
         File.CreateSymbolicLink(_paths.ManagerSocket, _manager.SocketPath);
     }

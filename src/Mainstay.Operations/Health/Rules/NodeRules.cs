@@ -8,13 +8,14 @@ namespace Mainstay.Operations.Health;
 internal static class NodeRules
 {
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster) =>
-        cluster.State.Nodes.Select(node => WithConnectionFailures(cluster.State, node)).OfType<HealthFinding>();
+        cluster.State.Nodes.Select(node => JudgeWithEvidence(cluster.State, node)).OfType<HealthFinding>();
 
     /// <summary>Whether a resource is the connection of a node that is not online. The node's finding then stands for both.</summary>
     public static bool IsLostConnection(ClusterState state, string resource) =>
-        state.FindNode(resource) is { IsRemoteOrGuest: true, IsBundleNode: false, Online: false };
+        state.FindNode(resource) is { IsRemoteOrGuest: true, IsBundleNode: false, Online: false } node
+        && node.Name == resource;
 
-    private static HealthFinding? WithConnectionFailures(ClusterState state, ClusterNode node)
+    private static HealthFinding? JudgeWithEvidence(ClusterState state, ClusterNode node)
     {
         var finding = Judge(state, node);
         if (finding is null || !IsLostConnection(state, node.Name)) return finding;

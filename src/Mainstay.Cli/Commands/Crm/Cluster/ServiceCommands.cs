@@ -17,7 +17,7 @@ internal static class ServiceCommands
     {
         var arguments = new HostArguments(args, s_all, s_wait);
         var wait = arguments.Given["wait"];
-        Run(shell, MemberWork.Start, arguments, (daemons, nodes) =>
+        Run(shell, "start", MemberWork.Start, arguments, (daemons, nodes) =>
             daemons.Start(nodes, wait is null ? null : LimitWords.WaitForHosts(wait)));
         shell.Reporter.Info(s_started);
     }
@@ -27,7 +27,7 @@ internal static class ServiceCommands
     {
         var arguments = new HostArguments(args, s_all, s_wait);
         if (!arguments.Given.Has("force")) arguments.Given.Add(Option.Flag("force"), "");
-        Run(shell, MemberWork.Stop, arguments, (daemons, nodes) => daemons.StopRegardless(nodes));
+        Run(shell, "stop", MemberWork.Stop, arguments, (daemons, nodes) => daemons.StopRegardless(nodes));
         shell.Reporter.Info(s_stopped);
     }
 
@@ -56,14 +56,14 @@ internal static class ServiceCommands
     /// <summary><c>cluster enable</c>.</summary>
     public static void Enable(CrmShell shell, string[] args)
     {
-        Run(shell, MemberWork.Enable, new HostArguments(args, s_all), (daemons, nodes) => daemons.Enable(nodes));
+        Run(shell, "enable", MemberWork.Enable, new HostArguments(args, s_all), (daemons, nodes) => daemons.Enable(nodes));
         shell.Reporter.Info(Report.Info("crm-services-enabled", "Cluster services enabled"));
     }
 
     /// <summary><c>cluster disable</c>.</summary>
     public static void Disable(CrmShell shell, string[] args)
     {
-        Run(shell, MemberWork.Disable, new HostArguments(args, s_all), (daemons, nodes) => daemons.Disable(nodes));
+        Run(shell, "disable", MemberWork.Disable, new HostArguments(args, s_all), (daemons, nodes) => daemons.Disable(nodes));
         shell.Reporter.Info(Report.Info("crm-services-disabled", "Cluster services disabled"));
     }
 
@@ -104,10 +104,13 @@ internal static class ServiceCommands
     }
 
     private static void Run(
-        CrmShell shell, MemberWork work, HostArguments arguments, Action<ClusterDaemons, IReadOnlyList<string>> operation)
+        CrmShell shell,
+        string verb,
+        MemberWork work,
+        HostArguments arguments,
+        Action<ClusterDaemons, IReadOnlyList<string>> operation)
     {
         var given = arguments.Given;
-        var verb = work.ToString().ToLowerInvariant();
         var relayed = new RelayedCommand(["cluster", verb, .. given.Rest], [.. arguments.RelayedOptions]);
         shell.OnHostsOrThroughAgent(arguments.ToHostOptions(), relayed, hosts =>
         {
