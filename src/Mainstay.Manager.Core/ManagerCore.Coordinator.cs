@@ -367,8 +367,8 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// Without a number, a lost result would count as newer than all results that another coordinator has asked for. The resource
-    /// would then be stopped again and again.
+    /// The call id of a lost result. The scheduler sorts the id -1 after every result that another coordinator has asked for. The
+    /// failure would then outlive each stop, and the resource would be stopped again and again.
     /// </summary>
     private static int NextCallId(ReplicatedState state, InFlightAction action)
     {

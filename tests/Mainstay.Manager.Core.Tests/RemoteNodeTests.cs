@@ -236,6 +236,25 @@ public sealed class RemoteNodeTests
     }
 
     [Fact]
+    public void A_migration_that_was_given_up_does_no_harm_when_the_owner_is_lost_later()
+    {
+        Start(s_one);
+        var source = Owner;
+        SetStandby(source.Name, "true");
+        _cluster.RunUntil(() => IsLogged("execution of migrate_from operation"), "the migration is half done");
+        var taker = Taker();
+        taker.PowerOff();
+        SetStandby(taker.Name, "true");
+        SetStandby(source.Name, value: null);
+        _cluster.RunFor(60_000);
+        Owner.PowerOff();
+        _cluster.RunFor(120_000);
+
+        Assert.True(Host.Boot == 1, _cluster.Tail());
+        Assert.Single(Host.Owners);
+    }
+
+    [Fact]
     public void A_member_that_connects_after_the_ring_has_lost_it_is_no_intruder()
     {
         Start(s_one);

@@ -11,7 +11,7 @@ internal static class BegunMigrations
     /// <summary>Gives each target the least score that breaks a tie, in the document that a plan is made from.</summary>
     public static void PreferTargets(XElement? constraints, ReplicatedState state)
     {
-        foreach (var migration in state.Data.Nodes.Values.SelectMany(node => node.OpenMigrations?.Values.ToList() ?? []))
+        foreach (var migration in state.Data.Nodes.Values.SelectMany(HalfDone))
         {
             // A constraint cannot name the instance of a clone, and a connection keeps its target without one.
             if (migration.IsConnection || migration.Attribute("CRM_meta_clone") is not null) continue;
@@ -23,5 +23,17 @@ internal static class BegunMigrations
                 new XAttribute("node", target),
                 new XAttribute("score", "1")));
         }
+    }
+
+    private static IEnumerable<InFlightAction> HalfDone(NodeRecord source) =>
+        source.OpenMigrations?.Values.Where(migration => IsSourcesLastSuccess(source, migration)) ?? [];
+
+    /// <summary>A migration whose target was lost stays open long after the service has been recovered.</summary>
+    private static bool IsSourcesLastSuccess(NodeRecord source, InFlightAction migration)
+    {
+        var departure = ReplicatedState.EntryOf(source, migration.ResourceId, "migrate_to");
+        if (departure?.TransitionKey != migration.TransitionKey || ReplicatedState.IsFailed(departure)) return false;
+        var last = ReplicatedState.EntryOf(source, migration.ResourceId, "last");
+        return last is null || last.CallId < departure.CallId;
     }
 }

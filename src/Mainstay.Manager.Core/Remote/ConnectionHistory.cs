@@ -15,7 +15,8 @@ internal static class ConnectionHistory
             records = [.. records.Where(record => record.Id != failure.Id)];
         }
 
-        if (remote.LastOwner != member.Id || AbandonedHandOver(state, member, connection, history) is not { } handOver) return records;
+        if (!history.Entries.TryGetValue($"{connection}_migrate_to_0", out var handOver)) return records;
+        if (ReplicatedState.IsFailed(handOver) || !IsAbandoned(state, member, connection, handOver)) return records;
         return [.. records.Where(record => record.Id != handOver.Id && !IsEndedBy(handOver, record))];
     }
 
@@ -30,24 +31,24 @@ internal static class ConnectionHistory
         return last is { Operation: "start" or "stop" } && last.CallId > failure.CallId ? failure : null;
     }
 
-    /// <summary>A <c>migrate_to</c> whose second half will not follow. It has moved nothing, so the connection is where it was.</summary>
-    private static OperationRecord? AbandonedHandOver(ReplicatedState state, NodeRecord source, string connection, ResourceHistory history)
+    /// <summary>Whether the second half of a migration will not follow. The first half has moved nothing.</summary>
+    private static bool IsAbandoned(ReplicatedState state, NodeRecord source, string connection, OperationRecord handOver)
     {
-        if (!history.Entries.TryGetValue($"{connection}_migrate_to_0", out var handOver) || ReplicatedState.IsFailed(handOver)) return null;
         var target = state.FindNode(handOver.MigrateTarget ?? "");
-        if (IsTakenUp(state, target, connection)) return null;
+        if (IsTakenUp(state, target, connection)) return false;
+        if (!source.IsMember || target is not { IsMember: true }) return true;
 
-        // The scheduler resumes a migration only between two members, and only if the target has reported nothing since.
-        var canGoOn = source.IsMember
-            && target is { IsMember: true }
-            && ReplicatedState.EntryOf(target, connection, "last")?.LastChange < handOver.LastChange;
-        var isWatchedAgain = history.Entries.Values.Any(record => record.IntervalMs > 0 && record.CallId > handOver.CallId);
-        return canGoOn && !isWatchedAgain ? null : handOver;
+        // The scheduler resumes a migration only if the target is known to have had no connection just before it.
+        if (ReplicatedState.EntryOf(target, connection, "last") is not { } last || last.LastChange >= handOver.LastChange) return true;
+
+        // A monitor that was started again on the source shows that a plan has given the migration up.
+        return source.History[connection].Entries.Values.Any(record => record.IntervalMs > 0 && record.CallId > handOver.CallId);
     }
 
-    /// <summary>Whether the target tries to connect, or has failed to.</summary>
+    /// <summary>Whether the target has connected, tries to, or has failed to.</summary>
     private static bool IsTakenUp(ReplicatedState state, NodeRecord? target, string connection) =>
-        ReplicatedState.EntryOf(target, connection, "migrate_from") is not null
+        state.FindRemote(connection)?.Remote?.LastOwner == target?.Id
+        || ReplicatedState.EntryOf(target, connection, "migrate_from") is not null
         || state.Data.InFlight.Values.Any(action => action.Task == "migrate_from" && action.ResourceId == connection);
 
     private static bool IsEndedBy(OperationRecord handOver, OperationRecord record) =>

@@ -35,7 +35,7 @@ internal sealed partial class RemoteLinks
     /// <summary>A history on a remote node was erased, so its daemon forgets the resource.</summary>
     public void Forget(string node, string resource, CoreOutbox outbox)
     {
-        if (_links.GetValueOrDefault(node) is not { Phase: LinkPhase.Open or LinkPhase.HandingOver } link) return;
+        if (_links.GetValueOrDefault(node) is not { } link || !IsHeld(link)) return;
         var orders = new CoreOutbox();
         _executors[node].Forget(resource, orders);
         PassOn(link, orders, outbox);
@@ -45,7 +45,7 @@ internal sealed partial class RemoteLinks
     public List<HeldConnection>? ForHello()
     {
         var held = _links.Values
-            .Where(link => link.Phase is LinkPhase.Open or LinkPhase.HandingOver)
+            .Where(IsHeld)
             .Select(link => new HeldConnection(
                 link.Session.Node, link.Facts!, [.. _executors[link.Session.Node].Pending], AttributesOf(link)))
             .ToList();

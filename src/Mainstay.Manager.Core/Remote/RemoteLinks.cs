@@ -77,7 +77,9 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
 
     /// <summary>Another member is going to connect to a node, so that is no failure of this member's connection.</summary>
     /// <param name="node">The node.</param>
-    /// <param name="withinMs">How long that member tries. It goes on even if the ring loses it and the migration is given up.</param>
+    /// <param name="withinMs">
+    /// How long that member tries, even if the ring loses it and the migration is given up. It is 0 until a member has been told to.
+    /// </param>
     public void ExpectTakeover(string node, long withinMs)
     {
         if (_links.GetValueOrDefault(node) is not { IsConnected: true } link) return;
@@ -333,7 +335,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
             case RemoteSignal.NewClient:
                 link.Phase = LinkPhase.HandedOver;
                 break;
-            case RemoteSignal.ShutdownRequest when link.Phase != LinkPhase.HandedOver:
+            case RemoteSignal.ShutdownRequest when IsHeld(link):
                 AnswerShutdown(link, outbox);
                 break;
             default:
@@ -368,7 +370,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
 
     private void TakeLoss(RemoteLink link, string reason, CoreOutbox outbox)
     {
-        if (link.Phase == LinkPhase.HandedOver)
+        if (!IsHeld(link))
         {
             Drop(link, outbox);
             return;

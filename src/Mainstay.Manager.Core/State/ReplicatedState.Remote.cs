@@ -30,7 +30,7 @@ internal sealed partial class ReplicatedState
         .Where(node => node.Remote is not null)
         .ToDictionary(node => node.Name, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The resources that run guests. Any other needs no look at all remote nodes, and a name too many only costs time.</summary>
+    /// <summary>The resources that run guests. The set saves a search of all remote nodes. A stale name only costs time.</summary>
     private HashSet<string> Machines => _machines ??= RemoteNodes
         .Select(node => node.Remote!.Facts?.Container)
         .OfType<string>()
