@@ -31,6 +31,12 @@ public sealed record PlannerOptions
 
     /// <summary>Whether private parameters may be missing from the CIB, as in files that were sanitized before being sent.</summary>
     public bool IsSanitized { get; init; }
+
+    /// <summary>
+    /// Whether a guest that cannot be fenced leaves the fence devices and the other connections alone. Pacemaker stops them all,
+    /// because no probe has shown that they are not on that guest. They can never run there.
+    /// </summary>
+    public bool SparesConnections { get; init; }
 }
 
 /// <summary>The result of a run of the scheduler.</summary>
@@ -140,7 +146,12 @@ public static class Planner
 
     internal static (ClusterState State, ConfigReader Config, ActionStore Actions) Unpack(CibDocument cib, PlannerOptions options)
     {
-        var state = new ClusterState { Now = options.Now, IsSanitized = options.IsSanitized };
+        var state = new ClusterState
+        {
+            Now = options.Now,
+            IsSanitized = options.IsSanitized,
+            SparesConnections = options.SparesConnections,
+        };
         if (options.RecordReasons) state.Reasons = new ReasonRecorder(state, cib);
         var now = new CibDateTime(options.Now, options.LocalOffsetSeconds);
         var config = new ConfigReader(cib, now, state.ProblemList);

@@ -288,6 +288,22 @@ public sealed class RemoteNodeTests
     }
 
     [Fact]
+    public void A_guest_that_cannot_be_fenced_does_not_stop_the_other_connections()
+    {
+        Start(s_one with { Guests = 1 });
+        var guest = _cluster.Remotes[1];
+        SetOption(guest.Machine!, "maintenance", "true");
+        _cluster.RunFor(1000);
+        _cluster.Nodes.First(node => node != guest.Carrier).Agents.FailOnce[$"{guest.Machine}_monitor"] = 1;
+        Ask(id => new CleanUp(id, guest.Machine, Node: null, Operation: null, IntervalMs: null, IsRefresh: true));
+        _cluster.RunFor(60_000);
+
+        Assert.True(IsLogged($"Fence (reboot) {guest.Name}"), _cluster.Tail());
+        Assert.False(IsLogged($"stop operation for {Host.Name}"), _cluster.Tail());
+        Assert.True(Host.Agents.IsActive(Service), _cluster.Tail());
+    }
+
+    [Fact]
     public void A_cleanup_of_everything_clears_the_fail_counts_on_a_guest_that_has_failed_before()
     {
         Start(s_one with { Remotes = 0, Guests = 1 });

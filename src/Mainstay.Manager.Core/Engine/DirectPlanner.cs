@@ -9,12 +9,15 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 public sealed class DirectPlanner : ITransitionPlanner
 {
+    /// <summary>The options with which a manager plans.</summary>
+    public static PlannerOptions OptionsAt(CibDateTime now) =>
+        new() { Now = now.EpochSeconds, LocalOffsetSeconds = now.OffsetSeconds, SparesConnections = true };
+
     /// <inheritdoc/>
     public TransitionGraph Plan(CibDocument cib, CibDateTime now)
     {
         // Older documents are brought into the newest form in memory.
         var upgraded = CibUpgrade.Upgrade(cib);
-        return Planner.Plan(
-            upgraded.Document, new PlannerOptions { Now = now.EpochSeconds, LocalOffsetSeconds = now.OffsetSeconds }).Graph;
+        return Planner.Plan(upgraded.Document, OptionsAt(now)).Graph;
     }
 }

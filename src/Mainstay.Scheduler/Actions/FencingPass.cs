@@ -89,7 +89,7 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
         OrderStops(resource, fence, node);
     }
 
-    private static void OrderStarts(ClusterResource resource, PlanAction fence, ClusterNode node)
+    private void OrderStarts(ClusterResource resource, PlanAction fence, ClusterNode node)
     {
         for (int i = resource.Transition.Actions.Count - 1; i >= 0; i--)
         {
@@ -101,10 +101,17 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
             else if (action.Needs == ActionNeeds.Quorum && action.Task == TaskKind.Start
                 && resource.Table.Contains(node) && IsUnknownOn(resource, node))
             {
-                RelationStore.Relate(fence, action, OrderFlags.Ordered | OrderFlags.UnrunnableFirstBlocks);
+                var blocks = IsSpared(resource, node) ? OrderFlags.None : OrderFlags.UnrunnableFirstBlocks;
+                RelationStore.Relate(fence, action, OrderFlags.Ordered | blocks);
             }
         }
     }
+
+    private bool IsSpared(ClusterResource resource, ClusterNode node) =>
+        state.SparesConnections
+        && node.IsGuest
+        && resource != node.Connection
+        && (resource.IsRemoteConnection || resource.Settings.IsFenceDevice);
 
     private static bool IsUnknownOn(ClusterResource resource, ClusterNode node)
     {

@@ -151,6 +151,9 @@ public sealed partial class ClusterState
     /// <summary>True if inputs may lack private parameters, so that only secure digests can be compared.</summary>
     internal bool IsSanitized { get; init; }
 
+    /// <summary>See <see cref="PlannerOptions.SparesConnections"/>.</summary>
+    internal bool SparesConnections { get; init; }
+
     /// <summary>The first resource, in list order, whose history was found under a name.</summary>
     internal ClusterResource? FindByHistoryId(string id) => _byHistoryId.GetValueOrDefault(id);
 

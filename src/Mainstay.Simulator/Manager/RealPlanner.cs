@@ -7,6 +7,5 @@ namespace Mainstay.Simulator.Manager;
 /// <summary>The product's scheduler.</summary>
 internal sealed class RealPlanner : ITransitionPlanner
 {
-    public TransitionGraph Plan(CibDocument cib, CibDateTime now) =>
-        Planner.Plan(cib, new PlannerOptions { Now = now.EpochSeconds, LocalOffsetSeconds = now.OffsetSeconds }).Graph;
+    public TransitionGraph Plan(CibDocument cib, CibDateTime now) => Planner.Plan(cib, DirectPlanner.OptionsAt(now)).Graph;
 }
