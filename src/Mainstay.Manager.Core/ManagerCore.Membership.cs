@@ -315,6 +315,10 @@ public sealed partial class ManagerCore
 
         foreach (var (sender, command) in _exchange.FinishAsKeeper(needsTransfer)) Apply(sender, command, outbox);
         _fencedMembers.Clear();
+
+        // If the donor of an earlier exchange was lost during its transfer, this node begins anew from its disk, and has no record
+        // of what its callers wait for.
+        if (KnowsRemotes && !choice.Donor.IsLive) DropOrphanedRequests(outbox);
     }
 
     private ReplicatedState FreshState()

@@ -332,6 +332,7 @@ public sealed class RemoteNodeTests
     [InlineData(1036UL)] // A daemon shuts down during the migration of its connection.
     [InlineData(1088UL)] // A member joins with a failure of a connection that has long expired.
     [InlineData(1100UL)] // Starts are given up for lost after the coordinator has changed.
+    [InlineData(1188UL)] // A change of the configuration waits while the donor of the state is lost.
     [InlineData(1213UL)] // The load of the members changes during the live migration of a guest.
     [InlineData(1647UL)] // A failed migration has no fail count, and its reconnect_interval must end all the same.
     public void Seeds_that_have_found_bugs_are_sound(ulong seed)
