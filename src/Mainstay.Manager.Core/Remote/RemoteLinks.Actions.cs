@@ -52,7 +52,9 @@ internal sealed partial class RemoteLinks
         return held.Count > 0 ? held : null;
     }
 
-    /// <summary>A member that has connected for a takeover may be lost before it can say so. The old connection then still serves.</summary>
+    /// <summary>
+    /// Whether this member serves a node. Another one that has connected for a takeover may be lost before it can say so.
+    /// </summary>
     private bool IsHeld(RemoteLink link) => link.Phase == LinkPhase.HandedOver
         ? context.State?.FindRemote(link.Session.Node)?.Remote?.Owner == context.Identity.NodeId
         : link.IsConnected;
