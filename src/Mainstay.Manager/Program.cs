@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
+using Mainstay.Agents.Processes;
 using Mainstay.Manager;
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Storage;
@@ -24,6 +25,12 @@ if (arguments.ShowsHelp || arguments.ShowsVersion)
 
 if (arguments.HandsOver) return await HandOver.PrepareAsync(arguments);
 if (arguments.WatchdogTask is { } task) return WatchdogTasks.Run(task, arguments, Console.Out, Console.Error);
+
+if (FirstProcess.GiveWayToShell(args) is { } obstacle)
+{
+    await Console.Error.WriteLineAsync($"mainstay-manager: {obstacle}");
+    return ExitCodes.Usage;
+}
 
 // From an administrator's shell it would turn the tools that agents call to another cluster.
 Environment.SetEnvironmentVariable("MAINSTAY_API", null);

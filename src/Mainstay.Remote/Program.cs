@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using Mainstay.Agents.Processes;
 using Mainstay.Manager;
 using Mainstay.Remote;
 
@@ -13,6 +14,12 @@ if (arguments.ShowsHelp || arguments.ShowsVersion)
 {
     await Console.Out.WriteLineAsync(arguments.ShowsHelp ? RemoteArguments.Usage : $"mainstay-remote {RemoteDaemon.Version}");
     return RemoteExitCodes.Done;
+}
+
+if (FirstProcess.GiveWayToShell(args) is { } obstacle)
+{
+    await Console.Error.WriteLineAsync($"mainstay-remote: {obstacle}");
+    return RemoteExitCodes.Usage;
 }
 
 // From an administrator's shell it would turn the tools that agents call to another cluster.

@@ -15,6 +15,7 @@ internal sealed class RemoteDaemon : IAsyncDisposable
     private static readonly TimeSpan s_answerLimit = TimeSpan.FromSeconds(20);
 
     private readonly RemoteLog _log;
+    private readonly string _agentsDirectory;
     private readonly AgentRuntime _runtime;
     private readonly Executor _executor;
     private readonly ClientList _clients;
@@ -30,6 +31,7 @@ internal sealed class RemoteDaemon : IAsyncDisposable
     public RemoteDaemon(RemoteArguments arguments, Func<string, string?> environment, RemoteLog log)
     {
         _log = log;
+        _agentsDirectory = Path.GetFullPath(Path.Combine(arguments.RunDirectory, "..", "resource-agents"));
         var socketPath = Path.Combine(arguments.RunDirectory, "manager.sock");
         var settings = RemoteSettings.Read(environment);
         _listener = new MemberListener(arguments.Address ?? environment("PCMK_remote_address"), arguments.Port, settings, log);
@@ -55,6 +57,7 @@ internal sealed class RemoteDaemon : IAsyncDisposable
     public async Task<int> RunAsync()
     {
         _selfReset.Resume();
+        CreateAgentsDirectory();
         _log.Info($"mainstay-remote {Version} listens on {_listener.EndPoint}");
         Task[] essential =
         [
@@ -110,6 +113,19 @@ internal sealed class RemoteDaemon : IAsyncDisposable
 
         // The images of bundles keep their agents' variables in this file.
         return options with { EnvironmentFiles = ["/etc/pacemaker/pcmk-init.env", .. options.EnvironmentFiles] };
+    }
+
+    /// <summary>Agents keep their state in <c>/run/resource-agents</c>. A host creates it at boot, but a container does not.</summary>
+    private void CreateAgentsDirectory()
+    {
+        try
+        {
+            Directory.CreateDirectory(_agentsDirectory);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            _log.Warning($"Agents may fail, because {_agentsDirectory} cannot be created: {error.Message}");
+        }
     }
 
     private void End(string reason)

@@ -46,6 +46,9 @@ internal sealed class DaemonUnderTest : IDisposable
 
     public Dictionary<string, string> Variables { get; } = [];
 
+    /// <summary>A command that starts the daemon.</summary>
+    public string[] Launcher { get; init; } = [];
+
     public RemoteSettings Settings => RemoteSettings.Read(Variables.GetValueOrDefault);
 
     public string PathOf(string name) => Path.Combine(Folder, name);
@@ -53,8 +56,8 @@ internal sealed class DaemonUnderTest : IDisposable
     public async Task StartAsync(params string[] options)
     {
         var program = Path.Combine(Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") ?? AppContext.BaseDirectory, "mainstay-remote");
-        string[] arguments = ["--run-dir", PathOf("run"), "--address", Address.ToString(), "--port", $"{Port}", .. options];
-        var info = new ProcessStartInfo(program, arguments) { RedirectStandardError = true, UseShellExecute = false };
+        string[] words = [.. Launcher, program, "--run-dir", PathOf("run"), "--address", $"{Address}", "--port", $"{Port}", .. options];
+        var info = new ProcessStartInfo(words[0], words[1..]) { RedirectStandardError = true, UseShellExecute = false };
         foreach (var (name, value) in Variables) info.Environment[name] = value;
         _process?.Dispose();
         _process = Process.Start(info)!;
@@ -97,6 +100,8 @@ internal sealed class DaemonUnderTest : IDisposable
     }
 
     public void Terminate() => Run("sh", "-c", $"kill -TERM {_process!.Id}");
+
+    public void TerminateChildOfLauncher() => Run("sh", "-c", $"kill -TERM $(cat /proc/{_process!.Id}/task/{_process.Id}/children)");
 
     public async Task KillAsync()
     {

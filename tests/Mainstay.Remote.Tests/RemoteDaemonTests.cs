@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
@@ -118,6 +119,27 @@ public sealed class RemoteDaemonTests
         member.Forward(new ProxyMessage(ProxyOperation.ShutdownAccepted, Session: null));
 
         Assert.Equal(0, await member.RunAsync("stop"));
+        member.Dispose();
+        Assert.Equal(0, await daemon.EndAsync());
+    }
+
+    [Fact]
+    public async Task As_the_first_process_of_a_container_the_daemon_loses_no_result_and_stops_in_order()
+    {
+        string[] launcher = ["unshare", "--pid", "--mount-proc", "--kill-child"];
+        using var trial = Process.Start("sh", ["-c", $"{string.Join(' ', launcher)} true 2>/dev/null"]);
+        await trial.WaitForExitAsync();
+        Assert.SkipUnless(trial.ExitCode == 0, "needs root, to make a namespace of processes");
+        using var daemon = new DaemonUnderTest { Launcher = launcher };
+        await daemon.StartAsync();
+        var member = await daemon.ConnectAsync();
+
+        for (var count = 0; count < 200; count++) Assert.Equal(7, await member.RunAsync("monitor"));
+        Assert.True(Directory.Exists(daemon.PathOf("resource-agents")));
+
+        daemon.TerminateChildOfLauncher();
+        await member.UntilAsync(document => document.Text("lrmd_ipc_op") == "shutdown_req");
+        member.Forward(new ProxyMessage(ProxyOperation.ShutdownAccepted, Session: null));
         member.Dispose();
         Assert.Equal(0, await daemon.EndAsync());
     }

@@ -97,6 +97,9 @@ internal static unsafe partial class NativeMethods
     internal static partial int open(string path, int flags);
 
     [LibraryImport(Libc, SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial int execv(string path, byte** arguments);
+
+    [LibraryImport(Libc, SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     internal static partial nint readlink(string path, byte* target, nuint size);
 
     [LibraryImport(Libc, SetLastError = true)]
