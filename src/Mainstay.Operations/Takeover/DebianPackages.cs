@@ -10,6 +10,9 @@ internal sealed class DebianPackages(NodeShell shell, byte[] package, bool hasQu
     private const string Optional = "corosync-qdevice pcs crmsh";
     private const string Status = "dpkg-query --show --showformat='${db:Status-Status}'";
 
+    // The packages pacemaker and mainstay have the same two agents here. The others belong to a package that stays.
+    private const string SharedAgents = "/usr/lib/ocf/resource.d/pacemaker";
+
     // Without its variable, needrestart would restart services that use an outdated library.
     private const string Unattended = "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1";
 
@@ -74,6 +77,7 @@ internal sealed class DebianPackages(NodeShell shell, byte[] package, bool hasQu
             Orphaned: [.. rows["Orphan"].Select(words => words[1])])
         {
             Refusal = refusals.Count == 0 ? null : string.Join(' ', refusals[0]),
+            Brought = [$"{SharedAgents}/remote", $"{SharedAgents}/controld"],
         };
     }
 

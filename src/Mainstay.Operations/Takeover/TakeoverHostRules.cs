@@ -79,6 +79,9 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
     {
         var type = Quote(resource.Value("type")!);
         var unit = $"systemctl show --property=FragmentPath --value -- {type} | grep .";
+
+        // Either manager runs a connection itself, without the agent's file.
+        if (RemoteNodeList.IsConnectionAgent(resource.Value("class"), resource.Value("provider"), resource.Value("type"))) return null;
         return (resource.Value("class"), resource.Value("provider")) switch
         {
             ("ocf", { } provider and not "mainstay") => $"ls /usr/lib/ocf/resource.d/{Quote(provider)}/{type}",
