@@ -43,6 +43,10 @@ public sealed class RingQuestions(HostSession session)
         {
             return AskAsync().GetAwaiter().GetResult();
         }
+        catch (RingException) when (session.Peers.Local.IsRemoteHost)
+        {
+            throw CommandFailure.Of("quorum-on-remote-host", "A remote node has no ring and no vote: run this command on a member");
+        }
         catch (RingException e)
         {
             throw CommandFailure.Of(

@@ -127,8 +127,8 @@ internal static class ResourceCollectionDeclarations
         Permission = CommandPermission.Configure,
         Effect = CommandEffect.EditsConfiguration,
         Description = """
-            A bundle describes containers with their network and storage. Mainstay runs the containers, but no resource
-            inside them: a running cluster refuses `resource create ... bundle`.
+            A bundle describes containers with their network and storage. `resource create ... bundle ID` puts a
+            resource inside them.
 
               container    image (required), replicas, replicas-per-host, promoted-max, network, options, run-command
               network      ip-range-start, control-port, host-interface, host-netmask, add-host
