@@ -19,7 +19,7 @@ programs=$root/artifacts/bin
 labs=/srv/lab-acceptance-$$
 
 parts=(
-    live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-dnf takeover-zypper
+    live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-remote takeover-dnf takeover-zypper
     failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
     vm-watchdog vm-watchdog-drivers vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
@@ -89,6 +89,11 @@ live() {
 host_script() {
     MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_SCRIPTS=$1 dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- \
         --filter-class '*.HostScriptTests' --filter-method '*What_an_administrator_types_has_its_effect' --fail-skips on
+}
+
+takeover_with_remote_node() {
+    MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- \
+        --filter-class '*.TakeoverTests' --explicit only --fail-skips on
 }
 
 tutorials() {
@@ -165,6 +170,7 @@ run_part() {
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/$1.sh" "$MAINSTAY_PACKAGE" ;;
+    takeover-remote) build_package && takeover_with_remote_node ;;
     booth | takeover-dnf | takeover-zypper) build_package && host_script "$1.long" ;;
     packages) all_packages ;;
     libraries-*) build_programs && libraries "$1" ;;

@@ -7,6 +7,7 @@
 #   takeover-host.sh node SHARE COUNT [ARBITER]      on each of the COUNT nodes
 #   takeover-host.sh rpm_node SHARE COUNT            instead of all these, on hosts that rpm-host.sh has prepared
 #   takeover-host.sh resources                       on one node, once all are online
+#   takeover-host.sh remote_node                     on one node, after that, if n3 runs a remote daemon
 #   takeover-host.sh fingerprint                     prints what a restart or a change of role would alter
 #
 # MAINSTAY_SSHD names the ssh server; eng/install-lab-packages.sh provides the default.
@@ -138,6 +139,28 @@ resources() {
       <rule id="l-r" score="-INFINITY"><expression id="l-e" attribute="uplink" operation="not_defined"/></rule>
     </rsc_location>
     <rsc_ticket id="t" rsc="web" ticket="site" loss-policy="stop"/>
+  </constraints>
+</configuration>
+END
+}
+
+# The arbiter's host becomes a remote node too. Its service may run nowhere else.
+remote_node() {
+    cibadmin --modify --allow-create --scope configuration --xml-pipe <<'END'
+<configuration>
+  <resources>
+    <primitive id="n3" class="ocf" provider="pacemaker" type="remote">
+      <operations><op id="n3-m" name="monitor" interval="30s" timeout="60s"/></operations>
+    </primitive>
+    <primitive id="far" class="ocf" provider="heartbeat" type="Dummy">
+      <instance_attributes id="f"><nvpair id="f-s" name="state" value="/run/far"/></instance_attributes>
+      <operations><op id="f-m" name="monitor" interval="10s" timeout="60s"/></operations>
+    </primitive>
+  </resources>
+  <constraints>
+    <rsc_location id="far-n3" rsc="far" node="n3" score="INFINITY" resource-discovery="exclusive"/>
+    <rsc_location id="dbs-n3" rsc="dbs" node="n3" score="-INFINITY" resource-discovery="never"/>
+    <rsc_location id="web-n3" rsc="web" node="n3" score="-INFINITY" resource-discovery="never"/>
   </constraints>
 </configuration>
 END

@@ -54,6 +54,35 @@ public sealed class TakeoverTests
         Assert.DoesNotContain("reboot", hosts.Lab.Lab("events"));
     }
 
+    /// <summary>It is the part <c>takeover-remote</c> of <c>eng/acceptance.sh</c>.</summary>
+    [Fact(Explicit = true)]
+    public async Task A_service_on_a_remote_node_runs_on_through_a_takeover_and_back()
+    {
+        const string FarService = "stat -c %y /run/far";
+        using var hosts = PackagedHosts.BeforeInstallation(3);
+        var share = hosts.Lab.SharedPath("takeover");
+        await StartPacemakerAsync(hosts, share);
+        hosts.Run($"head -c 256 /dev/urandom >{share}/authkey");
+        hosts.Run($"install -D -g haclient -m 640 {share}/authkey /etc/pacemaker/authkey", "n1,n2,n3");
+        hosts.Run($"systemd-run {share}/unpacked/usr/lib/mainstay/mainstay-remote", "n3");
+        hosts.Run($"{Fixture} remote_node");
+        await hosts.UntilAsync("crm_resource --wait && crm_resource --locate -r far | grep 'on: n3'");
+        var service = hosts.Run(FarService, "n3");
+
+        var forward = $"{share}/unpacked/usr/lib/mainstay/mainstay takeover --yes --package {share}/mainstay.deb";
+        foreach (var (command, manager) in new[] { (forward, "mainstay-manager"), ($"{Takeover} --yes --back", "pacemaker") })
+        {
+            Finish(hosts, "n1", command);
+
+            hosts.Run($"systemctl is-active {manager}", "n1,n2");
+            await hosts.UntilAsync("crm_resource -O -r far | grep -q far_monitor_10000");
+            Assert.DoesNotMatch("FAILED|unmanaged|maintenance|UNCLEAN", hosts.Run("crm_mon -1"));
+            Assert.Equal(service, hosts.Run(FarService, "n3"));
+        }
+
+        Assert.DoesNotContain("reboot", hosts.Lab.Lab("events"));
+    }
+
     private static List<string> Fingerprints(PackagedHosts hosts) =>
         [.. Nodes.Select(node => hosts.Run($"{Fixture} fingerprint", node))];
 
