@@ -34,7 +34,8 @@ internal static partial class NodeProcesses
                 return;
             }
 
-            foreach (var process in processes)
+            // A ring daemon that outlived a service would report its death. Process ids wrap, so their order does not prevent that.
+            foreach (var process in processes.OrderByDescending(IsRingDaemon))
             {
                 _ = Kill(process, SigKill);
             }
@@ -92,6 +93,9 @@ internal static partial class NodeProcesses
 
         return false;
     }
+
+    private static bool IsRingDaemon(int process) =>
+        Read(string.Create(CultureInfo.InvariantCulture, $"/proc/{process}"), "comm").StartsWith("mainstay-ring", StringComparison.Ordinal);
 
     private static bool IsZombie(string folder)
     {
