@@ -87,6 +87,8 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
     [Fact]
     public async Task Without_two_hosts_their_resources_count_as_unknown()
     {
+        // The cluster could fence node1 before the second power cut, and would then know that its resources are down.
+        await demo.RunAsync("stonith update", "fence", "pcmk_host_list=node2 node3");
         var page = await demo.SignInAsync();
         await demo.TypeAsync("off node1\noff node2");
         try
