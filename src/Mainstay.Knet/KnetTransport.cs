@@ -126,6 +126,7 @@ public sealed partial class KnetTransport : IDisposable
         ? new KnetLinkStatus(
             found.Address,
             found.IsConnected,
+            found.IsComingUp,
             found.HasValidMtu,
             found.OnWireMtu,
             DataMtuOf(found),
@@ -243,6 +244,7 @@ public sealed partial class KnetTransport : IDisposable
 /// <summary>State of one link to one host.</summary>
 /// <param name="Address">The other end.</param>
 /// <param name="IsConnected">Whether pongs come.</param>
+/// <param name="IsComingUp">Whether the first pongs have come, but too few to bring the link up.</param>
 /// <param name="HasValidMtu">Whether the path carries packets of the least size.</param>
 /// <param name="OnWireMtu">Path MTU, bytes; 0 while it is not known.</param>
 /// <param name="DataMtu">Data bytes per fragment on this link.</param>
@@ -251,6 +253,7 @@ public sealed partial class KnetTransport : IDisposable
 public sealed record KnetLinkStatus(
     LinkAddress Address,
     bool IsConnected,
+    bool IsComingUp,
     bool HasValidMtu,
     int OnWireMtu,
     int DataMtu,

@@ -27,7 +27,14 @@ public sealed record RingShutdownAsked(RingShutdownKind Kind) : RingEvent;
 /// <param name="IsConnected">Whether the other node is heard of through it.</param>
 /// <param name="Mtu">Bytes of user data that a packet carries.</param>
 public sealed record RingLink(
-    uint NodeId, int Link, string Protocol, string LocalAddress, string RemoteAddress, bool IsEnabled, bool IsConnected, int Mtu);
+    uint NodeId, int Link, string Protocol, string LocalAddress, string RemoteAddress, bool IsEnabled, bool IsConnected, int Mtu)
+{
+    /// <summary>
+    /// Whether the link is not connected yet, but has answered its first pings. It is always false with a daemon
+    /// before release 0.3.0.
+    /// </summary>
+    public bool IsComingUp { get; init; }
+}
 
 /// <summary>All links of this node.</summary>
 /// <param name="Transport"><c>totem.transport</c>.</param>

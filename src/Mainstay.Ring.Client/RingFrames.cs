@@ -114,6 +114,9 @@ internal static class RingFrames
             writer.UInt32(link.NodeId).Byte((byte)link.Link).Text(link.Protocol).Text(link.LocalAddress).Text(link.RemoteAddress);
             writer.Flag(link.IsEnabled).Flag(link.IsConnected).UInt32((uint)link.Mtu);
         }
+
+        // These flags follow the last link, where the clients of earlier releases stop reading.
+        foreach (var link in links.Links) writer.Flag(link.IsComingUp);
     }
 
     public static RingLinks ReadLinks(ref FrameReader reader)
@@ -133,6 +136,9 @@ internal static class RingFrames
                 (int)reader.UInt32());
         }
 
+        // A daemon of an earlier release sends no further flags.
+        if (reader.Rest.IsEmpty) return new RingLinks(transport, links);
+        for (var i = 0; i < links.Length; i++) links[i] = links[i] with { IsComingUp = reader.Byte() != 0 };
         return new RingLinks(transport, links);
     }
 

@@ -26,6 +26,9 @@ public sealed record LinkStatus
     /// <summary>Whether the other node is heard of through it.</summary>
     public required bool IsConnected { get; init; }
 
+    /// <summary>Whether the link is not connected yet, but has answered its first pings.</summary>
+    public bool IsComingUp { get; init; }
+
     /// <summary>Bytes of user data that a packet carries.</summary>
     public required int Mtu { get; init; }
 

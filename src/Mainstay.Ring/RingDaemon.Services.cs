@@ -17,12 +17,12 @@ internal sealed partial class RingDaemon
     public RingLinks Links()
     {
         var report = LinkReport;
-        return new RingLinks(
-            report.Transport,
-            [
-                .. report.Links(_node.Quorum.Members).Select(l => new RingLink(
-                    l.NodeId, l.Link, l.Protocol, l.LocalAddress, l.RemoteAddress, l.IsEnabled, l.IsConnected, l.Mtu)),
-            ]);
+        var links = report.Links(_node.Quorum.Members).Select(l => new RingLink(
+            l.NodeId, l.Link, l.Protocol, l.LocalAddress, l.RemoteAddress, l.IsEnabled, l.IsConnected, l.Mtu)
+        {
+            IsComingUp = l.IsComingUp,
+        });
+        return new RingLinks(report.Transport, [.. links]);
     }
 
     /// <inheritdoc/>

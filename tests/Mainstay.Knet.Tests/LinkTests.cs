@@ -22,6 +22,45 @@ public sealed class LinkTests
     }
 
     [Fact]
+    public void A_link_is_coming_up_from_its_first_pong_until_it_is_up()
+    {
+        var network = new VirtualNetwork(2, 1);
+        network.Start();
+        Assert.False(network.Nodes[1].StatusOf(Two, 0)!.IsComingUp);
+        network.RunFor(TimeSpan.FromMilliseconds(10));
+        Assert.True(network.Nodes[1].StatusOf(Two, 0) is { IsComingUp: true, IsConnected: false });
+        network.RunUntilUp();
+        Assert.True(network.Nodes[1].StatusOf(Two, 0) is { IsComingUp: false, IsConnected: true });
+    }
+
+    [Fact]
+    public void A_link_that_falls_silent_after_its_first_pong_is_not_coming_up()
+    {
+        var network = new VirtualNetwork(2, 1);
+        network.Start();
+        network.RunFor(TimeSpan.FromMilliseconds(10));
+        network.IsCut = (_, _, _) => true;
+        network.RunFor(TimeSpan.FromSeconds(10));
+        Assert.True(network.Nodes[1].StatusOf(Two, 0) is { IsComingUp: false, IsConnected: false });
+    }
+
+    [Fact]
+    public void A_node_that_starts_late_is_reachable_only_when_all_its_links_have_answered()
+    {
+        for (var startMs = 5000; startMs < 5750; startMs += 50)
+        {
+            var network = new VirtualNetwork(2, 2) { IsCut = (_, _, _) => true };
+            network.Start();
+            network.RunFor(TimeSpan.FromMilliseconds(startMs));
+            network.IsCut = (_, _, _) => false;
+            while (!network.Nodes[1].IsReachable(Two)) network.RunFor(TimeSpan.FromMilliseconds(10));
+            Assert.All(
+                [network.Nodes[1].StatusOf(Two, 1)!, network.Nodes[2].StatusOf(One, 1)!],
+                link => Assert.True(link.IsConnected || link.IsComingUp));
+        }
+    }
+
+    [Fact]
     public void Silence_of_the_ping_timeout_brings_an_old_link_down_and_data_stops()
     {
         var network = new VirtualNetwork(2, 1);

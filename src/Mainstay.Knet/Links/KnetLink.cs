@@ -43,6 +43,9 @@ internal sealed class KnetLink
     /// <summary>Whether pongs come.</summary>
     public bool IsConnected { get; private set; }
 
+    /// <summary>Whether a link that is down answers pings in time, but has not yet answered enough of them.</summary>
+    public bool IsComingUp => !IsConnected && _pongsReceived > 0;
+
     /// <summary>Whether the path carries packets of the least size; taken for true until a search says otherwise.</summary>
     public bool HasValidMtu { get; private set; } = true;
 

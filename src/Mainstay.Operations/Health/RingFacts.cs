@@ -34,9 +34,9 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
         var facts = await QuorumFacts.ReadAsync(ring, timeout.Token);
         var links = await ring.Administration.GetLinksAsync(timeout.Token);
 
-        // A node that is off is no fault of a link.
+        // A node that is off is no fault of a link. A node can join through one link while its other links are coming up.
         var broken = links.Links
-            .Where(link => !link.IsConnected && link.NodeId != facts.Identity.LocalNodeId)
+            .Where(link => !link.IsConnected && !link.IsComingUp && link.NodeId != facts.Identity.LocalNodeId)
             .Where(link => facts.Quorum.Members.Contains(link.NodeId));
         return [.. broken.Select(link => new BrokenLink(link.Link, facts.NameOf(link.NodeId), link.RemoteAddress))];
     }

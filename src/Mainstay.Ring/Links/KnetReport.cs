@@ -37,6 +37,7 @@ internal sealed class KnetReport(KnetTransport transport, RingConfiguration conf
                     RemoteAddress = remote.Address.ToString(),
                     IsEnabled = true,
                     IsConnected = isLoopback || status is { IsConnected: true },
+                    IsComingUp = status is { IsComingUp: true },
                     Mtu = isLoopback ? LoopbackMtu : status?.DataMtu ?? 0,
                     Counters = [.. Counters(status?.Statistics ?? new KnetLinkStatistics())],
                 });
