@@ -20,7 +20,7 @@ labs=/srv/lab-acceptance-$$
 
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-remote takeover-dnf takeover-zypper
-    failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
+    remote-forms failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
     vm-watchdog vm-watchdog-drivers vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
@@ -71,7 +71,7 @@ debian_13() {
 
 routines() { LAB_DIR=$labs/routines "$root/lab/routines.py" --package "$MAINSTAY_PACKAGE" "$@"; }
 
-# Mainstay does not run remote nodes, guests or bundles. Of their scenarios, only remote-unreachable applies.
+# The scenarios with remote nodes, guests and bundles run once for each remote daemon.
 live() {
     local run=(env "LAB_DIR=$labs/live" "JUDGE_WORK=$results/live" "$root/lab/live/run_live.py"
         --stack mainstay --bin "$programs" --verbose)
@@ -90,6 +90,8 @@ host_script() {
     MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_SCRIPTS=$1 dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- \
         --filter-class '*.HostScriptTests' --filter-method '*What_an_administrator_types_has_its_effect' --fail-skips on
 }
+
+remote_forms() { dotnet build "$root/tests/Mainstay.Browser.Tests" -v quiet && host_script remote-forms.long; }
 
 takeover_with_remote_node() {
     MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- \
@@ -170,6 +172,7 @@ run_part() {
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/$1.sh" "$MAINSTAY_PACKAGE" ;;
+    remote-forms) build_package && remote_forms ;;
     takeover-remote) build_package && takeover_with_remote_node ;;
     booth | takeover-dnf | takeover-zypper) build_package && host_script "$1.long" ;;
     packages) all_packages ;;

@@ -2,7 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace Mainstay.Browser.Tests;
 
-/// <summary>What the demo's nodes cannot do. <c>lab/fixtures/vm-wizards.sh</c> and <c>vm-situations.sh</c> prepare emulated hosts, and run these tests.</summary>
+/// <summary>
+/// What the demo's nodes cannot do. <c>lab/fixtures/vm-wizards.sh</c>, <c>vm-situations.sh</c> and the host script
+/// <c>remote-forms.long</c> prepare the hosts, and run these tests.
+/// </summary>
 public sealed class RealHostTests : IAsyncLifetime
 {
     private const float PatienceMs = 400_000;
@@ -83,6 +86,29 @@ public sealed class RealHostTests : IAsyncLifetime
         await ApplyAsync();
         await Expect(_page.GetByRole(AriaRole.Table, new() { Name = "Links" })).ToContainTextAsync(new Regex(@"10\.78\.0\.2\s*connected"));
         await Expect(_page.Locator(".figures")).ToContainTextAsync("3 / 3");
+    }
+
+    [Fact(Explicit = true)]
+    public async Task A_remote_node_and_a_guest_are_added_in_their_forms()
+    {
+        var nodes = _page.GetByRole(AriaRole.Table, new() { Name = "Nodes" });
+        await _page.VisitAsync("nodes");
+        await _page.PressAsync("Add a remote node");
+        await _page.Field("Name *").FillAsync("n3");
+        await _page.Field("Password of hacluster there").FillAsync("secret");
+        await _page.PressAsync("Preview");
+        await ApplyAsync();
+        await Expect(nodes).ToContainTextAsync(new Regex(@"n3\s*online"));
+
+        await _page.PressAsync("Add a guest node");
+        await _page.Field("Name *").FillAsync("guest");
+        await _page.Field("Resource of the virtual machine *").FillAsync("machine");
+        await _page.Field("Address").FillAsync("10.77.0.4");
+        await _page.Field("Password of hacluster there").FillAsync("secret");
+        await _page.PressAsync("Preview");
+        await ApplyAsync();
+        await Expect(nodes).ToContainTextAsync(new Regex(@"guest\s*online"));
+        await _page.CheckBothWidthsAsync("real-hosts-remote-nodes");
     }
 
     [Fact(Explicit = true)]

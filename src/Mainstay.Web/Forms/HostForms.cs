@@ -9,6 +9,11 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
 
     private FormField Addresses => new("addresses", T("Addresses, one for each link"));
 
+    private FormField RemoteName => Name() with { Help = T("The host needs the package and a running node agent.") };
+
+    private FormField RemoteAddress => new(
+        "addresses", T("Address"), Help: T("Leave it empty if the nodes can resolve the name."));
+
     public ChangeForm Setup()
     {
         static List<string[]> Nodes(FormValues values) => values.Rows("nodes").ConvertAll(row => NodeOf(row, "name"));
@@ -42,6 +47,31 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         var addition = ChangeStep.Of("cluster node add", Addressed(node)).With("start").With("wait").With("enable");
         return ChangeForm.Steps([.. Trust(values, [node]), addition]);
     });
+
+    public ChangeForm AddRemoteNode() => new(T("Add a remote node"), _ => [RemoteName, RemoteAddress, Password], values =>
+    {
+        var node = NodeOf(values, "id");
+        var addition = ChangeStep.Of("cluster node add-remote", node).With("wait");
+        return ChangeForm.Steps([.. Trust(values, [node]), addition]);
+    })
+    {
+        Introduction = T("A remote node runs resources, but it has no vote. Give it a fence device afterwards."),
+    };
+
+    public ChangeForm AddGuestNode()
+    {
+        var machine = Resource("machine", T("Resource of the virtual machine"));
+        return new ChangeForm(T("Add a guest node"), _ => [RemoteName, machine, RemoteAddress, Password], values =>
+        {
+            var node = NodeOf(values, "id");
+            var address = node.Skip(1).Select(given => "remote-addr=" + given);
+            var addition = ChangeStep.Of("cluster node add-guest", [node[0], values.Word("machine"), .. address]);
+            return ChangeForm.Steps([.. Trust(values, [node]), addition.With("wait")]);
+        })
+        {
+            Introduction = T("A guest node runs resources inside a virtual machine. The machine must be running."),
+        };
+    }
 
     /// <summary>Makes this host the arbiter of other clusters.</summary>
     public ChangeForm Arbiter() =>
