@@ -49,7 +49,7 @@ public sealed class KilledManagerTests
             await UntilAsync(shared, calls => calls.Length == 1, "the start begins");
             var owner = File.ReadAllLines(Path.Combine(shared, "calls"))[0].Split(' ')[0];
             var other = ServiceCluster.Nodes.First(node => node != owner);
-            lab.Shell(owner, $"kill -9 $(cat /run/mainstay/manager.pid); setsid {Programs.Manager} --foreground </dev/null >>/var/log/mainstay/manager.log 2>&1 &");
+            MainstayStack.KillAndRestartManager(lab, owner);
             lab.Exec(other, "crm_resource", "--ban", "-r", "slow", "-N", owner);
             await LabCluster.UntilAsync("the manager is back", TimeSpan.FromSeconds(60), () =>
             {

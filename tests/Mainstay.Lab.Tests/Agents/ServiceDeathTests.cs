@@ -54,7 +54,7 @@ public sealed class ServiceDeathTests(ITestOutputHelper output)
         output.WriteLine($"started again after {lab.Shell(owner, Kill).Trim()} ms");
 
         await UntilMonitoredAsync(lab);
-        lab.Shell(owner, $"kill -9 $(cat /run/mainstay/manager.pid); setsid {Programs.Manager} --foreground </dev/null >>/var/log/mainstay/manager.log 2>&1 &");
+        MainstayStack.KillAndRestartManager(lab, owner);
         owner = await UntilMonitoredAsync(lab);
         output.WriteLine($"by the next manager after {lab.Shell(owner, Kill).Trim()} ms");
     }

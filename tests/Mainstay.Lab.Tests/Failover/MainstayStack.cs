@@ -38,6 +38,14 @@ internal sealed class MainstayStack(bool runsOnCorosync = false) : IClusterStack
 
         """;
 
+    /// <summary>A killed manager keeps its lock for a moment, so the next one starts only when it is gone.</summary>
+    public static void KillAndRestartManager(LabCluster lab, string node) => lab.Shell(node, $"""
+        old=$(cat /run/mainstay/manager.pid)
+        kill -9 $old
+        while [ -e /proc/$old ]; do sleep 0.01; done
+        setsid {Programs.Manager} --foreground </dev/null >>/var/log/mainstay/manager.log 2>&1 &
+        """);
+
     public void Start(LabCluster lab, int tokenMs)
     {
         lab.Lab("corosync", "3", "--only-corosync", "--transport", "udpu", "--token", $"{tokenMs}", "--no-start", "--no-boot");
