@@ -34,7 +34,7 @@ public sealed class LinkTests
     }
 
     [Fact]
-    public void A_link_that_falls_silent_after_its_first_pong_is_not_coming_up()
+    public void A_link_that_falls_silent_after_its_first_pong_is_not_coming_up_at_the_next()
     {
         var network = new VirtualNetwork(2, 1);
         network.Start();
@@ -42,6 +42,13 @@ public sealed class LinkTests
         network.IsCut = (_, _, _) => true;
         network.RunFor(TimeSpan.FromSeconds(10));
         Assert.True(network.Nodes[1].StatusOf(Two, 0) is { IsComingUp: false, IsConnected: false });
+
+        network.IsCut = (_, _, _) => false;
+        while (!network.Nodes[1].IsReachable(Two))
+        {
+            Assert.False(network.Nodes[1].StatusOf(Two, 0)!.IsComingUp);
+            network.RunFor(TimeSpan.FromMilliseconds(10));
+        }
     }
 
     [Fact]

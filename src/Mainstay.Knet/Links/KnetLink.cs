@@ -15,6 +15,7 @@ internal sealed class KnetLink
     private Instant _backoffFrom;
     private Instant _lastPing;
     private bool _hasPong;
+    private bool _hasRelapsed;
     private Instant _lastPong;
     private uint _pongsReceived;
     private long _latency;
@@ -43,8 +44,11 @@ internal sealed class KnetLink
     /// <summary>Whether pongs come.</summary>
     public bool IsConnected { get; private set; }
 
-    /// <summary>Whether a link that is down answers pings in time, but has not yet answered enough of them.</summary>
-    public bool IsComingUp => !IsConnected && _pongsReceived > 0;
+    /// <summary>
+    /// Whether a link that is down answers pings in time, but has not yet answered enough of them. A link gets this credit
+    /// only once for each outage, because a lossy link would otherwise seem to be coming up for ever.
+    /// </summary>
+    public bool IsComingUp => !IsConnected && _pongsReceived > 0 && !_hasRelapsed;
 
     /// <summary>Whether the path carries packets of the least size; taken for true until a search says otherwise.</summary>
     public bool HasValidMtu { get; private set; } = true;
@@ -135,6 +139,7 @@ internal sealed class KnetLink
     public void GoUp(Instant now)
     {
         IsConnected = true;
+        _hasRelapsed = false;
         Statistics.UpCount++;
         NextSearch = now;
     }
@@ -142,6 +147,7 @@ internal sealed class KnetLink
     public void GoDown(Instant now)
     {
         if (IsConnected) Statistics.DownCount++;
+        if (IsComingUp) _hasRelapsed = true;
         IsConnected = false;
         _hasPong = false;
         _pongsReceived = 0;
