@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Mainstay.Lab.Tests.Harness;
 
 namespace Mainstay.Lab.Tests.Failover;
@@ -41,7 +42,11 @@ public sealed class LiveToolTests
 
         lab.Lab("fencemode", target, "fail");
         Assert.NotEqual(0, lab.Try(owner, "stonith_admin", "--fence", target).ExitCode);
-        Assert.Matches($"(warn|fail): .*fencing: .*{target}", lab.Shell(owner, "cat /var/log/mainstay/manager.log"));
+        await LabCluster.UntilAsync("the log has a warning about the fencing", Limit, () =>
+        {
+            var log = lab.Shell(owner, "cat /var/log/mainstay/manager.log");
+            return (Regex.IsMatch(log, $"(warn|fail): .*fencing: .*{target}"), log);
+        });
         lab.Lab("fencemode", target, "ok");
         lab.Exec(owner, "stonith_admin", "--fence", target);
         await cluster.UntilOnlineAsync(owner, Limit, [.. ServiceCluster.Nodes.Where(node => node != target)]);
