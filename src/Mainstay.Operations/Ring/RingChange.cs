@@ -67,21 +67,21 @@ public sealed class RingChange
         return Decode(content);
     }
 
-    /// <summary>Has the first running member, this host if possible, make all nodes read their files again.</summary>
+    /// <summary>
+    /// Makes all running members read their files again. A reload reaches only the ring of the host that is asked, so a
+    /// member that is still joining, or is cut off, is asked too.
+    /// </summary>
     /// <returns>Whether any member runs.</returns>
-    public static bool Reload(Peers peers, IEnumerable<string> members)
+    public static bool Reload(Peers peers, IReadOnlyList<string> members) => ReloadEachRing(peers, members, name =>
     {
-        foreach (var name in members.OrderByDescending(peers.IsLocal))
+        var answer = Peers.One(name, host => peers.Ask(host, HostCall.Of("reload_corosync_conf")));
+        return answer.TextAt("code") switch
         {
-            var answer = Peers.One(name, host => peers.Ask(host, HostCall.Of("reload_corosync_conf")));
-            var code = answer.TextAt("code");
-            if (code == "reloaded") return true;
-            if (code == "not_running") continue;
-            throw CommandFailure.Of("host-answered", $"{name:host}: {HostReason.Of(answer).Detail:reason}");
-        }
-
-        return false;
-    }
+            "reloaded" => true,
+            "not_running" => false,
+            _ => throw CommandFailure.Of("host-answered", $"{name:host}: {HostReason.Of(answer).Detail:reason}"),
+        };
+    });
 
     /// <summary>The hosts on which a part of the cluster runs.</summary>
     public static List<string> Running(Peers peers, IEnumerable<string> hosts) =>
@@ -170,13 +170,14 @@ public sealed class RingChange
         catch (CommandFailure) when (isWritten)
         {
             // Some nodes may have taken the file that another has refused, so all read the old one again.
-            foreach (var name in Members)
-            {
-                var answer = Peers.Try(name, host => _session.Peers.Ask(host, HostCall.Of("reload_corosync_conf")));
-                if (answer.Value.TextAt("code") == "reloaded") break;
-            }
-
+            ReloadEachRing(_session.Peers, Members, TryReload);
             throw;
+        }
+
+        bool TryReload(string name)
+        {
+            var answer = Peers.Try(name, host => _session.Peers.Ask(host, HostCall.Of("reload_corosync_conf")));
+            return answer.Value.TextAt("code") == "reloaded";
         }
 
         void Change()
@@ -188,6 +189,26 @@ public sealed class RingChange
                 ? Report.Info("ring-file-reloaded", $"{file:file} has been changed and reloaded on {nodes:nodes}")
                 : Report.Info("ring-file-changed", $"{file:file} has been changed on {nodes:nodes}"));
         }
+    }
+
+    private static bool ReloadEachRing(Peers peers, IReadOnlyList<string> members, Func<string, bool> reload)
+    {
+        var reached = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var name in members.OrderByDescending(peers.IsLocal))
+        {
+            if (reached.Contains(name)) continue;
+
+            // The ring is read first, because a node that joins it after the reload has missed the reload.
+            var ring = Peers.Try(name, host => QuorumReport.Ask(peers, host)).Value;
+
+            // A further daemon that has no ring yet could not take the request, and must not make the change fail.
+            if (ring is null && reached.Count > 0) continue;
+            if (!reload(name)) continue;
+            reached.Add(name);
+            if (ring is not null) reached.UnionWith(ring.Votes.Keys);
+        }
+
+        return reached.Count > 0;
     }
 
     private static void RequireUtf8(CorosyncConf conf, string file)
