@@ -66,7 +66,7 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
             checkup.Add(ring.Name, "firewall", Message.Of(
                 "checkup-ring-apart",
                 $"its ring lacks {OptionNames.Quoted(missing):nodes}, although the cluster runs there: open UDP 5405 and up; "
-                + $"'mainstay ring status' there shows the links"));
+                + $"'corosync-cfgtool -s' there shows the links"));
         }
 
         if (LacksDeviceVote(votes) || HasLostArbiter(ring.Name))

@@ -73,7 +73,7 @@ internal static class RingRules
             Node = ends[0],
             Subject = $"{ends[1]}:{link.Number}",
             Evidence = [Message.Of("health-link-silent", $"{node:node} gets no answer from {link.Address:address}.")],
-            Command = "mainstay ring status",
+            Command = "corosync-cfgtool -s",
         };
     }
 }

@@ -213,7 +213,7 @@ internal static class ClusterRingDeclarations
         Effect = CommandEffect.ChangesHosts,
         Description = """
             At least one link must stay. The command refuses if this host reaches a node only by these links. `cluster
-            config` shows the numbers, and `mainstay ring status` shows which links are up.
+            config` shows the numbers, and `corosync-cfgtool -s` shows which links are up.
             """,
         Options =
         [
