@@ -29,6 +29,9 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
     /// <summary>The call by which a member has this host inspected for its health check.</summary>
     public const string HealthCall = "mainstay_get_health";
 
+    /// <summary>The call that returns the JSON of <c>mainstay ring status</c>. The object is empty if no ring runs.</summary>
+    public const string RingStatusCall = "mainstay_get_ring";
+
     internal static JsonObject State(HostService service) =>
         new() { ["installed"] = service.IsInstalled, ["enabled"] = service.IsEnabled, ["running"] = service.IsRunning };
 
@@ -52,6 +55,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         Reading("cluster_status_plaintext", Read, call => PlainStatus(call.Caller, call.Data)),
         Reading("mainstay_get_facts", Full, call => Facts(call.Data.TextsAt("names"))),
         Reading(HealthCall, Full, call => Inspect(call["devices"] ?? "none", call["agents"] ?? "")),
+        Reading(RingStatusCall, Full, _ => RingStatus()),
         Coordinating("mainstay_probe", Full, call =>
             LinkProbe.Unheard(call.Data.TextAt("own") ?? "", call.Data.TextsAt("peers")).ToJson()),
     ];
@@ -80,6 +84,10 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         return host.ToolWithin(timeout, ["health", "inspect", "--", devices, .. names])
             .OrFail("'mainstay health inspect'");
     }
+
+    private string RingStatus() => host.Ring.IsRunning
+        ? host.Tool("ring", "status", "--output-format", "json").OrFail("'mainstay ring status'")
+        : "{}";
 
     private bool IsConfigured()
     {

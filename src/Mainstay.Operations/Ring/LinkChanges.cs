@@ -119,12 +119,12 @@ public sealed class LinkChanges(HostSession session)
             throw CommandFailure.Of("link-is-last", "Cannot remove all links: at least one has to stay");
         }
 
-        if (!change.IsOneFile && session.Peers.Local.Ring.IsRunning
-            && new RingQuestions(session).ReachedOnlyBy(links) is { Count: > 0 } lost)
+        if (!change.IsOneFile && LinkSurvey.ReachedOnlyBy(session.Peers, change, links) is { Count: > 0 } lost)
         {
             session.Overridable(Report.Error(
                 "link-removal-splits-ring",
-                $"no other link is up to {OptionNames.Quoted(lost):nodes}: the ring would split ('mainstay ring status' shows the links)"));
+                $"no other link is up to {OptionNames.Quoted(lost):nodes} from every node: the ring would split "
+                + $"('corosync-cfgtool -s' shows the links of a node)"));
         }
 
         foreach (var link in links)

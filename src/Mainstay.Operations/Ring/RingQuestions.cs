@@ -19,23 +19,6 @@ public sealed class RingQuestions(HostSession session)
         }
     }
 
-    /// <summary>
-    /// The members that this host reaches by none but the given links. One that has just been added gets a moment to come up.
-    /// </summary>
-    public List<string> ReachedOnlyBy(List<int> links)
-    {
-        List<string> lost = [];
-        Waiting.Until(TimeSpan.FromSeconds(5), () =>
-        {
-            var (identity, status) = Ask(
-                static async ring => (ring.Identity, await ring.Administration.GetLinksAsync(CancellationToken.None)));
-            lost = [.. status.Links.Where(link => link.IsConnected && link.NodeId != identity.LocalNodeId).GroupBy(link => link.NodeId)
-                .Where(node => node.All(link => links.Contains(link.Link))).Select(node => $"node {node.Key}")];
-            return lost.Count == 0;
-        });
-        return lost;
-    }
-
     /// <summary>Asks, and waits for the answer.</summary>
     public T Ask<T>(Func<RingClient, Task<T>> question)
     {

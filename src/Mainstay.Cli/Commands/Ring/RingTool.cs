@@ -61,10 +61,13 @@ internal sealed class RingTool : ITool
         await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(context, arguments.Socket), stopping);
         switch (arguments.Command)
         {
-            case "status":
+            case "status" when arguments.IsJson:
                 var status = await ring.GetStatusAsync(stopping);
-                context.Out.Write(
-                    arguments.IsJson ? RingStatusText.Json(ring.Identity, status) : RingStatusText.Text(ring.Identity, status));
+                var links = await ring.Administration.GetLinksAsync(stopping);
+                context.Out.Write(RingStatusText.Json(ring.Identity, status, links));
+                return 0;
+            case "status":
+                context.Out.Write(RingStatusText.Text(ring.Identity, await ring.GetStatusAsync(stopping)));
                 return 0;
             case "listen":
                 return await RingGroupCommands.ListenAsync(context, ring, arguments, stopping);

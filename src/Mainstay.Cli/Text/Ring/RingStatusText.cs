@@ -51,8 +51,8 @@ internal static class RingStatusText
         return text.ToString();
     }
 
-    /// <summary>For programs.</summary>
-    public static string Json(RingIdentity identity, RingStatus status)
+    /// <summary>For programs. The links to the other nodes are listed if they are given.</summary>
+    public static string Json(RingIdentity identity, RingStatus status, RingLinks? links = null)
     {
         using var buffer = new MemoryStream();
         using (var json = new Utf8JsonWriter(buffer, s_indented))
@@ -76,6 +76,7 @@ internal static class RingStatusText
             foreach (var member in status.Quorum.Members) json.WriteNumberValue(member);
             json.WriteEndArray();
             WriteNodes(json, identity, status);
+            if (links is not null) WriteLinks(json, identity, links);
             json.WriteStartArray("held_out");
             foreach (var held in status.HeldOut)
             {
@@ -109,6 +110,22 @@ internal static class RingStatusText
             json.WriteStartArray("addresses");
             foreach (var address in node.Addresses) json.WriteStringValue(address);
             json.WriteEndArray();
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+
+    private static void WriteLinks(Utf8JsonWriter json, RingIdentity identity, RingLinks links)
+    {
+        json.WriteStartArray("links");
+        foreach (var link in links.Links.Where(link => link.NodeId != identity.LocalNodeId))
+        {
+            json.WriteStartObject();
+            json.WriteString("node", NameOf(identity, link.NodeId));
+            json.WriteNumber("link", link.Link);
+            json.WriteString("address", link.RemoteAddress);
+            json.WriteBoolean("connected", link.IsConnected);
             json.WriteEndObject();
         }
 

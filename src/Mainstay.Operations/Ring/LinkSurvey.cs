@@ -1,0 +1,36 @@
+using System.Text.Json.Nodes;
+using Mainstay.Hosts.Calls;
+
+namespace Mainstay.Operations;
+
+/// <summary>Asks the members which of their links are up. Each end of a link decides that for itself.</summary>
+public static class LinkSurvey
+{
+    /// <summary>
+    /// The members that some other member reaches by none but the given links. A link that has just been added gets time
+    /// to come up. A host with pcsd or with an earlier release does not tell its links.
+    /// </summary>
+    public static List<string> ReachedOnlyBy(Peers peers, RingChange change, IReadOnlyList<int> links)
+    {
+        List<string> lost = [];
+        Waiting.Until(ClusterJoin.MergeTime(change.Conf), () =>
+        {
+            var statuses = Peers.All(change.Members, name => AskRingStatus(peers, name));
+            lost = [.. statuses.SelectMany(status => ReachedOnlyBy(status, links)).Distinct(StringComparer.Ordinal)];
+            return lost.Count == 0;
+        });
+        return lost;
+    }
+
+    private static JsonNode? AskRingStatus(Peers peers, string name)
+    {
+        var answer = peers.CallIfKnown(name, HostCall.Of(InspectionCalls.RingStatusCall));
+        return answer is null ? null : JsonReading.Parse(answer, "the answer");
+    }
+
+    private static IEnumerable<string> ReachedOnlyBy(JsonNode? status, IReadOnlyList<int> links) => status.ItemsAt("links")
+        .Where(link => link.IsTrueAt("connected"))
+        .GroupBy(link => link.TextAt("node") ?? "", StringComparer.Ordinal)
+        .Where(node => node.All(link => links.Contains((int)link.NumberAt("link"))))
+        .Select(node => node.Key);
+}
