@@ -10,7 +10,6 @@ namespace Mainstay.Hosts;
 public sealed class AgentClient : IDisposable
 {
     private const int AnswerSizeMax = 64 << 20;
-    private static readonly TimeSpan s_connectLimit = TimeSpan.FromSeconds(5);
     private readonly HttpClient _http;
     private readonly KnownHost _host;
     private readonly HostCertificate? _own;
@@ -33,6 +32,9 @@ public sealed class AgentClient : IDisposable
         handler.SslOptions.CertificateChainPolicy = CertificateSuccession.WithoutAuthorities();
         _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = AnswerSizeMax };
     }
+
+    /// <summary>How long the host may take to accept the connection. Even a busy host does that at once.</summary>
+    public TimeSpan ConnectLimit { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>The certificate that the host has.</summary>
     public string? Fingerprint { get; private set; }
@@ -84,7 +86,7 @@ public sealed class AgentClient : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
 
-    private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellation)
+    private async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellation)
     {
         // A stop may take half an hour; a host that is gone meanwhile is noticed within seconds.
         const int UserTimeout = 18, SilenceMs = 15_000;
@@ -95,7 +97,7 @@ public sealed class AgentClient : IDisposable
             socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 3);
             socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, 3);
             socket.SetRawSocketOption((int)ProtocolType.Tcp, UserTimeout, BitConverter.GetBytes(SilenceMs));
-            await socket.ConnectAsync(context.DnsEndPoint, cancellation).AsTask().WaitAsync(s_connectLimit, cancellation)
+            await socket.ConnectAsync(context.DnsEndPoint, cancellation).AsTask().WaitAsync(ConnectLimit, cancellation)
                 .ConfigureAwait(false);
             return new NetworkStream(socket, ownsSocket: true);
         }

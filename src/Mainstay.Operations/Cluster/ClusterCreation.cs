@@ -84,10 +84,11 @@ public sealed class ClusterCreation(HostSession session, SetupChoices choices)
     public static string Clear(HostSession session, string host) =>
         session.Peers.Call(host, HostCall.Of("cluster_destroy", ("keep", "1")));
 
+    // Only a host that does not accept the connection is given up quickly. A busy agent must not look like a missing one.
     private static bool HasAgents(IEnumerable<string> names) => Peers.Each(names, name =>
     {
-        using var client = new AgentClient(new KnownHost(name, name));
-        return client.Call(HostCall.Of("check_auth"), TimeSpan.FromSeconds(2));
+        using var client = new AgentClient(new KnownHost(name, name)) { ConnectLimit = TimeSpan.FromSeconds(2) };
+        return client.Call(HostCall.Of("check_auth"), TimeSpan.FromSeconds(30));
     }).Exists(answer => answer.Failure?.Layer == HostLayer.Login);
 
     /// <summary>
