@@ -199,13 +199,13 @@ public sealed class RingChange
             if (reached.Contains(name)) continue;
 
             // The ring is read first, because a node that joins it after the reload has missed the reload.
-            var ring = Peers.Try(name, host => QuorumReport.Ask(peers, host)).Value;
+            var ring = Peers.Try(name, host => QuorumReport.Ask(peers, host));
 
-            // A further daemon that has no ring yet could not take the request, and must not make the change fail.
-            if (ring is null && reached.Count > 0) continue;
+            // A further host that says that it has no ring must not make the change fail. One that fails to say is asked.
+            if (ring is { Value: null, Failure: null } && reached.Count > 0) continue;
             if (!reload(name)) continue;
             reached.Add(name);
-            if (ring is not null) reached.UnionWith(ring.Votes.Keys);
+            if (ring.Value is { } report) reached.UnionWith(report.Votes.Keys);
         }
 
         return reached.Count > 0;
