@@ -9,7 +9,7 @@ internal static class MemberCalls
     private static readonly TimeSpan s_connectLimit = TimeSpan.FromSeconds(3);
 
     // A member that has accepted the connection may be busy, and should still learn of a withdrawn token.
-    private static readonly TimeSpan s_answerLimit = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan s_answerLimit = TimeSpan.FromSeconds(6);
 
     /// <summary>The answer of each, or why there is none.</summary>
     public static (string Node, JsonNode? Answer, string? Failure)[] Ask(HostPaths paths, Func<HostCall> call)
