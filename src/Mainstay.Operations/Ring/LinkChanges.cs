@@ -119,18 +119,25 @@ public sealed class LinkChanges(HostSession session)
             throw CommandFailure.Of("link-is-last", "Cannot remove all links: at least one has to stay");
         }
 
-        if (!change.IsOneFile && LinkSurvey.ReachedOnlyBy(session.Peers, change, links) is { Count: > 0 } lost)
-        {
-            session.Overridable(Report.Error(
-                "link-removal-splits-ring",
-                $"no other link is up to {OptionNames.Quoted(lost):nodes} from every node: the ring would split "
-                + $"('corosync-cfgtool -s' shows the links of a node)"));
-        }
-
+        if (!change.IsOneFile) GuardRing(change, links);
         foreach (var link in links)
         {
             foreach (var node in change.Conf.Nodes) node.Set($"ring{link}_addr", null);
             if (change.Conf.Link(link) is { } options) change.Conf.Require("totem").Sections.Remove(options);
+        }
+    }
+
+    private void GuardRing(RingChange change, List<int> links)
+    {
+        var answers = LinkSurvey.ReachedOnlyBy(session.Peers, change, links);
+        foreach (var error in answers.Select(answer => answer.Error).OfType<Report>()) session.Overridable(error);
+        foreach (var (node, lost, _) in answers)
+        {
+            if (lost is null or []) continue;
+            session.Overridable(Report.Error(
+                "link-removal-splits-ring",
+                $"no other link is up from '{node:node}' to {OptionNames.Quoted(lost):nodes}, so the ring would split: "
+                + $"first repair the links that 'mainstay health' reports as down"));
         }
     }
 

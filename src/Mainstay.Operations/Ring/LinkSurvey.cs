@@ -7,19 +7,18 @@ namespace Mainstay.Operations;
 public static class LinkSurvey
 {
     /// <summary>
-    /// The members that some other member reaches by none but the given links. A link that has just been added gets time
-    /// to come up. A host with pcsd or with an earlier release does not tell its links.
+    /// For each member, the nodes that it reaches by none but the given links. A link that has just been added gets
+    /// time to come up. A host with pcsd or with an earlier release does not tell its links.
     /// </summary>
-    public static List<string> ReachedOnlyBy(Peers peers, RingChange change, IReadOnlyList<int> links)
+    public static List<PeerAnswer<List<string>>> ReachedOnlyBy(Peers peers, RingChange change, IReadOnlyList<int> links)
     {
-        List<string> lost = [];
+        List<PeerAnswer<List<string>>> answers = [];
         Waiting.Until(ClusterJoin.MergeTime(change.Conf), () =>
         {
-            var statuses = Peers.All(change.Members, name => AskRingStatus(peers, name));
-            lost = [.. statuses.SelectMany(status => ReachedOnlyBy(status, links)).Distinct(StringComparer.Ordinal)];
-            return lost.Count == 0;
+            answers = Peers.Each(change.Members, name => ReachedOnlyBy(AskRingStatus(peers, name), links).ToList());
+            return answers.TrueForAll(answer => answer.Value is []);
         });
-        return lost;
+        return answers;
     }
 
     private static JsonNode? AskRingStatus(Peers peers, string name)

@@ -15,7 +15,7 @@ internal static class UtilityDeclarations
         Permission = CommandPermission.LocalOnly,
         Effect = CommandEffect.Reads,
         Description = """
-            Shows the members, the votes, the quorum, the links and the counters of the ring.
+            Shows the members, the votes, the quorum and the counters of the ring. The JSON also lists the links.
             """,
         Options = [Valued("output-format", "text|json", "Print text for people or JSON for programs."), s_socket],
         Examples = [new("ring status")],

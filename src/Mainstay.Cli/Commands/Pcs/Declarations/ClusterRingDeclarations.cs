@@ -212,7 +212,7 @@ internal static class ClusterRingDeclarations
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
         Description = """
-            At least one link must stay. The command refuses if this host reaches a node only by these links. `cluster
+            At least one link must stay. The command refuses if any node reaches another only by these links. `cluster
             config` shows the numbers, and `corosync-cfgtool -s` shows which links are up.
             """,
         Options =
