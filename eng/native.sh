@@ -54,8 +54,6 @@ native() {
     [ "$project" != Web ] || aim=Size
     # The remote daemon runs in small guests and containers, and waits for agents.
     [ "$project" != Remote ] || aim=Size
-    # A remote node may be a small container, and its daemon only waits for agents.
-    [ "$project" != Remote ] || aim=Size
     dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" "${fixed[@]}" "$@" \
         -p:PublishAot=true -p:CppCompilerAndLinker="$tree/${compiler##*/}" "${linking[@]}" -p:OptimizationPreference="$aim"
 }
