@@ -44,11 +44,7 @@ public sealed class LinkTests
         Assert.True(network.Nodes[1].StatusOf(Two, 0) is { IsComingUp: false, IsConnected: false });
 
         network.IsCut = (_, _, _) => false;
-        while (!network.Nodes[1].IsReachable(Two))
-        {
-            Assert.False(network.Nodes[1].StatusOf(Two, 0)!.IsComingUp);
-            network.RunFor(TimeSpan.FromMilliseconds(10));
-        }
+        RunUntilReachable(network, () => Assert.False(network.Nodes[1].StatusOf(Two, 0)!.IsComingUp));
     }
 
     [Fact]
@@ -60,7 +56,7 @@ public sealed class LinkTests
             network.Start();
             network.RunFor(TimeSpan.FromMilliseconds(startMs));
             network.IsCut = (_, _, _) => false;
-            while (!network.Nodes[1].IsReachable(Two)) network.RunFor(TimeSpan.FromMilliseconds(10));
+            RunUntilReachable(network);
             Assert.All(
                 [network.Nodes[1].StatusOf(Two, 1)!, network.Nodes[2].StatusOf(One, 1)!],
                 link => Assert.True(link.IsConnected || link.IsComingUp));
@@ -377,5 +373,17 @@ public sealed class LinkTests
         network.RunFor(TimeSpan.FromMilliseconds(50));
         network.Tap = (_, _, _, _) => { };
         return links;
+    }
+
+    private static void RunUntilReachable(VirtualNetwork network, Action? checkEachStep = null)
+    {
+        const int StepsMax = 1000;
+        for (var step = 0; step < StepsMax && !network.Nodes[1].IsReachable(Two); step++)
+        {
+            checkEachStep?.Invoke();
+            network.RunFor(TimeSpan.FromMilliseconds(10));
+        }
+
+        Assert.True(network.Nodes[1].IsReachable(Two));
     }
 }
