@@ -69,10 +69,10 @@ internal sealed record SyncStartCommand(string Nonce, List<uint>? Absent = null)
 internal sealed record HelloCommand : Command
 {
     /// <summary>
-    /// What managers of this version understand: 0 the first release, 1 roll calls, 2 shared promises, 3 batches, 4 remote nodes.
+    /// The protocol that managers of this version understand. The first release has 0, and the constants below name the others.
     /// While an upgrade goes from node to node, members of several kinds work together.
     /// </summary>
-    public const int CurrentProtocol = RemoteProtocol;
+    public const int CurrentProtocol = Release4Protocol;
 
     /// <summary>The first protocol with roll calls.</summary>
     public const int RollCallProtocol = 1;
@@ -91,6 +91,11 @@ internal sealed record HelloCommand : Command
 
     /// <summary>The first protocol with remote and guest nodes.</summary>
     public const int RemoteProtocol = 4;
+
+    /// <summary>
+    /// The protocol of release 0.4.0. A command that older members would apply differently is sent only when all members speak it.
+    /// </summary>
+    public const int Release4Protocol = 5;
 
     /// <summary>What the sender understands.</summary>
     public int Protocol { get; init; }
