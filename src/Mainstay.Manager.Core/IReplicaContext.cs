@@ -26,14 +26,11 @@ internal interface IReplicaContext
     /// <summary>The ring's latest report of quorum; null while there is none.</summary>
     RingQuorum? RingQuorum { get; }
 
-    /// <summary>The protocol of this core, which is an earlier one in the replay of an earlier release.</summary>
+    /// <summary>The protocol of this core, which is an earlier one where it stands for a member of an earlier release.</summary>
     int Protocol { get; }
 
     /// <summary>Whether the protocol lets the members store each other's watchdog promises.</summary>
     bool SharesPromises { get; }
-
-    /// <summary>Whether the core replays a recording of release 0.2.0, and must decide as that release did.</summary>
-    bool ReplaysOldRelease { get; }
 
     /// <summary>The cluster properties that are in force now.</summary>
     ClusterOptionValues Options(ReplicatedState state);

@@ -221,7 +221,7 @@ public sealed partial class ManagerCore
         foreach (var command in _engine.Fire(state, policy, _now.WallMs)) Send(command, outbox);
 
         // A plan is complete only when its last commands are delivered. Their delivery brings the turn that announces the end.
-        if (_undelivered > 0 && !ReplaysOldRelease) return;
+        if (_undelivered > 0) return;
         var outcome = _engine.TryComplete(state);
         if (outcome is not null)
         {
@@ -259,7 +259,7 @@ public sealed partial class ManagerCore
         NodeEntries.Complete(document.Section("nodes"), leaving.Select(node => (node.Id, node.Name)));
         StartState.Apply(document.Section("nodes"), state);
         if (!RunsRemotes) UnsupportedResources.Disable(document.Section("resources"));
-        if (KnowsRemotes) BegunMigrations.PreferTargets(document.Section("constraints"), state);
+        BegunMigrations.PreferTargets(document.Section("constraints"), state);
         var recheckMs = options.Milliseconds("cluster-recheck-interval");
         LeftNodes.KeepDown(document.PackedRoot.Element("status"), state, _now.EpochSeconds, recheckMs);
 
@@ -285,7 +285,7 @@ public sealed partial class ManagerCore
             return false;
         }
 
-        _engine.Begin(state, graph, _identity.Incarnation, _now.MonotonicMs, awaitsProbes: !ReplaysOldRelease, RunsRemotes);
+        _engine.Begin(state, graph, _identity.Incarnation, _now.MonotonicMs, RunsRemotes);
         ArmRecheck(options);
         var actions = graph.Synapses.Sum(synapse => synapse.Actions.Count);
         var isRunning = actions > 0 || _returned.IsWaiting;
@@ -327,7 +327,7 @@ public sealed partial class ManagerCore
         Send(
             new TransitionCommand(_engine.Id, _engine.Base, isRunning, actionCount, summary)
             {
-                Outline = ReplaysOldRelease ? null : outline,
+                Outline = outline,
                 Time = _now.WallMs,
                 Lineage = state.Data.Lineage,
             },
@@ -350,7 +350,7 @@ public sealed partial class ManagerCore
         // A result cannot arrive while the ring forms again, and a stop that is given up for lost gets a healthy node fenced.
         var ringPauseMs = _selfFencer.RingPauseMs;
         var deliveryMs = Math.Max(Options(state).Milliseconds("cluster-delay"), ringPauseMs + SelfFencingBounds.PulseMs);
-        if (KnowsBatches && action is { Task: "monitor", IntervalMs: 0 }) deliveryMs = Math.Max(deliveryMs, ProbeDeliveryMinMs);
+        if (action is { Task: "monitor", IntervalMs: 0 }) deliveryMs = Math.Max(deliveryMs, ProbeDeliveryMinMs);
         var limit = action.TimeoutMs + action.StartDelayMs + deliveryMs;
         _deadlines[action.TransitionKey] = _now.MonotonicMs + limit;
     }
@@ -398,7 +398,7 @@ public sealed partial class ManagerCore
                 Operation = action.Task,
                 IntervalMs = action.IntervalMs,
                 TransitionKey = action.TransitionKey,
-                CallId = KnowsRemotes ? NextCallId(state, action) : -1,
+                CallId = NextCallId(state, action),
                 ExitCode = 1,
                 Status = 2,
                 ExitReason = OperationResultText.Lost(node).Text,

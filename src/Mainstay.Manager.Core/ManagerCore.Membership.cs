@@ -257,7 +257,7 @@ public sealed partial class ManagerCore
     /// <summary>The ring may have ended before it delivered this node's request to shut down. The next join repeats it.</summary>
     private void KeepShutdownRequest()
     {
-        if (ReplaysOldRelease || !_timers.IsSet(CoreTimer.ShutdownEscalation)) return;
+        if (!_timers.IsSet(CoreTimer.ShutdownEscalation)) return;
         var since = _now.EpochSeconds.ToString(CultureInfo.InvariantCulture);
         _ownAttributes.TryAdd("shutdown", new NodeAttribute(since, IsPrivate: false));
     }
@@ -318,7 +318,7 @@ public sealed partial class ManagerCore
 
         // If the donor of an earlier exchange was lost during its transfer, this node begins anew from its disk, and has no record
         // of what its callers wait for.
-        if (KnowsRemotes && !choice.Donor.IsLive) DropOrphanedRequests(outbox);
+        if (!choice.Donor.IsLive) DropOrphanedRequests(outbox);
     }
 
     private ReplicatedState FreshState()

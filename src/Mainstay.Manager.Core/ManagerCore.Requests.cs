@@ -203,7 +203,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>The scheduler stops no resource that is unmanaged or blocked, so such a resource runs on after the shutdown.</summary>
-    private string ShutdownText() => !ReplaysOldRelease && !LocalRest.IsAtRest(_executor)
+    private string ShutdownText() => !LocalRest.IsAtRest(_executor)
         ? "This node has been given leave to shut down. Resources that are unmanaged or cannot be stopped are left running."
         : "This node has been given leave to shut down: its resources are stopped or have moved.";
 

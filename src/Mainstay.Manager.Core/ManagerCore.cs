@@ -78,7 +78,10 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     /// <summary>The replicated state, for checkers.</summary>
     internal ReplicatedState? State => _state;
 
-    /// <summary>What this core speaks: an earlier protocol where it replays the recording of an earlier release.</summary>
+    /// <summary>
+    /// The protocol that this core speaks. It is an earlier one where the core stands for an older member, as in the simulation
+    /// of an upgrade. It selects only which messages the core sends and understands. It must never bring back a corrected fault.
+    /// </summary>
     internal int Protocol { get; init; } = HelloCommand.CurrentProtocol;
 
     /// <summary>The release that this core writes into the configuration: the recorded one in a replay.</summary>
@@ -93,9 +96,6 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     /// this node's hello, which follows the command.
     /// </summary>
     private bool MayPack => KnowsBatches && _rollCall.AllSpeak(HelloCommand.BatchProtocol);
-
-    /// <summary>This core replays a recording of release 0.2.0, and must decide as that release did, faults included.</summary>
-    private bool ReplaysOldRelease => Protocol <= HelloCommand.RollCallProtocol;
 
     private bool IsCoordinator => Mode == ReplicaMode.Member && _state?.Coordinator == _identity.NodeId;
 
@@ -117,8 +117,6 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     int IReplicaContext.Protocol => Protocol;
 
     bool IReplicaContext.SharesPromises => SharesPromises;
-
-    bool IReplicaContext.ReplaysOldRelease => ReplaysOldRelease;
 
     ClusterOptionValues IReplicaContext.Options(ReplicatedState state) => Options(state);
 
@@ -180,7 +178,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private void Finish(LocalExecutor executor, ActionOutcome outcome, CoreOutbox outbox)
     {
         ObserveResult(outcome, outbox);
-        var result = executor.Finish(outcome, _now.WallMs, ReplaysOldRelease);
+        var result = executor.Finish(outcome, _now.WallMs);
         if (result is null || Mode == ReplicaMode.Disconnected) return;
 
         // A cancellation causes no event, so the history shows it only if it has a message of its own.
@@ -345,10 +343,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
             case ActionEnded ended:
                 _deadlines.Remove(ended.Action.TransitionKey);
                 _engine.OnActionEnded(ended.Action.TransitionKey, ended.IsSuccess);
-                if (ended is { IsSuccess: true, IsUnexpectedProbe: true } && !ReplaysOldRelease) _engine.RequestPlan();
+                if (ended is { IsSuccess: true, IsUnexpectedProbe: true }) _engine.RequestPlan();
                 break;
-            case ActionDropped dropped when KnowsRemotes:
-                // Earlier releases went on waiting for the action, and their recordings must replay.
+            case ActionDropped dropped:
                 _engine.OnActionEnded(dropped.TransitionKey, isSuccess: false);
                 break;
             case ConnectionFailureCleared cleared when cleared.NodeId == _identity.NodeId:
@@ -391,9 +388,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 outbox.Add(new Trace(noted.Kind, noted.Detail, noted.Node, noted.Subject)
                 {
                     Level = noted.Level,
-
-                    // The recordings of earlier releases have the full digest of every event.
-                    IsRoutine = noted.IsRoutine && KnowsBatches,
+                    IsRoutine = noted.IsRoutine,
                 });
                 break;
             default:

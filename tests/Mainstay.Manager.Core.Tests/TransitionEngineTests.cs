@@ -162,7 +162,7 @@ public sealed class TransitionEngineTests
     };
 
     private void Begin(params Synapse[] synapses) =>
-        _engine.Begin(_state, new TransitionGraph { Synapses = synapses }, "coordinator", nowMs: 0, awaitsProbes: true);
+        _engine.Begin(_state, new TransitionGraph { Synapses = synapses }, "coordinator", nowMs: 0);
 
     private List<string> Fire() => Deliver(_engine.Fire(_state, Policy(), wallMs: 0));
 

@@ -70,14 +70,8 @@ internal sealed class FiringPolicy
         _pausing = pausing;
     }
 
-    /// <summary>Whether the core replays a recording of release 0.2.0, which lacked some of these limits.</summary>
-    public bool ReplaysOldRelease { get; init; }
-
     /// <summary>Whether all members know remote nodes.</summary>
     public bool RunsRemotes { get; init; }
-
-    /// <summary>See <see cref="ProbesPerNodeMax"/>. The recordings of earlier releases have no such limit.</summary>
-    public int ProbeLimit { get; init; } = ProbesPerNodeMax;
 
     /// <summary>See <see cref="TwoNodeDelay"/>.</summary>
     public int TwoNodeDelayMs { get; init; } = TwoNodeDelay.DelayMs;
@@ -88,7 +82,7 @@ internal sealed class FiringPolicy
     /// </summary>
     public bool MayShutDown(ReplicatedState state, GraphAction shutdown)
     {
-        if (ReplaysOldRelease || state.FindNode(shutdown.NodeName ?? "") is not { } node) return true;
+        if (state.FindNode(shutdown.NodeName ?? "") is not { } node) return true;
         return !state.Data.InFlight.Values.Any(action => (action.RouterId ?? action.NodeId) == node.Id && action.IntervalMs == 0);
     }
 
@@ -96,7 +90,7 @@ internal sealed class FiringPolicy
     public int RoomForProbes(ReplicatedState state, uint node)
     {
         CountInFlight(state);
-        return ProbeLimit - _probes.GetValueOrDefault(node);
+        return ProbesPerNodeMax - _probes.GetValueOrDefault(node);
     }
 
     /// <summary>Whether a node may be given one more action now; counts it, if so.</summary>
@@ -136,7 +130,7 @@ internal sealed class FiringPolicy
             if (node is not { IsMember: true }) return FencingVerdict.GivenUp;
 
             // A fenced node stays a member until the ring misses it. A plan from before its fencing must not let it in again.
-            if (node.IsFenced && !ReplaysOldRelease) return FencingVerdict.GivenUp;
+            if (node.IsFenced) return FencingVerdict.GivenUp;
 
             // An "off" that the device carries out after the "on" would leave the node without its storage.
             return state.IsBeingFenced(target) ? FencingVerdict.Hold : FencingVerdict.Go;
@@ -144,7 +138,7 @@ internal sealed class FiringPolicy
 
         // A second request would queue behind the first, and could hit the node when it has joined again. If the node boots
         // faster than the device answers, each such hit causes the next request.
-        if (!ReplaysOldRelease && state.IsBeingFenced(target)) return FencingVerdict.Hold;
+        if (state.IsBeingFenced(target)) return FencingVerdict.Hold;
         if (node is null) return _isStartGrace ? FencingVerdict.Hold : FencingVerdict.Go;
         return node is { IsManagerLost: true, RingSince: > 0 } && _recentlyLostManagers.Contains(node.Id)
             ? FencingVerdict.Hold

@@ -77,7 +77,7 @@ internal sealed class GraphRun
     private int _fired;
     private int _openProbes;
 
-    public GraphRun(TransitionGraph graph, long id, string coordinator, bool awaitsProbes, bool runsRemotes = false)
+    public GraphRun(TransitionGraph graph, long id, string coordinator, bool runsRemotes = false)
     {
         Graph = graph;
         Id = id;
@@ -88,7 +88,7 @@ internal sealed class GraphRun
 
         if (runsRemotes) ConnectionOrders.Loosen(_steps);
         if (runsRemotes) ProbeCircles.Break(_steps);
-        if (awaitsProbes) ProbeDependencies.Add(_steps);
+        ProbeDependencies.Add(_steps);
         foreach (var synapse in graph.Synapses)
         {
             foreach (var action in synapse.Actions) Connect(_steps[action.Id]);

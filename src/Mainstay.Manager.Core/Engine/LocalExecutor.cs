@@ -150,8 +150,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// <summary>Turns an outcome into the ordered result; null where it is nobody's business any more.</summary>
     /// <param name="outcome">What the agent has answered.</param>
     /// <param name="wallMs">The time.</param>
-    /// <param name="replaysOldRelease">Whether the core replays a recording of release 0.2.0.</param>
-    public ResultCommand? Finish(ActionOutcome outcome, long wallMs, bool replaysOldRelease = false)
+    public ResultCommand? Finish(ActionOutcome outcome, long wallMs)
     {
         if (!_known.TryGetValue(outcome.TransitionKey, out var action)) return null;
         var isFirst = _unanswered.Remove(outcome.TransitionKey);
@@ -177,10 +176,10 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
             ShutdownLock = action.ShutdownLock,
             Record = Describe(action, outcome),
         };
-        if (!replaysOldRelease) command = WithOldDigests(command);
+        command = WithOldDigests(command);
         var isFailed = ReplicatedState.IsFailed(command.Record);
         ReplicatedState.Record(_own, command, isFailed);
-        if (isFailed && action.IntervalMs > 0 && !replaysOldRelease)
+        if (isFailed && action.IntervalMs > 0)
         {
             // The node may join with this history when the failure has expired. The monitor reports only changes, so its
             // last success would stand for ever. Without that entry the scheduler asks for a fresh result.

@@ -84,10 +84,9 @@ internal sealed class TransitionEngine
     /// <param name="graph">The plan.</param>
     /// <param name="coordinator">The incarnation of this manager.</param>
     /// <param name="nowMs">The monotonic time.</param>
-    /// <param name="awaitsProbes">Whether <see cref="ProbeDependencies"/> apply. In a replay of release 0.2.0 they do not.</param>
     /// <param name="runsRemotes">Whether all members know remote nodes.</param>
     public void Begin(
-        ReplicatedState state, TransitionGraph graph, string coordinator, long nowMs, bool awaitsProbes, bool runsRemotes = false)
+        ReplicatedState state, TransitionGraph graph, string coordinator, long nowMs, bool runsRemotes = false)
     {
         _plannedAt = nowMs;
         var isFollowUp = Base >= state.Data.LastTrigger && _mustPlan;
@@ -103,7 +102,7 @@ internal sealed class TransitionEngine
         Id = Math.Max(Id, state.Data.Transition.Id) + 1;
         Base = state.Data.Position;
         RecheckBy = new[] { graph.RecheckBy, graph.ReconnectBy }.Min();
-        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, awaitsProbes, runsRemotes) { Base = Base };
+        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, runsRemotes) { Base = Base };
         foreach (var step in _run?.Steps ?? []) AdoptFencing(step, state);
         _notified.KeepFor(_run, IsHeld);
     }
@@ -355,7 +354,7 @@ internal sealed class TransitionEngine
         }
 
         if (AwaitedProbes.Delay(run, step, nodeId, firing.State)) return false;
-        if (!firing.Policy.ReplaysOldRelease && _notified.IsExhausted(step))
+        if (_notified.IsExhausted(step))
         {
             run.Move(step, StepState.Confirmed);
             return true;

@@ -30,9 +30,7 @@ internal static class FencingDirector
     /// <param name="state">The state.</param>
     /// <param name="operation">The operation.</param>
     /// <param name="resetWaitMs">How long the target needs to be down by itself; null where it has not promised that.</param>
-    /// <param name="retriesLevels">False only in the replay of a release that gave each level to one node.</param>
-    public static FencingStep Next(
-        ReplicatedState state, FencingOperation operation, long? resetWaitMs, bool retriesLevels)
+    public static FencingStep Next(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
     {
         if (operation.Running is not null) return FencingWait.Instance;
 
@@ -42,7 +40,7 @@ internal static class FencingDirector
         var step = levels.Count == 0
             ? NextFreely(state, operation, resetWaitMs)
             : NextInTopology(state, operation, levels, resetWaitMs);
-        if (retriesLevels && levels.Count > 0 && step is FencingFinish { IsSuccess: false })
+        if (levels.Count > 0 && step is FencingFinish { IsSuccess: false })
         {
             step = RetryLevels(state, operation, levels) ?? step;
         }

@@ -57,9 +57,7 @@ public sealed partial class ManagerCore
 
         return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing)
         {
-            ReplaysOldRelease = ReplaysOldRelease,
             RunsRemotes = RunsRemotes,
-            ProbeLimit = KnowsBatches ? FiringPolicy.ProbesPerNodeMax : int.MaxValue,
             TwoNodeDelayMs = _selfFencer.Timings.TwoNodeDelayMs ?? TwoNodeDelay.DelayMs,
         };
     }
@@ -114,7 +112,7 @@ public sealed partial class ManagerCore
                             operation.Id, finish.IsSuccess, finish.Delegate, finish.Device, finish.Reason?.Text,
                             finish.IsNoDevice)
                         {
-                            ReasonDetail = ReplaysOldRelease ? null : finish.Reason,
+                            ReasonDetail = finish.Reason,
                             Time = _now.WallMs,
                             Lineage = state.Data.Lineage,
                         },
@@ -130,8 +128,8 @@ public sealed partial class ManagerCore
     private FencingStep NextFencingStep(ReplicatedState state, FencingOperation operation)
     {
         var resetWaitMs = SelfFencing.WaitFor(state, _selfFencer.Promises, operation.Target);
-        var step = FencingDirector.Next(state, operation, resetWaitMs, retriesLevels: !ReplaysOldRelease);
-        if (step is not FencingRun run || ReplaysOldRelease) return step;
+        var step = FencingDirector.Next(state, operation, resetWaitMs);
+        if (step is not FencingRun run) return step;
         if (run.Attempt.Device == SelfFencing.Device && RemoteResets.MustAwaitOwner(state, operation.Target)) return FencingWait.Instance;
         if (FencingDirector.WouldUndoFencing(state, operation))
         {
@@ -196,7 +194,7 @@ public sealed partial class ManagerCore
             _engine.OnFenceEnded(entry.Target, entry.Action, entry.State == "success");
             if (isDown && _state.FindRemote(entry.Target) is null) _returned.Fenced(entry.Target);
         }
-        else if (isDown && !ReplaysOldRelease && _state?.FindNode(entry.Target) is { } returned)
+        else if (isDown && _state?.FindNode(entry.Target) is { } returned)
         {
             _silentSinceHit.Add(returned.Id);
         }

@@ -97,7 +97,7 @@ public sealed partial class ManagerCore : IRemoteContext
     /// <summary>The state refuses remote nodes in the words of the earlier releases, which are misleading from this one.</summary>
     private RequestAnswer InOwnWords(RequestAnswer answer)
     {
-        if (!KnowsRemotes || answer is not Refused { Detail: { } detail } refused || !UnsupportedResource.IsRefusal(detail)) return answer;
+        if (answer is not Refused { Detail: { } detail } refused || !UnsupportedResource.IsRefusal(detail)) return answer;
         return new Refused(refused.Code, Message.Of(
             "remote-nodes-need-upgrade",
             "Remote nodes, guest nodes and resources inside bundles need Mainstay 0.3.0 or later on all members. "

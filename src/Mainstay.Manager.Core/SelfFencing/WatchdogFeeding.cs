@@ -74,7 +74,7 @@ internal sealed class WatchdogFeeding(
     private bool HasBeenProbed(ReplicatedState state)
     {
         if (!state.IsIdle) return false;
-        if (replica.ReplaysOldRelease || !replica.Options(state).Boolean("fencing-enabled")) return true;
+        if (!replica.Options(state).Boolean("fencing-enabled")) return true;
         return state.Data.Nodes.TryGetValue(replica.Identity.NodeId, out var node) && !state.AwaitsUnfencing(node);
     }
 

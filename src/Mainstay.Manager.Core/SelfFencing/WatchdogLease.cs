@@ -118,7 +118,7 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
 
         var isBound = IsBound;
 
-        // Release 0.2.0, whose recordings are replayed here, repeated any pulse until it was confirmed.
+        // In the protocol of release 0.2.0, a member repeats any pulse until it is confirmed.
         var hasNews = replica.SharesPromises ? _owesAnswer || _isPromiseNew : !pulses.IsConfirmed;
         if (!isBound && !hasNews && OwnRecord?.SelfResetMs == promise)
         {
