@@ -74,7 +74,11 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
         if (RemoteConnection.Is(action.Agent)) return Ended(RemoteConnection.Run(action.Name));
         if (BuiltInAgents.Find(action.Agent) is { } builtIn)
         {
-            var call = new BuiltInCall(runtime, action.ResourceId, action.Name, parameters);
+            var call = new BuiltInCall(runtime, action.ResourceId, action.Name, parameters)
+            {
+                Timeout = begin.Timeout ?? BuiltInCall.DefaultTimeout,
+                IsRecurring = action.IsRecurring,
+            };
             return new TaskRun(token => builtIn.RunAsync(call, token));
         }
 

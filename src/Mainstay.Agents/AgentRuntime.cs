@@ -11,6 +11,9 @@ namespace Mainstay.Agents;
 /// </summary>
 public sealed class AgentRuntime : IAsyncDisposable
 {
+    /// <summary>A short failover goal makes the ring impatient, but it makes no restart of a service or a network card faster.</summary>
+    private static readonly TimeSpan ToleratedPauseMin = TimeSpan.FromSeconds(3);
+
     private readonly SystemdManager _systemd;
 
     /// <summary>Prepares to run agents; starts nothing yet.</summary>
@@ -28,8 +31,11 @@ public sealed class AgentRuntime : IAsyncDisposable
     /// <summary>The options given.</summary>
     public AgentOptions Options { get; }
 
-    /// <summary>The addresses of all nodes on the ring. No resource may add or delete one of them.</summary>
-    public IReadOnlyList<System.Net.IPAddress> RingAddresses { get; set; } = [];
+    /// <summary>The addresses of the nodes on the ring.</summary>
+    public NodeAddresses RingAddresses { get; set; } = new([], []);
+
+    /// <summary>How long a host may be silent before the ring gives it up. It is zero outside a ring.</summary>
+    public TimeSpan RingPause { get; set; }
 
     /// <summary>Installed agents and their meta-data.</summary>
     public AgentCatalog Catalog { get; }
@@ -45,6 +51,12 @@ public sealed class AgentRuntime : IAsyncDisposable
 
     /// <summary>Notices the loss of addresses; null where nobody watches them.</summary>
     internal AddressWatch? Addresses { get; set; }
+
+    /// <summary>Lifts the bans of addresses; null outside a manager.</summary>
+    internal AddressBans? AddressBans { get; set; }
+
+    /// <summary>A disturbance of a resource that is shorter than this is no failure.</summary>
+    internal TimeSpan ToleratedPause => RingPause > ToleratedPauseMin ? RingPause : ToleratedPauseMin;
 
     internal AddressAnnouncer Announcer { get; }
 

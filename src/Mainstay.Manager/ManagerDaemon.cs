@@ -141,6 +141,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             Task.Run(() => RingTimingsWatch.RunAsync(_ring.ConnectAsync, timings, TakeTimings, _stopping.Token)),
             Task.Run(() => new TrialWatch(Loop, Arguments.SocketPath, _logger).RunAsync(_stopping.Token)),
             Task.Run(() => _agents.PumpResultsAsync(_stopping.Token)),
+            Task.Run(() => _agents.LiftAddressBansAsync(_stopping.Token)),
             Task.Run(ServeLibrariesAsync),
         ];
         var watching = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?
@@ -270,13 +271,13 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             _logger.SecretsLate();
         }
 
-        await TakeAddressesAsync(ring.Identity).ConfigureAwait(false);
+        await TakeAddressesAsync(ring).ConfigureAwait(false);
         var following = NodeListWatch.RunAsync(_ring, _firstNodes, TakeNodeList, TakeAddressesAsync, _stopping.Token);
         await _ring.RunAsync(ring, _stopping.Token).ConfigureAwait(false);
         await following.ConfigureAwait(false);
 
-        async Task TakeAddressesAsync(RingIdentity identity) =>
-            _runtime.RingAddresses = await RingAddresses.ResolveAsync(identity).ConfigureAwait(false);
+        async Task TakeAddressesAsync(IRing connection) =>
+            _runtime.RingAddresses = await RingAddresses.ReadAsync(connection, _stopping.Token).ConfigureAwait(false);
     }
 
     /// <summary>A host has each of these sockets only once, so the managers of a demo must leave them alone.</summary>
@@ -290,7 +291,11 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         Loop.Post(new RequestInput(new ShutDown(0)));
     }
 
-    private void TakeTimings(RingTimings timings) => Loop.Post(new RingTimingsInput(timings));
+    private void TakeTimings(RingTimings timings)
+    {
+        _runtime.RingPause = TimeSpan.FromMilliseconds(timings.TokenMs);
+        Loop.Post(new RingTimingsInput(timings));
+    }
 
     private void Reset(ResetHost reset)
     {

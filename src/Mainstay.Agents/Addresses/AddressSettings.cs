@@ -15,6 +15,9 @@ internal sealed record AddressSettings(IPAddress Address)
     /// <summary>The kernel's limit for the name of an interface, and for a label.</summary>
     public const int NameSizeMax = 15;
 
+    /// <summary>A network that is back may need this long to negotiate its link, so the default of the tolerated loss adds it.</summary>
+    private static readonly TimeSpan LossMargin = TimeSpan.FromSeconds(2);
+
     /// <summary><c>nic</c>, without a label.</summary>
     public string? Interface { get; private init; }
 
@@ -35,6 +38,9 @@ internal sealed record AddressSettings(IPAddress Address)
 
     /// <summary><c>check_carrier</c>.</summary>
     public bool ChecksCarrier { get; private init; }
+
+    /// <summary><c>tolerated_loss</c>.</summary>
+    public TimeSpan ToleratedLoss { get; private init; }
 
     /// <summary><c>arp_count</c>.</summary>
     public uint AnnouncementCount { get; private init; }
@@ -60,15 +66,19 @@ internal sealed record AddressSettings(IPAddress Address)
         if (address.IsIPv6LinkLocal && place.Interface is null) throw Invalid(call, "nic", "the interface of the link-local address");
 
         var labelInNic = call.Get("nic", "").Split(':', 2).ElementAtOrDefault(1) ?? "";
-        var isForEver = call.Get("preferred_lft", "forever") == "forever";
+
+        // Among equal IPv6 addresses Linux opens connections from the newest, and those would break when the address moves.
+        var defaultLifetime = address.AddressFamily == AddressFamily.InterNetworkV6 ? "0" : "forever";
+        var isForEver = call.Get("preferred_lft", defaultLifetime) == "forever";
         return place with
         {
             PrefixLength = ReadPrefixLength(call, address),
             Broadcast = ReadBroadcast(call, address),
             Label = call.Get("iflabel", labelInNic) is { Length: > 0 } label ? label : null,
             OmitsRoute = ReadBoolean(call, "noprefixroute", "false"),
-            PreferredSeconds = isForEver ? null : ReadNumber(call, "preferred_lft", "", 0, int.MaxValue),
+            PreferredSeconds = isForEver ? null : ReadNumber(call, "preferred_lft", defaultLifetime, 0, int.MaxValue),
             ChecksCarrier = ReadBoolean(call, "check_carrier", "true"),
+            ToleratedLoss = ReadToleratedLoss(call),
             AnnouncementCount = ReadNumber(call, "arp_count", "5", 0, 1000),
             AnnouncementInterval = TimeSpan.FromMilliseconds(ReadNumber(call, "arp_interval", "200", 1, 60_000)),
         };
@@ -105,6 +115,15 @@ internal sealed record AddressSettings(IPAddress Address)
         return ParseAddress(text) is { AddressFamily: AddressFamily.InterNetwork } given && given.AddressFamily == address.AddressFamily
             ? given
             : throw Invalid(call, "broadcast", "an IPv4 address, and only for an IPv4 ip");
+    }
+
+    private static TimeSpan ReadToleratedLoss(BuiltInCall call)
+    {
+        var text = call.Get("tolerated_loss", "");
+        if (text.Length == 0) return call.Runtime.ToleratedPause + LossMargin;
+        return ushort.TryParse(text.TrimEnd('s'), NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+            ? TimeSpan.FromSeconds(seconds)
+            : throw Invalid(call, "tolerated_loss", "a number of seconds, such as 10");
     }
 
     private static uint ReadNumber(BuiltInCall call, string name, string fallback, uint least, uint most)

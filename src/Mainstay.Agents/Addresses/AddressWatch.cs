@@ -1,27 +1,34 @@
 using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using System.ComponentModel;
+using System.Net;
 using System.Net.Sockets;
 
 namespace Mainstay.Agents.Addresses;
 
 /// <summary>Hears from the kernel when a watched address is deleted, or when its interface loses the carrier.</summary>
+/// <param name="readClock">Reads the monotonic clock.</param>
 /// <param name="changed">Gets the resource, whose monitor then decides.</param>
 /// <param name="warn">Takes what the log should say.</param>
-internal sealed class AddressWatch(Action<string> changed, Action<string> warn) : IDisposable
+internal sealed class AddressWatch(Func<TimeSpan> readClock, Action<string> changed, Action<string> warn) : IDisposable
 {
     // These are RTMGRP_LINK, RTMGRP_IPV4_IFADDR and RTMGRP_IPV6_IFADDR.
     private const uint Groups = 0x1 | 0x10 | 0x100;
     private const int DatagramSizeMax = 32 * 1024;
 
-    private readonly ConcurrentDictionary<string, HostAddress> _watched = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, HeldAddress> _watched = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<IPAddress, bool> _everWatched = new();
     private readonly Lock _gate = new();
     private Socket? _socket;
     private bool _hasBegun;
 
-    public void Add(string resource, HostAddress address)
+    /// <summary>Watches an address. If it is watched already, what was heard of it is kept.</summary>
+    public void Add(string resource, HostAddress address, HostLink link)
     {
-        _watched[resource] = address;
+        var known = Find(resource);
+        var isSame = known is not null && known.Address.Address.Equals(address.Address) && known.Address.LinkIndex == link.Index;
+        if (!isSame) _watched[resource] = new HeldAddress(address, link.Name);
+        _everWatched[address.Address] = true;
         lock (_gate)
         {
             if (_hasBegun) return;
@@ -29,6 +36,11 @@ internal sealed class AddressWatch(Action<string> changed, Action<string> warn) 
             Subscribe();
         }
     }
+
+    public HeldAddress? Find(string resource) => _watched.GetValueOrDefault(resource);
+
+    /// <summary>Has the resource's monitor run again soon.</summary>
+    public void LookAgain(string resource) => changed(resource);
 
     public void Remove(string resource) => _watched.TryRemove(resource, out _);
 
@@ -41,10 +53,11 @@ internal sealed class AddressWatch(Action<string> changed, Action<string> warn) 
         }
     }
 
-    private static bool Concerns(NetlinkMessage message, HostAddress watched) => message.Type switch
+    private bool Note(NetlinkMessage message, HeldAddress held) => message.Type switch
     {
-        NetlinkType.DeleteAddress => watched.Address.Equals(HostAddress.Read(message)?.Address),
-        NetlinkType.NewLink => HostLink.Read(message) is { HasCarrier: false } link && link.Index == watched.LinkIndex,
+        NetlinkType.DeleteAddress when HostAddress.Read(message) is { } deleted =>
+            held.NoteDeletion(deleted, _everWatched.ContainsKey(deleted.Address), readClock()),
+        NetlinkType.NewLink => held.NoteLink(HostLink.Read(message), readClock()),
         _ => false,
     };
 
@@ -62,6 +75,8 @@ internal sealed class AddressWatch(Action<string> changed, Action<string> warn) 
         }
         catch (Win32Exception error)
         {
+            // After a lack of descriptors, the next monitor tries again.
+            _hasBegun = !Shortage.Is(error);
             warn($"the kernel does not report changes of addresses, so only a monitor can detect them: {error.Message}");
         }
     }
@@ -97,7 +112,7 @@ internal sealed class AddressWatch(Action<string> changed, Action<string> warn) 
     {
         foreach (var (resource, address) in _watched)
         {
-            if (Concerns(message, address)) changed(resource);
+            if (Note(message, address)) changed(resource);
         }
     }
 }

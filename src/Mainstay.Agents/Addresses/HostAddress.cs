@@ -21,6 +21,7 @@ internal sealed record HostAddress(IPAddress Address, int PrefixLength, int Link
     private const ushort BroadcastAttribute = 4;
     private const ushort LifetimesAttribute = 6;
     private const ushort FlagsAttribute = 8;
+    private const byte Secondary = 0x1;
     private const uint NoDuplicateDetection = 0x2;
     private const uint NoPrefixRoute = 0x200;
 
@@ -36,6 +37,9 @@ internal sealed record HostAddress(IPAddress Address, int PrefixLength, int Link
     /// <summary>The seconds for which new connections may leave from the address. Null stands for ever.</summary>
     public uint? PreferredSeconds { get; init; }
 
+    /// <summary>Whether it is the first IPv4 address of its network. By default, the kernel deletes the others with it.</summary>
+    public bool IsPrimary { get; init; }
+
     /// <summary>Reads an address. The result is null for another family than IP.</summary>
     public static HostAddress? Read(NetlinkMessage message)
     {
@@ -44,7 +48,12 @@ internal sealed record HostAddress(IPAddress Address, int PrefixLength, int Link
         var local = message.Find(LocalAttribute, FixedSize);
         if (local.IsEmpty) local = message.Find(PeerAttribute, FixedSize);
         if (body[0] is not (Version4 or Version6) || local.Length is not (4 or 16)) return null;
-        return new HostAddress(new IPAddress(local), body[1], BinaryPrimitives.ReadInt32LittleEndian(body[4..]));
+        var flags = message.Find(FlagsAttribute, FixedSize);
+        return new HostAddress(new IPAddress(local), body[1], BinaryPrimitives.ReadInt32LittleEndian(body[4..]))
+        {
+            IsPrimary = body[0] == Version4 && (body[2] & Secondary) == 0,
+            OmitsRoute = flags.Length == sizeof(uint) && (BinaryPrimitives.ReadUInt32LittleEndian(flags) & NoPrefixRoute) != 0,
+        };
     }
 
     /// <summary>The body of a question for all addresses of the same family as this one.</summary>
@@ -53,6 +62,10 @@ internal sealed record HostAddress(IPAddress Address, int PrefixLength, int Link
     /// <summary>Whether another address lies in the network of this one.</summary>
     public bool IsNetworkOf(IPAddress other) =>
         other.AddressFamily == Address.AddressFamily && WithHostBits(other, 0).Equals(WithHostBits(Address, 0));
+
+    /// <summary>Whether another address shares the interface and the network with this one.</summary>
+    public bool IsNeighbourOf(HostAddress other) =>
+        other.LinkIndex == LinkIndex && !other.Address.Equals(Address) && IsNetworkOf(other.Address);
 
     /// <summary>The highest address of the network.</summary>
     public IPAddress LastOfNetwork() => WithHostBits(Address, 0xFF);

@@ -13,6 +13,10 @@ internal sealed record HostLink(int Index, string Name, uint Flags, byte[]? Ethe
     private const int FixedSize = 16;
     private const ushort AddressAttribute = 1;
     private const ushort NameAttribute = 3;
+    private const ushort FamiliesAttribute = 26;
+    private const ushort Version4Attribute = 2;
+    private const ushort SettingsAttribute = 1;
+    private const ushort PromoteSecondariesSetting = 20;
     private const ushort Ethernet = 1;
     private const uint Up = 0x1;
     private const uint NoArp = 0x80;
@@ -33,6 +37,14 @@ internal sealed record HostLink(int Index, string Name, uint Flags, byte[]? Ethe
             Encoding.UTF8.GetString(message.Find(NameAttribute, FixedSize).TrimEnd((byte)0)),
             flags,
             usesArp && hardware.Length == 6 ? hardware.ToArray() : null);
+    }
+
+    /// <summary>The body of a request that sets <c>promote_secondaries</c>. It also works where /proc/sys is read-only.</summary>
+    public static byte[] PromotionOfSecondaries(int index)
+    {
+        var setting = NetlinkMessage.Attribute(PromoteSecondariesSetting, BitConverter.GetBytes(1));
+        var family = NetlinkMessage.Attribute(Version4Attribute, NetlinkMessage.Attribute(SettingsAttribute, setting));
+        return [.. Question(index), .. NetlinkMessage.Attribute(FamiliesAttribute, family)];
     }
 
     /// <summary>The body of a question for the interface with this number.</summary>

@@ -13,6 +13,7 @@ internal sealed class HostNetwork : IDisposable
     private const ushort Interrupted = 0x10;
     private const ushort All = 0x300;
     private const ushort CreateIfNew = 0x600;
+    private const int AlreadyExists = 17;
     private const int NoSuchDevice = 19;
     private const int NoSuchAddress = 99;
     private const int DatagramSizeMax = 32 * 1024;
@@ -37,11 +38,31 @@ internal sealed class HostNetwork : IDisposable
         throw new Win32Exception("the host's addresses change faster than they can be read");
     }
 
+    /// <summary>The networks of an address's family that this host reaches without a gateway.</summary>
+    public List<HostAddress> NetworksLike(IPAddress address)
+    {
+        var answers = Ask(NetlinkType.GetRoute, All, HostRoute.Question(address));
+        return [.. answers.Where(answer => answer.Type == NetlinkType.NewRoute).Select(HostRoute.ReadNetwork).OfType<HostAddress>()];
+    }
+
     public HostLink? FindLink(string name) => AskForLink(HostLink.Question(name));
 
     public HostLink? FindLink(int index) => AskForLink(HostLink.Question(index));
 
-    public void Add(HostAddress address) => Ask(NetlinkType.NewAddress, CreateIfNew | Acknowledge, address.ToAddition());
+    /// <summary>Makes the other addresses of a network survive the deletion of its primary address.</summary>
+    public void PromoteSecondaries(int linkIndex) => Ask(NetlinkType.SetLink, Acknowledge, HostLink.PromotionOfSecondaries(linkIndex));
+
+    public void Add(HostAddress address)
+    {
+        try
+        {
+            Ask(NetlinkType.NewAddress, CreateIfNew | Acknowledge, address.ToAddition());
+        }
+        catch (Win32Exception error) when (error.NativeErrorCode == AlreadyExists)
+        {
+            // Somebody else has added the address in the meantime.
+        }
+    }
 
     public void Delete(HostAddress address)
     {

@@ -14,9 +14,12 @@ internal enum NetlinkType : ushort
     NewLink = 16,
     DeleteLink = 17,
     GetLink = 18,
+    SetLink = 19,
     NewAddress = 20,
     DeleteAddress = 21,
     GetAddress = 22,
+    NewRoute = 24,
+    GetRoute = 26,
 }
 
 /// <summary>One message of the kernel's routing socket (netlink(7)). Both supported architectures are little-endian.</summary>

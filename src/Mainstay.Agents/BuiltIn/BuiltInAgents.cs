@@ -13,10 +13,14 @@ internal sealed record BuiltInCall(
     /// <summary>A parameter's value, or its default.</summary>
     public string Get(string name, string fallback) => Parameters.TryGetValue(name, out var value) && value.Length > 0 ? value : fallback;
 
-    /// <summary>The action's own limit as the agent is told (<c>CRM_meta_timeout</c>), else 20 s.</summary>
-    public TimeSpan Timeout => int.TryParse(Get("CRM_meta_timeout", string.Empty), out var milliseconds) && milliseconds > 0
-        ? TimeSpan.FromMilliseconds(milliseconds)
-        : TimeSpan.FromSeconds(20);
+    /// <summary>The limit of an action that has none of its own.</summary>
+    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(20);
+
+    /// <summary>The action's limit.</summary>
+    public TimeSpan Timeout { get; init; } = DefaultTimeout;
+
+    /// <summary>Whether the action repeats. A probe does not.</summary>
+    public bool IsRecurring { get; init; }
 }
 
 /// <summary>A resource agent of the provider <c>mainstay</c>: runs inside the executor, its service outside of it.</summary>

@@ -71,7 +71,8 @@ internal sealed class ParameterMemory
         return merged;
     }
 
-    private void Remember(string resourceId, IReadOnlyDictionary<string, string> parameters)
+    /// <summary>Keeps the instance parameters of a resource.</summary>
+    public void Remember(string resourceId, IReadOnlyDictionary<string, string> parameters)
     {
         var kept = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in parameters)

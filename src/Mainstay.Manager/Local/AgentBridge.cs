@@ -1,5 +1,6 @@
 using System.Globalization;
 using Mainstay.Agents;
+using Mainstay.Agents.Addresses;
 using Mainstay.Agents.Fencing;
 using Mainstay.Manager.Core;
 using Microsoft.Extensions.Logging;
@@ -46,6 +47,20 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
             while (executor.Results.TryRead(out var result)) _batch.Add(result);
             var inputs = _batch.TakeDue().ConvertAll(result => new ActionResultInput(OutcomeOf(result, known)));
             inputs.ForEach(loop.Post);
+        }
+    }
+
+    /// <summary>Cleans up the failures of addresses on this node when their network is back, until the manager ends.</summary>
+    public Task LiftAddressBansAsync(CancellationToken stopping)
+    {
+        var node = executor.Runtime.Options.NodeName;
+        return AddressBans.RunAsync(executor.Runtime, TryCleanUpAsync, stopping);
+
+        async Task<bool> TryCleanUpAsync(string resource)
+        {
+            var answer = await loop.RequestAsync(
+                id => new CleanUp(id, resource, node, Operation: null, IntervalMs: null, IsRefresh: false), stopping).ConfigureAwait(false);
+            return answer is CleanedUp or Refused { Code: AnswerCodes.NoSuch };
         }
     }
 

@@ -14,7 +14,7 @@ internal static class NodeListWatch
         RingSession session,
         IReadOnlyList<ListedNode> known,
         Action<IReadOnlyList<ListedNode>> changed,
-        Func<RingIdentity, Task> read,
+        Func<IRing, Task> read,
         CancellationToken stopping)
     {
         while (true)
@@ -29,7 +29,7 @@ internal static class NodeListWatch
                 {
                     List<ListedNode> nodes = [.. fresh.Identity.Nodes.Select(node => new ListedNode(node.NodeId, node.Name, node.Votes))];
                     if (!nodes.SequenceEqual(known)) changed(known = nodes);
-                    await read(fresh.Identity);
+                    await read(fresh);
                 }
 
                 var next = track is null ? Task.Delay(s_interval, stopping) : track.Changes.WaitToReadAsync(stopping).AsTask();

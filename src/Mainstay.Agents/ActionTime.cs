@@ -1,0 +1,18 @@
+namespace Mainstay.Agents;
+
+/// <summary>The time of an action that waits for something inside this process. It counts from the creation.</summary>
+internal sealed class ActionTime(TimeProvider time, TimeSpan timeout, CancellationToken cancellationToken)
+{
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan ReserveMax = TimeSpan.FromSeconds(2);
+
+    private readonly long _start = time.GetTimestamp();
+
+    public TimeSpan Elapsed => time.GetElapsedTime(_start);
+
+    /// <summary>Whether the action has to answer now. After its timeout, its own result and reason would not count.</summary>
+    public bool IsNearlyOver => Elapsed >= timeout * 3 / 4 && Elapsed >= timeout - ReserveMax;
+
+    /// <summary>Waits until the next look is due.</summary>
+    public Task PauseAsync() => Task.Delay(Poll, time, cancellationToken);
+}
