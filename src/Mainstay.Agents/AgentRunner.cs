@@ -66,7 +66,8 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
         _ => LsbExitCode.FromAction,
     };
 
-    private static TaskRun Ended(RunOutcome outcome) => new(_ => Task.FromResult(outcome));
+    /// <summary>A run that has its outcome already.</summary>
+    public static TaskRun Ended(RunOutcome outcome) => new(_ => Task.FromResult(outcome));
 
     private IAgentRun BeginOcf(BeginRun begin, IReadOnlyDictionary<string, string> parameters)
     {

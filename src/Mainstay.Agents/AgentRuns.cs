@@ -56,7 +56,7 @@ internal sealed class TaskRun : IAgentRun
         await Task.Yield();
         try
         {
-            return await work(cancellation.Token);
+            return await Shortage.RetryAsync(() => work(cancellation.Token), cancellation.Token);
         }
         catch (OperationCanceledException)
         {

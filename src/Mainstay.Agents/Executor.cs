@@ -30,6 +30,7 @@ public sealed class Executor : IAsyncDisposable
 
     private readonly Channel<ActionResult> _results = Channel.CreateUnbounded<ActionResult>();
     private readonly Dictionary<int, IAgentRun> _runs = [];
+    private readonly Dictionary<int, BeginRun> _postponed = [];
     private readonly List<int> _ended = [];
     private readonly TaskCompletionSource<IReadOnlyList<ResourceAction>> _adopted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ParameterStore _store;
@@ -197,6 +198,28 @@ public sealed class Executor : IAsyncDisposable
         _adopted.SetResult([.. _queue.Adopted]);
     }
 
+    private void Begin(BeginRun begin)
+    {
+        try
+        {
+            Follow(begin, _runner.Begin(begin));
+        }
+        catch (IOException error) when (Shortage.Is(error))
+        {
+            _postponed.Add(begin.RunId, begin);
+            _ = BeginLaterAsync(begin);
+        }
+    }
+
+    private async Task BeginLaterAsync(BeginRun begin)
+    {
+        await Task.Delay(TimeSpan.FromMilliseconds(Shortage.PauseMs), Runtime.Time);
+        _inputs.Writer.TryWrite((_, effects) =>
+        {
+            if (_postponed.Remove(begin.RunId)) effects.Add(begin);
+        });
+    }
+
     private void Follow(BeginRun begin, IAgentRun run)
     {
         _runs.Add(begin.RunId, run);
@@ -219,7 +242,10 @@ public sealed class Executor : IAsyncDisposable
         switch (effect)
         {
             case BeginRun begin:
-                Follow(begin, _runner.Begin(begin));
+                Begin(begin);
+                break;
+            case SignalRun signal when _postponed.Remove(signal.RunId, out var postponed):
+                Follow(postponed, AgentRunner.Ended(RunOutcome.Failed(OcfExitCode.Generic, ExecutionStatus.Error, "interrupted")));
                 break;
             case SignalRun signal:
                 if (_runs.TryGetValue(signal.RunId, out var signalled)) signalled.Signal(signal.IsKill, signal.IsAgentOnly);

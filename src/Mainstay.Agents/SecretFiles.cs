@@ -112,9 +112,27 @@ public sealed class SecretFiles(string directory)
         if (!Directory.EnumerateFileSystemEntries(folder).Any()) Directory.Delete(folder);
     }
 
+    /// <summary>Does what <see cref="TryResolve"/> does, but waits for the end of a shortage. The result is null for a failure.</summary>
+    internal async Task<IReadOnlyDictionary<string, string>?> ResolveAsync(
+        string resource, IReadOnlyDictionary<string, string> parameters, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter(timeout > TimeSpan.Zero ? timeout : TimeSpan.Zero);
+        try
+        {
+            return await Shortage.RetryAsync(
+                () => Task.FromResult(TryResolve(resource, parameters, out var resolved) ? resolved : null), limit.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>
     /// The parameters with secrets in place of <see cref="Marker"/>. False where one is missing or does not match its hash.
     /// </summary>
+    /// <exception cref="IOException">A <see cref="Shortage"/> keeps a secret from being read.</exception>
     internal bool TryResolve(
         string resource, IReadOnlyDictionary<string, string> parameters, out IReadOnlyDictionary<string, string> resolved)
     {
@@ -130,7 +148,7 @@ public sealed class SecretFiles(string directory)
                 if (secret is not { IsIntact: true }) return false;
                 result[name] = secret.Value;
             }
-            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException && !Shortage.Is(exception))
             {
                 return false;
             }

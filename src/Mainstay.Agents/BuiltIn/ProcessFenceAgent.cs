@@ -83,7 +83,7 @@ internal sealed class ProcessFenceAgent : IBuiltInFenceAgent
                 var isOn = FindProcesses(marker).Count > 0;
                 return new FenceAgentAnswer(isOn ? 0 : 2, $"Status: {(isOn ? "ON" : "OFF")}\n", string.Empty);
             case "off" or "reboot":
-                var killed = await KillAsync(marker, cancellationToken);
+                var killed = await Shortage.RetryAsync(() => KillAsync(marker, cancellationToken), cancellationToken);
                 return new FenceAgentAnswer(0, $"Success: {action} ({killed} processes killed)\n", string.Empty);
             default:
                 return Failed($"Failed: unrecognised action '{action}'");

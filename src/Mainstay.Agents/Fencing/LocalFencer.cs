@@ -229,7 +229,7 @@ public sealed class LocalFencer
         CancellationToken cancellationToken)
     {
         var begin = _runtime.Elapsed();
-        if (!_secrets.TryResolve(device.Id, device.Parameters, out var parameters))
+        if (await _secrets.ResolveAsync(device.Id, device.Parameters, timeout, cancellationToken) is not { } parameters)
         {
             return new FenceResult { Status = ExecutionStatus.NoSecrets, ExitStatus = 1, Reason = "Unable to load CIB secrets" };
         }

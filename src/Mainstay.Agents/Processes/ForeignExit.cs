@@ -18,11 +18,21 @@ internal static unsafe class ForeignExit
     /// Its status as <c>waitpid</c> would tell it: before its parent has reaped it from <c>/proc</c>, later from the descriptor (Linux 6.15
     /// and later); null: nobody knows it any more.
     /// </param>
-    /// <returns>False: it still runs.</returns>
+    /// <returns>False: it still runs, or a shortage keeps this process from finding out.</returns>
     public static bool TryRead(ProcessIdentity identity, int pidFd, out int? waitStatus)
     {
         waitStatus = null;
-        if (ProcessTable.Read(identity.Pid) is { } found && found.Identity == identity)
+        ProcessStatus? status;
+        try
+        {
+            status = ProcessTable.Read(identity.Pid);
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+
+        if (status is { } found && found.Identity == identity)
         {
             if (!found.IsZombie) return false;
             waitStatus = found.WaitStatus;

@@ -33,10 +33,12 @@ internal sealed unsafe class ProcessHost : IDisposable
     private readonly ConcurrentQueue<HostCommand> _commands = new();
     private readonly ConcurrentQueue<HostCommand> _yieldingCommands = new();
     private readonly List<ChildProcess> _children = [];
+    private readonly List<HostCommand> _postponed = [];
     private readonly byte[] _buffer = new byte[ReadChunk];
     private readonly int _wakeFd;
     private readonly Lock _startGate = new();
-    private Thread? _thread;
+    private Task<Thread>? _thread;
+    private long _retryAtMs;
     private volatile bool _isDisposed;
 
     public ProcessHost(string workingDirectory, Action<string> warn)
@@ -46,6 +48,9 @@ internal sealed unsafe class ProcessHost : IDisposable
         _wakeFd = eventfd(0, EFD_FLAGS);
         if (_wakeFd < 0) throw new IOException($"cannot create an event descriptor: errno {LastError}");
     }
+
+    /// <summary>Starts a child's program, and returns 0 or an errno.</summary>
+    internal Func<ChildProcess, int> Spawn { get; set; } = Spawner.Spawn;
 
     private static int LastError => System.Runtime.InteropServices.Marshal.GetLastPInvokeError();
 
@@ -100,9 +105,7 @@ internal sealed unsafe class ProcessHost : IDisposable
         lock (_startGate)
         {
             ObjectDisposedException.ThrowIf(_isDisposed, this);
-            if (_thread is not null) return;
-            _thread = new Thread(Run) { IsBackground = true, Name = "agents" };
-            _thread.Start();
+            _thread ??= Shortage.StartThreadAsync("agents", Run);
         }
     }
 
@@ -111,7 +114,8 @@ internal sealed unsafe class ProcessHost : IDisposable
         PrepareThread();
         while (!_isDisposed)
         {
-            for (var count = 0; count < CommandsPerTurnMax && TryTakeCommand(out var command); count++) Execute(command);
+            RetryPostponed();
+            for (var count = 0; count < CommandsPerTurnMax && TryTakeCommand(out var command); count++) Take(command);
             WaitForEvents();
         }
 
@@ -154,43 +158,78 @@ internal sealed unsafe class ProcessHost : IDisposable
         }
     }
 
-    private void Execute(HostCommand command)
+    private void Take(HostCommand command)
     {
         var child = command.Child;
-        if (command.Signal != 0)
+        if (command.Signal != 0 && child.Adopted is null && _postponed.RemoveAll(waiting => waiting.Child == child) > 0)
         {
-            // Not reaped, so the pid is still this program's; the group may have gone before its members' leader is reaped.
-            if (child.Pid > 0 && (child.Adopted is not { } adopted || ProcessTable.IsAlive(adopted)))
-            {
-                _ = kill(command.IsAgentOnly ? child.Pid : -child.Pid, command.Signal);
-            }
-
+            // The program's time is over before it could begin, so it must never begin.
+            child.SetEnded(command.Signal);
             return;
         }
 
-        if (child.Adopted is { } identity)
-        {
-            TakeOver(child, identity);
-            return;
-        }
+        if (TryExecute(command)) return;
+        if (_postponed.Count == 0) _warn($"{child.Spec.Path} has to wait, because the host lacks processes, descriptors or memory");
+        _postponed.Add(command);
+    }
 
-        var error = Spawner.Spawn(child);
+    private void RetryPostponed()
+    {
+        if (Environment.TickCount64 < _retryAtMs) return;
+        while (_postponed.Count > 0 && TryExecute(_postponed[0])) _postponed.RemoveAt(0);
+        _retryAtMs = Environment.TickCount64 + Shortage.PauseMs;
+    }
+
+    /// <summary>Returns false if a shortage keeps the command from being carried out.</summary>
+    private bool TryExecute(HostCommand command)
+    {
+        var child = command.Child;
+        try
+        {
+            if (command.Signal != 0) SendSignal(command);
+            else if (child.Adopted is { } identity) TakeOver(child, identity);
+            else return TrySpawn(child);
+            return true;
+        }
+        catch (IOException error) when (Shortage.Is(error))
+        {
+            if (command.Signal == 0) CloseAll(child);
+            return false;
+        }
+    }
+
+    private static void SendSignal(HostCommand command)
+    {
+        var child = command.Child;
+
+        // Not reaped, so the pid is still this program's; the group may have gone before its members' leader is reaped.
+        if (child.Pid > 0 && (child.Adopted is not { } adopted || ProcessTable.IsAlive(adopted)))
+        {
+            _ = kill(command.IsAgentOnly ? child.Pid : -child.Pid, command.Signal);
+        }
+    }
+
+    private bool TrySpawn(ChildProcess child)
+    {
+        var error = Spawn(child);
         for (var attempt = 1; error == ETXTBSY && attempt < BusyAttemptsMax; attempt++)
         {
             // Somebody still has the agent open for writing: an upgrade, or a thread of ours between fork and exec.
             CloseAll(child);
             _ = poll(null, 0, BusyPauseMs);
-            error = Spawner.Spawn(child);
+            error = Spawn(child);
         }
 
         if (error != 0)
         {
             CloseAll(child);
+            if (Shortage.Is(error)) return false;
             child.SetSpawnError(error);
-            return;
+            return true;
         }
 
         _children.Add(child);
+        return true;
     }
 
     private void TakeOver(ChildProcess child, ProcessIdentity identity)
@@ -226,11 +265,17 @@ internal sealed unsafe class ProcessHost : IDisposable
             if (child.InFd >= 0) fds[count++] = new PollFd { Fd = child.InFd, Events = POLLOUT };
         }
 
-        var timeoutMs = isPidFdMissing ? FallbackPollMs : -1;
+        var timeoutMs = isPidFdMissing || _postponed.Count > 0 ? FallbackPollMs : -1;
         if (!_commands.IsEmpty || !_yieldingCommands.IsEmpty) timeoutMs = 0;
         int ready;
         fixed (PollFd* first = fds) ready = poll(first, (nuint)count, timeoutMs);
-        if (ready < 0) return;
+        if (ready < 0)
+        {
+            // The kernel lacks memory, or the limit of descriptors was lowered. The pause keeps this thread from spinning.
+            if (LastError != EINTR) _ = poll(null, 0, FallbackPollMs);
+            return;
+        }
+
         if (fds[0].Revents != 0) ReadWake();
         var next = 1;
         for (var index = 0; index < _children.Count; index++)

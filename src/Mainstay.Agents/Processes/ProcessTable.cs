@@ -36,6 +36,7 @@ internal readonly record struct ProcessIdentity(int Pid, long StartTime)
 internal readonly record struct ProcessStatus(ProcessIdentity Identity, bool IsZombie, int Parent, int Group, int WaitStatus);
 
 /// <summary>What <c>/proc</c> says of processes.</summary>
+/// <remarks>A <see cref="Shortage"/> is thrown, because a process that cannot be read for that reason may well be running.</remarks>
 internal static class ProcessTable
 {
     // Fields of /proc/PID/stat, counted from the one after the program's name.
@@ -119,7 +120,7 @@ internal static class ProcessTable
         {
             return Encoding.UTF8.GetString(File.ReadAllBytes(path));
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException && !Shortage.Is(e))
         {
             return string.Empty;
         }

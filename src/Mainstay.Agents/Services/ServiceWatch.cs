@@ -24,7 +24,8 @@ internal sealed unsafe class ServiceWatch : IDisposable
     private readonly List<ServiceProcess> _services = [];
     private readonly PosixSignalRegistration _childSignal;
     private readonly int _wakeFd = eventfd(0, EFD_FLAGS);
-    private readonly Thread _thread;
+    private readonly Task<Thread> _thread;
+    private volatile bool _isEnding;
     private volatile bool _isDisposed;
 
     /// <summary>Begins to watch.</summary>
@@ -42,8 +43,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
         }
 
         _childSignal = PosixSignalRegistration.Create(PosixSignal.SIGCHLD, _ => Wake());
-        _thread = new Thread(Run) { IsBackground = true, Name = "services" };
-        _thread.Start();
+        _thread = Shortage.StartThreadAsync("services", Run);
     }
 
     /// <summary>An agent has run for a resource: what began meanwhile and does not say whose it is may be the resource's.</summary>
@@ -67,9 +67,10 @@ internal sealed unsafe class ServiceWatch : IDisposable
     /// <summary>Ends the thread; the services run on.</summary>
     public void Dispose()
     {
+        _isEnding = true;
         _childSignal.Dispose();
         Post(() => _isDisposed = true);
-        _thread.Join();
+        if (_thread.IsCompletedSuccessfully) _thread.Result.Join();
         _ = close(_wakeFd);
         _ = prctl(PR_SET_CHILD_SUBREAPER, 0, 0, 0, 0);
     }
@@ -88,19 +89,37 @@ internal sealed unsafe class ServiceWatch : IDisposable
 
     private void Run()
     {
-        Find();
-        foreach (var (identity, resource) in _file.Load()) Watch(identity, resource);
+        Persist(Find);
+        foreach (var (identity, resource) in _file.Load()) Persist(() => Watch(identity, resource));
         while (true)
         {
-            while (_commands.TryDequeue(out var command)) command();
+            while (_commands.TryDequeue(out var command)) Persist(command);
             if (_isDisposed) break;
-            Find();
-            Bury();
+            Persist(Find);
+            Persist(Bury);
             _file.Save(_services);
             Wait();
         }
 
         foreach (var service in _services) _ = close(service.PidFd);
+    }
+
+    /// <summary>Repeats a step that a shortage keeps from reading /proc.</summary>
+    private void Persist(Action step)
+    {
+        while (true)
+        {
+            try
+            {
+                step();
+                return;
+            }
+            catch (IOException error) when (Shortage.Is(error))
+            {
+                if (_isEnding) return;
+                _ = poll(null, 0, Shortage.PauseMs);
+            }
+        }
     }
 
     /// <summary>Takes in what the kernel has given this process since the last look.</summary>
@@ -111,8 +130,8 @@ internal sealed unsafe class ServiceWatch : IDisposable
             if (_services.Exists(s => s.Identity.Pid == pid) || ProcessTable.Read(pid) is not { } status) continue;
             var service = Open(status.Identity, isOurs: true);
             service.HasEnded = status.IsZombie;
-            service.ReadResource();
             _services.Add(service);
+            service.ReadResource();
         }
     }
 
@@ -123,8 +142,8 @@ internal sealed unsafe class ServiceWatch : IDisposable
         {
             service = Open(identity, isOurs: false);
             if (service.PidFd < 0) return;
-            service.HasEnded = !ProcessTable.IsAlive(identity);
             _services.Add(service);
+            service.HasEnded = !ProcessTable.IsAlive(identity);
         }
 
         service.Resources.Add(resource);
@@ -141,7 +160,10 @@ internal sealed unsafe class ServiceWatch : IDisposable
         for (var i = _services.Count - 1; i >= 0; i--)
         {
             var service = _services[i];
-            if (!service.HasEnded || !IsGone(service)) continue;
+
+            // A child without a descriptor announces its end only by SIGCHLD.
+            var mayHaveEnded = service.HasEnded || service.PidFd < 0;
+            if (!mayHaveEnded || !IsGone(service)) continue;
             _services.RemoveAt(i);
             if (service.PidFd >= 0) _ = close(service.PidFd);
             foreach (var resource in service.Resources) _ended(resource);
