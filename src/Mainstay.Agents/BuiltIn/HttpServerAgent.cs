@@ -88,10 +88,22 @@ internal sealed class HttpServerAgent : IBuiltInAgent
                 ? identity
                 : null;
         }
-        catch (IOException)
+        catch (IOException error) when (!Shortage.Is(error))
         {
             return null;
         }
+    }
+
+    private static string[] NamingArguments(BuiltInCall call, string file) =>
+        ["--state", file, "--node", call.Runtime.Options.NodeName, "--resource", call.ResourceId];
+
+    /// <summary>Finds the servers whose state file was deleted, or is not written yet.</summary>
+    private static List<ProcessIdentity> SearchServers(BuiltInCall call, string file)
+    {
+        var naming = NamingArguments(call, file);
+        return [.. ProcessTable.List().Where(IsServer).Select(ProcessTable.Identify).OfType<ProcessIdentity>()];
+
+        bool IsServer(int pid) => ProcessTable.CommandLine(pid).TakeLast(naming.Length).SequenceEqual(naming, StringComparer.Ordinal);
     }
 
     private static async Task<RunOutcome> StartAsync(BuiltInCall call, string file, CancellationToken cancellationToken)
@@ -113,11 +125,27 @@ internal sealed class HttpServerAgent : IBuiltInAgent
             Arguments =
             [
                 .. command.Skip(1), "agent-service", "http", "--ip", address.Address.ToString(), "--port", address.Port.ToString(),
-                "--state", file, "--node", call.Runtime.Options.NodeName, "--resource", call.ResourceId,
+                .. NamingArguments(call, file),
             ],
             Environment = call.Runtime.Environment.Base,
             IsService = true,
         });
+        try
+        {
+            return await AwaitServerAsync(call, service, file, errorFile, cancellationToken);
+        }
+        catch
+        {
+            // The server would otherwise come up after the stop that follows this start.
+            service.Signal(NativeMethods.SIGKILL, isAgentOnly: false);
+            await service.Exited;
+            throw;
+        }
+    }
+
+    private static async Task<RunOutcome> AwaitServerAsync(
+        BuiltInCall call, ChildProcess service, string file, string errorFile, CancellationToken cancellationToken)
+    {
         while (true)
         {
             if (service.Exited.IsCompleted) return await FailedStartAsync(service, errorFile, cancellationToken);
@@ -149,9 +177,10 @@ internal sealed class HttpServerAgent : IBuiltInAgent
     /// <summary>SIGTERM; SIGKILL when two thirds of the action's time are gone.</summary>
     private static async Task<RunOutcome> StopAsync(BuiltInCall call, string file, CancellationToken cancellationToken)
     {
-        if (RunningServer(file) is { } server)
+        var killAt = call.Runtime.Elapsed() + (call.Timeout * 2 / 3);
+        var servers = RunningServer(file) is { } noted ? [noted] : SearchServers(call, file);
+        foreach (var server in servers)
         {
-            var killAt = call.Runtime.Elapsed() + (call.Timeout * 2 / 3);
             ProcessTable.Signal(server, NativeMethods.SIGTERM);
             while (ProcessTable.IsAlive(server))
             {
@@ -182,7 +211,7 @@ internal sealed class HttpServerAgent : IBuiltInAgent
         {
             return RunOutcome.Done(OcfExitCode.Generic, $"server {server.Pid} does not answer on {address} in time");
         }
-        catch (System.Net.Sockets.SocketException e)
+        catch (System.Net.Sockets.SocketException e) when (!Shortage.Is(e))
         {
             return RunOutcome.Done(OcfExitCode.Generic, $"server {server.Pid} cannot be reached on {address}: {e.Message}");
         }
