@@ -11,6 +11,8 @@ namespace Mainstay.Agents;
 /// </summary>
 public sealed class AgentRuntime : IAsyncDisposable
 {
+    private const int LoggedLinesMax = 100;
+
     /// <summary>A short failover goal makes the ring impatient, but it makes no restart of a service or a network card faster.</summary>
     private static readonly TimeSpan ToleratedPauseMin = TimeSpan.FromSeconds(3);
 
@@ -62,7 +64,7 @@ public sealed class AgentRuntime : IAsyncDisposable
 
     internal TimeProvider Time => Options.Time;
 
-    /// <summary>Stops the helper threads. Agents still running are left alone.</summary>
+    /// <summary>Stops the helper threads. Running alerts are killed, and other agents are left alone.</summary>
     public async ValueTask DisposeAsync()
     {
         Processes.Dispose();
@@ -70,7 +72,25 @@ public sealed class AgentRuntime : IAsyncDisposable
         await _systemd.DisposeAsync();
     }
 
-    internal void Log(AgentLogLevel level, string subject, string message) => Options.Log(new AgentLogEntry(level, subject, message));
+    internal void Log(AgentLogLevel level, string subject, string message) =>
+        Options.Log(new AgentLogEntry(level, subject, LongText.Shorten(message)));
+
+    /// <summary>Logs the first lines of a program's output.</summary>
+    internal void LogLines(AgentLogLevel level, string subject, string text)
+    {
+        var count = 0;
+        foreach (var line in text.AsSpan().EnumerateLines())
+        {
+            if (line.IsWhiteSpace()) continue;
+            if (++count > LoggedLinesMax)
+            {
+                Log(level, subject, "(more output was left out)");
+                return;
+            }
+
+            Log(level, subject, line.ToString());
+        }
+    }
 
     /// <summary>Monotonic time since the first use of the clock.</summary>
     internal TimeSpan Elapsed() => Time.GetElapsedTime(0);

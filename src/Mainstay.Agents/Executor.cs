@@ -20,8 +20,6 @@ namespace Mainstay.Agents;
 /// </remarks>
 public sealed class Executor : IAsyncDisposable
 {
-    private const int LoggedLinesMax = 100;
-
     /// <summary>How long a short action's result waits for meta-data that was asked for beside it.</summary>
     private static readonly TimeSpan MetadataPatience = TimeSpan.FromSeconds(1);
 
@@ -267,6 +265,7 @@ public sealed class Executor : IAsyncDisposable
     {
         var fetch = FetchMetadata(begin.Action);
         var outcome = await run.Outcome;
+        outcome = outcome with { ExitReason = LongText.Shorten(outcome.ExitReason) };
         if (begin.Action.Name is not ("monitor" or "stop" or "notify"))
         {
             var period = RunPeriod.Since(begin.StartedAt.Elapsed, Runtime.Elapsed, ProcessTable.Now);
@@ -312,23 +311,7 @@ public sealed class Executor : IAsyncDisposable
 
     private void LogOutput(ActionResult result)
     {
-        LogLines(AgentLogLevel.Information, result.Action.Key, result.StandardError);
-        LogLines(AgentLogLevel.Debug, result.Action.Key, result.StandardOutput);
-    }
-
-    private void LogLines(AgentLogLevel level, string subject, string text)
-    {
-        var count = 0;
-        foreach (var line in text.AsSpan().EnumerateLines())
-        {
-            if (line.IsWhiteSpace()) continue;
-            if (++count > LoggedLinesMax)
-            {
-                Runtime.Log(level, subject, "(more output was left out)");
-                return;
-            }
-
-            Runtime.Log(level, subject, line.ToString());
-        }
+        Runtime.LogLines(AgentLogLevel.Information, result.Action.Key, result.StandardError);
+        Runtime.LogLines(AgentLogLevel.Debug, result.Action.Key, result.StandardOutput);
     }
 }

@@ -56,11 +56,12 @@ public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser,
             Arguments = command[1..],
             Environment = variables,
             OutputLimit = OutputLimit,
+            EndsWithHost = true,
         });
         try
         {
             var exit = await child.Exited.WaitAsync(call.Timeout, time).ConfigureAwait(false);
-            foreach (var line in Lines(exit.StandardError)) runtime.Log(AgentLogLevel.Information, $"alert {call.Id}", line);
+            runtime.LogLines(AgentLogLevel.Information, $"alert {call.Id}", exit.StandardError);
             return Describe(call.Path, exit);
         }
         catch (TimeoutException)
@@ -71,9 +72,6 @@ public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser,
             return $"{call.Path} did not end within {seconds} s and was killed";
         }
     }
-
-    private static IEnumerable<string> Lines(string text) =>
-        text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
     private static string? Describe(string path, ProcessExit exit)
     {

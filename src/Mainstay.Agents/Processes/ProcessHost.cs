@@ -21,6 +21,7 @@ internal sealed unsafe class ProcessHost : IDisposable
     private const int FallbackPollMs = 10;
     private const int BusyAttemptsMax = 20;
     private const int BusyPauseMs = 5;
+    private const int EndWaitMs = 1000;
 
     /// <summary>
     /// Programs that have ended are reaped between so many starts. Each start has to close the descriptors of all programs that
@@ -75,13 +76,14 @@ internal sealed unsafe class ProcessHost : IDisposable
         return child;
     }
 
-    /// <summary>Ends the thread. Programs still running are left alone, unwatched.</summary>
+    /// <summary>Ends the thread. Programs still running are left alone, unless they end with their host.</summary>
     public void Dispose()
     {
         if (_isDisposed) return;
         _isDisposed = true;
         Wake();
         if (_thread is null) _ = close(_wakeFd);
+        else if (_thread.IsCompletedSuccessfully) _thread.Result.Join(EndWaitMs);
     }
 
     internal void Post(HostCommand command)
@@ -121,6 +123,7 @@ internal sealed unsafe class ProcessHost : IDisposable
 
         foreach (var child in _children)
         {
+            if (child.Spec.EndsWithHost) SendSignal(new HostCommand(child, SIGKILL, IsAgentOnly: false));
             child.Output.Leave();
             child.Error.Leave();
             CloseAll(child);

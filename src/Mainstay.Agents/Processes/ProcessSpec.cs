@@ -28,6 +28,9 @@ internal sealed record ProcessSpec
     /// <summary>The program can go on writing when this process has died (<see cref="OutputPipe"/>).</summary>
     public bool OutlivesHost { get; init; }
 
+    /// <summary>The program is killed when its host is disposed, because nobody would enforce its timeout afterwards.</summary>
+    public bool EndsWithHost { get; init; }
+
     /// <summary>
     /// Other programs start first. On an overloaded host, the time of a stop could otherwise run out behind waiting probes.
     /// </summary>

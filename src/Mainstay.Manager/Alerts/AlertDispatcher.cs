@@ -12,8 +12,8 @@ namespace Mainstay.Manager.Alerts;
 /// </summary>
 internal sealed class AlertDispatcher(Func<AlertCall, Task<string?>> run, TimeProvider time, ILogger logger)
 {
-    /// <summary>Time beyond the longest limit of a running agent that the end of the manager allows for its end.</summary>
-    private static readonly TimeSpan EndReserve = TimeSpan.FromSeconds(5);
+    /// <summary>How long an ending manager waits for alerts. The other nodes fence this one if its next manager comes too late.</summary>
+    private static readonly TimeSpan EndWait = TimeSpan.FromSeconds(5);
 
     private readonly Channel<(CoreOutput Output, DateTimeOffset Time)> _inputs =
         Channel.CreateUnbounded<(CoreOutput, DateTimeOffset)>(new UnboundedChannelOptions { SingleReader = true });
@@ -42,7 +42,7 @@ internal sealed class AlertDispatcher(Func<AlertCall, Task<string?>> run, TimePr
         }
     }
 
-    /// <summary>Takes nothing more, and waits for the agents that run: each ends within its limit.</summary>
+    /// <summary>Takes nothing more, and waits a few seconds for the calls that are left.</summary>
     /// <param name="running">The task of <see cref="RunAsync"/>.</param>
     /// <param name="hurry">Ends the wait.</param>
     public async Task EndAsync(Task running, CancellationToken hurry)
@@ -50,10 +50,9 @@ internal sealed class AlertDispatcher(Func<AlertCall, Task<string?>> run, TimePr
         _inputs.Writer.TryComplete();
         await running.ConfigureAwait(false);
         if (_lanes.IsEmpty) return;
-        var limit = _lanes.Values.Max(lane => lane.LongestTimeout) + EndReserve;
         try
         {
-            await Task.WhenAll(_lanes.Values.Select(lane => lane.EndAsync())).WaitAsync(limit, time, hurry).ConfigureAwait(false);
+            await Task.WhenAll(_lanes.Values.Select(lane => lane.EndAsync())).WaitAsync(EndWait, time, hurry).ConfigureAwait(false);
         }
         catch (Exception exception) when (exception is TimeoutException or OperationCanceledException)
         {

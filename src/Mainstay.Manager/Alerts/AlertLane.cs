@@ -40,14 +40,7 @@ internal sealed class AlertLane
         _pump = PumpAsync();
     }
 
-    /// <summary>The longest time limit of a call so far.</summary>
-    public TimeSpan LongestTimeout { get; private set; }
-
-    public void Add(AlertCall call)
-    {
-        if (call.Timeout > LongestTimeout) LongestTimeout = call.Timeout;
-        _waiting.Writer.TryWrite(call);
-    }
+    public void Add(AlertCall call) => _waiting.Writer.TryWrite(call);
 
     /// <summary>Takes nothing more; completes when the last call has ended.</summary>
     public async Task EndAsync()
