@@ -60,7 +60,7 @@ public sealed class Executor : IAsyncDisposable
         runtime.Addresses = new AddressWatch(runtime.Elapsed, LookAt, message => runtime.Log(AgentLogLevel.Warning, "addresses", message));
         if (runtime.Options.ServiceFile is { } file)
         {
-            runtime.Services = new ServiceWatch(file, LookAt, message => runtime.Log(AgentLogLevel.Warning, "services", message));
+            runtime.Services = new ServiceWatch(file, HandleEnd, message => runtime.Log(AgentLogLevel.Warning, "services", message));
         }
 
         _inputs.Writer.TryWrite(AdoptRuns);
@@ -130,6 +130,19 @@ public sealed class Executor : IAsyncDisposable
 
     /// <summary>Something has happened to a resource: monitors it ahead of time.</summary>
     private void LookAt(string resource) => _inputs.Writer.TryWrite((now, effects) => _queue.LookAt(now, resource, effects));
+
+    /// <summary>A monitor in the middle of a restart would fail, although one at its usual time would hardly ever notice.</summary>
+    private void HandleEnd(ServiceProcess service)
+    {
+        var delay = service.MayComeBack ? Runtime.ToleratedPause : TimeSpan.Zero;
+        foreach (var resource in service.Resources) _ = LookLaterAsync(resource, delay);
+    }
+
+    private async Task LookLaterAsync(string resource, TimeSpan delay)
+    {
+        await Task.Delay(delay, Runtime.Time);
+        LookAt(resource);
+    }
 
     private Task<T> AskAsync<T>(Func<Moment, List<QueueEffect>, T> question, T afterDisposal)
     {

@@ -8,6 +8,11 @@ namespace Mainstay.Agents.Services;
 /// <param name="isOurs">This process is its parent by now, and has to reap it.</param>
 internal sealed class ServiceProcess(ProcessIdentity identity, bool isOurs)
 {
+    private const int SignalMask = 0x7f;
+    private const int SIGHUP = 1;
+    private const int SIGINT = 2;
+    private const int SIGQUIT = 3;
+
     public ProcessIdentity Identity { get; } = identity;
 
     public bool IsOurs { get; } = isOurs;
@@ -22,6 +27,15 @@ internal sealed class ServiceProcess(ProcessIdentity identity, bool isOurs)
     public bool IsCertain { get; private set; }
 
     public bool HasEnded { get; set; }
+
+    /// <summary>How it ended, as <c>waitpid</c> tells it; null if that is not known.</summary>
+    public int? WaitStatus { get; set; }
+
+    /// <summary>It is the service of a built-in agent, which nothing but the cluster starts.</summary>
+    public bool IsBuiltIn { get; set; }
+
+    /// <summary>Whether its end may be the first half of a restart, as by logrotate. A crash is not.</summary>
+    public bool MayComeBack => !IsBuiltIn && (WaitStatus & SignalMask) is null or 0 or SIGHUP or SIGINT or SIGQUIT or NativeMethods.SIGTERM;
 
     /// <summary>Reads the resource that its agent ran for, which stands in the environment of whatever an agent starts.</summary>
     public void ReadResource()

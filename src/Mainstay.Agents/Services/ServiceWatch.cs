@@ -19,7 +19,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
     private const int ReapPollMs = 5;
 
     private readonly ServiceFile _file;
-    private readonly Action<string> _ended;
+    private readonly Action<ServiceProcess> _ended;
     private readonly ConcurrentQueue<Action> _commands = new();
     private readonly List<ServiceProcess> _services = [];
     private readonly PosixSignalRegistration _childSignal;
@@ -30,9 +30,9 @@ internal sealed unsafe class ServiceWatch : IDisposable
 
     /// <summary>Begins to watch.</summary>
     /// <param name="path">File that remembers what is watched.</param>
-    /// <param name="ended">Gets the resource that a dead process belonged to, on the watch's thread.</param>
+    /// <param name="ended">Gets a process that has ended, on the watch's thread.</param>
     /// <param name="warn">Takes what the log should say.</param>
-    public ServiceWatch(string path, Action<string> ended, Action<string> warn)
+    public ServiceWatch(string path, Action<ServiceProcess> ended, Action<string> warn)
     {
         _file = new ServiceFile(path, warn);
         _ended = ended;
@@ -62,7 +62,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
     }
 
     /// <summary>Watches a service that this process has started itself and reaps elsewhere.</summary>
-    public void Add(string resource, ProcessIdentity identity) => Post(() => Watch(identity, resource));
+    public void Add(string resource, ProcessIdentity identity) => Post(() => Watch(identity, resource, isBuiltIn: true));
 
     /// <summary>Ends the thread; the services run on.</summary>
     public void Dispose()
@@ -90,7 +90,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
     private void Run()
     {
         Persist(Find);
-        foreach (var (identity, resource) in _file.Load()) Persist(() => Watch(identity, resource));
+        foreach (var (identity, resource) in _file.Load()) Persist(() => Watch(identity, resource, isBuiltIn: false));
         while (true)
         {
             while (_commands.TryDequeue(out var command)) Persist(command);
@@ -135,7 +135,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
         }
     }
 
-    private void Watch(ProcessIdentity identity, string resource)
+    private void Watch(ProcessIdentity identity, string resource, bool isBuiltIn)
     {
         var service = _services.Find(s => s.Identity == identity);
         if (service is null)
@@ -146,6 +146,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
             service.HasEnded = !ProcessTable.IsAlive(identity);
         }
 
+        service.IsBuiltIn |= isBuiltIn;
         service.Resources.Add(resource);
     }
 
@@ -166,14 +167,21 @@ internal sealed unsafe class ServiceWatch : IDisposable
             if (!mayHaveEnded || !IsGone(service)) continue;
             _services.RemoveAt(i);
             if (service.PidFd >= 0) _ = close(service.PidFd);
-            foreach (var resource in service.Resources) _ended(resource);
+            _ended(service);
         }
     }
 
     private static bool IsGone(ServiceProcess service)
     {
-        int status;
-        if (service.IsOurs) return waitpid(service.Identity.Pid, &status, WNOHANG) != 0;
+        if (service.IsOurs)
+        {
+            int status;
+            var reaped = waitpid(service.Identity.Pid, &status, WNOHANG);
+            if (reaped > 0) service.WaitStatus = status;
+            return reaped != 0;
+        }
+
+        if (ForeignExit.TryRead(service.Identity, service.PidFd, out var foreignStatus)) service.WaitStatus ??= foreignStatus;
         return ProcessTable.Read(service.Identity.Pid)?.Identity != service.Identity;
     }
 
