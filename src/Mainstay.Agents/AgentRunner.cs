@@ -128,25 +128,10 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
         });
     }
 
-    private TaskRun BeginSystemd(ResourceAction action) => new(token => SystemdActions.RunAsync(runtime.Systemd, action, token));
+    private TaskRun BeginSystemd(ResourceAction action) => new(token => new SystemdActions(runtime, action, token).RunAsync());
 
-    private IAgentRun BeginService(BeginRun begin)
-    {
-        var action = begin.Action;
-        if (runtime.Catalog.FindLsb(action.Agent.Type) is not null) return BeginLsb(begin);
-        return new TaskRun(async token =>
-        {
-            if (await runtime.Systemd.ExistsAsync(action.Agent.Type, token))
-            {
-                return await SystemdActions.RunAsync(runtime.Systemd, action, token);
-            }
-
-            return RunOutcome.Failed(
-                OcfExitCode.NotInstalled,
-                ExecutionStatus.NotInstalled,
-                $"{action.Agent} is not installed: neither {runtime.Catalog.LsbPath(action.Agent.Type)} nor a systemd unit of that name");
-        });
-    }
+    private IAgentRun BeginService(BeginRun begin) =>
+        runtime.Catalog.FindLsb(begin.Action.Agent.Type) is null ? BeginSystemd(begin.Action) : BeginLsb(begin);
 
     private RunOutcome Judge(ResourceAction action, ProcessExit exit, Func<int, int> map)
     {

@@ -99,6 +99,8 @@ internal sealed partial class ActionQueue
             (exitCode, status, reason) = (OcfExitCode.Generic, ExecutionStatus.Timeout, TimeoutReason(action, timeout));
         }
 
+        // The cluster would count "pending" as a failure. A unit that is being restarted keeps its last result meanwhile.
+        if (status == ExecutionStatus.Pending && entry.LastResult is { } last) (exitCode, status) = last;
         if (action.Name == "notify") (exitCode, status, reason) = (OcfExitCode.Success, ExecutionStatus.Done, string.Empty);
         memory.Observe(action, entry.RunParameters, exitCode, status);
         if (entry.LastResult != (exitCode, status)) entry.ResultChangeTime = entry.StartedAt.UnixSeconds;

@@ -13,7 +13,7 @@ internal static unsafe class OwnUnit
         nint bus = 0;
         try
         {
-            if (sd_bus_open_system(&bus) < 0) return null;
+            if (SystemdSocket.Open(&bus) < 0) return null;
             LimitWait(bus);
             ulong value;
             var result = sd_bus_get_property_trivial(

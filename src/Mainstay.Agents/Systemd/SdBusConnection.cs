@@ -20,6 +20,9 @@ internal enum ReplyShape
     /// <summary>One variant with a truth value in it: <c>true</c> or <c>false</c>.</summary>
     VariantBoolean,
 
+    /// <summary>One variant with a process id in it.</summary>
+    VariantProcessId,
+
     /// <summary>One variant with a unit's conditions: those that are not met, as the unit's file writes them.</summary>
     FailedConditions,
 
@@ -40,7 +43,7 @@ internal sealed record BusReply(string ErrorName, string ErrorMessage, IReadOnly
 }
 
 /// <summary>
-/// One connection to the system bus on one thread of its own. Calls are asynchronous: requests are queued to the thread, replies found by
+/// One connection to systemd on one thread of its own. Calls are asynchronous: requests are queued to the thread, replies found by
 /// their cookie. A lost connection fails what is pending and ends the thread; the owner makes a new one.
 /// </summary>
 internal sealed unsafe class SdBusConnection : IDisposable
@@ -49,6 +52,7 @@ internal sealed unsafe class SdBusConnection : IDisposable
 
     private readonly Action<string, string> _jobRemoved;
     private readonly Action<string> _unitChanged;
+    private readonly Action _lost;
     private readonly ConcurrentQueue<(BusCall Call, TaskCompletionSource<BusReply> Reply)> _requests = new();
     private readonly Dictionary<ulong, (ReplyShape Shape, TaskCompletionSource<BusReply> Reply)> _pending = [];
     private readonly int _wakeFd;
@@ -57,8 +61,9 @@ internal sealed unsafe class SdBusConnection : IDisposable
     private bool _isClosed;
     private volatile bool _isStopping;
 
-    private SdBusConnection(nint bus, int wakeFd, Action<string, string> jobRemoved, Action<string> unitChanged)
+    private SdBusConnection(nint bus, int wakeFd, Action<string, string> jobRemoved, Action<string> unitChanged, Action lost)
     {
+        _lost = lost;
         _unitChanged = unitChanged;
         _bus = bus;
         _wakeFd = wakeFd;
@@ -70,22 +75,31 @@ internal sealed unsafe class SdBusConnection : IDisposable
     /// <summary>Connects. Null and a reason where there is no bus.</summary>
     /// <param name="jobRemoved">Called on the bus thread with job path and result.</param>
     /// <param name="unitChanged">Called on the bus thread with the path of a unit whose properties have changed.</param>
+    /// <param name="lost">Called on the bus thread when the other side has ended the connection.</param>
     /// <param name="problem">Why there is no connection.</param>
-    public static SdBusConnection? TryOpen(Action<string, string> jobRemoved, Action<string> unitChanged, out string problem)
+    public static SdBusConnection? TryOpen(Action<string, string> jobRemoved, Action<string> unitChanged, Action lost, out string problem)
     {
         problem = string.Empty;
         try
         {
             nint bus;
-            var result = sd_bus_open_system(&bus);
+            var result = SystemdSocket.Open(&bus);
             if (result < 0)
             {
-                problem = $"the system bus cannot be reached: {Marshal.GetPInvokeErrorMessage(-result)}";
+                problem = $"systemd cannot be reached: {Marshal.GetPInvokeErrorMessage(-result)}";
                 return null;
             }
 
-            var connection = new SdBusConnection(bus, NativeMethods.eventfd(0, NativeMethods.EFD_FLAGS), jobRemoved, unitChanged);
-            new Thread(connection.Run) { IsBackground = true, Name = "systemd bus" }.Start();
+            var wakeFd = NativeMethods.eventfd(0, NativeMethods.EFD_FLAGS);
+            if (wakeFd < 0)
+            {
+                problem = $"systemd cannot be reached: {Marshal.GetLastPInvokeErrorMessage()}";
+                sd_bus_flush_close_unref(bus);
+                return null;
+            }
+
+            var connection = new SdBusConnection(bus, wakeFd, jobRemoved, unitChanged, lost);
+            _ = Shortage.StartThreadAsync("systemd bus", connection.Run);
             return connection;
         }
         catch (DllNotFoundException)
@@ -143,6 +157,7 @@ internal sealed unsafe class SdBusConnection : IDisposable
         }
 
         Close();
+        if (!_isStopping) _lost();
     }
 
     private bool Wait()
@@ -232,6 +247,9 @@ internal sealed unsafe class SdBusConnection : IDisposable
                 var isTrue = ReadNumber(message, 'b') != 0;
                 _ = sd_bus_message_exit_container(message);
                 return [isTrue ? "true" : "false"];
+            case ReplyShape.VariantProcessId:
+                if (sd_bus_message_enter_container(message, (byte)'v', "u") <= 0) return ["0"];
+                return [$"{ReadNumber(message, 'u')}"];
             case ReplyShape.FailedConditions:
                 return ReadFailedConditions(message);
             case ReplyShape.UnitFiles:

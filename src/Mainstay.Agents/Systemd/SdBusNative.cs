@@ -23,6 +23,15 @@ internal static unsafe partial class SdBusNative
     internal static partial int sd_bus_open_system(nint* bus);
 
     [LibraryImport(Library)]
+    internal static partial int sd_bus_new(nint* bus);
+
+    [LibraryImport(Library, StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial int sd_bus_set_address(nint bus, string address);
+
+    [LibraryImport(Library)]
+    internal static partial int sd_bus_start(nint bus);
+
+    [LibraryImport(Library)]
     internal static partial nint sd_bus_flush_close_unref(nint bus);
 
     [LibraryImport(Library)]

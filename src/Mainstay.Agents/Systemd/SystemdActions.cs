@@ -1,77 +1,75 @@
+using Mainstay.Agents.Processes;
 using Mainstay.Agents.Queueing;
 
 namespace Mainstay.Agents.Systemd;
 
 /// <summary>What the actions of a <c>systemd</c> resource do (spec/agents.md section 8).</summary>
-internal static class SystemdActions
+/// <remarks>An instance carries out one action.</remarks>
+internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action, CancellationToken cancellationToken)
 {
     private const string DropInName = "50-mainstay.conf";
     private const string ReferenceDropInName = "50-pacemaker.conf";
 
-    private static readonly TimeSpan ProbePause = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan BusPause = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan BusPatience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(100);
+
+    private readonly SystemdManager _systemd = runtime.Systemd;
+    private readonly string _unit = SystemdManager.UnitName(action.Agent.Type);
+    private readonly UnitLife _life = runtime.Systemd.LifeOf(action.ResourceId);
+    private readonly ActionTime _time = new(
+        runtime.Time, ActionQueue.EffectiveTimeout(action, action.Parameters) ?? DefaultWait, cancellationToken);
+
+    private ProcessIdentity? _mainProcess;
 
     /// <summary>
     /// Carries an action out. Where systemd or the bus goes away meanwhile (an update restarts them) the same is asked again: no action
     /// does anything twice, and a service is not ill because nobody can be asked about it.
     /// </summary>
-    public static async Task<RunOutcome> RunAsync(SystemdManager systemd, ResourceAction action, CancellationToken cancellationToken)
+    public async Task<RunOutcome> RunAsync()
     {
-        var patience = TimeSpan.FromMilliseconds(Math.Min(action.TimeoutMs / 2, BusPatience.TotalMilliseconds));
         while (true)
         {
-            var outcome = await TryAsync(systemd, action, cancellationToken);
+            var outcome = await TryAsync();
             if (outcome.Status != ExecutionStatus.NotConnected) return outcome;
-            if (patience <= TimeSpan.Zero) return outcome with { Status = ExecutionStatus.Error };
-            await Task.Delay(BusPause, cancellationToken);
-            patience -= BusPause;
+            if (_time.IsNearlyOver) return outcome with { Status = ExecutionStatus.Error };
+            await _time.PauseAsync();
         }
     }
 
-    private static async Task<RunOutcome> TryAsync(SystemdManager systemd, ResourceAction action, CancellationToken cancellationToken)
+    private async Task<RunOutcome> TryAsync()
     {
-        var unit = SystemdManager.UnitName(action.Agent.Type);
-        if (!systemd.IsPresent)
+        if (action.Agent.Standard == AgentStandard.Service && await CheckServiceAsync() is { } refusal) return refusal;
+        if (!_systemd.IsPresent)
         {
             return action.Name == "stop"
                 ? RunOutcome.Done(OcfExitCode.Success)
                 : RunOutcome.Failed(
                     OcfExitCode.NotInstalled,
                     ExecutionStatus.NotInstalled,
-                    $"systemd does not run on this node, so {unit} cannot be managed here");
+                    $"systemd does not run on this node, so {_unit} cannot be managed here");
         }
 
-        if (SystemdManager.IsTemplate(unit))
+        if (SystemdManager.IsTemplate(_unit))
         {
             return action.Name == "stop"
                 ? RunOutcome.Done(OcfExitCode.Success)
                 : RunOutcome.Failed(
                     OcfExitCode.NotInstalled,
                     ExecutionStatus.NotInstalled,
-                    $"systemd unit {unit} is a template: name an instance of it, systemd:{unit[..unit.LastIndexOf('.')]}INSTANCE");
+                    $"systemd unit {_unit} is a template: name an instance of it, systemd:{_unit[.._unit.LastIndexOf('.')]}INSTANCE");
         }
 
-        var path = await systemd.LoadUnitAsync(unit, cancellationToken);
-        if (path.IsError) return LoadFailed(action, unit, path);
+        var path = await _systemd.LoadUnitAsync(_unit, cancellationToken);
+        if (path.IsError) return LoadFailed(action, _unit, path);
         switch (action.Name)
         {
             case "monitor" or "status":
-                return await MonitorAsync(systemd, action, path.Values[0], cancellationToken);
+                return await MonitorAsync(path.Values[0]);
             case "start":
-                var state = await systemd.GetPropertyAsync(path.Values[0], "LoadState", cancellationToken);
-                if (!state.IsError && state.Values[0] == "not-found") return NotFound(unit);
-                WriteDropIn(unit);
-                _ = systemd.ReloadAsync(CancellationToken.None);
-                var started = Judge(action, unit, await systemd.RunJobAsync("StartUnit", unit, cancellationToken));
-                return started.ExitCode == OcfExitCode.Success
-                    ? await SkippedAsync(systemd, unit, path.Values[0], cancellationToken) ?? started
-                    : started;
+                return await StartAsync(path.Values[0]);
             case "stop":
-                if (RemoveDropIns(unit)) _ = systemd.ReloadAsync(CancellationToken.None);
-                return Judge(action, unit, await systemd.RunJobAsync("StopUnit", unit, cancellationToken));
+                return await StopAsync(path.Values[0]);
             case "restart":
-                return Judge(action, unit, await systemd.RunJobAsync("RestartUnit", unit, cancellationToken));
+                return Judge(action, _unit, await _systemd.RunJobAsync("RestartUnit", _unit, cancellationToken));
             default:
                 return RunOutcome.Failed(
                     OcfExitCode.Unimplemented, ExecutionStatus.NotSupported, $"systemd units have no action {action.Name}");
@@ -90,46 +88,158 @@ internal static class SystemdActions
         return unit.EndsWith(".service", StringComparison.Ordinal) ? text + "\n[Service]\nRestart=no\n" : text;
     }
 
-    /// <summary>
-    /// To systemd a start is done also if a condition is not met, or the program has ended already. Null: neither is the case.
-    /// </summary>
-    private static async Task<RunOutcome?> SkippedAsync(
-        SystemdManager systemd, string unit, string unitPath, CancellationToken cancellationToken)
-    {
-        var state = await systemd.GetPropertyAsync(unitPath, "ActiveState", cancellationToken);
-        if (state.IsError || state.Values[0] is not ("inactive" or "failed")) return null;
-        var wasMet = await systemd.GetPropertyAsync(unitPath, "ConditionResult", cancellationToken, ReplyShape.VariantBoolean);
-        var failed = await systemd.GetPropertyAsync(unitPath, "Conditions", cancellationToken, ReplyShape.FailedConditions);
+    private static bool IsActive(string state) => state is "active" or "reloading" or "refreshing";
 
-        // systemd forgets a unit that is not active: then it has met no condition, and failed none.
-        return RunOutcome.Done(OcfExitCode.Generic, wasMet.Values is ["false"] && failed.Values is [_, ..]
-            ? $"systemd has not started {unit}: a condition is not met ({string.Join(", ", failed.Values)})"
-            : $"{unit} is {state.Values[0]} after its start: see its journal; a oneshot needs RemainAfterExit=yes");
+    private static bool IsChanging(string state) => state is "activating" or "deactivating";
+
+    private static bool IsDown(string state) => !IsActive(state) && !IsChanging(state);
+
+    /// <summary>Null if a resource of the class <c>service</c> has a unit. A lost connection does not mean that it has none.</summary>
+    private async Task<RunOutcome?> CheckServiceAsync()
+    {
+        if (_systemd.IsPresent)
+        {
+            var path = await _systemd.LoadUnitAsync(SystemdManager.QueryUnitName(action.Agent.Type), cancellationToken);
+            var state = path.IsError ? path : await _systemd.GetPropertyAsync(path.Values[0], "LoadState", cancellationToken);
+            if (IsPassing(state)) return NoConnection(state);
+            if (state.Values is ["loaded" or "masked"]) return null;
+        }
+
+        return RunOutcome.Failed(
+            OcfExitCode.NotInstalled,
+            ExecutionStatus.NotInstalled,
+            $"{action.Agent} is not installed: neither {runtime.Catalog.LsbPath(action.Agent.Type)} nor a systemd unit of that name");
     }
 
-    private static async Task<RunOutcome> MonitorAsync(
-        SystemdManager systemd, ResourceAction action, string unitPath, CancellationToken cancellationToken)
+    private async Task<RunOutcome> StartAsync(string unitPath)
     {
-        if (action.IsRecurring) systemd.Watch(unitPath, action.ResourceId);
+        var loadState = await _systemd.GetPropertyAsync(unitPath, "LoadState", cancellationToken);
+        if (loadState.Values is ["not-found"]) return NotFound(_unit);
+        WriteDropIn(_unit);
+        _ = _systemd.ReloadAsync(CancellationToken.None);
+        var started = Judge(action, _unit, await _systemd.RunJobAsync("StartUnit", _unit, cancellationToken));
+        if (started.ExitCode != OcfExitCode.Success) return started;
+
+        // To systemd a start is done also if a condition is not met, or the program has ended already.
+        var startedAt = runtime.Elapsed();
         while (true)
         {
-            var state = await systemd.GetPropertyAsync(unitPath, "ActiveState", cancellationToken);
+            var state = await ReadStateAsync(unitPath);
+            if (state.Values is [var name] && IsDown(name)) return await ExplainEndAsync(unitPath, name);
+            if (runtime.Elapsed() - startedAt >= _life.ProofTime || _time.IsNearlyOver) break;
+            await _time.PauseAsync();
+        }
+
+        _life.NoteStart(startedAt);
+        return started;
+    }
+
+    private async Task<RunOutcome> ExplainEndAsync(string unitPath, string state)
+    {
+        var wasMet = await _systemd.GetPropertyAsync(unitPath, "ConditionResult", cancellationToken, ReplyShape.VariantBoolean);
+        var failed = await _systemd.GetPropertyAsync(unitPath, "Conditions", cancellationToken, ReplyShape.FailedConditions);
+
+        // systemd forgets a unit that is not active: then it has met no condition, and failed none.
+        if (wasMet.Values is ["false"] && failed.Values is [_, ..])
+        {
+            var conditions = string.Join(", ", failed.Values);
+            return RunOutcome.Done(OcfExitCode.Generic, $"systemd has not started {_unit}: a condition is not met ({conditions})");
+        }
+
+        return RunOutcome.Done(OcfExitCode.Generic, _life.ProofTime > TimeSpan.Zero
+            ? $"{_unit} keeps ending soon after its start: see its journal"
+            : $"{_unit} is {state} after its start: see its journal; a oneshot needs RemainAfterExit=yes");
+    }
+
+    private async Task<RunOutcome> StopAsync(string unitPath)
+    {
+        _life.NoteStop();
+        var main = await _systemd.GetServicePropertyAsync(unitPath, "MainPID", ReplyShape.VariantProcessId, cancellationToken);
+        if (IsPassing(main)) return NoConnection(main);
+        if (main.Values is [var text] && int.TryParse(text, out var pid) && pid > 0) _mainProcess = ProcessTable.Identify(pid);
+        if (RemoveDropIns(_unit)) _ = _systemd.ReloadAsync(CancellationToken.None);
+        while (true)
+        {
+            // Somebody else's start or restart cancels the job, or brings the unit back. The stop is then repeated.
+            var job = await _systemd.RunJobAsync("StopUnit", _unit, cancellationToken);
+            var stopped = Judge(action, _unit, job);
+            if (stopped.ExitCode != OcfExitCode.Success && job.Values is not ["canceled"]) return stopped;
+            var state = await ReadStateAsync(unitPath);
             if (state.IsError) return NoConnection(state);
-            switch (state.Values[0])
+            if (IsDown(state.Values[0])) return await AwaitMainProcessAsync();
+            if (_time.IsNearlyOver)
             {
-                case "active" or "reloading" or "refreshing":
-                    return RunOutcome.Done(OcfExitCode.Success);
-                case "activating" or "deactivating":
-                    if (action.IsRecurring) return Pending();
-                    break;
-                default:
-                    return RunOutcome.Done(OcfExitCode.NotRunning, state.Values[0]);
+                return RunOutcome.Done(OcfExitCode.Generic, $"{_unit} is {state.Values[0]} after its stop: find out what starts it again");
             }
 
-            var tenth = TimeSpan.FromMilliseconds(Math.Max(action.TimeoutMs / 10, 10));
-            await Task.Delay(tenth < ProbePause ? tenth : ProbePause, cancellationToken);
+            await _time.PauseAsync();
         }
     }
+
+    /// <summary>systemd also calls a stop done if it may not kill the service, or has given up on it.</summary>
+    private async Task<RunOutcome> AwaitMainProcessAsync()
+    {
+        while (_mainProcess is { } process && await IsAliveAsync(process))
+        {
+            if (_time.IsNearlyOver)
+            {
+                return RunOutcome.Done(
+                    OcfExitCode.Generic, $"process {process.Pid} of {_unit} still runs after its stop: check KillMode and SendSIGKILL");
+            }
+
+            await _time.PauseAsync();
+        }
+
+        return RunOutcome.Done(OcfExitCode.Success);
+    }
+
+    /// <summary>A shortage is waited out here, because systemd would not name the process to a repeated stop.</summary>
+    private Task<bool> IsAliveAsync(ProcessIdentity process) =>
+        Shortage.RetryAsync(() => Task.FromResult(ProcessTable.IsAlive(process)), cancellationToken);
+
+    /// <summary>Waits for a unit that is changing its state, and gives one that was stopped the tolerated pause to come back.</summary>
+    private async Task<RunOutcome> MonitorAsync(string unitPath)
+    {
+        if (action.IsRecurring) _systemd.Watch(unitPath, action.ResourceId);
+        TimeSpan? downSince = null;
+        while (true)
+        {
+            var reply = await ReadStateAsync(unitPath);
+            if (reply.IsError) return NoConnection(reply);
+            var state = reply.Values[0];
+            if (IsActive(state))
+            {
+                _life.NoteRunning();
+                return RunOutcome.Done(OcfExitCode.Success);
+            }
+
+            if (IsDown(state))
+            {
+                downSince ??= runtime.Elapsed();
+                if (await HasEndedAsync(unitPath, downSince.Value)) return RunOutcome.Done(OcfExitCode.NotRunning, state);
+            }
+            else if (action.IsRecurring && _time.IsNearlyOver)
+            {
+                return Pending();
+            }
+
+            await _time.PauseAsync();
+        }
+    }
+
+    /// <summary>Whether a unit that is down counts as ended. An exit code proves nothing: many programs give one when stopped.</summary>
+    private async Task<bool> HasEndedAsync(string unitPath, TimeSpan downSince)
+    {
+        if (!_life.IsRunning) return true;
+        var reply = await _systemd.GetServicePropertyAsync(unitPath, "Result", ReplyShape.VariantString, cancellationToken);
+        var result = reply.IsError ? string.Empty : reply.Values[0];
+        var hasCrashed = result is "signal" or "core-dump" or "oom-kill" or "watchdog";
+        if (!hasCrashed && runtime.Elapsed() - downSince < runtime.ToleratedPause && !_time.IsNearlyOver) return false;
+        _life.NoteEnd(downSince, result);
+        return true;
+    }
+
+    private Task<BusReply> ReadStateAsync(string unitPath) => _systemd.GetPropertyAsync(unitPath, "ActiveState", cancellationToken);
 
     private static RunOutcome Pending() => RunOutcome.Failed(OcfExitCode.Pending, ExecutionStatus.Pending, string.Empty);
 

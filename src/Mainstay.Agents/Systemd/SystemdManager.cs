@@ -1,7 +1,9 @@
+using System.Collections.Concurrent;
+
 namespace Mainstay.Agents.Systemd;
 
 /// <summary>
-/// This node's systemd over the system bus; connects on first use, and again when the connection was lost (spec/agents.md
+/// This node's systemd; connects on first use, and again when the connection was lost (spec/agents.md
 /// section 8).
 /// </summary>
 internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
@@ -14,6 +16,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
     private const string Service = "org.freedesktop.systemd1";
     private const string ManagerPath = "/org/freedesktop/systemd1";
     private const string UnitInterface = "org.freedesktop.systemd1.Unit";
+    private const string ServiceInterface = "org.freedesktop.systemd1.Service";
     private const string JobInterface = "org.freedesktop.systemd1.Job";
     private const string PropertiesInterface = "org.freedesktop.DBus.Properties";
     private const int RememberedJobsMax = 256;
@@ -27,9 +30,10 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
     private readonly Dictionary<string, TaskCompletionSource<string>> _jobs = new(StringComparer.Ordinal);
     private readonly Queue<(string Job, string Result)> _removedJobs = new();
     private readonly Dictionary<string, SortedSet<string>> _watched = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, UnitLife> _lives = new(StringComparer.Ordinal);
     private SdBusConnection? _connection;
 
-    /// <summary>Gets a resource whose unit has changed, on the bus thread.</summary>
+    /// <summary>Gets a resource whose unit may have changed. It must not block.</summary>
     public Action<string>? UnitChanged { get; set; }
 
     /// <summary>Whether systemd runs this host (it need not be reachable).</summary>
@@ -52,6 +56,9 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
         return IsTemplate(unit) ? unit.Insert(unit.LastIndexOf('.'), "pacemaker") : unit;
     }
 
+    /// <summary>What the earlier actions of a resource have seen of its unit.</summary>
+    public UnitLife LifeOf(string resource) => _lives.GetOrAdd(resource, static _ => new UnitLife());
+
     /// <summary>Object path of a unit, or an error.</summary>
     public Task<BusReply> LoadUnitAsync(string unit, CancellationToken cancellationToken) =>
         CallManagerAsync("LoadUnit", [unit], ReplyShape.ObjectPath, cancellationToken);
@@ -60,6 +67,11 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
     public Task<BusReply> GetPropertyAsync(
         string unitPath, string property, CancellationToken cancellationToken, ReplyShape shape = ReplyShape.VariantString) =>
         CallAsync(new BusCall(Service, unitPath, PropertiesInterface, "Get", [UnitInterface, property], shape), cancellationToken);
+
+    /// <summary>A property of a service. Other kinds of unit answer with an error.</summary>
+    public Task<BusReply> GetServicePropertyAsync(
+        string unitPath, string property, ReplyShape shape, CancellationToken cancellationToken) =>
+        CallAsync(new BusCall(Service, unitPath, PropertiesInterface, "Get", [ServiceInterface, property], shape), cancellationToken);
 
     /// <summary>Has changes of a resource's unit told to <see cref="UnitChanged"/>, as long as the connection lasts.</summary>
     public void Watch(string unitPath, string resource)
@@ -170,6 +182,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
         }
     }
 
+    /// <summary>The private socket refuses this call, but sends all signals anyway.</summary>
     private static void AddMatch(SdBusConnection connection, string rule) => _ = connection.CallAsync(new BusCall(
         "org.freedesktop.DBus",
         "/org/freedesktop/DBus",
@@ -183,10 +196,10 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
         problem = string.Empty;
         if (_connection is { IsClosed: false }) return _connection;
         FailJobs();
-        _watched.Clear();
-        _connection = SdBusConnection.TryOpen(HandleJobRemoved, HandleUnitChanged, out problem);
+        EndWatches();
+        _connection = SdBusConnection.TryOpen(HandleJobRemoved, HandleUnitChanged, HandleLost, out problem);
         if (_connection is null) return null;
-        log("connected to the system bus");
+        log("connected to systemd");
         AddMatch(_connection, $"interface='{ManagerInterface}',path='{ManagerPath}'");
         _ = _connection.CallAsync(new BusCall(Service, ManagerPath, ManagerInterface, "Subscribe", [], ReplyShape.Empty));
         return _connection;
@@ -213,6 +226,21 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
         string[] resources;
         lock (_gate) resources = _watched.TryGetValue(unitPath, out var known) ? [.. known] : [];
         foreach (var resource in resources) UnitChanged?.Invoke(resource);
+    }
+
+    private void HandleLost()
+    {
+        lock (_gate)
+        {
+            if (_connection is { IsClosed: true }) EndWatches();
+        }
+    }
+
+    /// <summary>A unit may change unheard until the next connection. Its monitor finds that out, and watches it again.</summary>
+    private void EndWatches()
+    {
+        foreach (var resource in _watched.Values.SelectMany(resources => resources)) UnitChanged?.Invoke(resource);
+        _watched.Clear();
     }
 
     private void HandleJobRemoved(string job, string result)
