@@ -154,6 +154,19 @@ public sealed class ActionQueueTests
     }
 
     [Fact]
+    public void A_unit_that_is_pending_between_two_successes_is_no_news()
+    {
+        _driver.Submit("a", "monitor", 10_000);
+        _driver.Complete("a_monitor_10000");
+        _driver.Advance(10);
+        _driver.Complete("a_monitor_10000", OcfExitCode.Pending, ExecutionStatus.Pending);
+        _driver.Advance(10);
+        _driver.Complete("a_monitor_10000");
+
+        Assert.Equal(OcfExitCode.Success, Assert.Single(_driver.Results).ExitCode);
+    }
+
+    [Fact]
     public void Cancelling_follows_the_states_of_an_action()
     {
         _driver.Submit("a", "start");

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Mainstay.Agents.Processes;
+using Mainstay.Agents.Services;
 
 namespace Mainstay.Agents.Tests;
 
@@ -54,6 +55,16 @@ public sealed class ServiceWatchTests : IAsyncDisposable
 
         Assert.Equal(0, (await _shop.RunAsync(agent, "stop")).ExitCode);
     }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(143 << 8, true)]
+    [InlineData(NativeMethods.SIGTERM, true)]
+    [InlineData(null, true)]
+    [InlineData(NativeMethods.SIGKILL, false)]
+    [InlineData(0x80 | 11, false)]
+    public void Only_a_crash_is_surely_no_restart(int? waitStatus, bool mayComeBack) =>
+        Assert.Equal(mayComeBack, new ServiceProcess(default, isOurs: true) { WaitStatus = waitStatus }.MayComeBack);
 
     private string Watched => File.Exists(_shop.PathOf("services")) ? File.ReadAllText(_shop.PathOf("services")) : string.Empty;
 
