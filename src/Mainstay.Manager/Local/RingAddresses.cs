@@ -22,7 +22,7 @@ internal static class RingAddresses
         var links = await ReadLinksAsync(ring, cancellationToken).ConfigureAwait(false);
         if (links.Count > 0)
         {
-            own = links.Select(link => link.LocalAddress);
+            own = own.Where(text => IPAddress.IsValid(text)).Concat(links.Select(link => link.LocalAddress));
             all = own.Concat(links.Select(link => link.RemoteAddress));
         }
 
