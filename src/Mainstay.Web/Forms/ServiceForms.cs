@@ -228,7 +228,7 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
     private static ChangeStep Create(FormValues values, string part, string agent, IEnumerable<string> parameters) =>
         ChangeStep.Of("resource create", [Id(values, part), "ocf:heartbeat:" + agent, .. parameters]);
 
-    // A start fails on a node without carrier. Without the timeout, the reboot of a switch would ban all nodes for good.
+    // Only a full node lifts the ban for a lost carrier by itself. On a remote node, the timeout does that.
     private static ChangeStep Ip(FormValues values)
     {
         var parameters = values.Word("address").Split('/', 2).Zip(["ip=", "cidr_netmask="], (value, name) => name + value);
