@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Mainstay.Cib;
-using Mainstay.Manager.Storage;
 
 namespace Mainstay.Agents;
 

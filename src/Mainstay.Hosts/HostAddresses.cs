@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.NetworkInformation;
-using Mainstay.Ring;
 
 namespace Mainstay.Hosts;
 

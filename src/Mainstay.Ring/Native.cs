@@ -155,20 +155,8 @@ internal static unsafe partial class Native
     [LibraryImport(LibC, EntryPoint = "geteuid")]
     public static partial uint EffectiveUser();
 
-    [LibraryImport(LibC, EntryPoint = "sched_setscheduler", SetLastError = true)]
-    public static partial int SetScheduler(int process, int policy, int* priority);
-
-    [LibraryImport(LibC, EntryPoint = "sched_get_priority_max")]
-    public static partial int PriorityMax(int policy);
-
     [LibraryImport(LibC, EntryPoint = "sched_get_priority_min")]
     public static partial int PriorityMin(int policy);
-
-    [LibraryImport(LibC, EntryPoint = "setpriority", SetLastError = true)]
-    public static partial int SetNice(int which, uint who, int priority);
-
-    [LibraryImport(LibC, EntryPoint = "mlockall", SetLastError = true)]
-    public static partial int LockMemory(int flags);
 
     /// <summary>Lets hang-ups reach this process though its parent ignored them (<c>nohup</c>): the runtime would leave them
     /// ignored.</summary>

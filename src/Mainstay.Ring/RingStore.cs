@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using Mainstay.Manager.Storage;
 using Microsoft.Win32.SafeHandles;
 
 namespace Mainstay.Ring;

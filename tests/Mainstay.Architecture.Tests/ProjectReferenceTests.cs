@@ -12,14 +12,15 @@ public sealed class ProjectReferenceTests
     private static readonly SortedDictionary<string, string[]> Allowed = new(StringComparer.Ordinal)
     {
         ["Mainstay.Reports"] = [],
+        ["Mainstay.Platform"] = [],
         ["Mainstay.Totem"] = [],
         ["Mainstay.Knet"] = ["Mainstay.Totem"],
         ["Mainstay.Ring.Core"] = ["Mainstay.Totem", "Mainstay.Knet"],
         ["Mainstay.Ring.Client"] = [],
-        ["Mainstay.Ring"] = ["Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Ring.Client"],
+        ["Mainstay.Ring"] = ["Mainstay.Platform", "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Ring.Client"],
         ["Mainstay.Cib"] = ["Mainstay.Reports"],
         ["Mainstay.Scheduler"] = ["Mainstay.Cib"],
-        ["Mainstay.Agents"] = ["Mainstay.Reports"],
+        ["Mainstay.Agents"] = ["Mainstay.Platform", "Mainstay.Reports"],
         ["Mainstay.Configuration"] = ["Mainstay.Reports", "Mainstay.Cib", "Mainstay.Agents"],
         ["Mainstay.Client"] = ["Mainstay.Reports"],
         ["Mainstay.Manager.Core"] = ["Mainstay.Cib", "Mainstay.Scheduler"],
@@ -32,7 +33,7 @@ public sealed class ProjectReferenceTests
         ],
         ["Mainstay.Api"] = ["Mainstay.Reports"],
         ["Mainstay.Web"] = ["Mainstay.Api"],
-        ["Mainstay.Hosts"] = ["Mainstay.Api", "Mainstay.Client", "Mainstay.Ring.Core"],
+        ["Mainstay.Hosts"] = ["Mainstay.Platform", "Mainstay.Api", "Mainstay.Client", "Mainstay.Ring.Core"],
         ["Mainstay.Operations"] =
         [
             "Mainstay.Api", "Mainstay.Configuration", "Mainstay.Hosts", "Mainstay.Manager.Core", "Mainstay.Ring.Client",

@@ -1,4 +1,5 @@
 using System.Net;
+using Mainstay.Platform;
 
 namespace Mainstay.Ring.Tests;
 

@@ -1,3 +1,5 @@
+using Mainstay.Platform;
+
 namespace Mainstay.Ring.Tests;
 
 /// <summary>Privileges that are wanted, and what is said where they are not granted.</summary>

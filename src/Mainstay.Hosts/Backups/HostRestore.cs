@@ -1,6 +1,5 @@
 using System.Text;
 using Mainstay.Hosts.Trust;
-using Mainstay.Manager.Storage;
 
 namespace Mainstay.Hosts.Backups;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Mainstay.Manager.Storage;
 using Mainstay.Reports;
 
 namespace Mainstay.Manager.Watchdog;

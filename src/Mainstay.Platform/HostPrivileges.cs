@@ -1,12 +1,16 @@
-namespace Mainstay.Ring;
+using System.Runtime.InteropServices;
+
+namespace Mainstay.Platform;
 
 /// <summary>
 /// What a daemon asks of its host so that it always runs in time. Each says why it was not granted, or nothing; tests put hosts that refuse
 /// in its place.
 /// </summary>
-internal unsafe class HostPrivileges
+public partial class HostPrivileges
 {
+    private const int Ordinary = 0;
     private const int RoundRobin = 2;
+    private const int PriorityMax = 99;
     private const int ResetOnFork = 0x40000000;
     private const int LockCurrentFutureOnFault = 1 | 2 | 4;
     private const int BestNice = -20;
@@ -16,17 +20,27 @@ internal unsafe class HostPrivileges
     public static HostPrivileges Host { get; } = new();
 
     /// <summary>The highest real-time priority, round robin, for the calling thread.</summary>
-    public virtual string? TakeRoundRobin()
-    {
-        var priority = Native.PriorityMax(RoundRobin);
-        return Native.SetScheduler(0, RoundRobin | ResetOnFork, &priority) == 0 ? null : Native.LastErrorText;
-    }
+    public virtual string? TakeRoundRobin() => ProblemOf(SetScheduler(0, RoundRobin | ResetOnFork, PriorityMax));
 
     /// <summary>The best of the ordinary priorities.</summary>
-    public virtual string? TakeBestNice() => Native.SetNice(0, 0, BestNice) == 0 ? null : Native.LastErrorText;
+    public virtual string? TakeBestNice() => ProblemOf(SetNice(0, 0, BestNice));
+
+    /// <summary>Returns the calling thread to the ordinary priority.</summary>
+    public virtual void DropPriority()
+    {
+        _ = SetScheduler(0, Ordinary | ResetOnFork, 0);
+        _ = SetNice(0, 0, 0);
+    }
 
     /// <summary>Memory that stays in memory, from the first touch on.</summary>
-    public virtual string? LockMemory() => Native.LockMemory(LockCurrentFutureOnFault) == 0 ? null : Native.LastErrorText;
+    /// <remarks>
+    /// The kernel counts the garbage collector's whole reservation against <c>RLIMIT_MEMLOCK</c>. Where that limit applies, this
+    /// call therefore fails at once, and no later allocation does.
+    /// </remarks>
+    public virtual string? LockMemory() => ProblemOf(LockAll(LockCurrentFutureOnFault));
+
+    /// <summary>Lets the kernel page this process out again.</summary>
+    public virtual void UnlockMemory() => _ = UnlockAll();
 
     /// <summary>Life where memory runs out.</summary>
     public virtual string? SpareFromMemoryKiller() => Write("/proc/self/oom_score_adj", NeverKilled);
@@ -55,4 +69,18 @@ internal unsafe class HostPrivileges
             return problem.Message;
         }
     }
+
+    private static string? ProblemOf(int result) => result == 0 ? null : Marshal.GetLastPInvokeErrorMessage();
+
+    [LibraryImport("libc", EntryPoint = "sched_setscheduler", SetLastError = true)]
+    private static partial int SetScheduler(int thread, int policy, in int priority);
+
+    [LibraryImport("libc", EntryPoint = "setpriority", SetLastError = true)]
+    private static partial int SetNice(int which, int thread, int nice);
+
+    [LibraryImport("libc", EntryPoint = "mlockall", SetLastError = true)]
+    private static partial int LockAll(int flags);
+
+    [LibraryImport("libc", EntryPoint = "munlockall")]
+    private static partial int UnlockAll();
 }

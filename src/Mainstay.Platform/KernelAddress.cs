@@ -1,10 +1,10 @@
 using System.Net;
 using System.Runtime.InteropServices;
 
-namespace Mainstay.Ring;
+namespace Mainstay.Platform;
 
 /// <summary>The kernel's <c>struct sockaddr</c>.</summary>
-internal static unsafe class KernelAddress
+public static unsafe class KernelAddress
 {
     private const ushort InternetFamily = 2;
     private const ushort Internet6Family = 10;

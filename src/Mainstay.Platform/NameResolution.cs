@@ -1,14 +1,14 @@
 using System.Net;
 using System.Runtime.InteropServices;
 
-namespace Mainstay.Ring;
+namespace Mainstay.Platform;
 
 /// <summary>
 /// Host names by getaddrinfo(3), as every other program on the host sees them. <see cref="Dns"/> is no replacement: for the host's
 /// own name it adds the addresses of all interfaces, so a node could bind another link, or a link-local address, than the one that
 /// /etc/hosts gives it.
 /// </summary>
-internal static unsafe partial class NameResolution
+public static unsafe partial class NameResolution
 {
     private const int Datagram = 2;
 

@@ -1,10 +1,10 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
-namespace Mainstay.Manager.Storage;
+namespace Mainstay.Platform;
 
 /// <summary>Replaces a file so that after a power cut either the old or the new content is there, whole.</summary>
-internal static partial class DurableFile
+public static partial class DurableFile
 {
     private const int OpenReadOnly = 0;
     private const int OpenCloseOnExec = 0x80000;
@@ -76,10 +76,8 @@ internal static partial class DurableFile
     }
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int Open(string path, int flags);
 
     [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int Fsync(int descriptor);
 }
