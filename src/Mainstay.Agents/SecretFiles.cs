@@ -165,7 +165,7 @@ public sealed class SecretFiles(string directory)
             temporary, new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = OwnerFile }))
         {
             file.Write(Encoding.UTF8.GetBytes(content));
-            file.Flush(flushToDisk: true);
+            DurableFile.Flush(file);
         }
 
         File.SetLastWriteTimeUtc(temporary, DateTimeOffset.FromUnixTimeSeconds(time).UtcDateTime);

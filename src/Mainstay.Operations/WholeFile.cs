@@ -16,7 +16,7 @@ public static class WholeFile
         {
             if (!OperatingSystem.IsWindows() && File.Exists(target)) File.SetUnixFileMode(temporary, File.GetUnixFileMode(target));
             stream.Write(Encoding.UTF8.GetBytes(text));
-            stream.Flush(flushToDisk: true);
+            DurableFile.Flush(stream);
             File.Move(temporary, target, overwrite: true);
             HostFile.FlushName(target);
         }

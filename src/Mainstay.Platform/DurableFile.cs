@@ -10,7 +10,9 @@ public static partial class DurableFile
     private const int OpenCloseOnExec = 0x80000;
     private const int OpenDirectoryOnX64 = 0x10000;
     private const int OpenDirectoryOnArm64 = 0x4000;
+    private const int Interrupted = 4;
     private const int CannotBeFlushed = 22;
+    private const int NotSupported = 95;
 
     // The umask can only take permissions away from this, so a lax one never lets others replace the files.
     private const UnixFileMode OnlyOwnerWrites = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
@@ -32,11 +34,32 @@ public static partial class DurableFile
         {
             file.Write(content);
             if (mode is { } given) File.SetUnixFileMode(file.SafeFileHandle, given);
-            file.Flush(flushToDisk: true);
+            Flush(file);
         }
 
         File.Move(temporary, path, overwrite: true);
         FlushDirectory(Path.GetDirectoryName(path) ?? "/");
+    }
+
+    /// <summary>Puts on disk what was written to a file. The flushes of .NET do not report a failure.</summary>
+    /// <exception cref="IOException">The content may be lost. A second flush can succeed without it, so write it again.</exception>
+    public static void Flush(FileStream file)
+    {
+        file.Flush();
+        Flush(file.SafeFileHandle, file.Name);
+    }
+
+    /// <inheritdoc cref="Flush(FileStream)"/>
+    public static void Flush(SafeFileHandle file, string path)
+    {
+        while (Fsync(file) != 0)
+        {
+            var error = Marshal.GetLastPInvokeError();
+
+            // Some network file systems have no such operation.
+            if (error is CannotBeFlushed or NotSupported) return;
+            if (error != Interrupted) throw new IOException($"cannot flush {path} to disk: {Marshal.GetPInvokeErrorMessage(error)}", error);
+        }
     }
 
     /// <summary>Removes a file, if it exists, so that it does not come back after a power cut.</summary>
@@ -69,15 +92,12 @@ public static partial class DurableFile
         var descriptor = Open(directory, OpenReadOnly | OpenCloseOnExec | asDirectory);
         if (descriptor < 0) throw new IOException($"cannot open the directory {directory} (errno {Marshal.GetLastPInvokeError()})");
         using var handle = new SafeFileHandle(descriptor, ownsHandle: true);
-
-        // Some network file systems have no such operation.
-        if (Fsync(descriptor) == 0 || Marshal.GetLastPInvokeError() == CannotBeFlushed) return;
-        throw new IOException($"cannot flush the directory {directory} (errno {Marshal.GetLastPInvokeError()})");
+        Flush(handle, directory);
     }
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Open(string path, int flags);
 
     [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    private static partial int Fsync(int descriptor);
+    private static partial int Fsync(SafeFileHandle file);
 }

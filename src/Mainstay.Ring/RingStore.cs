@@ -116,7 +116,7 @@ internal sealed class RingStore : IDisposable
         BinaryPrimitives.WriteUInt32LittleEndian(buffer, votes);
         var isNew = !File.Exists(_votesPath);
         using var file = File.OpenHandle(_votesPath, FileMode.OpenOrCreate, FileAccess.ReadWrite);
-        Write(file, buffer, $"expected votes cannot be stored in {_votesPath}");
+        Write(file, buffer, "expected votes", _votesPath);
         if (isNew) DurableFile.FlushDirectory(Path.GetDirectoryName(Path.GetFullPath(_votesPath))!);
     }
 
@@ -156,21 +156,21 @@ internal sealed class RingStore : IDisposable
     {
         Span<byte> buffer = stackalloc byte[SequenceSize];
         BinaryPrimitives.WriteUInt64LittleEndian(buffer, sequence);
-        Write(_sequenceFile, buffer, $"the ring id cannot be stored in {_sequencePath}");
+        Write(_sequenceFile, buffer, "the ring id", _sequencePath);
         Volatile.Write(ref _onDisk, sequence);
     }
 
-    private static void Write(SafeFileHandle file, ReadOnlySpan<byte> bytes, string refusal)
+    private static void Write(SafeFileHandle file, ReadOnlySpan<byte> bytes, string subject, string path)
     {
         try
         {
             RandomAccess.Write(file, bytes, 0);
-            RandomAccess.FlushToDisk(file);
+            DurableFile.Flush(file, path);
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
             // The last is how a limit on the size of files (EFBIG) arrives.
-            throw new IOException($"{refusal}: {problem.Message}", problem);
+            throw new IOException($"{subject} cannot be stored in {path}: {problem.Message}", problem);
         }
     }
 }

@@ -65,7 +65,7 @@ public sealed class AuditLog(HostPaths paths, TimeProvider clock)
         RandomAccess.Write(file, Encoding.UTF8.GetBytes(last[0] == '\n' ? $"{line}\n" : $"\n{line}\n"), length);
 
         // A node that is fenced gets no time to write its cache.
-        RandomAccess.FlushToDisk(file);
+        DurableFile.Flush(file, _file);
     }
 
     private IEnumerable<AuditEntry> Writes()

@@ -243,7 +243,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
         _isFlushed = true;
         try
         {
-            _file?.Flush(flushToDisk: true);
+            if (_file is not null) DurableFile.Flush(_file);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
