@@ -90,15 +90,14 @@ public sealed class AgentClient : IDisposable
     {
         // A stop may take half an hour; a host that is gone meanwhile is noticed within seconds.
         const int UserTimeout = 18, SilenceMs = 15_000;
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var peer = context.DnsEndPoint;
+        var socket = await TcpDialer.ConnectAsync(peer.Host, peer.Port, ConnectLimit, cancellation).ConfigureAwait(false);
         try
         {
             socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, optionValue: true);
             socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 3);
             socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, 3);
             socket.SetRawSocketOption((int)ProtocolType.Tcp, UserTimeout, BitConverter.GetBytes(SilenceMs));
-            await socket.ConnectAsync(context.DnsEndPoint, cancellation).AsTask().WaitAsync(ConnectLimit, cancellation)
-                .ConfigureAwait(false);
             return new NetworkStream(socket, ownsSocket: true);
         }
         catch

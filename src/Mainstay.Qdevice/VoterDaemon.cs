@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
 using Mainstay.Hosts;
@@ -194,8 +193,7 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
                 6 => AddressFamily.InterNetworkV6,
                 _ => AddressFamily.Unspecified,
             };
-            using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-            await socket.ConnectAsync(await Dns.GetHostAddressesAsync(core.Settings.Host, family, attempt), core.Settings.Port, attempt);
+            using var socket = await TcpDialer.ConnectAsync(core.Settings.Host, core.Settings.Port, family, attempt);
             using var connection = new QnetConnection(socket);
             await using var closing = attempt.Register(connection.Close);
             await Tell(() => (_connection, _wantsTls) = (connection, false));

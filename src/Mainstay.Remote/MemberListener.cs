@@ -81,14 +81,8 @@ internal sealed class MemberListener : IDisposable
     {
         if (string.IsNullOrEmpty(text)) return Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any;
         if (IPAddress.TryParse(text, out var address)) return address;
-        try
-        {
-            return Dns.GetHostAddresses(text)[0];
-        }
-        catch (Exception error) when (error is SocketException or ArgumentException)
-        {
-            throw new IOException($"The daemon cannot listen on '{text}': {error.Message}. Give an address of this host.", error);
-        }
+        if (NameResolution.Resolve(text) is [var first, ..]) return first;
+        throw new IOException($"The daemon cannot listen on '{text}': the name does not resolve. Give an address of this host.");
     }
 
     /// <summary>The oldest handshake gives way, because a member needs only milliseconds for its own.</summary>

@@ -15,7 +15,7 @@ internal static class HostEnvironment
     public static ConfigurationEnvironment Gather(RingArguments arguments, RingConfiguration? running) => new()
     {
         // All of it: the runtime's name of the machine ends at the first dot.
-        HostName = Dns.GetHostName(),
+        HostName = NameResolution.OwnName(),
         LocalAddresses = InterfaceAddresses.List(),
         Resolve = NameResolution.Resolve,
         ReadKeyFile = ReadKeyFile,

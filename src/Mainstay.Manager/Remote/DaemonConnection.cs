@@ -37,19 +37,16 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
     /// <summary>Makes a TCP connection, which alone does not concern the daemon's other clients.</summary>
     public static async Task<Socket> DialAsync(string server, int port, CancellationToken closed)
     {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(closed);
-        limit.CancelAfter(s_dialLimit);
         try
         {
-            await socket.ConnectAsync(server, port, limit.Token).ConfigureAwait(false);
-            return socket;
+            return await TcpDialer.ConnectAsync(server, port, s_dialLimit, closed).ConfigureAwait(false);
         }
-        catch (Exception error)
+        catch (ArgumentException error)
         {
-            socket.Dispose();
-            if (error is ArgumentException) throw new RemoteRefusedException($"'{server}' is no host name or address", error);
-            if (error is not OperationCanceledException || closed.IsCancellationRequested) throw;
+            throw new RemoteRefusedException($"'{server}' is no host name or address", error);
+        }
+        catch (TimeoutException error)
+        {
             throw new IOException($"port {port} does not answer", error);
         }
     }

@@ -183,8 +183,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
         var port = ushort.TryParse(net["port"], out var given) ? given : 5403;
         try
         {
-            using var client = new TcpClient();
-            client.ConnectAsync(host, port).WaitAsync(TimeSpan.FromSeconds(5)).GetAwaiter().GetResult();
+            using var socket = TcpDialer.ConnectAsync(host, port, TimeSpan.FromSeconds(5), CancellationToken.None).GetAwaiter().GetResult();
             return true;
         }
         catch (Exception error) when (error is SocketException or TimeoutException)

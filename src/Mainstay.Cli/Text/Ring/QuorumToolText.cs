@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using System.Text;
 using Mainstay.Operations.Local;
+using Mainstay.Platform;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Cli.Text.Ring;
@@ -123,13 +123,6 @@ internal static class QuorumToolText
     private static string HostOf(string address)
     {
         if (!IPAddress.TryParse(address, out var parsed)) return address;
-        try
-        {
-            return Dns.GetHostEntry(parsed).HostName;
-        }
-        catch (SocketException)
-        {
-            return address;
-        }
+        return NameResolution.NameOf(parsed) ?? address;
     }
 }
