@@ -38,7 +38,7 @@ public sealed record HostProgram(int Code, string Output, string Error)
         {
             var start = Prepare(name, arguments, paths);
             if (cibUser is not null) start.Environment["CIB_user"] = cibUser;
-            using var process = Process.Start(start)!;
+            using var process = ChildLimits.Start(start);
             var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
             using (process.StandardInput) process.StandardInput.Write(input);
             process.WaitForExit();

@@ -32,6 +32,8 @@ if (FirstProcess.GiveWayToShell(args) is { } obstacle)
     return ExitCodes.Usage;
 }
 
+DescriptorLimit.Raise();
+
 // From an administrator's shell it would turn the tools that agents call to another cluster.
 Environment.SetEnvironmentVariable("MAINSTAY_API", null);
 

@@ -23,6 +23,7 @@ switch (args)
         return isAsked ? 0 : 1;
 }
 
+DescriptorLimit.Raise();
 try
 {
     var host = new LocalHost(HostPaths.Of(Environment.GetEnvironmentVariable));

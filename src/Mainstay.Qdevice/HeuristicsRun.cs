@@ -6,6 +6,8 @@ namespace Mainstay.Qdevice;
 /// <summary>The programs of the heuristics, side by side and without a shell (spec/qdevice-wire.md section 3.1).</summary>
 internal static class HeuristicsRun
 {
+    private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Whether all have succeeded before the end. What still runs then is killed with its children.</summary>
     public static async Task<bool> PassesAsync(IEnumerable<string> commands, TextWriter log, CancellationToken end)
     {
@@ -15,13 +17,31 @@ internal static class HeuristicsRun
         return Array.TrueForAll(problems, problem => problem is null);
     }
 
+    /// <summary>A short lack of processes says nothing about what the heuristics test, so it must not cost the vote.</summary>
+    private static async Task<Process> StartAsync(ProcessStartInfo start, CancellationToken end)
+    {
+        const int NoProcess = 11, NoMemory = 12, NoFileInSystem = 23, NoFile = 24;
+        while (true)
+        {
+            try
+            {
+                return ChildLimits.Start(start);
+            }
+            catch (Win32Exception error) when (error.NativeErrorCode is NoProcess or NoMemory or NoFileInSystem or NoFile)
+            {
+                await Task.Delay(s_retryPause, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                if (end.IsCancellationRequested) throw;
+            }
+        }
+    }
+
     private static async Task<string?> RunAsync(string command, CancellationToken end)
     {
         // The shell only redirects: the words are its arguments, not its script.
         string[] words = ["-c", "exec \"$@\" </dev/null >/dev/null 2>&1", "sh", .. QuotedWords.Split(command)];
         try
         {
-            using var process = Process.Start("/bin/sh", words);
+            using var process = await StartAsync(new ProcessStartInfo("/bin/sh", words) { UseShellExecute = false }, end);
             await process.WaitForExitAsync(end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (process.HasExited) return process.ExitCode == 0 ? null : $"exit code {process.ExitCode}";
             process.Kill(entireProcessTree: true);

@@ -3,6 +3,8 @@ using Mainstay.Hosts;
 using Mainstay.Qdevice;
 using Mainstay.Ring.Client;
 
+DescriptorLimit.Raise();
+
 var name = Path.GetFileName(Environment.ProcessPath)!;
 using var ending = new CancellationTokenSource();
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, End);

@@ -22,6 +22,8 @@ if (FirstProcess.GiveWayToShell(args) is { } obstacle)
     return RemoteExitCodes.Usage;
 }
 
+DescriptorLimit.Raise();
+
 // From an administrator's shell it would turn the tools that agents call to another cluster.
 Environment.SetEnvironmentVariable("MAINSTAY_API", null);
 await using var log = new RemoteLog(Console.Error, TimeProvider.System);

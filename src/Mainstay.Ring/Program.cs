@@ -28,6 +28,8 @@ if (arguments.ShowsVersion)
     return 0;
 }
 
+DescriptorLimit.Raise();
+
 // A start that fails for a reason outside the file is tried again, after pauses of 1, 2, 4 ... seconds.
 for (var pauseS = 1; ; pauseS = Math.Min(2 * pauseS, PauseMaxS))
 {

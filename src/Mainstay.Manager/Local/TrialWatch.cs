@@ -48,7 +48,7 @@ internal sealed class TrialWatch(ManagerLoop loop, string socketPath, ILogger lo
         foreach (var name in new[] { "CIB_file", "CIB_shadow", "CIB_user" }) start.Environment.Remove(name);
         try
         {
-            using var process = Process.Start(start)!;
+            using var process = ChildLimits.Start(start);
             var reports = await process.StandardError.ReadToEndAsync(stopping).ConfigureAwait(false);
             await process.WaitForExitAsync(stopping).ConfigureAwait(false);
             if (process.ExitCode != 0) logger.Broken("trial", reports.Trim());
