@@ -33,6 +33,7 @@ if (FirstProcess.GiveWayToShell(args) is { } obstacle)
 }
 
 DescriptorLimit.Raise();
+ThreadReserve.Fill();
 
 // From an administrator's shell it would turn the tools that agents call to another cluster.
 Environment.SetEnvironmentVariable("MAINSTAY_API", null);

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
@@ -5,39 +6,53 @@ using Mainstay.Scheduler;
 
 namespace Mainstay.Manager;
 
-/// <summary>The scheduler on a thread of its own for each plan, for the stack.</summary>
+/// <summary>Runs the scheduler on a thread with a large stack. The thread exists beforehand, so no plan waits for one.</summary>
 internal sealed class SchedulerPlanner : ITransitionPlanner
 {
     // Colocations are followed from resource to resource: a chain of thousands needs more than a thread's usual stack. The pages are
     // taken only where they are used.
     private const int StackBytes = 256 << 20;
 
+    private static readonly BlockingCollection<Action> s_plans = StartThread();
+
+    // Reading the static field here starts the thread with the manager, and not with its first plan.
+    private readonly BlockingCollection<Action> _plans = s_plans;
     private readonly DirectPlanner _planner = new();
 
     public TransitionGraph Plan(CibDocument cib, CibDateTime now)
     {
         TransitionGraph? graph = null;
         ExceptionDispatchInfo? failure = null;
-        var thread = new Thread(
-            () =>
-            {
-                try
-                {
-                    graph = _planner.Plan(cib, now);
-                }
-                catch (Exception e)
-                {
-                    failure = ExceptionDispatchInfo.Capture(e);
-                }
-            },
-            StackBytes)
+
+        // Waiting for a task would make the pool start another thread in the place of this one.
+        using var done = new SemaphoreSlim(0);
+        _plans.Add(() =>
         {
-            IsBackground = true,
-            Name = "scheduler",
-        };
-        thread.Start();
-        thread.Join();
+            try
+            {
+                graph = _planner.Plan(cib, now);
+            }
+            catch (Exception e)
+            {
+                failure = ExceptionDispatchInfo.Capture(e);
+            }
+
+            done.Release();
+        });
+        done.Wait();
         failure?.Throw();
         return graph!;
+    }
+
+    private static BlockingCollection<Action> StartThread()
+    {
+        var plans = new BlockingCollection<Action>();
+        new Thread(Work, StackBytes) { IsBackground = true, Name = "scheduler" }.Start();
+        return plans;
+
+        void Work()
+        {
+            while (true) plans.Take().Invoke();
+        }
     }
 }

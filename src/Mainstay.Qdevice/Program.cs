@@ -4,6 +4,7 @@ using Mainstay.Qdevice;
 using Mainstay.Ring.Client;
 
 DescriptorLimit.Raise();
+ThreadReserve.Fill();
 
 var name = Path.GetFileName(Environment.ProcessPath)!;
 using var ending = new CancellationTokenSource();
