@@ -22,7 +22,7 @@ namespace Mainstay.Manager;
 
 /// <summary>
 /// One node's manager: composes loop, ring, agents, disk and API, and carries out what the core wants. Essential tasks: if one of them
-/// fails the process ends with its reason, and the node is treated as failed.
+/// fails the process ends with its reason, and the next manager takes over.
 /// </summary>
 internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 {
@@ -153,8 +153,10 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         if (end.ExitCode == ExitCodes.Failed) _logger.Failing(end.Reason);
         _logger.Ending(end.ExitCode, end.Reason);
 
-        // Leaving first: the others go on at once, and take the leave for what it is.
-        await _ring.LeaveAsync().ConfigureAwait(false);
+        // The others fence a node at once if its manager leaves with resources running. After a crash they wait a moment for the
+        // next manager, so a manager that has failed only drops its connection, and does not wait for its alerts.
+        if (end.ExitCode == ExitCodes.Failed) await _hurrying.CancelAsync().ConfigureAwait(false);
+        else await _ring.LeaveAsync().ConfigureAwait(false);
         await _stopping.CancelAsync().ConfigureAwait(false);
         await Task.WhenAll(essential.Append(watching).Select(AwaitEndAsync)).ConfigureAwait(false);
         await _alerts.EndAsync(alerting, _hurrying.Token).ConfigureAwait(false);

@@ -44,6 +44,16 @@ internal sealed class WatchdogThreads : IDisposable
 
     private void Look()
     {
-        while (!_ending.Wait(LookPeriod)) _keeper.Look();
+        while (!_ending.Wait(LookPeriod))
+        {
+            try
+            {
+                _keeper.Look();
+            }
+            catch (IOException)
+            {
+                // A lack of descriptors or a read error must not end the manager. The last look holds until the next one.
+            }
+        }
     }
 }
