@@ -69,7 +69,8 @@ using var watchdog = new WatchdogKeeper(
     watchdogFiles,
     logger);
 watchdog.Start();
-using var watchdogThreads = new WatchdogThreads(watchdog);
+var feedingPriority = new FeedingPriority(HostPrivileges.Host, warning => logger.Degraded("watchdog", warning));
+using var watchdogThreads = new WatchdogThreads(watchdog, feedingPriority);
 
 // systemd counts from the start of the process, and the ring may keep this manager waiting for any time.
 using var waiting = new CancellationTokenSource();

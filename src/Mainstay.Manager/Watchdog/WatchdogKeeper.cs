@@ -44,6 +44,15 @@ internal sealed partial class WatchdogKeeper(
     /// <summary>Is raised when <see cref="Step"/> should run before its time.</summary>
     public event EventHandler? Ordered;
 
+    /// <summary>Whether this manager is in charge of a device that counts down.</summary>
+    public bool IsCounting
+    {
+        get
+        {
+            lock (_gate) return _countingDevice is not null;
+        }
+    }
+
     private bool MayFeed =>
         _permit is { } permit && (permit.UntilMs > host.NowMs || (permit.IsIdle && _isPermitInherited));
 

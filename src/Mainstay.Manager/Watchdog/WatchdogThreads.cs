@@ -8,16 +8,18 @@ internal sealed class WatchdogThreads : IDisposable
     private static readonly TimeSpan LookPeriod = TimeSpan.FromSeconds(2);
 
     private readonly WatchdogKeeper _keeper;
+    private readonly FeedingPriority _priority;
     private readonly AutoResetEvent _ordered = new(initialState: false);
     private readonly ManualResetEventSlim _ending = new();
     private readonly Thread _feeding;
     private readonly Thread _looking;
 
-    public WatchdogThreads(WatchdogKeeper keeper)
+    public WatchdogThreads(WatchdogKeeper keeper, FeedingPriority priority)
     {
+        _priority = priority;
         _keeper = keeper;
         _keeper.Ordered += Wake;
-        _feeding = new Thread(Feed) { IsBackground = true, Name = "watchdog", Priority = ThreadPriority.Highest };
+        _feeding = new Thread(Feed) { IsBackground = true, Name = "watchdog" };
         _looking = new Thread(Look) { IsBackground = true, Name = "watchdog-look" };
         _feeding.Start();
         _looking.Start();
@@ -39,7 +41,11 @@ internal sealed class WatchdogThreads : IDisposable
 
     private void Feed()
     {
-        while (!_ending.IsSet) _ordered.WaitOne(_keeper.Step());
+        while (!_ending.IsSet)
+        {
+            _priority.Follow(_keeper.IsCounting);
+            _ordered.WaitOne(_keeper.Step());
+        }
     }
 
     private void Look()

@@ -119,7 +119,8 @@ internal sealed class SelfReset(
     public async Task RunAsync(CancellationToken stopping)
     {
         await _armed.Task.WaitAsync(stopping);
-        await await Task.WhenAny(FeedAsync(stopping), RenewAsync(stopping));
+        var feeding = Task.Factory.StartNew(() => Feed(stopping), stopping, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        await await Task.WhenAny(feeding, RenewAsync(stopping));
     }
 
     /// <summary>Feeds the watchdog once, or resets the host if its time is over.</summary>
@@ -198,10 +199,25 @@ internal sealed class SelfReset(
         }
     }
 
-    private async Task FeedAsync(CancellationToken stopping)
+    private void Feed(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(FeedPeriodMs), clock);
-        while (await timer.WaitForNextTickAsync(stopping)) Tick();
+        Thread.CurrentThread.Name = "watchdog";
+        var priority = new FeedingPriority(HostPrivileges.Host, log.Warning);
+        using var stopped = new ManualResetEventSlim();
+        using var registration = stopping.Register(stopped.Set);
+        try
+        {
+            while (!stopped.Wait(FeedPeriodMs, CancellationToken.None))
+            {
+                Tick();
+                priority.Follow(isArmed: Interlocked.Read(ref _leaseMs) > 0);
+            }
+        }
+        finally
+        {
+            // The code that awaits this thread may go on to run on it.
+            priority.Follow(isArmed: false);
+        }
     }
 
     private async Task RenewAsync(CancellationToken stopping)
