@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
 
@@ -9,12 +10,22 @@ internal static class ConsoleLog
     /// <summary>Device and inode of the journal's socket, set by systemd. A program started otherwise may have inherited it.</summary>
     private const string JournalVariable = "JOURNAL_STREAM";
 
+    /// <summary>The start of a large cluster logs thousands of lines at once, and a healthy journal must get them all.</summary>
+    private const int WaitingMax = 16_384;
+
     /// <summary>Whether standard output (as <c>/proc</c> names it: <c>socket:[INODE]</c>) is the journal.</summary>
     public static bool IsJournal(string? journal, string? output) =>
         journal?.Split(':') is [_, var inode] && string.Equals(output, $"socket:[{inode}]", StringComparison.Ordinal);
 
     public static void Configure(ILoggingBuilder builder)
     {
+        // The core's loop logs, so it must not wait for a journal that has stalled.
+        builder.Services.Configure<ConsoleLoggerOptions>(options =>
+        {
+            options.QueueFullMode = ConsoleLoggerQueueFullMode.DropWrite;
+            options.MaxQueueLength = WaitingMax;
+        });
+
         var output = new FileInfo("/proc/self/fd/1").LinkTarget;
         if (IsJournal(Environment.GetEnvironmentVariable(JournalVariable), output))
         {

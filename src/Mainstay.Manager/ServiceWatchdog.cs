@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net.Sockets;
 
 namespace Mainstay.Manager;
 
@@ -9,21 +8,19 @@ namespace Mainstay.Manager;
 /// </summary>
 internal sealed class ServiceWatchdog
 {
-    private static readonly byte[] Sign = "WATCHDOG=1"u8.ToArray();
-
-    private readonly UnixDomainSocketEndPoint _target;
+    private readonly string _address;
     private readonly TimeSpan _period;
 
     private ServiceWatchdog(string socket, TimeSpan limit)
     {
-        _target = new UnixDomainSocketEndPoint(socket[0] == '@' ? '\0' + socket[1..] : socket);
+        _address = socket;
         _period = limit / 3;
     }
 
     /// <summary>The watchdog that the environment names; null where there is none for this process.</summary>
     public static ServiceWatchdog? Find(Func<string, string?> environment)
     {
-        if (environment("NOTIFY_SOCKET") is not { Length: > 1 } socket) return null;
+        if (NotifySocket.FindAddress(environment) is not { } socket) return null;
         var setting = environment("WATCHDOG_USEC");
         if (!long.TryParse(setting, NumberStyles.None, CultureInfo.InvariantCulture, out var limit) || limit == 0) return null;
         var isMeant = environment("WATCHDOG_PID") is not { } pid || pid == Environment.ProcessId.ToString(CultureInfo.InvariantCulture);
@@ -35,20 +32,12 @@ internal sealed class ServiceWatchdog
     /// <param name="stopping">Ends it.</param>
     public async Task RunAsync(Func<Task> turn, CancellationToken stopping)
     {
-        using var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
+        using var socket = new NotifySocket(_address);
         while (true)
         {
             await turn().WaitAsync(stopping).ConfigureAwait(false);
-            try
-            {
-                await socket.SendToAsync(Sign, SocketFlags.None, _target, stopping).ConfigureAwait(false);
-            }
-            catch (SocketException)
-            {
-                // The service manager restarts itself, too; the next sign reaches it.
-            }
-
-            await Task.Delay(_period, stopping).ConfigureAwait(false);
+            var isSent = socket.TrySend("WATCHDOG=1"u8);
+            await Task.Delay(isSent ? _period : _period / 10, stopping).ConfigureAwait(false);
         }
     }
 }

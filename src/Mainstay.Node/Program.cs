@@ -24,6 +24,7 @@ switch (args)
 }
 
 DescriptorLimit.Raise();
+using var log = QueuedLog.ReplaceStandardError();
 try
 {
     var host = new LocalHost(HostPaths.Of(Environment.GetEnvironmentVariable));

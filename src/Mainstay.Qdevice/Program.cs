@@ -5,6 +5,7 @@ using Mainstay.Ring.Client;
 
 DescriptorLimit.Raise();
 ThreadReserve.Fill();
+using var log = QueuedLog.ReplaceStandardError();
 
 var name = Path.GetFileName(Environment.ProcessPath)!;
 using var ending = new CancellationTokenSource();

@@ -21,7 +21,11 @@ builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
     kestrel.ListenUnixSocket(socket);
 });
 builder.Logging.SetMinimumLevel(LogLevel.Warning).AddFilter("Microsoft.AspNetCore.Antiforgery", LogLevel.None)
-    .AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
+    .AddConsole(console =>
+    {
+        console.LogToStandardErrorThreshold = LogLevel.Trace;
+        console.QueueFullMode = Microsoft.Extensions.Logging.Console.ConsoleLoggerQueueFullMode.DropWrite;
+    });
 builder.Services.AddRouting().AddResponseCompression(compression => compression.MimeTypes = ["text/css", "text/javascript"]);
 
 // A page whose browser has gone keeps its memory for three minutes, in case the browser comes back.
