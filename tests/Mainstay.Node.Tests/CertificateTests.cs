@@ -108,6 +108,18 @@ public sealed class CertificateTests : IAsyncDisposable
         Assert.True(_certificate.RenewIfDue(end.AddYears(10)));
     }
 
+    [Theory]
+    [InlineData(11)]
+    [InlineData(-11)]
+    public void A_renewal_under_a_wrong_clock_is_valid_under_both_clocks(int years)
+    {
+        Assert.True(_certificate.RenewIfDue(_now.AddYears(years)));
+
+        Assert.Null(_certificate.Problem(_now.AddYears(years)));
+        Assert.Null(_certificate.Problem(_now));
+        Assert.False(_certificate.RenewIfDue(_now));
+    }
+
     [Fact]
     public async Task The_cipher_list_and_the_versions_of_pcsd_hold()
     {

@@ -78,7 +78,8 @@ public sealed class HostCertificate(HostPaths paths)
     }
 
     /// <summary>
-    /// Renews a certificate that an agent has made, shortly before its end. Any other is the site's to renew.
+    /// Renews a certificate that an agent has made, shortly before its end or if it is not valid yet.
+    /// Any other is the site's to renew.
     /// </summary>
     /// <returns>Whether it was renewed.</returns>
     public bool RenewIfDue(DateTimeOffset now)
@@ -87,13 +88,20 @@ public sealed class HostCertificate(HostPaths paths)
         using var key = present.GetECDsaPrivateKey();
         var isOwn = present.Issuer == present.Subject
             && present.MatchesHostname(SharedName, allowWildcards: false, allowCommonName: false);
-        if (!isOwn || key is null || EndOf(present) - now > s_renewalLead) return false;
+        var begin = new DateTimeOffset(present.NotBefore).ToUniversalTime();
+        var end = EndOf(present);
+        var isDue = now < begin || end - now <= s_renewalLead;
+        if (!isOwn || key is null || !isDue) return false;
+
+        // The clock may be wrong in either direction, so the new period includes the old one.
+        if (now < begin) begin = now.AddDays(-1);
+        if (end < now.AddYears(LifetimeYears)) end = now.AddYears(LifetimeYears);
 
         // The key stays. So only one file changes, and a power cut cannot leave two that are no pair.
         var request = new CertificateRequest(present.SubjectName, key, HashAlgorithmName.SHA256);
         foreach (var extension in present.Extensions) request.CertificateExtensions.Add(extension);
         using var held = HostFile.Lock(CertificateFile);
-        HostFile.Write(CertificateFile, SelfSigned(request, now));
+        HostFile.Write(CertificateFile, SelfSigned(request, begin, end));
         return true;
     }
 
@@ -142,9 +150,9 @@ public sealed class HostCertificate(HostPaths paths)
     private static DateTimeOffset EndOf(X509Certificate2 certificate) =>
         new DateTimeOffset(certificate.NotAfter).ToUniversalTime();
 
-    private static string SelfSigned(CertificateRequest request, DateTimeOffset now)
+    private static string SelfSigned(CertificateRequest request, DateTimeOffset begin, DateTimeOffset end)
     {
-        using var certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddYears(LifetimeYears));
+        using var certificate = request.CreateSelfSigned(begin, end);
         return certificate.ExportCertificatePem() + "\n";
     }
 
@@ -172,6 +180,7 @@ public sealed class HostCertificate(HostPaths paths)
         if (Uri.CheckHostName(paths.Name) == UriHostNameType.Dns) names.AddDnsName(paths.Name);
         request.CertificateExtensions.Add(names.Build());
         HostFile.Write(KeyFile, key.ExportPkcs8PrivateKeyPem() + "\n");
-        HostFile.Write(CertificateFile, SelfSigned(request, DateTimeOffset.UtcNow));
+        var now = DateTimeOffset.UtcNow;
+        HostFile.Write(CertificateFile, SelfSigned(request, now.AddDays(-1), now.AddYears(LifetimeYears)));
     }
 }
