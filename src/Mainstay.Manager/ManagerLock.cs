@@ -6,8 +6,15 @@ namespace Mainstay.Manager;
 /// <summary>The lock on a run directory: one manager each. The kernel drops it with the process, however that ends.</summary>
 internal static class ManagerLock
 {
+    private const int WouldBlock = 11;
+
     /// <summary>Takes the lock; null where another process has it.</summary>
-    public static FileStream? TryTake(string directory) => TryLock(Path.Combine(directory, "manager.pid"));
+    /// <exception cref="IOException">The directory or the file cannot be written.</exception>
+    public static FileStream? TryTake(string directory)
+    {
+        Directory.CreateDirectory(directory);
+        return TryLock(Path.Combine(directory, "manager.pid"));
+    }
 
     /// <summary>The file that a ring daemon's one manager locks, whatever directories it was given: it lies beside the socket.</summary>
     public static string OfRing(string socket) =>
@@ -29,20 +36,31 @@ internal static class ManagerLock
     }
 
     /// <summary>Locks a file and writes this process's id into it; null where another process has it.</summary>
+    /// <exception cref="IOException">The file cannot be written.</exception>
     public static FileStream? TryLock(string path)
     {
+        FileStream file;
         try
         {
             // FileShare.None is an advisory lock of the file.
-            var file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
-            file.SetLength(0);
-            file.Write(Encoding.ASCII.GetBytes(Environment.ProcessId.ToString(CultureInfo.InvariantCulture) + "\n"));
-            file.Flush();
-            return file;
+            file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
         }
-        catch (Exception problem) when (problem is IOException || (problem is UnauthorizedAccessException && File.Exists(path)))
+        catch (Exception problem) when (problem.HResult == WouldBlock || (problem is UnauthorizedAccessException && File.Exists(path)))
         {
             return null;
+        }
+
+        try
+        {
+            // Writing over the last manager's id needs no free space.
+            file.Write(Encoding.ASCII.GetBytes(Environment.ProcessId.ToString(CultureInfo.InvariantCulture) + "\n"));
+            file.SetLength(file.Position);
+            return file;
+        }
+        catch
+        {
+            file.Dispose();
+            throw;
         }
     }
 }

@@ -30,11 +30,15 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
     private readonly ConcurrentDictionary<long, TaskCompletionSource<RequestAnswer>> _waiting = new();
     private readonly CoreOutbox _outbox = new();
     private readonly long _origin = Stopwatch.GetTimestamp();
+    private readonly TaskCompletionSource _joined = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task<bool>? _arriving;
     private long _lastRequest;
 
     /// <summary>The monotonic time as the core is told it.</summary>
     public long NowMs => Read(_origin).MonotonicMs;
+
+    /// <summary>Ends when this manager has first become a member, and so takes requests.</summary>
+    public Task Joined => _joined.Task;
 
     /// <summary>Queues an input.</summary>
     public void Post(CoreInput input) => _posted.Writer.TryWrite(new Posted(input, Query: null));
@@ -90,6 +94,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
             if (isNew) Handle(Read(_origin), Settled);
             foreach (var output in _outbox.Items) sink.CarryOut(output);
             _outbox.Clear();
+            if (core.Mode == ReplicaMode.Member) _joined.TrySetResult();
             await WaitAsync(stopping).ConfigureAwait(false);
         }
     }

@@ -41,40 +41,11 @@ Environment.SetEnvironmentVariable("MAINSTAY_API", null);
 using var factory = LoggerFactory.Create(ConsoleLog.Configure);
 var logger = factory.CreateLogger("mainstay-manager");
 
-try
-{
-    Directory.CreateDirectory(arguments.RunDirectory);
-    DurableFile.CreateDirectory(arguments.StateDirectory);
-}
-catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-{
-    await Console.Error.WriteLineAsync($"mainstay-manager: {exception.Message}");
-    return ExitCodes.Usage;
-}
-
-await using var runLock = ManagerLock.TryTake(arguments.RunDirectory);
-if (runLock is null)
-{
-    await Console.Error.WriteLineAsync(
-        $"mainstay-manager: another manager uses {arguments.RunDirectory} (its process id is in manager.pid there). "
-        + "Stop it, or give another --run-dir.");
-    return ExitCodes.AlreadyRunning;
-}
-
-// Before all that may take time: the device may be counting since the last manager has ended.
-var watchdogFiles = new WatchdogFiles(arguments.RunDirectory, arguments.StateDirectory);
-using var watchdog = new WatchdogKeeper(
-    new LinuxWatchdogHost(watchdogFiles),
-    () => WatchdogSettings.Read(arguments.WatchdogDevice, arguments.IsHostsOwn),
-    watchdogFiles,
-    logger);
-watchdog.Start();
-var feedingPriority = new FeedingPriority(HostPrivileges.Host, warning => logger.Degraded("watchdog", warning));
-using var watchdogThreads = new WatchdogThreads(watchdog, feedingPriority);
-
 // systemd counts from the start of the process, and the ring may keep this manager waiting for any time.
 using var waiting = new CancellationTokenSource();
 _ = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?.RunAsync(() => Task.CompletedTask, waiting.Token);
+var readiness = new ServiceReadiness(TimeProvider.System);
+if (NotifySocket.FindAddress(Environment.GetEnvironmentVariable) is { } systemd) _ = readiness.AnnounceAsync(systemd);
 
 using var starting = new CancellationTokenSource();
 ManagerDaemon? daemon = null;
@@ -90,32 +61,55 @@ void OnSignal(PosixSignalContext context)
 using var term = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
 
-var store = new ConfigurationStore(arguments.StateDirectory, logger);
-var stored = store.Load();
-if (stored is null && (arguments.ImportFile ?? FirstConfiguration.Find(arguments)) is { } import)
-{
-    try
-    {
-        stored = ConfigurationStore.Import(import);
-    }
-    catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or InvalidDataException)
-    {
-        await Console.Error.WriteLineAsync($"mainstay-manager: {exception.Message}");
-        return ExitCodes.Usage;
-    }
-}
-
-var socket = Environment.GetEnvironmentVariable(RingClient.SocketVariable) is { Length: > 0 } named
-    ? named
-    : Path.Combine(arguments.RunDirectory, "ring.sock");
-Func<CancellationToken, Task<IRing>> connect = arguments.UsesCorosync
-    ? async cancellationToken => await CorosyncRing.ConnectAsync(cancellationToken)
-    : async cancellationToken => await RingClient.ConnectAsync(socket, cancellationToken);
+var retry = new StartRetry(reason => logger.Broken("start", reason), TimeProvider.System);
 try
 {
+    await using var runLock = await retry.InsistAsync(
+        arguments.RunDirectory, () => ManagerLock.TryTake(arguments.RunDirectory), starting.Token);
+    if (runLock is null)
+    {
+        await Console.Error.WriteLineAsync(
+            $"mainstay-manager: another manager uses {arguments.RunDirectory} (its process id is in manager.pid there). "
+            + "Stop it, or give another --run-dir.");
+        return ExitCodes.AlreadyRunning;
+    }
+
+    // Before all that may take time: the device may be counting since the last manager has ended.
+    var watchdogFiles = new WatchdogFiles(arguments.RunDirectory, arguments.StateDirectory);
+    using var watchdog = new WatchdogKeeper(
+        new LinuxWatchdogHost(watchdogFiles),
+        () => WatchdogSettings.Read(arguments.WatchdogDevice, arguments.IsHostsOwn),
+        watchdogFiles,
+        logger);
+    watchdog.Start();
+    var feedingPriority = new FeedingPriority(HostPrivileges.Host, warning => logger.Degraded("watchdog", warning));
+    using var watchdogThreads = new WatchdogThreads(watchdog, feedingPriority);
+
+    var store = await retry.InsistAsync(
+        arguments.StateDirectory, () => new ConfigurationStore(arguments.StateDirectory, logger), starting.Token);
+    var stored = await retry.InsistAsync(arguments.StateDirectory, () => store.Load(), starting.Token);
+    if (stored is null && (arguments.ImportFile ?? FirstConfiguration.Find(arguments)) is { } import)
+    {
+        try
+        {
+            stored = ConfigurationStore.Import(import);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or InvalidDataException)
+        {
+            await Console.Error.WriteLineAsync($"mainstay-manager: {exception.Message}");
+            return ExitCodes.Usage;
+        }
+    }
+
+    var socket = Environment.GetEnvironmentVariable(RingClient.SocketVariable) is { Length: > 0 } named
+        ? named
+        : Path.Combine(arguments.RunDirectory, "ring.sock");
+    Func<CancellationToken, Task<IRing>> connect = arguments.UsesCorosync
+        ? async cancellationToken => await CorosyncRing.ConnectAsync(cancellationToken)
+        : async cancellationToken => await RingClient.ConnectAsync(socket, cancellationToken);
     var ring = await RingStart.InsistAsync(connect, logger, starting.Token);
     var nodeLockFile = arguments.UsesCorosync ? "/run/corosync.manager" : ManagerLock.OfRing(socket);
-    await using var nodeLock = ManagerLock.TryLock(nodeLockFile);
+    await using var nodeLock = await retry.InsistAsync(nodeLockFile, () => ManagerLock.TryLock(nodeLockFile), starting.Token);
     if (nodeLock is null)
     {
         await Console.Error.WriteLineAsync(
@@ -145,6 +139,7 @@ try
         watchdog,
         arguments.IsHostsOwn ? HostReset.Now : null);
     daemon = running;
+    readiness.Expect(running.Loop.Joined);
 
     // From here on only a core that works gives signs of life.
     await waiting.CancelAsync();
@@ -154,6 +149,11 @@ catch (UnauthorizedAccessException exception)
 {
     await Console.Error.WriteLineAsync($"mainstay-manager: {exception.Message} Run it as the user of the ring daemon.");
     return ExitCodes.Usage;
+}
+catch (IOException exception)
+{
+    await Console.Error.WriteLineAsync($"mainstay-manager: {exception.Message}");
+    return daemon is null && StartRetry.IsWrongPath(exception) ? ExitCodes.Usage : ExitCodes.Failed;
 }
 catch (OperationCanceledException) when (starting.IsCancellationRequested)
 {

@@ -31,8 +31,9 @@ await using var log = new RemoteLog(Console.Error, TimeProvider.System);
 try
 {
     // This is also the manager's lock. A host cannot be a member and a remote node, because its tools would reach only one.
-    Directory.CreateDirectory(arguments.RunDirectory);
-    await using var runLock = ManagerLock.TryTake(arguments.RunDirectory);
+    var retry = new StartRetry(log.Error, TimeProvider.System);
+    await using var runLock = await retry.InsistAsync(
+        arguments.RunDirectory, () => ManagerLock.TryTake(arguments.RunDirectory), CancellationToken.None);
     if (runLock is null)
     {
         log.Error($"mainstay-manager or another mainstay-remote uses {arguments.RunDirectory}. Its process id is in manager.pid there. "
