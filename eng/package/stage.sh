@@ -67,6 +67,7 @@ stage() {
     stage_units "$root"
     stage_documents "$root"
     install -D -m 644 packaging/logrotate/corosync "$root/etc/logrotate.d/corosync"
+    install -D -m 644 -t "$root/etc/needrestart/conf.d" packaging/needrestart/mainstay.conf
     mkdir -p "$root/etc/corosync" "$root/var/log/corosync"
 }
 
