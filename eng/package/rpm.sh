@@ -7,7 +7,7 @@ rpm_file_list() {
     while read -r path; do
         if [ -d "$1$path" ] && [ ! -L "$1$path" ]; then
             case $path in
-            */mainstay | */mainstay/* | /etc/corosync | /var/log/* | */resource.d/pacemaker) echo "%dir \"$path\"" ;;
+            */mainstay | */mainstay/* | /etc/corosync | /var/log/* | */resource.d/pacemaker | *.service.d) echo "%dir \"$path\"" ;;
             esac
             continue
         fi

@@ -42,6 +42,7 @@ stage_programs() {
 stage_units() {
     local units=$1/usr/lib/systemd/system pair
     install -D -m 644 -t "$units" packaging/systemd/*.service
+    install -D -m 644 packaging/systemd/sbd.conf "$units/sbd.service.d/mainstay.conf"
     # Automation knows the services by these names.
     for pair in corosync:ring pacemaker:manager pacemaker_remote:remote pcsd:node corosync-qdevice:qdevice; do
         ln -s "mainstay-${pair#*:}.service" "$units/${pair%:*}.service"

@@ -69,6 +69,7 @@ public sealed record AgentOptions
     /// </summary>
     public IReadOnlyList<string> EnvironmentFiles { get; init; } =
     [
+        "/etc/sysconfig/sbd", "/etc/default/sbd",
         "/etc/sysconfig/pacemaker", "/etc/default/pacemaker",
         "/etc/default/mainstay-agents", "/etc/sysconfig/mainstay-agents",
     ];

@@ -44,6 +44,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     private readonly RingSession _ring;
     private readonly IReadOnlyList<ListedNode> _firstNodes;
     private readonly WatchdogKeeper? _watchdog;
+    private readonly SbdGuard? _sbd;
     private readonly Func<string>? _resetHost;
     private readonly PromiseStore _promises;
     private readonly EventFeed _events = new();
@@ -65,6 +66,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     {
         _logger = logger;
         _watchdog = watchdog;
+        _sbd = arguments.IsHostsOwn ? new SbdGuard(SbdDaemon.Look, SbdDaemon.IsPostponed, logger) : null;
         _resetHost = resetHost;
         _promises = new PromiseStore(arguments.StateDirectory, logger);
         _store = store;
@@ -143,6 +145,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             Task.Run(() => _agents.PumpResultsAsync(_stopping.Token)),
             Task.Run(() => _agents.LiftAddressBansAsync(_stopping.Token)),
             Task.Run(ServeLibrariesAsync),
+            _sbd?.RunAsync(Loop, Identity.NodeName, _stopping.Token) ?? Task.Delay(Timeout.Infinite, _stopping.Token),
         ];
         var watching = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?
             .RunAsync(() => Loop.QueryAsync(static _ => true), _stopping.Token) ?? Task.CompletedTask;
@@ -202,7 +205,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         {
             case Multicast multicast: _ring.Multicast(multicast.Payload); break;
             case StoreRevision store: _storing.Enqueue(store); break;
-            case RunAction action: _agents.Run(action); break;
+            case RunAction action: Run(action); break;
             case CoreCancel cancel: _agents.Cancel(cancel); break;
             case ForgetResource forget: _agents.Forget(forget); break;
             case RemoteOutput remote: _remotes.CarryOut(remote); break;
@@ -297,6 +300,12 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     {
         _runtime.RingPause = TimeSpan.FromMilliseconds(timings.TokenMs);
         Loop.Post(new RingTimingsInput(timings));
+    }
+
+    private void Run(RunAction action)
+    {
+        if (_sbd?.Refuse(action, Loop.Views.GetConfiguration()?.Root) is { } refusal) Loop.Post(new ActionResultInput(refusal));
+        else _agents.Run(action);
     }
 
     private void Reset(ResetHost reset)

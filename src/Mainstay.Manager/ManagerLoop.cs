@@ -40,6 +40,9 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
     /// <summary>Ends when this manager has first become a member, and so takes requests.</summary>
     public Task Joined => _joined.Task;
 
+    /// <summary>The core, for the sink while it carries out an output. All other readers use <see cref="QueryAsync"/>.</summary>
+    public IManagerViews Views => core;
+
     /// <summary>Queues an input.</summary>
     public void Post(CoreInput input) => _posted.Writer.TryWrite(new Posted(input, Query: null));
 

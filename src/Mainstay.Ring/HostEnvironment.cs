@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net;
 using Mainstay.Knet;
 using Mainstay.Manager.Api;
 using Mainstay.Ring.Core.Configuration;

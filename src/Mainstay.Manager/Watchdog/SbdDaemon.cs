@@ -6,13 +6,17 @@ namespace Mainstay.Manager.Watchdog;
 internal static class SbdDaemon
 {
     private const string PidFile = "/run/sbd.pid";
+    private const string PostponedMark = "/run/mainstay/sbd-postponed";
     private const string Units = "/etc/systemd/system";
 
     public static bool IsRunning => ProcessId is not null;
 
     /// <summary>It starts with the cluster: the device has to be left to it.</summary>
     public static bool IsEnabled => Directory.Exists(Units)
-        && Directory.EnumerateDirectories(Units).Any(folder => File.Exists(Path.Combine(folder, "sbd.service")));
+        && Directory.EnumerateDirectories(Units).Any(folder => LeadsToFile(Path.Combine(folder, "sbd.service")));
+
+    /// <summary>Whether systemd has left sbd out because this manager replaces one that ran without it.</summary>
+    public static bool IsPostponed => File.Exists(PostponedMark);
 
     private static int? ProcessId
     {
@@ -37,6 +41,18 @@ internal static class SbdDaemon
     /// </summary>
     /// <exception cref="IOException">The process has ended, or sbd's settings cannot be read.</exception>
     public static bool IsWatcherOfDisks(uint processId) => IsSbd(processId) && WatchdogSettings.NamesSbdDisks();
+
+    /// <summary>Finds out whether sbd is missing.</summary>
+    /// <exception cref="IOException">The units or the settings cannot be read.</exception>
+    public static SbdAbsence Look()
+    {
+        if (IsRunning || !IsEnabled) return SbdAbsence.None;
+        return WatchdogSettings.NamesSbdDisks() ? SbdAbsence.WithDisks : SbdAbsence.WithoutDisks;
+    }
+
+    /// <summary>The removal of sbd's package can leave its links behind.</summary>
+    private static bool LeadsToFile(string path) =>
+        File.Exists(path) && File.ResolveLinkTarget(path, returnFinalTarget: true) is not { Exists: false };
 
     private static bool IsSbd(long processId) =>
         File.ReadAllText($"/proc/{processId.ToString(CultureInfo.InvariantCulture)}/comm").Trim() == "sbd";

@@ -1,0 +1,105 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Manager.Core;
+using Microsoft.Extensions.Logging;
+
+namespace Mainstay.Manager.Watchdog;
+
+/// <summary>
+/// Refuses starts and promotions while sbd should run and does not. Nobody would read a poison pill, so a fencing of this node
+/// would succeed while its services go on. What runs already is left alone.
+/// </summary>
+internal sealed class SbdGuard
+{
+    public const string Reason = "sbd is enabled but not running: see 'journalctl -u sbd', then restart the cluster on this node";
+
+    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(2);
+
+    private readonly Func<SbdAbsence> _look;
+    private readonly ILogger _logger;
+    private readonly Lock _gate = new();
+    private readonly SortedSet<string> _refused = new(StringComparer.Ordinal);
+
+    /// <summary>An sbd that is enabled later is not due before the next start, unless the cluster already fences through it.</summary>
+    private readonly bool _hasMissedStart;
+
+    private SbdAbsence _absence;
+    private SbdAbsence _lastSeen;
+
+    public SbdGuard(Func<SbdAbsence> look, bool isPostponed, ILogger logger)
+    {
+        _look = look;
+        _logger = logger;
+        _lastSeen = TryLook();
+        _absence = _lastSeen;
+        _hasMissedStart = _absence == SbdAbsence.WithDisks && !isPostponed;
+        if (_hasMissedStart) logger.Broken("sbd", $"This node starts no resource, because {Reason}");
+    }
+
+    /// <summary>The failure to report in the place of an action; null if the action may run. This reads no file.</summary>
+    public ActionOutcome? Refuse(RunAction action, XElement? configuration)
+    {
+        if (action.Name is not ("start" or "promote") || action.Class == "stonith") return null;
+        lock (_gate)
+        {
+            if (_absence == SbdAbsence.None || !(_hasMissedStart || FencesThroughSbd(configuration))) return null;
+            _refused.Add(action.ResourceId);
+        }
+
+        return new ActionOutcome
+        {
+            TransitionKey = action.TransitionKey,
+            ExitCode = OcfExitCode.Generic,
+            Status = (int)ExecutionStatus.Error,
+            ExitReason = Reason,
+            LastChange = DateTimeOffset.UtcNow.ToUnixTimeSeconds(),
+        };
+    }
+
+    /// <summary>Looks at sbd again. An absence counts only at the second look, because systemd may be restarting sbd.</summary>
+    /// <returns>The resources that were refused and may start now.</returns>
+    public IReadOnlyList<string> Look()
+    {
+        var seen = TryLook();
+        var isSettled = seen == SbdAbsence.None || seen == _lastSeen;
+        _lastSeen = seen;
+        if (!isSettled) return [];
+        lock (_gate)
+        {
+            if (seen == SbdAbsence.WithDisks && seen != _absence) _logger.Degraded("sbd", Reason);
+            _absence = seen;
+            if (seen != SbdAbsence.None) return [];
+            List<string> freed = [.. _refused];
+            _refused.Clear();
+            return freed;
+        }
+    }
+
+    /// <summary>Follows sbd, and clears the failures of the refused resources when it is back.</summary>
+    public async Task RunAsync(ManagerLoop loop, string node, CancellationToken stopping)
+    {
+        using var timer = new PeriodicTimer(s_period);
+        while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
+        {
+            foreach (var resource in Look())
+            {
+                loop.Post(new RequestInput(new CleanUp(0, resource, node, Operation: null, IntervalMs: null, IsRefresh: false)));
+            }
+        }
+    }
+
+    private static bool FencesThroughSbd(XElement? configuration) =>
+        configuration?.Descendants().Any(element => (string?)element.Attribute("type") is "fence_sbd" or "external/sbd") == true;
+
+    private SbdAbsence TryLook()
+    {
+        try
+        {
+            return _look();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return _absence;
+        }
+    }
+}
