@@ -26,7 +26,13 @@ internal sealed class LoopbackRing : IRing
         return Task.CompletedTask;
     }
 
-    public Task LeaveAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public bool HasLeft { get; private set; }
+
+    public Task LeaveAsync(CancellationToken cancellationToken)
+    {
+        HasLeft = true;
+        return Task.CompletedTask;
+    }
 
     public ValueTask MulticastAsync(ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {

@@ -56,6 +56,10 @@ public sealed class ManagerDaemonTests
         /// <summary>A client with the rights of a user.</summary>
         public ManagerClient As(string user) => new(_folder["run/manager.sock"], user);
 
+        public bool HasLeft => _ring.HasLeft;
+
+        public ManagerLoop Loop => _daemon.Loop;
+
         public void BreakRing() => _ring.Break();
 
         /// <summary>Polls the API until it answers as wanted; the test's own limit ends a wait in vain.</summary>

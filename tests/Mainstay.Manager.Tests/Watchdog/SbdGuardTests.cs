@@ -59,8 +59,16 @@ public sealed class SbdGuardTests
         AssertOnlyThePillMatters(guard);
     }
 
-    private static RunAction Action(string name = "start", string kind = "ocf") =>
-        new() { CallId = 1, TransitionKey = "key", ResourceId = "web", Class = kind, Type = "Dummy", Name = name };
+    private static RunAction Action(string name = "start", string kind = "ocf") => new()
+    {
+        CallId = 1,
+        TransitionKey = "key",
+        ResourceId = "web",
+        Class = kind,
+        Type = "Dummy",
+        Name = name,
+        Parameters = new Dictionary<string, string>(StringComparer.Ordinal),
+    };
 
     private SbdGuard Guard(bool isPostponed = false) => new(() => _absence, isPostponed, _log);
 
