@@ -25,11 +25,9 @@ internal static unsafe partial class NativeMethods
     public const int F_SETFD = 2;
     public const int FD_CLOEXEC = 1;
     public const int F_GETFL = 3;
-    public const int F_DUPFD_CLOEXEC = 1030;
     public const int F_SETFL = 4;
     public const int CLOCK_BOOTTIME = 7;
     public const int PR_SET_CHILD_SUBREAPER = 36;
-    public const int RLIMIT_NOFILE = 7;
     public const int CLONE_FS = 0x200;
     public const int EFD_FLAGS = O_CLOEXEC | O_NONBLOCK;
 
@@ -62,13 +60,6 @@ internal static unsafe partial class NativeMethods
         public nint Nanoseconds;
     }
 
-    [StructLayout(LayoutKind.Sequential)]
-    internal struct ResourceLimit
-    {
-        public nuint Soft;
-        public nuint Hard;
-    }
-
     [LibraryImport(Libc, SetLastError = true)]
     internal static partial int poll(PollFd* fds, nuint count, int timeoutMs);
 
@@ -83,9 +74,6 @@ internal static unsafe partial class NativeMethods
 
     [LibraryImport(Libc, SetLastError = true)]
     internal static partial nint write(int fd, byte* buffer, nuint count);
-
-    [LibraryImport(Libc, SetLastError = true)]
-    internal static partial nint pwrite(int fd, byte* buffer, nuint count, long offset);
 
     [LibraryImport(Libc, SetLastError = true)]
     internal static partial int close(int fd);
@@ -110,12 +98,6 @@ internal static unsafe partial class NativeMethods
 
     [LibraryImport(Libc, SetLastError = true)]
     internal static partial int prctl(int option, nuint first, nuint second, nuint third, nuint fourth);
-
-    [LibraryImport(Libc, SetLastError = true)]
-    internal static partial int getrlimit(int resource, ResourceLimit* limit);
-
-    [LibraryImport(Libc, SetLastError = true)]
-    internal static partial int setrlimit(int resource, ResourceLimit* limit);
 
     [LibraryImport(Libc)]
     internal static partial int getppid();

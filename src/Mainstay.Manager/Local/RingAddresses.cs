@@ -1,6 +1,5 @@
 using System.Net;
 using Mainstay.Agents.Addresses;
-using Mainstay.Ring;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Manager.Local;
@@ -59,7 +58,7 @@ internal static class RingAddresses
         if (IPAddress.TryParse(name, out var literal)) return [literal];
         try
         {
-            var found = await Task.Run(() => NameResolution.Resolve(name)).WaitAsync(s_limit).ConfigureAwait(false);
+            var found = await NameResolution.ResolveAsync(name, CancellationToken.None).WaitAsync(s_limit).ConfigureAwait(false);
             return [.. found.DistinctBy(address => address.AddressFamily)];
         }
         catch (TimeoutException)
