@@ -24,6 +24,12 @@ public sealed record ResourceAction
     /// <summary>Milliseconds the action waits at the head of its resource's queue before its first run.</summary>
     public int StartDelayMs { get; init; }
 
+    /// <summary>Milliseconds that a busy host may let it wait for each action ahead of it. With 0, the load does not delay it.</summary>
+    public int TurnMs { get; init; }
+
+    /// <summary>Milliseconds that a busy host may let it wait in all; null for no such limit.</summary>
+    public long? WaitLimitMs { get; init; }
+
     /// <summary>
     /// Instance parameters, <c>CRM_meta_*</c> variables and <c>crm_feature_set</c>, under the names that follow <c>OCF_RESKEY_</c>.
     /// </summary>

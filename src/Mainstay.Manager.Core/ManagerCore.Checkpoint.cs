@@ -87,7 +87,7 @@ public sealed partial class ManagerCore
         _engine.Keep(checkpoint.Of(nameof(_engine)));
         _timers.Keep(checkpoint.Of(nameof(_timers)));
         _returned.Keep(checkpoint.Of(nameof(_returned)));
-        checkpoint.Keep(_deadlines);
+        _deadlines.Keep(checkpoint);
         checkpoint.Keep(_lostManagers);
         checkpoint.Keep(_attributeWaits);
         checkpoint.Keep(ref _lastCoordinator);

@@ -16,12 +16,8 @@ public sealed partial class ManagerCore
     private const long UnfencedReturnMs = 12_000;
     private const long PlanRetryMaxMs = 30_000;
 
-    /// <summary>A probe can wait 12 s for its turn on the node, which a short <c>cluster-delay</c> would not cover.</summary>
-    private const long ProbeDeliveryMinMs = 20_000;
-
     private readonly TimerTable _timers = new();
     private readonly ReturnedNodes _returned = new();
-    private readonly OrdinalMap<long> _deadlines = [];
     private readonly SortedDictionary<uint, long> _lostManagers = [];
     private uint _lastCoordinator;
     private RingQuorum? _reportedQuorum;
@@ -48,7 +44,7 @@ public sealed partial class ManagerCore
             if (!IsCoordinator) return next;
             next = Math.Min(next, Math.Min(NextAttributeWriteMs, _engine.NextPlanMs));
             next = Math.Min(next, _returned.DeadlineMs);
-            foreach (var deadline in _deadlines.Values) next = Math.Min(next, deadline);
+            next = Math.Min(next, _deadlines.EarliestMs);
             next = Math.Min(next, NextFencingDeadlineMs);
             foreach (var lost in _lostManagers.Values)
             {
@@ -124,7 +120,7 @@ public sealed partial class ManagerCore
         ResetFencing();
         _deadlines.Clear();
         if (!IsCoordinator) return;
-        foreach (var action in state.Data.InFlight.Values) ArmDeadline(action);
+        ArmAllDeadlines();
         _timers.Set(CoreTimer.StartGrace, _now.MonotonicMs + Options(state).Milliseconds("dc-deadtime"));
     }
 
@@ -342,26 +338,12 @@ public sealed partial class ManagerCore
         _timers.Set(CoreTimer.Recheck, deadline);
     }
 
-    private void ArmDeadline(InFlightAction action)
-    {
-        // A member that becomes the coordinator begins all deadlines anew, so no other member needs any.
-        if (_state is not { } state || !IsCoordinator) return;
-
-        // A result cannot arrive while the ring forms again, and a stop that is given up for lost gets a healthy node fenced.
-        var ringPauseMs = _selfFencer.RingPauseMs;
-        var deliveryMs = Math.Max(Options(state).Milliseconds("cluster-delay"), ringPauseMs + SelfFencingBounds.PulseMs);
-        if (action is { Task: "monitor", IntervalMs: 0 }) deliveryMs = Math.Max(deliveryMs, ProbeDeliveryMinMs);
-        var limit = action.TimeoutMs + action.StartDelayMs + deliveryMs;
-        _deadlines[action.TransitionKey] = _now.MonotonicMs + limit;
-    }
-
     private void CoordinatorTimeouts(ReplicatedState state, bool isDigestDue, CoreOutbox outbox)
     {
         if (isDigestDue) Send(new DigestCommand(state.Data.Position) { Time = _now.WallMs }, outbox);
         FencingTimeouts(state, outbox);
-        foreach (var key in _deadlines.Where(pair => pair.Value <= _now.MonotonicMs).Select(pair => pair.Key).ToList())
+        foreach (var key in _deadlines.TakeExpired(_now.MonotonicMs))
         {
-            _deadlines.Remove(key);
             if (state.Data.InFlight.TryGetValue(key, out var action)) Send(LostResult(state, action), outbox);
         }
     }

@@ -371,7 +371,7 @@ public sealed partial class ManagerCore
     {
         _engine.Reset();
         _deadlines.Clear();
-        foreach (var action in _state?.Data.InFlight.Values ?? Enumerable.Empty<InFlightAction>()) ArmDeadline(action);
+        ArmAllDeadlines();
         _timers.Set(CoreTimer.Digest, _now.MonotonicMs + DigestPeriodMs);
         RegisterDevices(outbox);
         ConfigureAlerts(outbox);

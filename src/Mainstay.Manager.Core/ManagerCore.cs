@@ -341,11 +341,12 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 OnDispatched(dispatched.Action, outbox);
                 break;
             case ActionEnded ended:
-                _deadlines.Remove(ended.Action.TransitionKey);
+                _deadlines.Remove(ended.Action.TransitionKey, _now.MonotonicMs);
                 _engine.OnActionEnded(ended.Action.TransitionKey, ended.IsSuccess);
                 if (ended is { IsSuccess: true, IsUnexpectedProbe: true }) _engine.RequestPlan();
                 break;
             case ActionDropped dropped:
+                _deadlines.Remove(dropped.TransitionKey, _now.MonotonicMs);
                 _engine.OnActionEnded(dropped.TransitionKey, isSuccess: false);
                 break;
             case ConnectionFailureCleared cleared when cleared.NodeId == _identity.NodeId:
@@ -423,7 +424,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         outbox.Add(new Trace(TraceTopic.Resource, text, _identity.NodeName, action.ResourceId));
         if (_executor.Supersede(action, _now.WallMs) is { } superseded) Send(superseded, outbox);
         if (action.IsConnection && (RunsRemotes || _remotes.Has(action.ResourceId))) RunConnectionAction(action, outbox);
-        else if (_executor.Start(action, _now.WallMs, outbox) is { } result) Send(result, outbox);
+        else if (_executor.Start(action, _now.WallMs, outbox, PatienceFor(action)) is { } result) Send(result, outbox);
     }
 
     private string NameOf(uint id) => _state?.NodeName(id) ?? _directory.GetValueOrDefault(id)?.Name ?? $"node {id}";

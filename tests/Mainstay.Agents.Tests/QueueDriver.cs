@@ -1,9 +1,10 @@
+using Mainstay.Agents.Processes;
 using Mainstay.Agents.Queueing;
 
 namespace Mainstay.Agents.Tests;
 
 /// <summary>Drives an <see cref="ActionQueue"/> in virtual time and keeps what it wanted done.</summary>
-internal sealed class QueueDriver(TimeSpan? grace = null)
+internal sealed class QueueDriver(TimeSpan? grace = null, HostLoad? load = null)
 {
     private readonly List<QueueEffect> _effects = [];
     private TimeSpan _now;
@@ -11,7 +12,7 @@ internal sealed class QueueDriver(TimeSpan? grace = null)
 
     public ParameterMemory Memory { get; } = new();
 
-    public ActionQueue Queue => _queue ??= new ActionQueue(Memory, grace ?? TimeSpan.Zero);
+    public ActionQueue Queue => _queue ??= new ActionQueue(Memory, grace ?? TimeSpan.Zero, load);
 
     private ActionQueue? _queue;
 

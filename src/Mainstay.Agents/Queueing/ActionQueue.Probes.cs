@@ -3,6 +3,7 @@ namespace Mainstay.Agents.Queueing;
 /// <summary>
 /// Paces the probes. A node that joins probes every resource. If all those agents ran at once, a stop beside them could get
 /// so little of the processors that it timed out, and the node would be fenced. No other action waits for a probe's turn.
+/// This covers the probes that wait in no <see cref="AdmissionLine"/>, such as those on a remote node.
 /// </summary>
 internal sealed partial class ActionQueue
 {

@@ -1,3 +1,5 @@
+using Mainstay.Agents.Processes;
+
 namespace Mainstay.Agents.Queueing;
 
 /// <summary>
@@ -8,7 +10,7 @@ namespace Mainstay.Agents.Queueing;
 /// Single-threaded. The caller passes the time to every method and calls <see cref="HandleTimeout"/> at
 /// <see cref="NextDeadline"/>.
 /// </remarks>
-internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killGrace)
+internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killGrace, HostLoad? load = null)
 {
     /// <summary>How long after SIGKILL a process may take to vanish before the log hears of it.</summary>
     public static readonly TimeSpan UnkillableWarning = TimeSpan.FromSeconds(5);
@@ -21,7 +23,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
     private bool _isClosed;
 
     /// <summary>When <see cref="HandleTimeout"/> is due; null: nothing is.</summary>
-    public TimeSpan? NextDeadline => Earlier(NextEntryDeadline, NextProbeTurn);
+    public TimeSpan? NextDeadline => Earlier(NextEntryDeadline, Earlier(NextProbeTurn, NextAdmission));
 
     /// <summary>Recurring actions that were not cancelled, by resource id, then in order of arrival.</summary>
     public IEnumerable<ResourceAction> Recurring => _lanes.Values.SelectMany(RecurringOf).Select(e => e.Action);
@@ -76,12 +78,13 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
         return outcome;
     }
 
-    /// <summary>Forgets a resource: everything recurring or waiting is cancelled, its remembered parameters are dropped.</summary>
+    /// <summary>Forgets a resource with its parameters and its queue, but see <see cref="OutlivesCleanup"/>.</summary>
     public void Forget(Moment now, string resourceId, List<QueueEffect> effects)
     {
-        memory.Forget(resourceId);
-        if (!_lanes.TryGetValue(resourceId, out var lane)) return;
-        CancelAll(now, lane, effects);
+        var lane = LaneOf(resourceId);
+        var kept = lane.Waiting.FindAll(OutlivesCleanup);
+        if (kept.Count == 0) memory.Forget(resourceId);
+        foreach (var entry in lane.Waiting.Concat(RecurringOf(lane)).Except(kept).ToList()) CancelEntry(now, lane, entry, effects);
         Advance(now, resourceId, effects);
     }
 
@@ -99,6 +102,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
         var action = entry.Action;
         var lane = LaneOf(action.ResourceId);
         lane.Running = null;
+        LeaveLine(entry);
         if (entry.IsCancelled)
         {
             Retire(entry);
@@ -119,6 +123,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
     /// <summary>Handles every deadline up to now.</summary>
     public void HandleTimeout(Moment now, List<QueueEffect> effects)
     {
+        BeginAdmitted(now, effects);
         BeginProbes(now, effects);
         while (NextEntryDeadline is { } due && due <= now.Elapsed)
         {
@@ -214,6 +219,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
     private void Advance(Moment now, string resourceId, List<QueueEffect> effects)
     {
         AdvanceLane(now, resourceId, effects);
+        BeginAdmitted(now, effects);
         BeginProbes(now, effects);
     }
 
@@ -235,8 +241,10 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
             return;
         }
 
+        if (TryLineUp(now, lane, head)) return;
+
         // A probe with another action behind it does not wait, because that action would wait too.
-        if (head.Action is { Name: "monitor", IntervalMs: 0 } && lane.Waiting.Count == 1) Pace(head);
+        if (IsProbe(head) && lane.Waiting.Count == 1) Pace(head);
         else effects.Add(Begin(now, lane, head));
     }
 

@@ -42,7 +42,7 @@ internal sealed class QueueEntry(ResourceAction action)
     /// <summary>The start delay has run out, or there is none.</summary>
     public bool IsDelayOver { get; set; } = action.StartDelayMs <= 0;
 
-    /// <summary>It is a probe that has been put among those that wait for their turn.</summary>
+    /// <summary>It has been put among those that wait for their turn.</summary>
     public bool IsPaced { get; set; }
 
     public int RunId { get; set; }

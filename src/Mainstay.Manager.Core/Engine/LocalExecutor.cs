@@ -123,7 +123,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// <summary>
     /// Carries out a dispatched action, unless it is under way already. Returns the result where it is known at once.
     /// </summary>
-    public ResultCommand? Start(InFlightAction action, long wallMs, CoreOutbox outbox)
+    public ResultCommand? Start(InFlightAction action, long wallMs, CoreOutbox outbox, ActionPatience patience = default)
     {
         if (action.Task == "cancel") return Cancel(action, wallMs, outbox);
         if (_unanswered.Contains(action.TransitionKey)) return null;
@@ -141,6 +141,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
             IntervalMs = Clamp(action.IntervalMs),
             TimeoutMs = Clamp(action.TimeoutMs),
             StartDelayMs = Clamp(action.StartDelayMs),
+            Patience = patience,
             Parameters = action.Attributes,
             OnFailBlock = string.Equals(action.Attribute("CRM_meta_on_fail"), "block", StringComparison.OrdinalIgnoreCase),
         });

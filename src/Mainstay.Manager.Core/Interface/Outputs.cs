@@ -80,6 +80,10 @@ public sealed record RunAction : CoreOutput
     /// <summary>Milliseconds before the first run.</summary>
     public int StartDelayMs { get; init; }
 
+    /// <summary>How long the action may wait on a busy node.</summary>
+    [JsonIgnore]
+    public ActionPatience Patience { get; init; }
+
     /// <summary>Parameters and meta-attributes by name.</summary>
     public required IReadOnlyDictionary<string, string> Parameters { get; init; }
 

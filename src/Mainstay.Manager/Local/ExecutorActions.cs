@@ -15,6 +15,8 @@ internal static class ExecutorActions
         IntervalMs = run.IntervalMs,
         TimeoutMs = run.TimeoutMs,
         StartDelayMs = run.StartDelayMs,
+        TurnMs = run.Patience.TurnMs,
+        WaitLimitMs = run.Patience.LimitMs,
         Parameters = run.Parameters,
         OnFailBlock = run.OnFailBlock,
         Tag = run.TransitionKey,

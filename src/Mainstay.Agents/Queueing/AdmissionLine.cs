@@ -1,0 +1,88 @@
+using Mainstay.Agents.Processes;
+
+namespace Mainstay.Agents.Queueing;
+
+/// <summary>
+/// Keeps a burst of actions from starving each other past their timeouts. There are two slots for each processor. While the host
+/// is not much busier than before the burst, the running actions evidently sleep, so the oldest of them give up their slots.
+/// </summary>
+/// <remarks>
+/// The coordinator's deadlines rely on three rules: actions begin in the order of arrival, there are at least two slots, and one
+/// action begins in each <see cref="ResourceAction.TurnMs"/> whatever the load.
+/// </remarks>
+internal sealed class AdmissionLine(HostLoad host)
+{
+    /// <summary>An agent needs a moment to show in the load, so slots are freed no more often than this.</summary>
+    private static readonly TimeSpan SamplePeriod = TimeSpan.FromMilliseconds(100);
+
+    private static readonly TimeSpan BaselineLifetime = TimeSpan.FromSeconds(1);
+
+    private readonly PriorityQueue<QueueEntry, (TimeSpan QueuedAt, int CallId)> _waiting = new();
+
+    /// <summary>The running actions that hold a slot, oldest first.</summary>
+    private readonly List<QueueEntry> _slots = [];
+
+    /// <summary>All running actions that have come through this line.</summary>
+    private readonly HashSet<QueueEntry> _running = [];
+
+    /// <summary>The busy tasks before the burst.</summary>
+    private int _baseline;
+    private TimeSpan _baselineExpiry = TimeSpan.MinValue;
+    private TimeSpan _lastAdmission;
+    private TimeSpan _nextSample;
+
+    /// <summary>When <see cref="Take"/> may have an action although none has ended; null if none waits.</summary>
+    public TimeSpan? NextDeadline => _waiting.Count > 0 ? _nextSample : null;
+
+    private int SlotCount => 2 * host.Processors;
+
+    /// <summary>Lets an action wait for a slot.</summary>
+    public void Add(TimeSpan now, QueueEntry entry)
+    {
+        if (_waiting.Count == 0) _nextSample = now + SamplePeriod;
+
+        // A baseline that included a burst would let that burst grow without a limit.
+        if (_waiting.Count == 0 && _running.Count < SlotCount && now >= _baselineExpiry)
+        {
+            _baseline = host.CountBusyTasks() ?? 0;
+            _baselineExpiry = now + BaselineLifetime;
+        }
+
+        _waiting.Enqueue(entry, (entry.QueuedAt, entry.Action.CallId));
+    }
+
+    /// <summary>A run has ended.</summary>
+    public void End(QueueEntry entry)
+    {
+        if (_running.Remove(entry)) _slots.Remove(entry);
+    }
+
+    /// <summary>The next action that may begin now, which the caller must begin; otherwise null.</summary>
+    public QueueEntry? Take(TimeSpan now)
+    {
+        while (_waiting.TryPeek(out var first, out _) && !IsStillWaiting(first)) _waiting.Dequeue();
+        if (!_waiting.TryPeek(out var next, out _)) return null;
+        if (now >= _nextSample) FreeSlotsOfSleepers(now);
+        if (_slots.Count >= SlotCount && !IsOverdue(now, next)) return null;
+        _waiting.Dequeue();
+        _slots.Add(next);
+        _running.Add(next);
+        _lastAdmission = now;
+        return next;
+    }
+
+    /// <summary>An action that was cancelled or has begun out of turn stays in the line until it is the first.</summary>
+    private static bool IsStillWaiting(QueueEntry entry) => entry is { State: EntryState.Waiting, RunId: 0 };
+
+    private bool IsOverdue(TimeSpan now, QueueEntry entry) =>
+        (now - _lastAdmission).TotalMilliseconds >= entry.Action.TurnMs
+        || (now - entry.QueuedAt).TotalMilliseconds >= entry.Action.WaitLimitMs;
+
+    private void FreeSlotsOfSleepers(TimeSpan now)
+    {
+        _nextSample = now + SamplePeriod;
+        if (host.CountBusyTasks() is not { } busy) return;
+        var room = Math.Min(_baseline + SlotCount - busy, host.Processors);
+        _slots.RemoveRange(0, Math.Clamp(room, 0, _slots.Count));
+    }
+}
