@@ -34,6 +34,9 @@ internal sealed class FiringPolicy
     /// </summary>
     public const int ProbesPerNodeMax = 200;
 
+    /// <summary>Actions that a remote node gets at one time, unless a limit is configured. Its daemon begins all that it gets.</summary>
+    public const int ActionsPerRemoteMax = 16;
+
     private readonly int _batchLimit;
     private readonly int _nodeActionLimit;
     private readonly int _migrationLimit;
@@ -41,6 +44,7 @@ internal sealed class FiringPolicy
     private readonly SortedSet<string> _pausing;
     private readonly bool _isStartGrace;
     private readonly SortedDictionary<uint, int> _load = [];
+    private readonly SortedDictionary<uint, int> _remoteLoad = [];
     private readonly SortedDictionary<uint, int> _probes = [];
     private readonly OrdinalMap<int> _migrations = [];
     private readonly HashSet<(uint Node, string Resource)> _busy = [];
@@ -98,7 +102,9 @@ internal sealed class FiringPolicy
     {
         var node = route.NodeId;
         if (AwaitsFencing(state, node, action) || (route.RouterId is { } router && AwaitsFencing(state, router, action))) return false;
+        if (_isStartGrace && action.Task != "monitor" && UnseenManagers.AreAwaited(state)) return false;
         CountInFlight(state);
+        if (IsRemoteFull(state, node) && !IsProbe(action.Task, action.IntervalMs)) return false;
         var remote = route.RouterId is null ? null : action.NodeName;
         var isConnectionChange = RunsRemotes && ChangesConnection(action);
         if (remote is not null && _changingConnections.Contains(remote)) return false;
@@ -181,6 +187,12 @@ internal sealed class FiringPolicy
 
     private static bool IsExclusive(string task, long intervalMs) => intervalMs == 0 && task != "cancel";
 
+    private static bool IsProbe(string task, long intervalMs) => task == "monitor" && intervalMs == 0;
+
+    /// <summary>Without quorum, the stops must not wait, because the member's watchdog may be running out.</summary>
+    private bool IsRemoteFull(ReplicatedState state, uint node) =>
+        _nodeActionLimit == 0 && state.Data.Quorum.IsQuorate && _remoteLoad.GetValueOrDefault(node) >= ActionsPerRemoteMax;
+
     private void CountInFlight(ReplicatedState state)
     {
         if (_isCounted) return;
@@ -198,7 +210,8 @@ internal sealed class FiringPolicy
     {
         var node = route.NodeId;
         _load[route.Member] = _load.GetValueOrDefault(route.Member) + 1;
-        if (task == "monitor" && intervalMs == 0) _probes[node] = _probes.GetValueOrDefault(node) + 1;
+        if (IsProbe(task, intervalMs)) _probes[node] = _probes.GetValueOrDefault(node) + 1;
+        else if (route.RouterId is not null) _remoteLoad[node] = _remoteLoad.GetValueOrDefault(node) + 1;
         foreach (var end in ends) _migrations[end] = _migrations.GetValueOrDefault(end) + 1;
         _total++;
         if (IsExclusive(task, intervalMs)) _busy.Add((node, resource));

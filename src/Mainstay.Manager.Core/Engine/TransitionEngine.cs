@@ -15,6 +15,8 @@ internal sealed class TransitionEngine
     private readonly OrdinalMap<Step> _byFencing = [];
     private readonly SortedSet<string> _held = new(StringComparer.Ordinal);
     private readonly DeliveredNotifications _notified = new();
+    private readonly ChangeWaits _changes = new();
+    private AwaitedAttributes _attributes = new();
     private ResourceFamilies _families = new();
     private CibDocument? _familiesOf;
     private GraphRun? _run;
@@ -52,6 +54,7 @@ internal sealed class TransitionEngine
         _byFencing.Clear();
         _held.Clear();
         _notified.Clear();
+        _familiesOf = null;
         Base = -1;
         _mustPlan = true;
         _isVerified = false;
@@ -236,13 +239,23 @@ internal sealed class TransitionEngine
     {
         if (!ReferenceEquals(_familiesOf, state.Configuration))
         {
+            var families = ResourceFamilies.Of(state.Configuration);
+            _changes.Note(state, _familiesOf, _families, families);
+            _attributes = AwaitedAttributes.Of(state.Configuration, families);
             _familiesOf = state.Configuration;
-            _families = ResourceFamilies.Of(state.Configuration);
+            _families = families;
             _size = state.Configuration.Section("resources")?.Descendants("primitive").Count() ?? 0;
         }
 
         var busy = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var action in state.Data.InFlight.Values) busy.Add(_families.Find(action.ResourceId));
+        if (state.Data.Quorum.IsQuorate)
+        {
+            // Without quorum these precautions would only delay the stops that the other side counts on.
+            busy.UnionWith(_changes.Waiting(state).Select(_families.Find));
+            busy.UnionWith(_attributes.WaitingFamilies(state, _families));
+        }
+
         foreach (var id in Returning)
         {
             if (!state.Data.Nodes.TryGetValue(id, out var node)) continue;
