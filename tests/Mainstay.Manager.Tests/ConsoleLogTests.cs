@@ -1,11 +1,24 @@
 using Mainstay.Agents;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Console;
+using Microsoft.Extensions.Options;
 
 namespace Mainstay.Manager.Tests;
 
 /// <summary>Priorities are for the journal only.</summary>
 public sealed class ConsoleLogTests
 {
+    [Fact]
+    public void A_full_queue_drops_lines()
+    {
+        using var services = new ServiceCollection().AddLogging(ConsoleLog.Configure).BuildServiceProvider();
+
+        var options = services.GetRequiredService<IOptions<ConsoleLoggerOptions>>().Value;
+
+        Assert.Equal(ConsoleLoggerQueueFullMode.DropWrite, options.QueueFullMode);
+    }
+
     [Theory]
     [InlineData("9:4711", "socket:[4711]", true)]
     [InlineData("9:4711", "socket:[4712]", false)]
