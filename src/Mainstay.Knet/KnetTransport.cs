@@ -161,20 +161,6 @@ public sealed partial class KnetTransport : IDisposable
         return best;
     }
 
-    /// <summary>The host that has an address on a link.</summary>
-    public bool TryFindHost(int link, LinkAddress address, out NodeId node)
-    {
-        foreach (var host in _hosts)
-        {
-            if (host.Find(link) is not { } found || found.Address != address) continue;
-            node = host.Node;
-            return true;
-        }
-
-        node = NodeId.None;
-        return false;
-    }
-
     /// <inheritdoc/>
     public void Dispose() => _crypto.Dispose();
 

@@ -38,31 +38,6 @@ public sealed partial class RingCore
     /// <summary>Nodes that disturbed the ring too often and are not let in for a while, ascending.</summary>
     public IReadOnlyList<HeldOutNode> HeldOutAt(Instant now) => IsUniform ? _totem.HeldOutAt(now) : [];
 
-    /// <summary>A datagram to a node was refused by its host: nobody listens on the ring's port, on no link.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="node">The node.</param>
-    /// <param name="isProbe">Whether what came back was the last probe (<see cref="RingOutputKind.ProbePeer"/>), byte for byte.</param>
-    /// <param name="outbox">Receives outputs.</param>
-    public void HandlePeerRefused(Instant now, NodeId node, bool isProbe, RingOutbox outbox)
-    {
-        if (_contact is null || _left) return;
-        _watch.HandleRefused(now, node, isProbe, _contact);
-        GiveUpGone(now, outbox);
-        Drain(now, outbox);
-    }
-
-    /// <summary>
-    /// No interface of this host can carry the ring's packets any more: all others are out of reach, and this node knows it before its
-    /// timeouts do.
-    /// </summary>
-    public void HandleIsolated(Instant now, RingOutbox outbox)
-    {
-        if (_left || !IsUniform) return;
-        outbox.Log(LogPriority.Warning, "no interface of this host can carry the ring's packets: all other nodes are considered lost");
-        foreach (var member in _totem.Membership.Where(m => m != Self)) _totem.HandlePeerGone(now, member, outbox.Network);
-        Drain(now, outbox);
-    }
-
     private Instant WatchDeadline
     {
         get
@@ -105,10 +80,9 @@ public sealed partial class RingCore
     {
         while (_watch.TryTakeGone(out var gone))
         {
-            if (!_totem.HandlePeerGone(now, gone.Node, outbox.Network)) continue;
-            outbox.Log(LogPriority.Notice, gone.Cause == PeerGoneCause.Refused
-                ? $"node {gone.Node} is considered lost: its host is up, but its ring daemon is not running"
-                : $"node {gone.Node} is considered lost: it has not answered probes for {_options.PeerPatience.TotalMilliseconds:0} ms");
+            if (!_totem.HandlePeerGone(now, gone, outbox.Network)) continue;
+            var silenceMs = _options.PeerPatience.TotalMilliseconds;
+            outbox.Log(LogPriority.Notice, $"node {gone} is considered lost: it has not answered probes for {silenceMs:0} ms");
         }
     }
 

@@ -59,7 +59,6 @@ internal static unsafe partial class Native
 
     public const int MessageDontWait = 0x40;
     public const int MessageNoSignal = 0x4000;
-    public const int MessageErrorQueue = 0x2000;
 
     public const int SocketLevel = 1;
     public const int SocketPeerCredentials = 17;
@@ -73,13 +72,11 @@ internal static unsafe partial class Native
     public const int Ipv4Level = 0;
     public const int Ipv4TypeOfService = 1;
     public const int Ipv4PathMtu = 10;
-    public const int Ipv4ReceiveErrors = 11;
     public const int Ipv4Mtu = 14;
     public const int Ipv4FreeBind = 15;
     public const int Ipv6Level = 41;
     public const int Ipv6PathMtu = 23;
     public const int Ipv6Mtu = 24;
-    public const int Ipv6ReceiveErrors = 25;
     public const int Ipv6TrafficClass = 67;
     public const int LowDelay = 0x10;
 
@@ -92,12 +89,7 @@ internal static unsafe partial class Native
 
     public const int ErrorMessageSize = 90;
     public const int ErrorConnectionAborted = 103;
-    public const int ErrorProtocolUnreachable = 92;
-    public const int ErrorNetworkUnreachable = 101;
     public const int ErrorNoBuffers = 105;
-    public const int ErrorConnectionRefused = 111;
-    public const int ErrorHostDown = 112;
-    public const int ErrorHostUnreachable = 113;
     public const int ErrorInterrupted = 4;
     public const int ErrorWouldBlock = 11;
 
@@ -108,9 +100,6 @@ internal static unsafe partial class Native
 
     [LibraryImport(LibC, EntryPoint = "recvfrom", SetLastError = true)]
     public static partial nint ReceiveFrom(int descriptor, byte* buffer, nuint size, int flags, byte* address, uint* addressSize);
-
-    [LibraryImport(LibC, EntryPoint = "recvmsg", SetLastError = true)]
-    public static partial nint ReceiveMessage(int descriptor, MessageHeader* message, int flags);
 
     [LibraryImport(LibC, EntryPoint = "recvmmsg", SetLastError = true)]
     public static partial int ReceiveMessages(

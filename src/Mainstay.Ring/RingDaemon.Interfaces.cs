@@ -1,3 +1,5 @@
+using Mainstay.Ring.Links;
+
 namespace Mainstay.Ring;
 
 /// <content>What the kernel says of this host's interfaces (docs/operations/ring.md, "Failure detection").</content>
@@ -6,18 +8,28 @@ internal sealed partial class RingDaemon
     private void WatchInterfaces() =>
         _interfaces.SetLinks(_configuration.LocalNode.Links.Select(l => (l.Link, l.Address)));
 
+    // No peer is given up here, because the interface may be back within the tolerated pause.
     private void ReadInterfaces()
     {
-        var now = Now();
-        var lost = _interfaces.Read();
-        if (lost.Count == 0) return;
-        foreach (var link in lost)
+        foreach (var link in _interfaces.Read())
         {
-            _log.Warning($"link {link}: this host's interface is down or has lost its carrier or its address");
-            _link.HandleInterfaceDown(now, link);
-        }
+            if (_interfaces.CanCarry(link))
+            {
+                FindPeersAgain(link);
+                continue;
+            }
 
-        if (_interfaces.IsIsolated) _node.HandleIsolated(now, _outbox);
-        CarryOut();
+            _log.Warning($"link {link}: this host's interface is down or has lost its carrier or its address");
+            _link.HandleInterfaceDown(Now(), link);
+        }
+    }
+
+    private void FindPeersAgain(int link)
+    {
+        var ends = _configuration.Nodes.SelectMany(node => node.Links).Where(end => end.Link == link);
+        var addresses = ends.Select(end => end.Address).ToList();
+
+        // The kernel can block these calls while a driver resets its card, so they do not run on the loop.
+        _cleanups.Add(() => NeighbourSearches.Restart(addresses));
     }
 }

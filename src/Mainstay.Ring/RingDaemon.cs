@@ -253,22 +253,10 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _libraries.Read(Now(), ofLibraries);
         if (_polled[1].Happened != 0) _clients.Accept(Now());
         if (_polled[first - 1].Happened != 0) ReadInterfaces();
-        var hasError = false;
         for (var i = 0; i < links.Length; i++)
         {
-            hasError |= (_polled[2 + i].Happened & Native.PollError) != 0;
             _hasDatagrams |= _polled[2 + i].Happened != 0;
         }
-
-        if (hasError) ReadLinkErrors();
-    }
-
-    private void ReadLinkErrors()
-    {
-        var now = Now();
-        _link.ReadErrors(now);
-        while (_link.TryTakeRefused(out var refused)) _node.HandlePeerRefused(now, refused.Node, refused.IsProbe, _outbox);
-        CarryOut();
     }
 
     private bool HasWork => _loopback.Count > 0 || _clients.HasWork || _libraries.HasWork || _link.HasRest;

@@ -148,6 +148,25 @@ public sealed class LinkTests
         Assert.True(network.Nodes[1].StatusOf(Two, 0)!.IsConnected);
     }
 
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public void After_a_short_outage_only_the_last_link_returns_with_its_first_pong(int links, bool isBack)
+    {
+        var network = new VirtualNetwork(2, links);
+        network.Start();
+        network.RunFor(TimeSpan.FromSeconds(20));
+        network.IsCut = (_, _, link) => link == 0;
+        network.RunFor(TimeSpan.FromSeconds(2));
+        Assert.False(network.Nodes[1].StatusOf(Two, 0)!.IsConnected);
+
+        network.IsCut = (_, _, _) => false;
+        network.Do(1, (transport, outbox) => transport.Probe(network.Now, Two, outbox));
+        network.RunFor(TimeSpan.FromMilliseconds(10));
+
+        Assert.Equal(isBack, network.Nodes[1].StatusOf(Two, 0)!.IsConnected);
+    }
+
     [Fact]
     public void A_new_link_is_given_ten_times_the_timeout_before_silence_counts()
     {

@@ -32,43 +32,24 @@ public sealed class DetectionTests
         Assert.DoesNotContain(ring.Log(1), line => line.Contains("considered lost", StringComparison.Ordinal));
     }
 
-    [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(3)]
-    public void A_process_that_dies_on_a_living_host_is_gone_at_once(uint victim)
-    {
-        var ring = Form(announces: _ => true, 1, 2, 3);
-        ring.Run(500);
-        ring.Crash(victim);
-        uint[] survivors = [.. new uint[] { 1, 2, 3 }.Where(id => id != victim)];
-
-        // The idle ring's token is up to 15 ms away. The host must then refuse probes for 100 ms.
-        Assert.InRange(ring.RunUntil(() => IsFormed(ring, survivors), 2000), 100, 250);
-        Assert.Contains(
-            survivors.SelectMany(ring.Log),
-            line => line == $"node {victim} is considered lost: its host is up, but its ring daemon is not running");
-    }
-
     [Fact]
     public void A_host_that_is_switched_off_is_gone_after_the_token_time_without_the_consensus_time()
     {
         var ring = Form(announces: _ => true, 1, 2, 3);
         ring.Run(500);
-        ring.PowerOff(3);
+        ring.Crash(3);
         Assert.InRange(ring.RunUntil(() => IsFormed(ring, 1, 2), 2000), 300, 480);
         Assert.Contains(ring.Log(1), line => line == "node 3 is considered lost: it has not answered probes for 300 ms");
     }
 
     [Theory]
-    [InlineData(true, 0, 100)]
+    [InlineData(true, 300, 400)]
     [InlineData(false, ByTimeouts, 2000)]
-    public void A_node_without_a_working_interface_is_alone_at_once_in_a_uniform_ring(bool isUniform, int least, int most)
+    public void A_node_that_is_cut_off_is_alone_only_after_the_tolerated_pause(bool isUniform, int least, int most)
     {
         var ring = Form(announces: id => isUniform || id != 2, 1, 2, 3);
         ring.Run(500);
         ring.Isolate(3);
-        ring.Do(3, ring[3].HandleIsolated);
         Assert.InRange(ring.RunUntil(() => IsFormed(ring, 3), 2000), least, most);
         ring.Run(2000);
         Assert.True(IsFormed(ring, 1, 2));
@@ -89,8 +70,36 @@ public sealed class DetectionTests
         Assert.Equal(before, ring[1].Statistics.OperationalEntered);
     }
 
+    [Theory]
+    [InlineData(2, 30, false)]
+    [InlineData(2, 295, false)]
+    [InlineData(3, 100, false)]
+    [InlineData(3, 200, false)]
+    [InlineData(3, 295, false)]
+    [InlineData(3, 295, true)]
+    public void Repeated_outages_below_the_tolerated_pause_cost_no_member(int size, int outageMs, bool hitsAll)
+    {
+        uint[] ids = [.. Enumerable.Range(1, size).Select(id => (uint)id)];
+        var ring = Form(announces: _ => true, ids);
+        foreach (var id in ids) ring.Join(id, client: 1, "g", pid: id);
+        ring.Run(500);
+        foreach (var id in ids) ring.Events(id, 1).Clear();
+
+        for (var round = 0; round < 15; round++)
+        {
+            ring.Isolate(2);
+            if (hitsAll) ring.Isolate(1);
+            ring.Run(outageMs);
+            ring.Heal();
+            ring.Run(200 + round);
+        }
+
+        Assert.True(IsFormed(ring, ids));
+        Assert.All(ids.SelectMany(id => ring.Events(id, 1)), line => Assert.Equal($"ring {string.Join(' ', ids)}", line));
+    }
+
     [Fact]
-    public void A_member_that_pauses_for_less_than_the_token_time_again_and_again_is_held_out()
+    public void A_member_that_keeps_pausing_for_half_of_the_time_is_held_out()
     {
         var ring = Form(announces: _ => true, 1, 2, 3);
         ring.Run(500);
@@ -99,14 +108,14 @@ public sealed class DetectionTests
         // Where the token is when a pause begins decides who notices it; who alone notices the third is not believed yet.
         while (ring[1].HeldOutAt(ring.Now).Count == 0 || ring[2].HeldOutAt(ring.Now).Count == 0)
         {
-            Assert.True(++rounds <= 10, "not held out after ten pauses");
+            Assert.True(++rounds <= 60, "not held out after 60 pauses");
             ring.Isolate(3);
             ring.Run(220);
             ring.Heal();
             ring.Run(200);
         }
 
-        Assert.True(rounds >= 3, $"held out after {rounds} pauses");
+        Assert.True(rounds >= 20, $"held out after {rounds} pauses");
         Assert.All(new uint[] { 1, 2 }, id => Assert.Equal([3u], ring[id].HeldOutAt(ring.Now).Select(held => held.Node.Value)));
 
         // Who did not notice it itself follows the one who did.
@@ -180,35 +189,9 @@ public sealed class DetectionTests
 
     private static void Restart(VirtualRing ring, uint id)
     {
-        ring.PowerOff(id);
+        ring.Crash(id);
         ring.Run(100);
         ring.Boot(id);
-    }
-
-    [Fact]
-    public void Refusals_that_are_no_answers_to_a_probe_convict_nobody()
-    {
-        var ring = Form(announces: _ => true, 1, 2, 3);
-        for (var round = 0; round < 100; round++)
-        {
-            ring.Do(1, (now, outbox) => ring[1].HandlePeerRefused(now, new NodeId(3), isProbe: false, outbox));
-            ring.Run(10);
-        }
-
-        Assert.Equal(1, ring[1].Statistics.OperationalEntered);
-    }
-
-    [Fact]
-    public void Refused_probes_convict_nobody_who_is_heard()
-    {
-        var ring = Form(announces: _ => true, 1, 2, 3);
-        for (var round = 0; round < 100; round++)
-        {
-            ring.Do(1, (now, outbox) => ring[1].HandlePeerRefused(now, new NodeId(3), isProbe: true, outbox));
-            ring.Run(10);
-        }
-
-        Assert.Equal(1, ring[1].Statistics.OperationalEntered);
     }
 
     [Fact]
@@ -224,7 +207,8 @@ public sealed class DetectionTests
         now += TimeSpan.FromSeconds(30);
         watch.HandleTimeout(now, token, contact, isForming: false);
         Assert.False(watch.TryTakeGone(out _));
-        for (var round = 2; round <= PeerWatch.UnansweredMax; round++)
+        var verdict = now + TimeSpan.FromMilliseconds(900);
+        while (now < verdict)
         {
             Assert.False(watch.TryTakeGone(out _));
             now = watch.NextDeadline(token);
@@ -232,7 +216,7 @@ public sealed class DetectionTests
         }
 
         Assert.True(watch.TryTakeGone(out var gone));
-        Assert.Equal((new NodeId(2), PeerGoneCause.Silent), gone);
+        Assert.Equal(new NodeId(2), gone);
     }
 
     [Fact]

@@ -131,14 +131,14 @@ public sealed class FormationWatchTests
         watch.SetPeers(s_others);
         _links.SilentSince[s_three] = Instant.FromMilliseconds(_now);
         var token = Instant.FromMilliseconds(_now);
-        for (var round = 0; round < 5; round++)
+        for (var round = 1; round <= 90; round++)
         {
             _now += Period;
             _links.Now = Instant.FromMilliseconds(_now);
+            if (round % 6 == 0) token = _links.Now;
             watch.HandleTimeout(_links.Now, token, _links, isForming);
         }
 
-        watch.HandleTimeout(Instant.FromMilliseconds(_now + (2 * Period)), Instant.FromMilliseconds(_now + Period + 1), _links, isForming);
         return watch.TryTakeStalled(out _);
     }
 

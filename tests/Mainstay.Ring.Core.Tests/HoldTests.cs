@@ -19,7 +19,7 @@ public sealed class HoldTests
         Assert.Equal(300, ring[1].ToleratedPause.TotalMilliseconds);
         Assert.InRange(ring[1].DetectionTime.TotalMilliseconds, 300, 330);
 
-        ring.PowerOff(3);
+        ring.Crash(3);
         var elapsed = ring.RunUntil(() => ring.Log(1).Concat(ring.Log(2)).Any(line => line.Contains("considered lost")), 2000);
 
         Assert.InRange(elapsed, 300, ring[1].DetectionTime.TotalMilliseconds + 1);
@@ -59,13 +59,15 @@ public sealed class HoldTests
         watch.Apply(TimeSpan.FromMilliseconds(20), TimeSpan.FromMilliseconds(300), TimeSpan.FromMilliseconds(leastJudgedMs));
         watch.SetPeers([new NodeId(2), new NodeId(3)]);
 
-        // Node 3 is silent for 200 ms, and then the token comes again.
-        for (var now = 20; now <= 200; now += 30)
+        // Ten times, node 3 is silent for 200 ms, and then the token comes again.
+        for (var begin = 0; begin < 3000; begin += 300)
         {
-            watch.HandleTimeout(Instant.FromMilliseconds(now), Instant.Zero, new Answers(now), isForming: false);
+            for (var now = begin + 20; now <= begin + 230; now += 30)
+            {
+                var lastToken = Instant.FromMilliseconds(now <= begin + 200 ? begin : now);
+                watch.HandleTimeout(Instant.FromMilliseconds(now), lastToken, new Answers(now), isForming: false);
+            }
         }
-
-        watch.HandleTimeout(Instant.FromMilliseconds(230), Instant.FromMilliseconds(225), new Answers(230), isForming: false);
 
         Assert.Equal(counts, watch.TryTakeStalled(out _));
     }

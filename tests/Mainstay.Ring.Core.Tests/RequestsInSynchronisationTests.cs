@@ -13,7 +13,7 @@ public sealed class RequestsInSynchronisationTests
     {
         var ring = InSynchronisation();
         ring.Do(1, (now, outbox) => Assert.True(ring[1].TrySetExpectedVotes(now, 5, outbox, out _)));
-        ring.PowerOff(2);
+        ring.Crash(2);
         ring.RunUntilFormed(1);
         ring.Run(200);
         Assert.EndsWith("/5", ring.QuorumChanges(1)[^1], StringComparison.Ordinal);
@@ -24,7 +24,7 @@ public sealed class RequestsInSynchronisationTests
     {
         var ring = InSynchronisation();
         ring.Do(1, (now, outbox) => ring[1].AnnounceCrypto(now, outbox));
-        ring.PowerOff(2);
+        ring.Crash(2);
         ring.RunUntilFormed(1);
         ring.Run(200);
         Assert.Equal(["CryptoPhase 0 1", "CryptoPhase 0 2"], ring.Answers(1));
@@ -35,7 +35,7 @@ public sealed class RequestsInSynchronisationTests
     {
         var ring = InSynchronisation();
         ring.Do(1, (now, outbox) => ring[1].RequestReload(now, outbox));
-        ring.PowerOff(2);
+        ring.Crash(2);
         ring.RunUntilFormed(1);
         ring.Run(200);
         Assert.Equal(["ReloadRequested 0 1"], ring.Answers(1));
@@ -46,7 +46,7 @@ public sealed class RequestsInSynchronisationTests
     {
         var ring = new VirtualRing([1, 2, 3]);
         ring.RunUntilFormed(1, 2, 3);
-        ring.PowerOff(3);
+        ring.Crash(3);
         ring.RunUntil(() => ring[1].State != TotemState.Operational, 1000);
         while (ring[1].State != TotemState.Operational) ring.RunMicroseconds(50);
         Assert.False(ring[1].IsSynchronised);

@@ -22,7 +22,6 @@ internal sealed class VirtualRing
     private readonly Func<uint, QuorumSettings> _quorum;
     private readonly uint[] _ids;
     private readonly Predicate<uint> _announces;
-    private readonly HashSet<uint> _poweredOff = [];
     private long _now = 1_000_000_000;
     private long _order;
 
@@ -79,20 +78,12 @@ internal sealed class VirtualRing
         var contact = new Contact();
         var node = new RingCore(options, contact);
         var member = new Member(node, options, contact) { StoredSequence = stored };
-        _poweredOff.Remove(id);
         _members[id] = member;
         Do(id, (now, outbox) => node.Start(now, outbox));
     }
 
-    /// <summary>Ends a node's process without a word; its host refuses what comes for it.</summary>
+    /// <summary>Ends a node's process without a word.</summary>
     public void Crash(uint id) => _members[id].IsUp = false;
-
-    /// <summary>Ends a node and its host.</summary>
-    public void PowerOff(uint id)
-    {
-        Crash(id);
-        _poweredOff.Add(id);
-    }
 
     /// <summary>The node that no commit token reaches, 0: none.</summary>
     public uint Obstructor { get; set; }
@@ -223,13 +214,7 @@ internal sealed class VirtualRing
     private void Arrive(uint target, uint source, byte[] bytes, Flight kind)
     {
         var member = _members[target];
-        if (!member.IsUp)
-        {
-            var isRefused = kind is Flight.Packet or Flight.Probe && !_poweredOff.Contains(target);
-            if (isRefused) Fly(target, source, default, kind == Flight.Probe ? Flight.RefusedProbe : Flight.RefusedPacket);
-            return;
-        }
-
+        if (!member.IsUp) return;
         switch (kind)
         {
             case Flight.Packet:
@@ -240,11 +225,8 @@ internal sealed class VirtualRing
                 member.Contact.Heard[source] = new Instant(_now);
                 Fly(target, source, default, Flight.Answer);
                 break;
-            case Flight.Answer:
-                member.Contact.Heard[source] = new Instant(_now);
-                break;
             default:
-                Do(target, (now, outbox) => this[target].HandlePeerRefused(now, new NodeId(source), kind == Flight.RefusedProbe, outbox));
+                member.Contact.Heard[source] = new Instant(_now);
                 break;
         }
     }
@@ -301,8 +283,6 @@ internal sealed class VirtualRing
         Packet,
         Probe,
         Answer,
-        RefusedPacket,
-        RefusedProbe,
     }
 
     private sealed class Contact : IPeerContact

@@ -1,12 +1,10 @@
-using System.Security.Cryptography;
 using Mainstay.Knet;
 using Mainstay.Ring.Client;
 using Mainstay.Ring.Links;
-using Mainstay.Totem;
 
 namespace Mainstay.Ring.Tests;
 
-/// <summary>A daemon that dies on a living host: the kernel of that host tells.</summary>
+/// <summary>A daemon that dies on a living host. Its host refuses packets, as a firewall does while it reloads.</summary>
 public sealed class DetectionTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -15,7 +13,7 @@ public sealed class DetectionTests
     [InlineData("udpu", 1, "")]
     [InlineData("knet", 1, "")]
     [InlineData("knet", 2, "    crypto_cipher: aes256\n    crypto_hash: sha256\n")]
-    public async Task The_others_form_a_ring_without_it_before_any_timeout(string transport, int links, string totem)
+    public async Task A_host_that_refuses_packets_is_lost_after_the_tolerated_pause(string transport, int links, string totem)
     {
         using var cluster = new DaemonCluster(3);
         cluster.Configure(
@@ -41,34 +39,8 @@ public sealed class DetectionTests
         await DaemonCluster.UntilAsync<RingQuorumChange>(first, q => q.Members.SequenceEqual([1u, 2u]));
         await DaemonCluster.UntilAsync<RingQuorumChange>(second, q => q.Members.SequenceEqual([1u, 2u]));
         var after = await first.GetStatusAsync(Cancellation);
-        Assert.Equal(0, after.Counters["totem.operational_token_lost"]);
         Assert.Equal(before.Counters["totem.consensus_timeouts"], after.Counters["totem.consensus_timeouts"]);
-        await cluster.UntilAnyLoggedAsync("node 3 is considered lost: its host is up, but its ring daemon is not running", 1, 2);
-    }
-
-    [Fact]
-    public void A_node_refuses_when_all_its_links_do_and_only_the_probe_itself_confirms()
-    {
-        var peers = new RefusedPeers();
-        var probe = RandomNumberGenerator.GetBytes(64);
-        var now = Instant.FromMilliseconds(1000);
-        peers.NoteProbe(2, 0, probe);
-        peers.NoteRefusal(now, 2, 0, new byte[64], [1]);
-        Assert.False(peers.TryTake(out _));
-        peers.NoteRefusal(now, 2, 1, new byte[64], [0]);
-        Assert.True(peers.TryTake(out var refused));
-        Assert.Equal((new NodeId(2), false), refused);
-
-        peers.NoteRefusal(now, 2, 0, probe.AsSpan(0, 40), []);
-        Assert.True(peers.TryTake(out refused));
-        Assert.True(refused.IsProbe);
-        peers.NoteRefusal(now, 2, 0, probe.AsSpan(0, 8), []);
-        Assert.True(peers.TryTake(out refused));
-        Assert.False(refused.IsProbe);
-
-        // Too long ago on the other link.
-        peers.NoteRefusal(now + TimeSpan.FromSeconds(1), 2, 0, probe, [1]);
-        Assert.False(peers.TryTake(out _));
+        await cluster.UntilAnyLoggedAsync("node 3 is considered lost: it has not answered probes for 1000 ms", 1, 2);
     }
 
     [Fact]

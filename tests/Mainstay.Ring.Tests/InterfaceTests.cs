@@ -77,9 +77,34 @@ public sealed class InterfaceTests
         Assert.SkipUnless(watch.Descriptor >= 0, "no netlink socket to be had here");
         watch.SetLinks([(0, IPAddress.Parse("192.0.2.1"))]);
         Assert.Empty(watch.Read());
-        Assert.True(watch.IsIsolated);
+        Assert.False(watch.CanCarry(0));
         watch.SetLinks([(0, IPAddress.Parse("192.0.2.1")), (1, IPAddress.Loopback)]);
-        Assert.False(watch.IsIsolated);
+        Assert.True(watch.CanCarry(1));
+    }
+
+    [Theory]
+    [InlineData("192.0.2.1", "192.0.2.2")]
+    [InlineData("fd00::1", "fd00::2")]
+    public void Only_the_unanswered_search_for_a_peer_is_deleted(string peer, string stranger)
+    {
+        const ushort Incomplete = 0x1, Reachable = 0x2, Permanent = 0x80;
+        var searched = Neighbour(peer, Incomplete);
+        byte[] table = [.. Neighbour(peer, Reachable), .. Neighbour(stranger, Incomplete), .. searched, .. Neighbour(peer, Permanent)];
+
+        var deletion = Assert.Single(NeighbourSearches.Deletions(table, [IPAddress.Parse(peer)]));
+
+        Assert.Equal(29, BitConverter.ToUInt16(deletion, 4));
+        Assert.Equal(searched[16..], deletion[16..]);
+    }
+
+    private static byte[] Neighbour(string address, ushort state)
+    {
+        var bytes = IPAddress.Parse(address).GetAddressBytes();
+        var body = new byte[16];
+        BitConverter.TryWriteBytes(body.AsSpan(8), state);
+        BitConverter.TryWriteBytes(body.AsSpan(12), (ushort)(4 + bytes.Length));
+        BitConverter.TryWriteBytes(body.AsSpan(14), (ushort)1);
+        return Message(28, [.. body, .. bytes]);
     }
 
     private static byte[] Link(ushort type, int index, uint flags)

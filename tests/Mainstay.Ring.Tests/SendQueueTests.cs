@@ -110,14 +110,11 @@ public sealed class SendQueueTests
         Assert.Equal([sent[2]], kernel.Taken.Select(t => t.Bytes));
     }
 
-    [Theory]
-    [InlineData(Native.ErrorInterrupted)]
-    [InlineData(Native.ErrorConnectionRefused)]
-    [InlineData(Native.ErrorHostUnreachable)]
-    public void The_error_of_an_earlier_datagram_costs_nothing(int error)
+    [Fact]
+    public void An_interrupted_call_costs_nothing()
     {
         var kernel = new SendingKernel();
-        kernel.Errors.Enqueue(error);
+        kernel.Errors.Enqueue(Native.ErrorInterrupted);
         var target = Target(1);
         var sent = Send(kernel, (target, 100), (target, 50));
         Assert.Equal(sent, kernel.Taken.Select(t => t.Bytes));
@@ -128,7 +125,7 @@ public sealed class SendQueueTests
     public void An_error_that_stays_does_not_hold_the_daemon_up()
     {
         var kernel = new SendingKernel();
-        for (var i = 0; i < 2; i++) kernel.Errors.Enqueue(Native.ErrorConnectionRefused);
+        for (var i = 0; i < 2; i++) kernel.Errors.Enqueue(Native.ErrorInterrupted);
         var target = Target(1);
         Send(kernel, (target, 100));
         Assert.Equal(1, target.Failures);

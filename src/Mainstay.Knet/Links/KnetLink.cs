@@ -13,6 +13,9 @@ internal sealed class KnetLink
     private const long NanosecondsPerSecond = 1_000_000_000;
 
     private Instant _backoffFrom;
+
+    /// <summary>Until when the last outage counts as a short one.</summary>
+    private Instant _shortOutageUntil;
     private Instant _lastPing;
     private bool _hasPong;
     private bool _hasRelapsed;
@@ -127,6 +130,9 @@ internal sealed class KnetLink
         Measure(roundTrip.Ticks * TimeSpan.NanosecondsPerTick);
         if (IsConnected && roundTrip <= now - _lastPing) NextPing = _lastPing + Settings.CalmPingInterval;
         if (IsConnected || roundTrip >= Patience(now)) return false;
+
+        // Counting pongs keeps data away from a flapping link. Without another link, it would only lengthen a short outage.
+        if (!HasAlternative && now < _shortOutageUntil) return true;
         if (_pongsReceived < Settings.PongCount)
         {
             _pongsReceived++;
@@ -146,7 +152,12 @@ internal sealed class KnetLink
 
     public void GoDown(Instant now)
     {
-        if (IsConnected) Statistics.DownCount++;
+        if (IsConnected)
+        {
+            Statistics.DownCount++;
+            _shortOutageUntil = now + (Settings.PingTimeout * BackoffMax);
+        }
+
         if (IsComingUp) _hasRelapsed = true;
         IsConnected = false;
         _hasPong = false;

@@ -2,22 +2,12 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core.Detection;
 
-/// <summary>Why a member is taken for gone.</summary>
-internal enum PeerGoneCause : byte
-{
-    /// <summary>Its host answers that nobody listens on the ring's port, and goes on saying so.</summary>
-    Refused,
-
-    /// <summary>It left every probe of a whole token time without an answer.</summary>
-    Silent,
-}
-
 /// <summary>
 /// Finds out which members are gone, before the ring's timeouts do (docs/operations/ring.md, "Failure detection").
-/// Nothing happens while the token goes round and no datagram is refused. A member that refuses is probed twice more;
-/// when the token is late all members are probed, ten times in the time that <c>totem.token</c> names. Whoever is heard
-/// meanwhile, by whatever packet, is cleared.
+/// Nothing happens while the token goes round. When it is late, all members are probed ten times in the time that
+/// <c>totem.token</c> names. Any packet of a member clears it.
 /// </summary>
+/// <remarks>Only silence counts. An ICMP error does not, because a firewall that reloads sends the same one as a dead daemon.</remarks>
 internal sealed class PeerWatch
 {
     /// <summary>Probes without an answer that make a member gone; counted as probes, so that a pause of this process is not its
@@ -38,16 +28,16 @@ internal sealed class PeerWatch
     /// <summary>Who answers no more than this loses packets.</summary>
     public const int LossyPermille = 800;
 
-    /// <summary>Refused probes that confirm a refusal, which may be forged or of a moment in which a firewall was loaded.</summary>
-    public const int RefusedMax = 2;
+    /// <summary>A member's pauses count as one stall when they add up to so many periods: a quarter of the counting time.</summary>
+    private const int PausedPeriodsMax = UnansweredMax * CountPatiences / 4;
 
-    /// <summary>A host answers only a few of many datagrams that it refuses; after so many probes in vain the matter is dropped.</summary>
-    private const int RefusedAttemptsMax = 60;
+    /// <summary>From this probe on, a member is probed more often, so that a network which returns late is still noticed.</summary>
+    private const int UrgentFrom = 8;
 
-    private static readonly TimeSpan s_refusedPeriod = TimeSpan.FromMilliseconds(50);
+    private const int UrgentProbesPerPeriod = 10;
 
     private readonly Queue<NodeId> _probes = new();
-    private readonly Queue<(NodeId Node, PeerGoneCause Cause)> _gone = new();
+    private readonly Queue<NodeId> _gone = new();
     private readonly Queue<NodeId> _stalled = new();
     private Peer[] _peers = [];
     private Instant _countSince;
@@ -66,6 +56,8 @@ internal sealed class PeerWatch
 
     /// <summary>Whether anybody is watched.</summary>
     public bool IsOn => _peers.Length > 0;
+
+    private TimeSpan CountingTime => _period * UnansweredMax * CountPatiences * _leniency;
 
     /// <summary>Times of a configuration.</summary>
     /// <param name="lateAfter">Since the last token: it is late then, and probing begins.</param>
@@ -99,38 +91,10 @@ internal sealed class PeerWatch
         if (_countedToken != lastToken && lastToken + _overdueAfter < next) next = lastToken + _overdueAfter;
         foreach (var peer in _peers)
         {
-            if (peer.NextCheck < next) next = peer.NextCheck;
+            if (peer.NextUrgentProbe < next) next = peer.NextUrgentProbe;
         }
 
         return next;
-    }
-
-    /// <summary>A datagram to a member came back: nobody listens there.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="node">The member.</param>
-    /// <param name="isProbe">Whether it was a probe of ours, as what came back shows; anything else only arouses suspicion.</param>
-    /// <param name="contact">The links.</param>
-    public void HandleRefused(Instant now, NodeId node, bool isProbe, IPeerContact contact)
-    {
-        if (Array.Find(_peers, p => p.Node == node) is not { } peer) return;
-        if (!peer.IsSuspect)
-        {
-            peer.Suspect(now, s_refusedPeriod);
-            return;
-        }
-
-        if (!isProbe || now < peer.NextCount) return;
-        peer.NextCount = now + (s_refusedPeriod / 2);
-        if (contact.LastHeard(node) > peer.SuspectSince)
-        {
-            peer.Clear();
-            return;
-        }
-
-        // A late token causes further probes. They must not shorten the time for which a host has to keep refusing.
-        peer.Refused++;
-        var hasLasted = now >= peer.SuspectSince + (s_refusedPeriod * RefusedMax);
-        if (peer.Refused >= RefusedMax && hasLasted) _gone.Enqueue((node, PeerGoneCause.Refused));
     }
 
     /// <summary>Probes whoever is to be probed, and gives up whoever has not answered for long enough.</summary>
@@ -143,12 +107,12 @@ internal sealed class PeerWatch
         if (NextDeadline(lastToken) > now) return;
         foreach (var peer in _peers)
         {
-            if (peer.NextCheck <= now) Check(now, peer, contact);
+            if (peer.NextUrgentProbe <= now) SendProbe(now, peer);
         }
 
         if (now < lastToken + _lateAfter)
         {
-            if (_isLate && !isForming) NoteStall();
+            if (_isLate && !isForming) NoteStall(now);
             _isLate = false;
             foreach (var peer in _peers) peer.Unanswered = peer.MostUnanswered = 0;
             return;
@@ -177,13 +141,13 @@ internal sealed class PeerWatch
     public bool TryTakeStalled(out NodeId node) => _stalled.TryDequeue(out node);
 
     /// <summary>The next member that is gone; repeated as long as nothing is heard of it.</summary>
-    public bool TryTakeGone(out (NodeId Node, PeerGoneCause Cause) gone) => _gone.TryDequeue(out gone);
+    public bool TryTakeGone(out NodeId gone) => _gone.TryDequeue(out gone);
 
     /// <summary>
     /// The token came after all. Where several were silent it is this node, or its network, that was cut off, even if one of them was heard
     /// before the token came.
     /// </summary>
-    private void NoteStall()
+    private void NoteStall(Instant now)
     {
         Peer? silent = null;
         foreach (var peer in _peers)
@@ -193,7 +157,27 @@ internal sealed class PeerWatch
             silent = peer;
         }
 
-        if (silent is not null && silent.Unanswered >= StallMin * _leniency && _peers.Length > 1) _stalled.Enqueue(silent.Node);
+        if (silent is null || silent.Unanswered < StallMin * _leniency || _peers.Length < 2) return;
+
+        // The pause explains this late token, which must not count as a loss of packets too.
+        if (_lateCount > 0) _lateCount--;
+        CountPause(now, silent);
+    }
+
+    /// <summary>Pauses below the patience are tolerated, unless the ring spends much of its time waiting for one member.</summary>
+    private void CountPause(Instant now, Peer peer)
+    {
+        if (peer.PausedPeriods == 0 || now - peer.PausesSince > CountingTime)
+        {
+            peer.PausesSince = now;
+            peer.PausedPeriods = 0;
+        }
+
+        // The member has returned at some time within the last period.
+        peer.PausedPeriods += peer.Unanswered - 1;
+        if (peer.PausedPeriods < PausedPeriodsMax * _leniency) return;
+        peer.PausedPeriods = 0;
+        _stalled.Enqueue(peer.Node);
     }
 
     /// <summary>
@@ -202,7 +186,7 @@ internal sealed class PeerWatch
     /// </summary>
     private void NoteLateness(Instant now, IPeerContact contact)
     {
-        if (_lateCount == 0 || now - _countSince > _period * UnansweredMax * CountPatiences * _leniency)
+        if (_lateCount == 0 || now - _countSince > CountingTime)
         {
             _countSince = now;
             _lateCount = 1;
@@ -233,25 +217,20 @@ internal sealed class PeerWatch
         }
         else if (peer.Unanswered >= UnansweredMax)
         {
-            _gone.Enqueue((peer.Node, PeerGoneCause.Silent));
+            _gone.Enqueue(peer.Node);
         }
 
         peer.Unanswered++;
         peer.MostUnanswered = Math.Max(peer.MostUnanswered, peer.Unanswered);
-        _probes.Enqueue(peer.Node);
+        SendProbe(now, peer);
     }
 
-    private void Check(Instant now, Peer peer, IPeerContact contact)
+    private void SendProbe(Instant now, Peer peer)
     {
-        if (contact.LastHeard(peer.Node) > peer.SuspectSince || peer.Attempts >= RefusedAttemptsMax)
-        {
-            peer.Clear();
-            return;
-        }
-
-        peer.Attempts++;
-        peer.NextCheck = now + s_refusedPeriod;
         _probes.Enqueue(peer.Node);
+        var next = now + (_period / UrgentProbesPerPeriod);
+        var isUrgent = peer.Unanswered is >= UrgentFrom and <= UnansweredMax;
+        peer.NextUrgentProbe = isUrgent && next < _nextRound ? next : Instant.Never;
     }
 
     private sealed class Peer(NodeId node)
@@ -266,28 +245,12 @@ internal sealed class PeerWatch
 
         public Instant ProbedSince { get; set; }
 
-        /// <summary>Whether a datagram to it was refused, and nothing was heard of it since.</summary>
-        public bool IsSuspect => !NextCheck.IsNever;
+        /// <summary>When it is probed again between two rounds.</summary>
+        public Instant NextUrgentProbe { get; set; } = Instant.Never;
 
-        public Instant SuspectSince { get; private set; }
+        /// <summary>For how many periods the ring has waited for it since <see cref="PausesSince"/>.</summary>
+        public int PausedPeriods { get; set; }
 
-        public Instant NextCheck { get; set; } = Instant.Never;
-
-        public Instant NextCount { get; set; }
-
-        public int Attempts { get; set; }
-
-        public int Refused { get; set; }
-
-        public void Suspect(Instant now, TimeSpan wait)
-        {
-            SuspectSince = now;
-            NextCheck = now + wait;
-            NextCount = NextCheck;
-            Attempts = 0;
-            Refused = 0;
-        }
-
-        public void Clear() => NextCheck = Instant.Never;
+        public Instant PausesSince { get; set; }
     }
 }

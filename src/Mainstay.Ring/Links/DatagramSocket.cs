@@ -7,7 +7,6 @@ namespace Mainstay.Ring.Links;
 /// <summary>A bound UDP socket, read and written by system calls that allocate nothing.</summary>
 internal sealed unsafe class DatagramSocket : IDisposable
 {
-    private const int AttemptsMax = 64;
     private const int Flags = Native.MessageDontWait | Native.MessageNoSignal;
 
     // Sockets that only send have none.
@@ -58,9 +57,6 @@ internal sealed unsafe class DatagramSocket : IDisposable
     /// <summary>Port of the sender of the last datagram.</summary>
     public int SourcePort => _received?.SourcePort ?? 0;
 
-    /// <summary>Errors of earlier datagrams that the kernel reported in place of a datagram.</summary>
-    public long Returned { get; private set; }
-
     /// <summary>Sets an option; whether the kernel took it.</summary>
     public bool Set(int level, int name, int value) => Native.SetOption(Descriptor, level, name, &value, sizeof(int)) == 0;
 
@@ -75,22 +71,11 @@ internal sealed unsafe class DatagramSocket : IDisposable
             return false;
         }
 
-        for (var attempt = 0; attempt < AttemptsMax; attempt++)
-        {
-            var error = _received.Fill(Descriptor);
-            if (error == 0)
-            {
-                // All that waited was read. To ask again would find the next token, and the one after it: others have their turn first.
-                _tellsEnd = _received.IsShort;
-                return _received.TryTake(out datagram, out source);
-            }
+        if (_received.Fill(Descriptor) != 0) return false;
 
-            // An ICMP error of an earlier send is reported here; it says nothing about what waits behind it.
-            if (!ErrorQueue.IsOfEarlier(error)) break;
-            Returned++;
-        }
-
-        return false;
+        // All that waited was read. To ask again would find the next token, and the one after it: others have their turn first.
+        _tellsEnd = _received.IsShort;
+        return _received.TryTake(out datagram, out source);
     }
 
     /// <summary>Sends one datagram at once; 0, or the kernel's error number.</summary>
@@ -101,11 +86,6 @@ internal sealed unsafe class DatagramSocket : IDisposable
         {
             var size = (uint)target.SocketAddress.Length;
             var sent = Native.SendTo(Descriptor, bytes, (nuint)datagram.Length, Flags, address, size);
-            if (sent < 0 && ErrorQueue.IsOfEarlier(Native.LastError))
-            {
-                sent = Native.SendTo(Descriptor, bytes, (nuint)datagram.Length, Flags, address, size);
-            }
-
             return sent < 0 ? Native.LastError : 0;
         }
     }

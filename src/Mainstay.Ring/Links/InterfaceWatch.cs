@@ -8,26 +8,17 @@ namespace Mainstay.Ring.Links;
 /// </summary>
 internal sealed unsafe class InterfaceWatch : IDisposable
 {
-    private const int FamilyNetlink = 16;
-    private const int TypeRaw = 3;
-    private const int CloseOnExec = 0x80000;
-    private const int ProtocolRoute = 0;
     private const int AddressSize = 12;
-    private const int RequestSize = 20;
-    private const int ReadSize = 64 * 1024;
     private const int ReadsMax = 64;
 
     // RTMGRP_LINK, RTMGRP_IPV4_IFADDR, RTMGRP_IPV6_IFADDR.
     private const uint GroupsWanted = 0x1 | 0x10 | 0x100;
 
-    // NLM_F_REQUEST, NLM_F_DUMP.
-    private const ushort RequestAll = 0x1 | 0x300;
-
     /// <summary>RTM_GETLINK and RTM_GETADDR: the kernel answers one question at a time.</summary>
     private static readonly ushort[] s_questions = [18, 22];
 
-    private readonly byte[] _buffer = new byte[ReadSize];
-    private readonly List<int> _lost = [];
+    private readonly byte[] _buffer = new byte[RouteSocket.ReadSize];
+    private readonly List<int> _changed = [];
     private InterfaceTable _table = new();
     private (int Link, IPAddress Address, bool CanCarry)[] _links = [];
 
@@ -37,22 +28,21 @@ internal sealed unsafe class InterfaceWatch : IDisposable
     /// <summary>Descriptor to wait on; -1 where there is none.</summary>
     public int Descriptor { get; private set; } = -1;
 
-    /// <summary>Whether no link that is watched can carry packets.</summary>
-    public bool IsIsolated => _links.Length > 0 && Array.TrueForAll(_links, l => !l.CanCarry);
+    /// <summary>Whether a link that is watched can carry packets.</summary>
+    public bool CanCarry(int link) => Array.Exists(_links, l => l.Link == link && l.CanCarry);
 
     /// <summary>Which links of this node are watched, by id and local address.</summary>
     public void SetLinks(IEnumerable<(int Link, IPAddress Address)> links) =>
         _links = [.. links.Select(l => (l.Link, l.Address, _table.CanCarry(l.Address)))];
 
     /// <summary>Reads what the kernel has to tell.</summary>
-    /// <returns>Links that could carry packets and cannot any more.</returns>
+    /// <returns>The links for which <see cref="CanCarry"/> has changed.</returns>
     public IReadOnlyList<int> Read()
     {
-        _lost.Clear();
+        _changed.Clear();
         for (var count = 0; count < ReadsMax; count++)
         {
-            nint size;
-            fixed (byte* buffer = _buffer) size = Native.ReceiveFrom(Descriptor, buffer, ReadSize, Native.MessageDontWait, null, null);
+            var size = RouteSocket.Receive(Descriptor, _buffer);
             if (size <= 0)
             {
                 // More happened than the socket could hold: everything is asked for again.
@@ -61,12 +51,12 @@ internal sealed unsafe class InterfaceWatch : IDisposable
             }
 
             var ended = _table.AnswersEnded;
-            _table.Read(_buffer.AsSpan(0, (int)size));
+            _table.Read(_buffer.AsSpan(0, size));
             if (_table.AnswersEnded != ended && _table.AnswersEnded < s_questions.Length) Ask(s_questions[_table.AnswersEnded]);
         }
 
         if (_table.AnswersEnded >= s_questions.Length) Compare();
-        return _lost;
+        return _changed;
     }
 
     public void Dispose()
@@ -79,24 +69,16 @@ internal sealed unsafe class InterfaceWatch : IDisposable
     {
         Dispose();
         _table = new InterfaceTable();
-        Descriptor = Native.OpenSocket(FamilyNetlink, TypeRaw | CloseOnExec, ProtocolRoute);
+        Descriptor = RouteSocket.Open();
         if (Descriptor < 0) return;
         var address = stackalloc byte[AddressSize];
         new Span<byte>(address, AddressSize).Clear();
-        *(ushort*)address = FamilyNetlink;
+        *(ushort*)address = RouteSocket.Family;
         *(uint*)(address + 8) = GroupsWanted;
         if (Native.Bind(Descriptor, address, AddressSize) == 0) Ask(s_questions[0]);
     }
 
-    private void Ask(ushort question)
-    {
-        var request = stackalloc byte[RequestSize];
-        new Span<byte>(request, RequestSize).Clear();
-        *(uint*)request = RequestSize;
-        *(ushort*)(request + 4) = question;
-        *(ushort*)(request + 6) = RequestAll;
-        _ = Native.Write(Descriptor, request, RequestSize);
-    }
+    private void Ask(ushort question) => RouteSocket.AskForAll(Descriptor, question);
 
     private void Compare()
     {
@@ -104,7 +86,7 @@ internal sealed unsafe class InterfaceWatch : IDisposable
         {
             var (link, address, couldCarry) = _links[i];
             var canCarry = _table.CanCarry(address);
-            if (couldCarry && !canCarry) _lost.Add(link);
+            if (couldCarry != canCarry) _changed.Add(link);
             _links[i].CanCarry = canCarry;
         }
     }

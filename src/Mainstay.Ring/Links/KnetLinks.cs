@@ -14,7 +14,6 @@ internal sealed class KnetLinks : IRingLink
 {
     private const int SeedSize = 32;
     private const int DatagramsPerCallMax = 64;
-    private const int ReturnedSizeMax = 256;
 
     // Datagrams that wait to be sent: about those of one full packet. More would keep the others waiting while the next is encrypted, fewer
     // would cost system calls.
@@ -23,8 +22,6 @@ internal sealed class KnetLinks : IRingLink
     private readonly KnetTransport _transport;
     private readonly KnetOutbox _received = new();
     private readonly KnetOutbox _sent = new();
-    private readonly RefusedPeers _refused = new();
-    private readonly byte[] _returned = new byte[ReturnedSizeMax];
     private readonly RingLog _log;
     private Dictionary<(uint Node, int Link), DatagramTarget> _targets = [];
     private LinkSocket[] _sockets = [];
@@ -188,36 +185,9 @@ internal sealed class KnetLinks : IRingLink
     /// <inheritdoc/>
     public void Probe(Instant now, NodeId node)
     {
-        Flush();
         _transport.Probe(now, node, _sent);
-        foreach (ref readonly var output in _sent.Outputs)
-        {
-            if (output.Kind == KnetOutputKind.Send) _refused.NoteProbe(output.Node.Value, output.Link, output.Bytes.Span);
-        }
-
         Queue(now);
         Flush();
-    }
-
-    /// <inheritdoc/>
-    public void ReadErrors(Instant now)
-    {
-        Span<int> others = stackalloc int[KnetLimits.LinkCountMax];
-        foreach (var socket in _sockets)
-        {
-            while (ErrorQueue.TryReadRefused(socket.Descriptor, _returned, out var size, out var target))
-            {
-                if (!_transport.TryFindHost(socket.Link, target, out var node)) continue;
-                var count = 0;
-                foreach (var link in _section.Settings.Links)
-                {
-                    if (link.Link != socket.Link
-                        && _transport.StatusOf(node, link.Link) is { IsConnected: true }) others[count++] = link.Link;
-                }
-
-                _refused.NoteRefusal(now, node.Value, socket.Link, _returned.AsSpan(0, size), others[..count]);
-            }
-        }
     }
 
     /// <inheritdoc/>
@@ -227,9 +197,6 @@ internal sealed class KnetLinks : IRingLink
         Queue(now);
         Flush();
     }
-
-    /// <inheritdoc/>
-    public bool TryTakeRefused(out (NodeId Node, bool IsProbe) refused) => _refused.TryTake(out refused);
 
     /// <summary>
     /// First step of a change of crypto, where the configuration asks for one (spec/knet-wire.md section 2.1). Whether it does: then all

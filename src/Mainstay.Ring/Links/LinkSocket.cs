@@ -77,6 +77,5 @@ internal sealed unsafe class LinkSocket : IDisposable
         socket.Set(level, isIpv6 ? Native.Ipv6PathMtu : Native.Ipv4PathMtu, Native.PathMtuProbe);
         socket.Set(Native.SocketLevel, Native.SocketPriority, Native.PriorityInteractive);
         socket.Set(level, isIpv6 ? Native.Ipv6TrafficClass : Native.Ipv4TypeOfService, Native.LowDelay);
-        ErrorQueue.Enable(socket);
     }
 }

@@ -150,22 +150,9 @@ internal sealed class MulticastLink : IRingLink
     }
 
     /// <inheritdoc/>
-    public void ReadErrors(Instant now)
-    {
-        // No errors are asked of the kernel.
-    }
-
-    /// <inheritdoc/>
     public void HandleInterfaceDown(Instant now, int link)
     {
         // There is no other link to go over to.
-    }
-
-    /// <inheritdoc/>
-    public bool TryTakeRefused(out (NodeId Node, bool IsProbe) refused)
-    {
-        refused = default;
-        return false;
     }
 
     /// <inheritdoc/>

@@ -154,7 +154,7 @@ internal sealed unsafe class SendQueue : IDisposable
                 continue;
             }
 
-            if (!isRepeated && (error == Native.ErrorInterrupted || ErrorQueue.IsOfEarlier(error)))
+            if (!isRepeated && error == Native.ErrorInterrupted)
             {
                 isRepeated = true;
                 continue;

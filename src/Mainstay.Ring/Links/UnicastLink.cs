@@ -15,13 +15,10 @@ internal sealed class UnicastLink : IRingLink
 {
     private const int BufferSize = 4 * 1024 * 1024;
     private const int AttemptsMax = 64;
-    private const int ReturnedSizeMax = 256;
 
     private readonly DatagramSocket _main;
     private readonly int[] _mainDescriptor;
     private readonly byte[] _probe = new byte[UnicastProbe.Size];
-    private readonly RefusedPeers _refused = new();
-    private readonly byte[] _returned = new byte[ReturnedSizeMax];
     private readonly OwnIdWatch _ownId;
     private Peers _peers;
     private long _unlisted;
@@ -52,8 +49,7 @@ internal sealed class UnicastLink : IRingLink
     /// <exception cref="SocketException">The address is not of this host, or the port is taken.</exception>
     public static UnicastLink Open(RingConfiguration configuration, RingLog log)
     {
-        var main = new DatagramSocket(
-            configuration.LocalNode.ResolvedAddress, configuration.Totem.Port, BufferSize, ErrorQueue.Enable);
+        var main = new DatagramSocket(configuration.LocalNode.ResolvedAddress, configuration.Totem.Port, BufferSize);
         try
         {
             return new UnicastLink(main, configuration, log);
@@ -126,21 +122,7 @@ internal sealed class UnicastLink : IRingLink
         var index = _peers.Members.IndexOf(node.Value);
         if (index < 0 || index == _peers.Self) return;
         UnicastProbe.WriteQuestion(_probe);
-        _refused.NoteProbe(node.Value, 0, _probe);
         SendNow(index, _probe);
-    }
-
-    /// <inheritdoc/>
-    public void ReadErrors(Instant now)
-    {
-        while (ErrorQueue.TryReadRefused(_mainDescriptor[0], _returned, out var size, out var target))
-        {
-            for (var i = 0; i < _peers.Members.Count; i++)
-            {
-                if (_peers.Addresses[i] != target) continue;
-                _refused.NoteRefusal(now, _peers.Members.NodeIdAt(i), 0, _returned.AsSpan(0, size), []);
-            }
-        }
     }
 
     /// <inheritdoc/>
@@ -150,16 +132,13 @@ internal sealed class UnicastLink : IRingLink
     }
 
     /// <inheritdoc/>
-    public bool TryTakeRefused(out (NodeId Node, bool IsProbe) refused) => _refused.TryTake(out refused);
-
-    /// <inheritdoc/>
     public void AddCounters(IDictionary<string, long> counters)
     {
         counters["link.datagrams_sent"] = _sentSingly + _main.Queue.Sent + _peers.Sent + _sentByEarlierPeers;
         counters["link.datagrams_received"] = _received;
         counters["link.dropped_unlisted_source"] = _unlisted;
         counters["link.dropped_own_node_id"] = _ownId.Dropped;
-        counters["link.send_failures"] = _sendFailures + _main.Returned;
+        counters["link.send_failures"] = _sendFailures;
     }
 
     /// <inheritdoc/>

@@ -104,9 +104,9 @@ public sealed partial class RingSimulation
         Flush(node, knet.Sent);
         while (node.IsRunning && knet.Watch.TryTakeGone(out var gone))
         {
-            Log(node.Id, $"takes node {gone.Node} for gone: {gone.Cause}");
+            Log(node.Id, $"takes node {gone} for gone");
             _coverage.NoteWatch("gone");
-            node.Engine!.HandlePeerGone(now, gone.Node, node.Outbox);
+            node.Engine!.HandlePeerGone(now, gone, node.Outbox);
             CarryOut(node);
         }
 

@@ -36,15 +36,20 @@ public sealed class MainstayRingTests
     }
 
     [Fact]
-    public async Task A_node_whose_cable_is_pulled_is_alone_without_waiting_for_its_token()
+    public async Task A_node_whose_cable_is_pulled_is_alone_only_after_the_tolerated_pause()
     {
-        using var lab = RingLab.Up("ring-cable", [], tokenMs: 10_000, options: ["--transport", "knet"]);
+        using var lab = RingLab.Up("ring-cable", [], tokenMs: 5000, options: ["--transport", "knet"]);
         await lab.UntilAgreedAsync(RingLab.Nodes, [1, 2, 3]);
-        lab.Cluster.Shell("n3", "ip link set dev $(ip -o -4 address show to 10.77.0.0/16 | awk '{print $2; exit}') down");
+        var ring = lab.View("n3").RingId;
+
+        lab.Cluster.Shell("n3", "ip link set eth0 down; sleep 0.3; ip link set eth0 up");
+        lab.Cluster.Exec("n3", Programs.Cli, "ring", "send", "cable", "back");
+        Assert.Equal(ring, lab.View("n3").RingId);
+
+        lab.Cluster.Shell("n3", "ip link set eth0 down");
         await lab.UntilAgreedAsync(["n3"], [3], isQuorate: false);
         var log = lab.Cluster.Try("n3", "cat", "/var/log/corosync/corosync.log").Output;
-        Assert.Contains("no interface of this host can carry the ring's packets", log, StringComparison.Ordinal);
-        Assert.DoesNotContain("The token was lost", log, StringComparison.Ordinal);
+        Assert.Contains("it has not answered probes for 5000 ms", log, StringComparison.Ordinal);
     }
 
     [Fact]
