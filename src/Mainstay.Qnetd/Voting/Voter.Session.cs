@@ -110,7 +110,14 @@ public sealed partial class Voter
     }
 
     /// <summary>The session is a lease, counted from the question: it ends before an arbiter drops us, after 1.5 heartbeats.</summary>
-    private void Renew() => (_sessionAt, _echoAt) = (_askedAt + (settings.HeartbeatMs * 5 / 4), _askedAt + (settings.HeartbeatMs / 2));
+    private void Renew()
+    {
+        _sessionAt = _askedAt + (settings.HeartbeatMs * 5 / 4);
+
+        // While a node is absent, quorum may depend on this vote. An earlier question leaves a whole heartbeat for the answer.
+        var isNodeAbsent = Members.Count < Latest.Nodes.Count;
+        _echoAt = _askedAt + (settings.HeartbeatMs / (isNodeAbsent ? 4 : 2));
+    }
 
     private void Negotiate(QnetTls theirs)
     {
