@@ -110,7 +110,8 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         if (preview is not { Difference.Length: > 0 })
         {
             context.Out.Write("No change\n");
-            ReportText.Print(context, preview?.Reports.Where(report => report.Detail?.Code == "prune-keeps") ?? []);
+            var kept = preview?.Reports.Where(report => report.Detail?.Code is "prune-keeps" or "apply-keeps-holds");
+            ReportText.Print(context, kept ?? []);
             return 0;
         }
 

@@ -26,7 +26,11 @@ public static class OperationEdits
     }
 
     /// <summary>Replaces the first operation of the same name and role, or adds one.</summary>
-    public static void Replace(ICibDraft draft, XElement primitive, NewOperation operation)
+    /// <param name="draft">The configuration.</param>
+    /// <param name="primitive">The resource.</param>
+    /// <param name="operation">The operation with its defaults.</param>
+    /// <param name="named">The settings that the user has named. The loss of any other causes a warning.</param>
+    public static void Replace(ICibDraft draft, XElement primitive, NewOperation operation, ICollection<string> named)
     {
         var role = operation.Options.GetValueOrDefault("role");
         var old = Named(primitive, operation.Name).Find(present => CibTree.RoleOf(present) == role);
@@ -37,6 +41,7 @@ public static class OperationEdits
         else old.ReplaceWith(place);
         RefuseSameInterval(primitive, operation);
         place.ReplaceWith(operation.Write(primitive.Id(), new IdPool(draft.Cib)));
+        if (old is not null) WarnOfDropped(draft, primitive, old, operation, named);
     }
 
     /// <summary>Removes the operation that has an id, or fails.</summary>
@@ -62,6 +67,22 @@ public static class OperationEdits
 
     internal static List<XElement> Named(XElement primitive, string name) =>
         [.. All(primitive).Where(operation => operation.Text("name") == name)];
+
+    private static void WarnOfDropped(ICibDraft draft, XElement primitive, XElement old, NewOperation operation, ICollection<string> named)
+    {
+        var dropped = old.Attributes()
+            .Select(attribute => KeyValuePair.Create(attribute.Name.LocalName, attribute.Value))
+            .Concat(old.Elements().SelectMany(NvSetEditor.Pairs))
+            .Where(setting => setting.Key is not ("id" or "name") && !named.Contains(setting.Key))
+            .Where(setting => setting.Key != "interval" || IntervalOf(old) != operation.IntervalMs)
+            .Select(setting => $"{setting.Key}={setting.Value}")
+            .ToList();
+        if (dropped.Count == 0) return;
+        draft.Emit(Report.Warning(
+            "operation-settings-dropped",
+            $"the update replaces the whole operation {operation.Name:operation} of '{primitive.Id():id}', and drops "
+            + $"{string.Join(' ', dropped):settings}: repeat the command with the settings that you want to keep"));
+    }
 
     private static bool HasOption(XElement operation, string name, string value)
     {

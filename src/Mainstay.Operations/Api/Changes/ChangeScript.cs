@@ -183,6 +183,7 @@ internal sealed class ChangeScript
         var before = draft.Cib;
         var pruning = _request.Prune ? Prune(draft) : null;
         LoadText(draft);
+        Reports.AddRange(StrictChecks.Accept(new ResourceHolds(before, draft.Cib).Restore()));
         MaskedValues.Restore(before, draft.Cib, LiteralMasks.PlacesIn(Text));
         Reports.AddRange(StrictChecks.Accept(PresentSituation.CheckDrbdFences(before, draft.Cib, _request.Force)));
         if (pruning is null) return;

@@ -53,6 +53,7 @@ internal static class PresentSituation
             .. constraints.Select(constraint => $"constraint {CibTree.Id(constraint)}"),
         ];
         attributeSets.Concat(pairs).Concat(constraints).Remove();
+        ResourceHolds.RemoveReleases(cib);
         return names;
     }
 

@@ -144,11 +144,19 @@ internal sealed class Pruning(IEnumerable<XElement> named, bool isForced)
         var wanted = counterparts.Elements("nvpair").Select(PairSets.NameOf).ToHashSet(StringComparer.Ordinal);
         foreach (var pair in set.Elements("nvpair").Where(pair => !wanted.Contains(PairSets.NameOf(pair))).ToList())
         {
-            if (set.Name != "cluster_property_set" || MayRemoveProperty(pair)) pair.Remove();
+            if (set.Name == "cluster_property_set" ? MayRemoveProperty(pair) : MayRemoveDefault(pair)) pair.Remove();
         }
 
         if (counterparts.Count == 0 && set.Element("nvpair") is null) Remove(set);
         else if (counterparts.Count > 0 && !counterparts.Elements("rule").Any()) set.Elements("rule").Remove();
+    }
+
+    private bool MayRemoveDefault(XElement pair)
+    {
+        // A default with a rule is a plan, and does not describe the present situation.
+        if (!ResourceHolds.IsSwitch(pair) || pair.Parent!.Element("rule") is not null) return true;
+        if (ResourceHolds.IsHold(pair)) _kept.Add(PairSets.NameOf(pair));
+        return false;
     }
 
     private bool MayRemoveProperty(XElement pair)

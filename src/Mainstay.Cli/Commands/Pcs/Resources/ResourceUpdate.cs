@@ -126,7 +126,7 @@ internal static class ResourceUpdate
         ResourceEdits.SetParameters(session, primitive, attributes);
         foreach (var operation in operations)
         {
-            OperationEdits.Replace(session, primitive, operation.Check(session));
+            OperationEdits.Replace(session, primitive, operation.Check(session), operation.Options.Keys);
         }
 
         ValidationByAgent.Check(session, primitive, original);
