@@ -31,6 +31,9 @@ public sealed class LocalHost(HostPaths paths)
     /// <summary>The daemon of sbd.</summary>
     public HostService Sbd { get; } = new(paths, "sbd");
 
+    /// <summary>The note that services may run here; null if the last manager has stopped them all.</summary>
+    public LeftServices? LeftServices => LeftServices.Read(paths.RunDir);
+
     /// <summary>Whether a manager has stored a configuration here.</summary>
     public bool HasCib => Directory.Exists(paths.CibDir) && Directory.EnumerateFiles(paths.CibDir).Any();
 
@@ -71,12 +74,19 @@ public sealed class LocalHost(HostPaths paths)
     }
 
     /// <summary>Resources move away, then the manager ends.</summary>
-    public void StopManager()
+    /// <exception cref="HostException">Managed services may still run.</exception>
+    public void StopManager() => new ManagerStop(this).Run();
+
+    /// <summary>Ends the daemons at once. The services keep running.</summary>
+    public void Kill()
     {
-        // While it stops the manager's unit, systemd restarts neither daemon. After a crash, nobody would stop the resources.
-        Ring.AwaitRestart();
-        if (Ring.IsAnswering) Manager.AwaitRestart();
-        Manager.Stop();
+        // A stop that is waiting for the manager must not take its end for a crash, and start it again.
+        if (LeftServices is { Cause: LeftServicesCause.Unfinished } left)
+        {
+            LeftServices.Write(paths.RunDir, left with { Cause = LeftServicesCause.Killed });
+        }
+
+        foreach (var daemon in new[] { Manager, Qdevice, Ring }) daemon.Kill();
     }
 
     /// <summary>Says whether the cluster starts at boot.</summary>
@@ -105,7 +115,7 @@ public sealed class LocalHost(HostPaths paths)
         [
             .. state.Where(entry => entry != paths.AgentDir && entry != paths.ArbiterDir && entry != paths.WatchdogDir),
             paths.RingKey, paths.RemoteKey, paths.OfAgent("disaster-recovery"), paths.MetricsToken,
-            NssDatabase.OfClient(paths).Folder, paths.CorosyncConf, paths.Promises,
+            NssDatabase.OfClient(paths).Folder, paths.CorosyncConf, paths.Promises, LeftServices.FileIn(paths.RunDir),
         ];
 
         // The options that automation has prepared for this cluster; a file with a signature is a Pacemaker's.

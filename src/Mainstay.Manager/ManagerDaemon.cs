@@ -131,6 +131,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         // An upgrade is no start of the node.
         if ((HandOver.Take(Arguments.RunDirectory, DateTime.UtcNow) ?? startState) is { } inherited) Loop.Post(inherited);
         using var trimmer = new IdleTrimmer(TimeProvider.System);
+        var servicesNote = ServicesNote.Begin(Arguments.RunDirectory);
         var alerting = Task.Run(_alerts.RunAsync);
         await _agents.AdoptAsync().ConfigureAwait(false);
         Task[] essential =
@@ -155,6 +156,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             : new EndProcess(ExitCodes.Failed, first.Exception?.GetBaseException().ToString() ?? "an essential task ended");
         if (end.ExitCode == ExitCodes.Failed) _logger.Failing(end.Reason);
         _logger.Ending(end.ExitCode, end.Reason);
+        await servicesNote.EndAsync(Loop, end.ExitCode).ConfigureAwait(false);
 
         // The others fence a node at once if its manager leaves with resources running. After a crash they wait a moment for the
         // next manager, so a manager that has failed only drops its connection, and does not wait for its alerts.

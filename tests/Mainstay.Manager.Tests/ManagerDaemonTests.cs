@@ -231,9 +231,11 @@ public sealed class ManagerDaemonTests
         var host = new Host(folder);
         await host.ConfigureAsync();
         Assert.NotEmpty(Directory.EnumerateFiles(folder["run/agents"], "*dummy*", SearchOption.AllDirectories));
+        Assert.Equal(LeftServicesCause.Unfinished, LeftServices.Read(folder["run"])?.Cause);
         await host.Client.ShutdownAsync();
         Assert.Equal(0, await host.Running.WaitAsync(Limit));
         Assert.Empty(Directory.EnumerateFiles(folder["run/agents"], "*dummy*", SearchOption.AllDirectories));
+        Assert.Null(LeftServices.Read(folder["run"]));
     }
 
     [Fact]

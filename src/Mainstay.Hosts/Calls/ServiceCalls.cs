@@ -16,8 +16,7 @@ internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
         HereOrEverywhere("disable", Services, _ => host.SetEnabled(isEnabled: false), _ => "Cluster Disabled"),
 
         // Whatever else is under way, a node can be stopped.
-        HereOrEverywhere("stop", Operate, Stop, call => $"Stopping Cluster ({call["component"] ?? "corosync"})...\n")
-            with { HeedsClaim = false },
+        HereOrEverywhere("stop", Operate, Stop, StopAnswer) with { HeedsClaim = false },
         HereOrEverywhere(
             "destroy", Full, call => host.Destroy(keepsCopy: call["keep"] is not null),
             _ => "Successfully destroyed cluster"),
@@ -70,6 +69,13 @@ internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
         var isMember = call.Caller is null or { Name: HostPermissions.Superuser };
         var user = (isMember ? call["for"] : null) ?? call.Caller?.Name ?? Environment.UserName;
         if (wasRunning) new StopNote(host.Paths).Write(new OrderlyStop(user, clock.GetUtcNow().ToUnixTimeMilliseconds()));
+    }
+
+    // pcs prints the answer as it is, so only a caller that asks for them gets the unmanaged resources, one on each further line.
+    private string StopAnswer(HostCall call)
+    {
+        var left = call["list_left"] == "1" ? host.LeftServices?.Resources : null;
+        return $"Stopping Cluster ({call["component"] ?? "corosync"})...\n" + string.Concat(left?.Select(id => $"left {id}\n") ?? []);
     }
 
     private string Reload()

@@ -23,6 +23,9 @@ public interface IManagerViews
     /// <summary>The version of the CIB, which changes with its status too.</summary>
     CibVersion CibVersion { get; }
 
+    /// <summary>How far this node is with stopping its resources.</summary>
+    ShutdownProgress GetShutdownProgress();
+
     /// <summary>Whether each listed node is fenced, or being fenced. It is empty until this manager has joined.</summary>
     IReadOnlyDictionary<string, TargetFencing> GetFencingByNode();
 

@@ -124,11 +124,7 @@ public sealed class ClusterDaemons(HostSession session)
         nodes, HostCall.Of("cluster_disable"), host => Report.Info("hosts-disabled", $"{host:host}: Cluster Disabled")));
 
     /// <summary>Ends the daemons of this host at once.</summary>
-    public void Kill()
-    {
-        var host = session.Peers.Local;
-        foreach (var daemon in new[] { host.Manager, host.Qdevice, host.Ring }) daemon.Kill();
-    }
+    public void Kill() => session.Peers.Local.Kill();
 
     /// <summary>Stops the cluster and removes its configuration and state.</summary>
     /// <returns>The nodes, without those that were skipped as offline.</returns>
@@ -153,7 +149,19 @@ public sealed class ClusterDaemons(HostSession session)
     private List<PeerAnswer<string>> StopInOrder(IReadOnlyList<string> nodes)
     {
         var managers = StopPart(nodes, "pacemaker");
+        foreach (var answer in managers) WarnOfUnmanaged(answer);
         return [.. managers.Where(answer => answer.Failure is not null), .. StopPart(Succeeded(managers), "corosync")];
+    }
+
+    private void WarnOfUnmanaged(PeerAnswer<string> answer)
+    {
+        var lines = (answer.Value ?? "").Split('\n').Select(line => line.Split(' '));
+        var left = lines.Where(words => words is ["left", _]).Select(words => words[1]).ToList();
+        if (left.Count == 0) return;
+        session.Emit(Report.Warning(
+            "stop-leaves-unmanaged",
+            $"{answer.Name:host}: these resources are unmanaged or blocked, and were not stopped: "
+            + $"{Message.Join(ListStyle.Commas, left):resources}"));
     }
 
     private string StoppingUser =>
@@ -161,7 +169,7 @@ public sealed class ClusterDaemons(HostSession session)
 
     private List<PeerAnswer<string>> StopPart(IReadOnlyList<string> nodes, string part) => Do(
         nodes,
-        HostCall.Of("cluster_stop", ("component", part), ("force", "1"), ("for", StoppingUser)),
+        HostCall.Of("cluster_stop", ("component", part), ("force", "1"), ("for", StoppingUser), ("list_left", "1")),
         host => Report.Info("hosts-stopping", $"{host:host}: Stopping Cluster ({part:part})..."));
 
     private List<PeerAnswer<string>> Do(IReadOnlyList<string> nodes, HostCall call, Func<string, Report> done)

@@ -1,0 +1,29 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>How far this node is with stopping its resources.</summary>
+/// <param name="IsPermitted">Whether the cluster has done all that it can, and lets the node leave.</param>
+/// <param name="Active">The resources that this manager does not know to be stopped.</param>
+/// <param name="HasFailedStop">Whether the last action of one of them is a failed stop or demotion.</param>
+public sealed record ShutdownProgress(bool IsPermitted, IReadOnlyList<string> Active, bool HasFailedStop);
+
+/// <content>What a manager leaves behind when it ends.</content>
+public sealed partial class ManagerCore
+{
+    /// <inheritdoc/>
+    public ShutdownProgress GetShutdownProgress()
+    {
+        var running = _executor.History.Where(entry => entry.Value.Class != "stonith" && !LocalRest.IsStopped(entry.Value)).ToList();
+        var starting = _executor.Pending.Where(action => action.Class != "stonith" && LocalRest.Begins(action.Task));
+        var active = running.Select(entry => entry.Key).Union(starting.Select(action => action.ResourceId), StringComparer.Ordinal);
+        return new ShutdownProgress(
+            IsPermitted: _state?.FindNode(_identity.NodeName) is { IsExpectedDown: true, IsFenced: false, IsShuttingDown: true },
+            Active: [.. active],
+            HasFailedStop: running.Exists(entry => HasFailedToStop(entry.Value)));
+    }
+
+    private static bool HasFailedToStop(ResourceHistory history)
+    {
+        var actions = history.Entries.Values.Where(record => record.IntervalMs == 0 && record.Operation != "notify");
+        return actions.MaxBy(record => record.CallId) is { Operation: "stop" or "demote" } and not { ExitCode: 0, Status: 0 };
+    }
+}
