@@ -185,6 +185,25 @@ public sealed class FailoverTests
     }
 
     [Fact]
+    public void A_manager_that_returns_only_to_stop_its_resources_does_not_fence_the_stopped_nodes()
+    {
+        var cluster = Start(3);
+        cluster.RunUntilIdle();
+        var last = cluster.Nodes.Single(node => node.Agents.IsActive("web"));
+        foreach (var node in cluster.Nodes.Where(node => node != last)) _ = node.Request(id => new ShutDown(id));
+        cluster.RunUntil(() => cluster.Nodes.Count(node => node.IsRunning) == 1, "the other managers have ended");
+        last.KillManager();
+        last.StartManager();
+        cluster.RunUntil(() => last.Core.Mode == ReplicaMode.Member, "the manager is back");
+
+        _ = last.Request(id => new ShutDown(id));
+        cluster.RunUntil(() => !last.IsRunning, "the last manager has ended");
+
+        Assert.Empty(cluster.Where("web"));
+        Assert.DoesNotContain(cluster.Log, line => line.Contains("DEVICE", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void A_killed_manager_that_returns_is_not_fenced_and_probes_what_runs()
     {
         var cluster = Start(3);

@@ -397,6 +397,12 @@ internal sealed class TransitionEngine
         var action = step.Action;
         var target = action.NodeName ?? "";
         var operation = FenceAction(action);
+        if (FinalShutdown.Spares(target, run, firing.State))
+        {
+            run.Move(step, StepState.Confirmed);
+            return true;
+        }
+
         switch (firing.Policy.JudgeFencing(firing.State, target, operation))
         {
             case FencingVerdict.Hold:
