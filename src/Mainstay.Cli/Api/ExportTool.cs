@@ -1,4 +1,4 @@
-using Mainstay.Operations.Local;
+using Mainstay.Cib.Secrets;
 
 namespace Mainstay.Cli.Api;
 

@@ -1,3 +1,4 @@
+using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Local;
 using ArchiveFile = System.Collections.Generic.KeyValuePair<string, byte[]>;
 

@@ -1,5 +1,6 @@
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
+using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 

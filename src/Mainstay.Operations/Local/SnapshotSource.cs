@@ -1,3 +1,5 @@
+using Mainstay.Cib.Secrets;
+
 namespace Mainstay.Operations.Local;
 
 /// <summary>Reads the cluster's state: from a file, or from the manager of this host.</summary>

@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
+using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Api.Views;
-using Mainstay.Operations.Local;
 
 namespace Mainstay.Cli.Tests.Api;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Mainstay.Cib.Secrets;
 using Mainstay.Cli.Commands.Crm;
 using Mainstay.Cli.Commands.Crm.Interactive;
 using Mainstay.Cli.Commands.Crm.Levels;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Xml.Linq;
+using Mainstay.Cib.Secrets;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Operations.Local;
 using Score = Mainstay.Cib.Score;

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Xml.Linq;
 using Mainstay.Api;
+using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Api.Revisions;
 using Mainstay.Operations.Local;
 

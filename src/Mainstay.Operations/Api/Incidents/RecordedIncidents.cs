@@ -1,8 +1,8 @@
 using Mainstay.Api;
+using Mainstay.Cib.Secrets;
 using Mainstay.Manager.Core;
 using Mainstay.Operations.Api.Views;
 using Mainstay.Operations.Explain.Replay;
-using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Api.Incidents;
 

@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Operations.Local;
+using Mainstay.Cib.Secrets;
 
 namespace Mainstay.Operations.Api.Objects;
 

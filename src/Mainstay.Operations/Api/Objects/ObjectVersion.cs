@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Xml.Linq;
-using Mainstay.Operations.Local;
+using Mainstay.Cib.Secrets;
 
 namespace Mainstay.Operations.Api.Objects;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Operations.Local;
+using Mainstay.Cib.Secrets;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Api.Views;

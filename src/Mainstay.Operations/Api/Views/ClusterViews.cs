@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;

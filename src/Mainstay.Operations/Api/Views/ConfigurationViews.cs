@@ -1,8 +1,8 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
+using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Definitions;
-using Mainstay.Operations.Local;
 using Mainstay.Operations.Rules;
 using Mainstay.Scheduler;
 

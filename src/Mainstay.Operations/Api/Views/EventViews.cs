@@ -1,7 +1,7 @@
 using Mainstay.Api;
+using Mainstay.Cib.Secrets;
 using Mainstay.Client;
 using Mainstay.Manager.Core;
-using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Api.Views;
 

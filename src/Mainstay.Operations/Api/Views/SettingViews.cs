@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cib;
+using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Api.Views;

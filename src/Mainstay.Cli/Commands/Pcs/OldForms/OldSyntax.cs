@@ -1,5 +1,5 @@
 using System.Xml.Linq;
-using Mainstay.Operations.Local;
+using Mainstay.Cib.Secrets;
 
 namespace Mainstay.Cli.Commands.Pcs.OldForms;
 

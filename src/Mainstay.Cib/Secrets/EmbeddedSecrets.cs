@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Mainstay.Operations.Local;
+namespace Mainstay.Cib.Secrets;
 
 /// <summary>A secret inside a longer value.</summary>
 /// <param name="Label">The name that it has there; <c>://</c> for the password of a URL.</param>

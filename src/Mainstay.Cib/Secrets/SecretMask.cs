@@ -1,9 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using Mainstay.Cib;
 
-namespace Mainstay.Operations.Local;
+namespace Mainstay.Cib.Secrets;
 
 /// <summary>Takes secrets out of configurations, by their names, and then out of any text, by their values.</summary>
 public sealed partial class SecretMask
@@ -32,9 +31,9 @@ public sealed partial class SecretMask
         var owners = copy.Descendants("nodes").Concat(copy.Descendants("transient_attributes"));
         foreach (var pair in owners.Descendants("nvpair"))
         {
-            var name = pair.Text("name") ?? "";
+            var name = pair.Value("name") ?? "";
             if (Array.Exists(s_ownAttributes, prefix => name.StartsWith(prefix, StringComparison.Ordinal))) continue;
-            if (pair.Text("value") is { } value) pair.SetAttributeValue("value", Hide(name, value));
+            if (pair.Value("value") is { } value) pair.SetAttributeValue("value", Hide(name, value));
         }
 
         return copy;
@@ -49,7 +48,7 @@ public sealed partial class SecretMask
     {
         foreach (var pair in cib.Descendants("nvpair"))
         {
-            var (name, value) = (pair.Text("name") ?? "", pair.Text("value") ?? "");
+            var (name, value) = (pair.Value("name") ?? "", pair.Value("value") ?? "");
             if (name.StartsWith("#digests", StringComparison.Ordinal)) pair.SetAttributeValue("value", Mask);
             if (!IsSecret(name, value)) continue;
             pair.SetAttributeValue("value", Mask);
