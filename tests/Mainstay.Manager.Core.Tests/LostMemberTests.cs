@@ -5,17 +5,14 @@ namespace Mainstay.Manager.Core.Tests;
 /// <summary>A member is lost in the middle of an action, and never comes back.</summary>
 public sealed class LostMemberTests
 {
-    [Theory]
-    [InlineData(HelloCommand.CurrentProtocol, true)]
-    [InlineData(HelloCommand.BatchProtocol, false)]
-    public void The_cluster_becomes_idle_except_in_the_replay_of_an_earlier_release(int protocol, bool isIdle)
+    [Fact]
+    public void The_cluster_becomes_idle()
     {
         var plans = new ServicePlans();
         plans.AddDevice(3, isUnfencing: false);
         plans.AddSingle("db");
         plans.Locate("db", "node3", "100");
         var cluster = new SimCluster(3, plans.ToXml(3));
-        cluster.Nodes.ForEach(node => node.OwnProtocol = protocol);
         cluster.StartAll();
         cluster.RunUntilIdle();
         var lost = cluster[3];
@@ -29,6 +26,6 @@ public sealed class LostMemberTests
         cluster.RunFor(120_000);
 
         Assert.Single(cluster.Where("db"));
-        Assert.True(isIdle == cluster.IsIdle(), cluster.Tail());
+        Assert.True(cluster.IsIdle(), cluster.Tail());
     }
 }

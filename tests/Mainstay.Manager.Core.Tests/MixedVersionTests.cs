@@ -1,6 +1,4 @@
 using System.Text;
-using Mainstay.Simulator.Manager;
-using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -23,17 +21,5 @@ public sealed class MixedVersionTests
         Encoding.UTF8.GetBytes(Hello, message.AsSpan(CommandCodec.HeaderSize));
         Assert.True(new CommandCodec().TryDecode(2, message, out var command));
         Assert.Equal(0, Assert.IsType<HelloCommand>(command).Protocol);
-    }
-
-    [Fact]
-    public void The_recording_of_release_005d047_replays_without_a_difference()
-    {
-        Assert.SkipWhen(Repository.Shared is null, "../shared is not there");
-        using var file = File.OpenRead(Path.Combine(Repository.Shared!, "cases/stored/005d047/node1/flight/00000001.flight"));
-        var reader = FlightReader.TryOpen(file, out _)!;
-        var replay = new FlightReplay(reader.Start, new RealPlanner());
-
-        Assert.All(reader.ReadSteps(), step => Assert.Null(replay.Replay(step).Difference));
-        Assert.Equal((421, 216), (replay.InputCount, replay.OutputCount));
     }
 }

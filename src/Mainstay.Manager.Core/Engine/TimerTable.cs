@@ -46,6 +46,10 @@ internal sealed class TimerTable
         return true;
     }
 
-    /// <summary>Saves or restores the deadlines.</summary>
-    public void Keep(Checkpoint checkpoint) => checkpoint.Pass(_deadlines).CopyTo(_deadlines, 0);
+    /// <summary>Saves or restores the deadlines. Another release may have more or fewer timers.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        var saved = checkpoint.Pass(_deadlines);
+        Array.Copy(saved, _deadlines, Math.Min(saved.Length, _deadlines.Length));
+    }
 }

@@ -7,6 +7,7 @@ namespace Mainstay.Manager.Core;
 /// cref="ManagerCore.Handle"/> depends on beside the core's own state. So a sequence of them can be kept and replayed.
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "t")]
+[JsonDerivedType(typeof(UnreadableInput), "unreadable")]
 [JsonDerivedType(typeof(MembershipInput), "membership")]
 [JsonDerivedType(typeof(QuorumInput), "quorum")]
 [JsonDerivedType(typeof(NodeListInput), "nodes")]

@@ -118,19 +118,16 @@ public sealed record Respond(long RequestId, RequestAnswer Answer) : CoreOutput;
 
 /// <summary>Something happened that people or subscribers want to know.</summary>
 /// <param name="Kind">Kind of event.</param>
-/// <param name="Detail">A sentence with its code and arguments. Recordings compare only its text.</param>
+/// <param name="Detail">A sentence with its code and arguments.</param>
 /// <param name="Node">Node concerned, by name.</param>
 /// <param name="Subject">Resource, attribute, version or action concerned.</param>
 public sealed record Trace(
-    [property: JsonPropertyOrder(-2)] TraceTopic Kind,
+    TraceTopic Kind,
     [property: JsonIgnore] Message Detail,
     string? Node = null,
     string? Subject = null) : CoreOutput
 {
-    /// <summary>
-    /// The sentence in English. Recordings hold a digest of the JSON, so its members keep their order.
-    /// </summary>
-    [JsonPropertyOrder(-1)]
+    /// <summary>The sentence in English.</summary>
     public string Text => Detail.Text;
 
     /// <summary>How important it is.</summary>
@@ -173,7 +170,7 @@ public enum TraceLevel
 /// <param name="Reason">A sentence for the log.</param>
 public sealed record EndProcess(int ExitCode, string Reason) : CoreOutput;
 
-/// <summary>Kinds of <see cref="Trace"/>.</summary>
+/// <summary>Kinds of <see cref="Trace"/>. Recordings store their numbers, so a new kind goes to the end.</summary>
 public enum TraceTopic
 {
     /// <summary>The configuration changed.</summary>

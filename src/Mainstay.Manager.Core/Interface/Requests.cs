@@ -153,7 +153,7 @@ public sealed record Refused(int Code, string Message, IReadOnlyList<RequestProb
     public Refused(int code, Message detail)
         : this(code, detail.Text, []) => Detail = detail;
 
-    /// <summary>The message with its code and arguments. Recordings compare only the text.</summary>
+    /// <summary>The message with its code and arguments.</summary>
     [JsonIgnore]
     public Message? Detail { get; }
 }
@@ -161,7 +161,7 @@ public sealed record Refused(int Code, string Message, IReadOnlyList<RequestProb
 /// <summary>One problem of a refused document.</summary>
 public sealed record RequestProblem(string Severity, string Message, string? Element, string? ElementId, int Line)
 {
-    /// <summary>The message with its code and arguments. Recordings compare only the text.</summary>
+    /// <summary>The message with its code and arguments.</summary>
     [JsonIgnore]
     public Message? Detail { get; init; }
 

@@ -7,7 +7,7 @@ namespace Mainstay.Manager.Core;
 
 /// <summary>
 /// The fields of a core as JSON, by name. One list of fields serves for saving and for restoring, so that the two cannot drift apart. A
-/// field that another release did not save keeps the value of a new core.
+/// field that another release did not save, or saved in another form, keeps the value of a new core.
 /// </summary>
 /// <param name="fields">What is saved so far, or is to be restored.</param>
 /// <param name="isRestoring">The direction.</param>
@@ -27,7 +27,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
     {
         List<T> items = [value];
         Keep(items, name);
-        return items[0];
+        return items is [var only] ? only : value;
     }
 
     /// <summary>Saves or restores the items of a collection, which keeps its own way to compare them.</summary>
@@ -39,10 +39,10 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
         {
             fields.Add(prefix + name, [.. items.Select(item => JsonSerializer.Serialize(item, type))]);
         }
-        else if (fields.TryGetValue(prefix + name, out var saved))
+        else if (fields.TryGetValue(prefix + name, out var saved) && TryRead(saved, type) is { } restored)
         {
             items.Clear();
-            foreach (var item in saved) items.Add(JsonSerializer.Deserialize(item, type)!);
+            foreach (var item in restored) items.Add(item);
         }
     }
 
@@ -56,6 +56,19 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
         Keep(values, name + ".values");
         if (!isRestoring) return;
         foreach (var (key, value) in keys.Zip(values)) map[key] = value;
+    }
+
+    private static List<T>? TryRead<T>(string[] saved, JsonTypeInfo<T> type)
+    {
+        try
+        {
+            return [.. saved.Select(item => JsonSerializer.Deserialize(item, type)!)];
+        }
+        catch (Exception exception) when (exception is JsonException or NotSupportedException)
+        {
+            // The replay shows a difference wherever the field matters.
+            return null;
+        }
     }
 }
 

@@ -23,8 +23,11 @@ internal static class FlightFormat
 
     public const int DigestSize = sizeof(ulong);
 
+    /// <summary>The format up to release 0.3.0. It has events only as text, and no <see cref="FlightOutputKind"/>.</summary>
+    public const byte TextVersion = 1;
+
     /// <summary>The last byte is the version of the format.</summary>
-    public static ReadOnlySpan<byte> Magic => "MSFLIGH\u0001"u8;
+    public static ReadOnlySpan<byte> Magic => "MSFLIGH\u0002"u8;
 
     public static uint Checksum(ReadOnlySpan<byte> bytes)
     {
@@ -38,6 +41,19 @@ internal static class FlightFormat
         foreach (var value in bytes) crc = BitOperations.Crc32C(crc, value);
         return ~crc;
     }
+}
+
+/// <summary>How an output is written.</summary>
+internal enum FlightOutputKind : byte
+{
+    /// <summary>A digest, then a few words.</summary>
+    Plain = 0,
+
+    /// <summary>The same for an output that a replay always shows.</summary>
+    Notable = 1,
+
+    /// <summary>See <see cref="FlightEvents"/>.</summary>
+    Event = 2,
 }
 
 /// <summary>How an input is written.</summary>

@@ -15,6 +15,9 @@ public sealed class FlightReader
     /// <summary>Where the segment begins.</summary>
     public FlightStart Start { get; private set; } = null!; // set before anybody gets the reader
 
+    /// <summary>See <see cref="FlightStep.IsTextOnly"/>.</summary>
+    public bool IsTextOnly { get; private set; }
+
     /// <summary>Where and why reading ended before the end of the file; null while nothing is wrong.</summary>
     public FlightDamage? Damage { get; private set; }
 
@@ -24,7 +27,8 @@ public sealed class FlightReader
         var reader = new FlightReader(stream);
         Span<byte> magic = stackalloc byte[FlightFormat.Magic.Length];
         var length = stream.ReadAtLeast(magic, magic.Length, throwOnEndOfStream: false);
-        if (!magic[..length].SequenceEqual(FlightFormat.Magic[..length]))
+        reader.IsTextOnly = magic[^1] == FlightFormat.TextVersion && magic.StartsWith(FlightFormat.Magic[..^1]);
+        if (!reader.IsTextOnly && !magic[..length].SequenceEqual(FlightFormat.Magic[..length]))
         {
             damage = new FlightDamage(0, Unknown(magic[..length]), IsCut: false);
             return null;
@@ -129,11 +133,11 @@ public sealed class FlightReader
             var outputs = new List<FlightOutput>();
             for (var left = reader.Read7BitEncodedInt(); left > 0; left--)
             {
-                outputs.Add(new FlightOutput(reader.ReadUInt64(), reader.ReadString()));
+                outputs.Add(IsTextOnly ? ReadTextOutput(reader) : ReadOutput(reader));
             }
 
             var failure = reader.ReadString();
-            return new FlightStep(now, input, outputs, failure.Length == 0 ? null : failure);
+            return new FlightStep(now, input, outputs, failure.Length == 0 ? null : failure) { IsTextOnly = IsTextOnly };
         }
         catch (Exception exception) when (
             exception is IOException or FormatException or JsonException or NotSupportedException or ArgumentException)
@@ -166,10 +170,44 @@ public sealed class FlightReader
             case FlightInputKind.Timeout: return new TimeoutInput();
             case FlightInputKind.Settle: return new SettleInput();
             case FlightInputKind.Message: return new MessageInput((uint)reader.Read7BitEncodedInt64(), ReadBytes(reader));
-            case FlightInputKind.Json:
-                return JsonSerializer.Deserialize(ReadBytes(reader), FlightJson.Plain.CoreInput) ?? throw new JsonException("no input");
+            case FlightInputKind.Json: return ParseInput(ReadBytes(reader));
             default: throw new FormatException("an input of unknown kind");
         }
+    }
+
+    internal static CoreInput ParseInput(byte[] json)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(json, FlightJson.Plain.CoreInput) ?? throw new FormatException("no input");
+        }
+        catch (Exception exception) when (exception is JsonException or NotSupportedException)
+        {
+            // The checksum was right, so another release has written this input.
+            return new UnreadableInput(exception.Message);
+        }
+    }
+
+    private static FlightOutput ReadOutput(BinaryReader reader)
+    {
+        var kind = (FlightOutputKind)reader.ReadByte();
+        if (kind != FlightOutputKind.Event)
+        {
+            return new FlightOutput(reader.ReadUInt64(), reader.ReadString()) { IsNotable = kind == FlightOutputKind.Notable };
+        }
+
+        var trace = FlightEvents.Read(reader);
+        return new FlightOutput(Digest: 0, trace.Text) { Event = trace, IsNotable = true };
+    }
+
+    // In this format only the words tell the outputs apart. An event is a sentence that begins with a capital letter.
+    private static FlightOutput ReadTextOutput(BinaryReader reader)
+    {
+        var digest = reader.ReadUInt64();
+        var text = reader.ReadString();
+        var isEvent = text.Contains(' ', StringComparison.Ordinal) && char.IsUpper(text[0]);
+        var isDrastic = text.StartsWith("fences ", StringComparison.Ordinal) || text.StartsWith("ends with ", StringComparison.Ordinal);
+        return new FlightOutput(digest, text) { IsNotable = isEvent || isDrastic };
     }
 
     private static byte[] ReadBytes(BinaryReader reader)

@@ -4,7 +4,15 @@ namespace Mainstay.Manager.Core;
 /// <param name="Step">The recorded step.</param>
 /// <param name="Outputs">Outputs of this time.</param>
 /// <param name="Difference">What differs from the recording; null where nothing does.</param>
-public sealed record ReplayedStep(FlightStep Step, IReadOnlyList<CoreOutput> Outputs, FlightDifference? Difference);
+public sealed record ReplayedStep(FlightStep Step, IReadOnlyList<CoreOutput> Outputs, FlightDifference? Difference)
+{
+    /// <summary>The recorded events. If the recording has only their texts, these are the events of the replay.</summary>
+    public IEnumerable<Trace> Events => Step.IsTextOnly ? Outputs.OfType<Trace>() : Step.Events;
+
+    /// <summary>Whether the recording itself has one of the <see cref="Events"/>.</summary>
+    public bool IsRecorded(Trace trace) =>
+        Difference is null || !Step.IsTextOnly || Step.Outputs.Any(output => OutputDigest.MatchesExactly(output, trace));
+}
 
 /// <summary>The first difference between what a recorded core answered and what this one does.</summary>
 /// <param name="Recorded">What it was; null where there was no such output, empty for a multicast.</param>
@@ -34,7 +42,8 @@ public sealed class FlightReplay
     public long OutputCount { get; private set; }
 
     /// <summary>Whether a message is the multicast that a digest was recorded of: what a node sends comes back to it.</summary>
-    public static bool IsSent(ulong digest, MessageInput message) => OutputDigest.Hash(message.Payload.Span) == digest;
+    public static bool IsSent(ulong digest, MessageInput message) =>
+        OutputDigest.OfMessage(message.Payload.Span) == digest || OutputDigest.Hash(message.Payload.Span) == digest;
 
     /// <summary>Handles the next step.</summary>
     public ReplayedStep Replay(FlightStep step)
@@ -54,16 +63,17 @@ public sealed class FlightReplay
         List<CoreOutput> outputs = [.. _outbox.Items];
         InputCount++;
         OutputCount += outputs.Count;
-        return new ReplayedStep(step, outputs, Compare(step.Outputs, outputs) ?? Compare(step.Failure, failure));
+        return new ReplayedStep(step, outputs, Compare(step, outputs) ?? Compare(step.Failure, failure));
     }
 
-    private static FlightDifference? Compare(IReadOnlyList<FlightOutput> recorded, List<CoreOutput> outputs)
+    private static FlightDifference? Compare(FlightStep step, List<CoreOutput> outputs)
     {
+        var recorded = step.Outputs;
         for (var index = 0; index < Math.Max(recorded.Count, outputs.Count); index++)
         {
             var before = index < recorded.Count ? recorded[index] : (FlightOutput?)null;
             var now = index < outputs.Count ? outputs[index] : null;
-            if (now is not null && OutputDigest.Of(now).Digest == before?.Digest) continue;
+            if (now is not null && before is not null && Matches(step, before.Value, now)) continue;
             return new FlightDifference(
                 before?.Text, now is null ? null : OutputText.Describe(now), before?.Digest ?? 0, (now as Multicast)?.Payload ?? default);
         }
@@ -73,6 +83,9 @@ public sealed class FlightReplay
 
     private static FlightDifference? Compare(string? recorded, string? now) =>
         string.Equals(recorded, now, StringComparison.Ordinal) ? null : new FlightDifference(Failure(recorded), Failure(now));
+
+    private static bool Matches(FlightStep step, FlightOutput recorded, CoreOutput output) =>
+        step.IsTextOnly ? OutputDigest.MatchesExactly(recorded, output) : OutputDigest.Matches(recorded, output);
 
     private static string? Failure(string? text) => text is null ? null : $"fails: {text}";
 }

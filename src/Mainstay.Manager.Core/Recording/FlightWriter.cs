@@ -40,13 +40,7 @@ public sealed class FlightWriter : IDisposable
         WriteTime(now);
         WriteInput(input);
         _block.Write7BitEncodedInt(outputs.Length);
-        foreach (var output in outputs)
-        {
-            var (digest, text) = OutputDigest.Of(output);
-            _block.Write(digest);
-            _block.Write(text);
-        }
-
+        foreach (var output in outputs) WriteOutput(output);
         _block.Write(failure is null ? "" : OutputDigest.FirstLine(failure));
         if (_raw.Length >= FlightFormat.BlockSize) Flush();
     }
@@ -104,6 +98,20 @@ public sealed class FlightWriter : IDisposable
     }
 
     private void WriteSigned(long value) => _block.Write7BitEncodedInt64((value << 1) ^ (value >> 63));
+
+    private void WriteOutput(CoreOutput output)
+    {
+        if (output is Trace trace)
+        {
+            _block.Write((byte)FlightOutputKind.Event);
+            FlightEvents.Write(_block, trace);
+            return;
+        }
+
+        _block.Write((byte)(OutputText.IsNotable(output) ? FlightOutputKind.Notable : FlightOutputKind.Plain));
+        _block.Write(OutputDigest.Of(output));
+        _block.Write(OutputDigest.Describe(output));
+    }
 
     private void WriteInput(CoreInput input)
     {

@@ -1,32 +1,49 @@
+using System.Buffers;
 using System.Buffers.Binary;
-using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Outputs as recordings keep them.</summary>
+/// <summary>Digests of the outputs that are no events. They leave out the sentences for people, which a release may reword.</summary>
 internal static class OutputDigest
 {
     private const int TextLengthMax = 300;
 
-    public static FlightOutput Of(CoreOutput output)
+    private static readonly string[] s_sentences = ["text", "message", "reason", "exitReason", "summary", "detail", "description"];
+
+    public static ulong Of(CoreOutput output) =>
+        output is Multicast multicast ? OfMessage(multicast.Payload.Span) : HashValues(ToJson(output));
+
+    public static ulong OfMessage(ReadOnlySpan<byte> payload)
     {
-        switch (output)
+        // The header has a serial number. With it, one additional message would make all later ones differ.
+        var body = payload[Math.Min(payload.Length, CommandCodec.HeaderSize)..];
+        if (body is not [(byte)'{', .., (byte)'}']) return Hash(body);
+        try
         {
-            case Multicast multicast:
-                return new FlightOutput(Hash(multicast.Payload.Span), "");
-            case Trace { IsRoutine: true } routine:
-                // Every member has one of these for each resource on each node, so their JSON and SHA-256 would cost too much.
-                return new FlightOutput(FlightFormat.Checksum(MemoryMarshal.AsBytes(routine.Text.AsSpan())), Describe(routine));
-            case Trace trace:
-                // A defect is reported with its stack trace, which depends on how the program was built.
-                var first = trace with { Detail = trace.Detail with { Text = FirstLine(trace.Text) } };
-                return new FlightOutput(Hash(JsonSerializer.SerializeToUtf8Bytes(first, FlightJson.Plain.CoreOutput)), Describe(first));
-            default:
-                return new FlightOutput(Hash(JsonSerializer.SerializeToUtf8Bytes(output, FlightJson.Plain.CoreOutput)), Describe(output));
+            return HashValues(body);
+        }
+        catch (JsonException)
+        {
+            // This is one fragment of a large command.
+            return Hash(body);
         }
     }
+
+    /// <summary>Whether an output is the recorded one.</summary>
+    public static bool Matches(FlightOutput recorded, CoreOutput output) => output is Trace trace
+        ? recorded.Event is { } before && FlightEvents.AreEquivalent(before, trace)
+        : recorded.Event is null && recorded.Digest == Of(output);
+
+    /// <summary>The same for <see cref="FlightFormat.TextVersion"/>, whose digests cover every byte.</summary>
+    public static bool MatchesExactly(FlightOutput recorded, CoreOutput output) => output switch
+    {
+        Trace => recorded.Text == FirstLine(Describe(output)),
+        Multicast multicast => recorded.Digest == Hash(multicast.Payload.Span),
+        _ => recorded.Digest == Hash(ToJson(output)),
+    };
 
     /// <summary>The first 8 bytes of SHA-256.</summary>
     public static ulong Hash(ReadOnlySpan<byte> bytes)
@@ -42,9 +59,41 @@ internal static class OutputDigest
         return end < 0 ? text : text[..end];
     }
 
-    private static string Describe(CoreOutput output)
+    /// <summary>The words that a recording keeps beside a digest.</summary>
+    public static string Describe(CoreOutput output)
     {
-        var text = OutputText.Describe(output);
+        var text = output is Multicast ? "" : OutputText.Describe(output);
         return text.Length <= TextLengthMax ? text : text[..TextLengthMax];
+    }
+
+    private static byte[] ToJson(CoreOutput output) => JsonSerializer.SerializeToUtf8Bytes(output, FlightJson.Plain.CoreOutput);
+
+    private static ulong HashValues(ReadOnlySpan<byte> json)
+    {
+        var values = new ArrayBufferWriter<byte>(json.Length);
+        var reader = new Utf8JsonReader(json);
+        scoped ReadOnlySpan<byte> name = [];
+        while (reader.Read())
+        {
+            if (reader.TokenType == JsonTokenType.PropertyName) name = reader.ValueSpan;
+            if (reader.TokenType == JsonTokenType.String && IsSentence(name, reader)) continue;
+            values.Write([(byte)reader.TokenType]);
+            values.Write(reader.ValueSpan);
+        }
+
+        return Hash(values.WrittenSpan);
+    }
+
+    private static bool IsSentence(ReadOnlySpan<byte> name, Utf8JsonReader ahead)
+    {
+        foreach (var sentence in s_sentences)
+        {
+            if (Ascii.EqualsIgnoreCase(name, sentence)) return true;
+        }
+
+        // The value of a MessageArgument is a sentence if its typed form follows.
+        if (!Ascii.EqualsIgnoreCase(name, "value") || !ahead.Read()) return false;
+        if (!Ascii.EqualsIgnoreCase(ahead.ValueSpan, "message") || !ahead.Read()) return false;
+        return ahead.TokenType == JsonTokenType.StartObject;
     }
 }

@@ -32,6 +32,9 @@ public static class OutputText
         _ => output.GetType().Name,
     };
 
+    /// <summary>Whether a replay shows an output even if it is not verbose.</summary>
+    public static bool IsNotable(CoreOutput output) => output is Trace or RunFence or EndProcess;
+
     internal static string Action(string name, string resource, long intervalMs) =>
         intervalMs > 0 ? $"{name} of {resource} every {Number(intervalMs)} ms" : $"{name} of {resource}";
 

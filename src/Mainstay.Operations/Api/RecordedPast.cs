@@ -51,16 +51,13 @@ public sealed class RecordedPast(ApiSession session)
         var begin = from is null ? Math.Min(end, session.Now) - TimeSpan.MillisecondsPerDay : TimeOf(from);
         var events = new Queue<EventView>();
         var isCut = false;
-        foreach (var (_, step) in (Recording?.Since(begin) ?? []).SelectMany(segment => Play(segment, end)))
+        foreach (var (time, trace) in (Recording?.Since(begin) ?? []).SelectMany(segment => ReadEvents(segment, end)))
         {
-            if (step.Step.Now.WallMs < begin) continue;
-            foreach (var trace in step.Outputs.OfType<Trace>())
-            {
-                events.Enqueue(EventViews.Of(trace, step.Step.Now.WallMs));
-                if (events.Count <= EventsMax) continue;
-                events.Dequeue();
-                isCut = true;
-            }
+            if (time < begin) continue;
+            events.Enqueue(EventViews.Of(trace, time));
+            if (events.Count <= EventsMax) continue;
+            events.Dequeue();
+            isCut = true;
         }
 
         return new HistoryView(Recording?.Segments[0].Start.WallMs ?? session.Now, isCut, [.. events]);
@@ -80,6 +77,17 @@ public sealed class RecordedPast(ApiSession session)
             Message.Of(
                 "history-time-invalid",
                 $"'{moment:value}' is not a valid time: give milliseconds since 1970 or an ISO 8601 time"));
+    }
+
+    private static IEnumerable<(long Time, Trace Event)> ReadEvents(Segment segment, long end)
+    {
+        using var stream = File.OpenRead(segment.Path);
+        if (FlightReader.TryOpen(stream, out _) is not { } reader) yield break;
+        var replay = reader.IsTextOnly ? new FlightReplay(reader.Start, new DirectPlanner()) : null;
+        foreach (var step in reader.ReadSteps().TakeWhile(step => step.Now.WallMs <= end))
+        {
+            foreach (var trace in replay?.Replay(step).Events ?? step.Events) yield return (step.Now.WallMs, trace);
+        }
     }
 
     private static IEnumerable<(IManagerViews Views, ReplayedStep Step)> Play(Segment segment, long end)

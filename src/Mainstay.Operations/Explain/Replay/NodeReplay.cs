@@ -5,9 +5,6 @@ namespace Mainstay.Operations.Explain.Replay;
 /// <summary>Replays the recording of one node.</summary>
 internal sealed class NodeReplay(NodeRecording recording, ReplayRequest request, ResourceReasons? reasons)
 {
-    // A sent message comes back within one rotation of the ring, so the search for it ends after this many steps.
-    private const int ReturnStepsMax = 10_000;
-
     private const string NoOutput = "nothing";
 
     /// <summary>The name of the node.</summary>
@@ -54,6 +51,7 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayRequest request,
         var planner = new ObservedPlanner();
         var replay = new FlightReplay(start, planner);
         var inputText = new InputText(start.Nodes);
+        using var sent = new SentMessages(segment);
         foreach (var step in reader.ReadSteps())
         {
             var replayed = replay.Replay(step);
@@ -64,12 +62,12 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayRequest request,
             if (replayed.Difference is { } difference)
             {
                 DifferenceCount++;
-                var recorded = DescribeRecorded(difference, segment, replay.InputCount);
+                var recorded = DescribeRecorded(difference, sent, replay.InputCount);
                 var present = DescribePresent(difference, start);
                 var described = new ReplayDifference(segment.Path, replay.InputCount, recorded, present);
                 yield return Line(replayed, input.Text, explanation, described);
             }
-            else if (request.IsVerbose || input.IsNews || explanation.Count > 0 || replayed.Outputs.Any(IsNotable))
+            else if (request.IsVerbose || input.IsNews || explanation.Count > 0 || replayed.Outputs.Any(OutputText.IsNotable))
             {
                 yield return Line(replayed, input.Text, explanation, difference: null);
             }
@@ -87,14 +85,24 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayRequest request,
     private ReplayLine Line(
         ReplayedStep step, string input, IReadOnlyList<string> explanation, ReplayDifference? difference)
     {
-        var outputs = step.Outputs.Where(output => request.IsVerbose || IsNotable(output)).Select(OutputText.Describe);
-        return new ReplayLine(Node, step.Step.Now, input, [.. outputs], explanation, difference)
+        return new ReplayLine(Node, step.Step.Now, input, [.. DescribeOutputs(step)], explanation, difference)
         {
-            Events = [.. step.Outputs.OfType<Trace>().Select(ReplayEvent.Of)],
+            Events = [.. step.Events.Where(step.IsRecorded).Select(ReplayEvent.Of)],
         };
     }
 
-    private static bool IsNotable(CoreOutput output) => output is Trace or RunFence or EndProcess;
+    // A line shows what happened then. If the replay agrees, its outputs say the same without being shortened.
+    private IEnumerable<string> DescribeOutputs(ReplayedStep step)
+    {
+        if (step.Difference is null)
+        {
+            return step.Outputs.Where(output => request.IsVerbose || OutputText.IsNotable(output)).Select(OutputText.Describe);
+        }
+
+        return step.Step.Outputs
+            .Where(output => request.IsVerbose || output.IsNotable)
+            .Select(output => output.Text.Length > 0 ? output.Text : "sends a message");
+    }
 
     private static string? DescribeStart(FlightStart start)
     {
@@ -103,29 +111,10 @@ internal sealed class NodeReplay(NodeRecording recording, ReplayRequest request,
         return start.Lost > 0 ? $"the recording continues{lost}" : null;
     }
 
-    // The recorder keeps only the digest of a multicast. Its content is in the message that came back later.
-    private static string DescribeRecorded(FlightDifference difference, Segment segment, long sentAtStep)
+    private static string DescribeRecorded(FlightDifference difference, SentMessages sent, long sentAtStep)
     {
         if (difference.Recorded is not "") return difference.Recorded ?? NoOutput;
-        using var stream = File.OpenRead(segment.Path);
-        if (FlightReader.TryOpen(stream, out _) is not { } reader) return "sends a message";
-        var inputText = new InputText(segment.Start.Nodes);
-        long number = 0;
-        foreach (var step in reader.ReadSteps())
-        {
-            // The earlier inputs are described too, because InputText learns from them.
-            var text = inputText.Describe(step.Input).Text;
-            number++;
-            if (number <= sentAtStep) continue;
-            if (step.Input is MessageInput message && FlightReplay.IsSent(difference.SentDigest, message))
-            {
-                return $"sends: {text}";
-            }
-
-            if (number > sentAtStep + ReturnStepsMax) break;
-        }
-
-        return "sends a message that was never delivered";
+        return sent.Find(difference.SentDigest, sentAtStep) is { } text ? $"sends: {text}" : "sends a message that was never delivered";
     }
 
     private static string DescribePresent(FlightDifference difference, FlightStart start)
