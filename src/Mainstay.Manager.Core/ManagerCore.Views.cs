@@ -114,6 +114,9 @@ public sealed partial class ManagerCore
     public bool LimitsRemoteNodes => _state is null || _state.TimelessOptions.Choice(ClusterOptions.RemoteNodeAccess) != "full";
 
     /// <inheritdoc/>
+    public bool IsIdle => SharedState is { IsIdle: true };
+
+    /// <inheritdoc/>
     public CibVersion CibVersion => _state?.Version ?? default;
 
     /// <inheritdoc/>
@@ -182,7 +185,7 @@ public sealed partial class ManagerCore
             _storageError,
             [.. RemainingNodes(state).Select(node => View(node, state, isFencing)), .. UnseenNodes(state)],
             state.Data.Transition.Id,
-            Mode == ReplicaMode.Member && !_exchange.IsReceiving && state.IsIdle,
+            IsIdle,
             [.. state.Data.InFlight.Values.Select(action => new PendingView(action.Key, state.NodeName(action.NodeId), action.Since))])
         {
             FencingTroubles = FencingTroubles(state),

@@ -36,6 +36,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     private readonly ConfigurationStore _store;
     private readonly StoreQueue _storing;
     private readonly FlightRecorder? _recorder;
+    private readonly IncidentRecorder _incidents;
     private readonly AgentRuntime _runtime;
     private readonly Executor _executor;
     private readonly AgentBridge _agents;
@@ -78,7 +79,9 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
                 Path.Combine(arguments.StateDirectory, "flight"), (long)arguments.RecordingMegabytes << 20, logger, TimeProvider.System);
         }
 
-        Loop = new ManagerLoop(new ManagerCore(identity, nodes, stored, new SchedulerPlanner()), _recorder);
+        var incidentWriter = new IncidentWriter(arguments.StateDirectory, identity.Incarnation);
+        _incidents = new IncidentRecorder(identity, nodes, incidentWriter.Write, logger, TimeProvider.System);
+        Loop = new ManagerLoop(new ManagerCore(identity, nodes, stored, new SchedulerPlanner()), _recorder, _incidents);
         _storing = new StoreQueue(store, Loop.Post, TimeProvider.System);
         _runtime = new AgentRuntime(agentOptions);
         var fencer = new LocalFencer(_runtime);
@@ -231,6 +234,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     {
         _remotes.Dispose();
         if (_recorder is not null) await _recorder.DisposeAsync().ConfigureAwait(false);
+        await _incidents.DisposeAsync().ConfigureAwait(false);
         await _executor.DisposeAsync().ConfigureAwait(false);
         await _runtime.DisposeAsync().ConfigureAwait(false);
         _stopping.Dispose();

@@ -19,7 +19,8 @@ internal interface IOutputSink
 /// </summary>
 /// <param name="core">The core.</param>
 /// <param name="recorder">Is told every step; null: nothing is recorded.</param>
-internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = null)
+/// <param name="incidents">Observes every step for incidents; null if none are stored.</param>
+internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = null, IncidentRecorder? incidents = null)
 {
     private const int BatchMax = 256;
 
@@ -114,6 +115,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
         try
         {
             core.Handle(now, input, _outbox);
+            incidents?.Add(now, input, _outbox.After(before), core);
         }
         catch (Exception exception)
         {

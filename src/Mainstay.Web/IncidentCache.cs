@@ -1,12 +1,12 @@
 namespace Mainstay.Web;
 
 /// <summary>
-/// The incidents of one session. The node replays its recording for each answer, so this asks only after something has
+/// The incidents of one session. The node reads its whole store for each answer, so this asks only after something has
 /// happened, and only about the time that can have changed.
 /// </summary>
 public sealed class IncidentCache(LiveFeed feed, TimeProvider clock)
 {
-    // The manager writes its recording once a second.
+    // The manager stores an incident within a second.
     private const long RecordingDelayMs = 1500;
     private const long PauseDuringRecoveryMs = 10_000;
     private const long OverlapMs = 60_000;

@@ -29,15 +29,16 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Manager"] =
         [
             "Mainstay.Manager.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Client",
-            "Mainstay.RemoteProtocol",
+            "Mainstay.RemoteProtocol", "Mainstay.Incidents",
         ],
         ["Mainstay.Api"] = ["Mainstay.Reports"],
+        ["Mainstay.Incidents"] = ["Mainstay.Api", "Mainstay.Manager.Core"],
         ["Mainstay.Web"] = ["Mainstay.Api"],
         ["Mainstay.Hosts"] = ["Mainstay.Platform", "Mainstay.Api", "Mainstay.Client", "Mainstay.Ring.Core"],
         ["Mainstay.Operations"] =
         [
             "Mainstay.Api", "Mainstay.Configuration", "Mainstay.Hosts", "Mainstay.Manager.Core", "Mainstay.Ring.Client",
-            "Mainstay.Scheduler",
+            "Mainstay.Scheduler", "Mainstay.Incidents",
         ],
         ["Mainstay.Node"] = ["Mainstay.Hosts"],
         ["Mainstay.Qnetd"] = [],

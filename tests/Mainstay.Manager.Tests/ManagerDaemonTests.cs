@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Client;
+using Mainstay.Incidents;
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Storage;
 using Mainstay.Ring.Client;
@@ -146,6 +147,19 @@ public sealed class ManagerDaemonTests
     }
 
     [Fact]
+    public async Task The_time_line_outlasts_the_flight_recording()
+    {
+        using var folder = new TemporaryFolder();
+        await using (var host = new Host(folder))
+        {
+            await host.ConfigureAsync();
+        }
+
+        Directory.Delete(folder["state/flight"], recursive: true);
+        Assert.Equal("dummy", Assert.Single(IncidentFile.Read(folder["state"]).Placements(0, long.MaxValue).Spans).Resource);
+    }
+
+    [Fact]
     public async Task Attributes_of_every_lifetime_are_set_read_and_deleted()
     {
         using var folder = new TemporaryFolder();
@@ -228,7 +242,7 @@ public sealed class ManagerDaemonTests
     public async Task An_orderly_shutdown_stops_the_resources_and_ends_with_0()
     {
         using var folder = new TemporaryFolder();
-        var host = new Host(folder);
+        await using var host = new Host(folder);
         await host.ConfigureAsync();
         Assert.NotEmpty(Directory.EnumerateFiles(folder["run/agents"], "*dummy*", SearchOption.AllDirectories));
         Assert.Equal(LeftServicesCause.Unfinished, LeftServices.Read(folder["run"])?.Cause);

@@ -11,6 +11,9 @@ public interface IManagerViews
     /// <summary>What this replica is.</summary>
     ReplicaMode Mode { get; }
 
+    /// <summary>Whether this node is a member of a cluster in which nothing runs and nothing is due.</summary>
+    bool IsIdle { get; }
+
     /// <summary>
     /// Whether this node is a member with quorum, and no node can be fencing it. Such a node may go on although it cannot
     /// read the disks through which sbd would tell it to reset.

@@ -101,6 +101,7 @@ internal sealed class LocalReportPart(HostSession session, ReportScope scope)
         AddOutput("status.txt", _host.Tool("crm_mon", "-1", "-rfAR"));
         AddOutput("quorum.txt", _host.Tool("corosync-quorumtool", "-s"));
         AddOutput("links.txt", _host.Tool("corosync-cfgtool", "-s"));
+        AddOutput("incidents.txt", _host.Tool("incidents", "--from", MomentText.Print(scope.From), "--to", MomentText.Print(scope.To)));
     }
 
     private void AddOutput(string name, HostProgram result) => _texts.Add((name, result.Output + result.Error));

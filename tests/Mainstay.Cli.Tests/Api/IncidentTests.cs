@@ -1,7 +1,8 @@
-using System.Xml.Linq;
+using System.Globalization;
 using Mainstay.Api;
+using Mainstay.Incidents;
 using Mainstay.Manager.Core;
-using Mainstay.Operations.Api.Incidents;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Api;
 
@@ -62,14 +63,29 @@ public sealed class IncidentTests
     }
 
     [Fact]
-    public void A_primitive_joins_a_service_when_it_is_created_or_moved()
+    public void The_sample_of_release_0_3_0_shows_its_incidents_from_the_recording_and_from_the_store()
     {
-        static XDocument Cib(string resources) => XDocument.Parse($"<cib><configuration><resources>{resources}</resources></configuration></cib>");
-        var log = new MembershipLog();
-        Assert.Empty(log.Take(Cib("<group id='g'><primitive id='a'/></group><primitive id='b'/><primitive id='x'/>"), 10));
-        Assert.Empty(log.Take(Cib("<group id='g'><primitive id='a'/><primitive id='b'/></group><primitive id='x'/>"), 20));
-        Assert.Equal(["x"], log.Take(Cib("<group id='g'><primitive id='a'/><primitive id='b'/><primitive id='c'/></group>"), 30));
-        Assert.Equal([new("b", 20), new("c", 30)], log.Joins);
+        Assert.SkipWhen(Repository.Shared is null, "../shared is not there");
+        var sample = Path.Combine(Repository.Shared!, "cases/stored/8adc3c2");
+        var expected = File.ReadAllText($"{sample}/incidents.txt");
+        foreach (var time in new[] { "11:46:18", "11:47:05", "11:47:25" })
+        {
+            var utc = $"2026-12-30 {time} +00:00";
+            var local = DateTimeOffset.Parse(utc, CultureInfo.InvariantCulture).ToLocalTime();
+            expected = expected.Replace(utc, local.ToString("yyyy-MM-dd HH:mm:ss zzz", CultureInfo.InvariantCulture), StringComparison.Ordinal);
+        }
+
+        using var api = new ApiConsole();
+        var state = api.Variable("MAINSTAY_STATE_DIR")!;
+        var flight = Directory.CreateDirectory($"{state}/flight");
+        File.Copy($"{sample}/node1/flight/00000001.flight", $"{flight}/00000001.flight");
+        Assert.Equal(expected, api.Do("incidents"));
+        Assert.DoesNotContain("replays differently", api.Error);
+
+        Directory.CreateDirectory($"{state}/incidents");
+        File.WriteAllBytes(IncidentFile.PathIn(state), IncidentFile.Encode(IncidentFile.Read(state).Entries));
+        flight.Delete(recursive: true);
+        Assert.Equal(expected, api.Do("incidents"));
     }
 
     [Fact]

@@ -55,7 +55,7 @@ internal static class HistoryDeclarations
         Permission = CommandPermission.LocalOnly,
         Effect = CommandEffect.Reads,
         Description = """
-            Reads the flight recording of this node, and prints the newest incident first. The time without service
+            Reads the stored incidents of this node, and prints the newest incident first. The time without service
             counts from the detection of the failure, so clients have waited longer. A warning names each time in
             which this node recorded nothing. Ask another node about that time.
 

@@ -1,12 +1,14 @@
 using Mainstay.Api;
 using Mainstay.Manager.Core;
 
-namespace Mainstay.Operations.Api.Incidents;
+namespace Mainstay.Incidents;
 
 /// <summary>Groups the events of one manager into incidents. It reads codes and arguments, and never a text.</summary>
 /// <param name="observer">The node of that manager.</param>
 public sealed class IncidentTracker(string observer)
 {
+    private const int OpenMax = 2000;
+
     private readonly List<Incident> _all = [];
     private readonly List<Incident> _open = [];
     private readonly Dictionary<string, long> _lastHeard = new(StringComparer.Ordinal);
@@ -17,8 +19,9 @@ public sealed class IncidentTracker(string observer)
     private bool _hasNodeJustLeft;
     private bool _hasLostQuorum;
     private long _now;
+    private long _count;
 
-    /// <summary>The incidents, the oldest first.</summary>
+    /// <summary>The incidents that <see cref="TakeChanges"/> has not yet forgotten, the oldest first.</summary>
     public IEnumerable<IncidentView> Incidents => _all.Select(incident => incident.ToView());
 
     /// <summary>Where the resources serve, and have served.</summary>
@@ -28,6 +31,20 @@ public sealed class IncidentTracker(string observer)
     public bool AwaitsRest => _hasNodeJustLeft || Recovering is not null;
 
     private Incident? Recovering => _open.FindLast(incident => incident.IsRecovering);
+
+    /// <summary>Returns the incidents that have changed since the last call, and forgets those that cannot change again.</summary>
+    public List<(long Number, IncidentView Incident)> TakeChanges()
+    {
+        var changes = new List<(long, IncidentView)>();
+        foreach (var incident in _all)
+        {
+            if (incident.TakeChange() is { } view) changes.Add((incident.Number, view));
+        }
+
+        var live = _open.Concat(_byNode.Values).ToHashSet();
+        _all.RemoveAll(incident => !live.Contains(incident));
+        return changes;
+    }
 
     /// <summary>Notes a message of a node's manager.</summary>
     public void Hear(string node, long time) => _lastHeard[node] = time;
@@ -125,8 +142,17 @@ public sealed class IncidentTracker(string observer)
 
     private Incident Open(string kind, string node, Message cause)
     {
+        // A cluster that never comes to rest ends no incident.
+        if (_open.Count >= OpenMax)
+        {
+            _open[0].IsOutOfSight = !_open[0].IsOver;
+            _open.RemoveAt(0);
+        }
+
+        _count++;
         var incident = new Incident(kind, node, cause, _now)
         {
+            Number = _count,
             LastHeard = kind == IncidentKinds.NodeLost && _lastHeard.TryGetValue(node, out var heard) ? heard : null,
         };
         _all.Add(incident);

@@ -1,13 +1,20 @@
 using Mainstay.Api;
 
-namespace Mainstay.Operations.Api.Incidents;
+namespace Mainstay.Incidents;
 
 /// <summary>An incident while its events are being read.</summary>
 internal sealed class Incident(string kind, string node, Message cause, long detected)
 {
+    // A recovery can fail again and again for months, and its incident must not grow without end.
+    private const int RepeatsMax = 100;
+
     private readonly List<IncidentFencing> _fencing = [];
     private readonly List<ServiceOutage> _outages = [];
     private readonly List<Message> _setbacks = [];
+    private IncidentView? _reported;
+
+    /// <summary>The number of the incident among those of its tracker.</summary>
+    public long Number { get; init; }
 
     /// <summary>The time of the lost node's last message.</summary>
     public long? LastHeard { get; init; }
@@ -36,8 +43,12 @@ internal sealed class Incident(string kind, string node, Message cause, long det
     public bool AwaitsFencingOf(string target) => target == node && _fencing.Exists(attempt => attempt.Ended is null);
 
     /// <summary>Notes that a resource has lost its last place.</summary>
-    public void BeginOutage(RecordedPlace place, long time) =>
+    public void BeginOutage(RecordedPlace place, long time)
+    {
+        var earlier = _outages.FindAll(outage => outage.Resource == place.Resource && !IsOpen(outage));
+        if (earlier.Count >= RepeatsMax) _outages.Remove(earlier[^1]);
         _outages.Add(new ServiceOutage(place.Resource, place.IsPromoted, place.Node, time, null, null));
+    }
 
     /// <summary>Notes that a resource serves again.</summary>
     /// <param name="place">The resource and its node.</param>
@@ -67,7 +78,7 @@ internal sealed class Incident(string kind, string node, Message cause, long det
     /// <summary>Notes a further failure.</summary>
     public void AddSetback(Message setback)
     {
-        if (!_setbacks.Contains(setback)) _setbacks.Add(setback);
+        if (_setbacks.Count < RepeatsMax && !_setbacks.Contains(setback)) _setbacks.Add(setback);
     }
 
     /// <summary>Notes a request to fence.</summary>
@@ -79,12 +90,26 @@ internal sealed class Incident(string kind, string node, Message cause, long det
     {
         var requested = _fencing.Find(attempt => attempt.Ended is null)?.Requested;
         _fencing.RemoveAll(attempt => attempt.Ended is null);
+        if (_fencing.Count >= RepeatsMax) _fencing.RemoveAt(_fencing.Count - 1);
         _fencing.Add(new IncidentFencing(requested, time, outcome, result));
     }
 
     /// <summary>The incident as far as it is known.</summary>
     public IncidentView ToView() =>
         new(kind, State(), node, cause, detected, LastHeard, [.. _fencing], [.. _outages], [.. _setbacks]);
+
+    /// <summary>The incident, or null if it is as it was at the last call.</summary>
+    public IncidentView? TakeChange()
+    {
+        var isUnchanged = _reported is { } last
+            && last.State == State()
+            && last.Fencing.SequenceEqual(_fencing)
+            && last.Outages.SequenceEqual(_outages)
+            && last.Setbacks.Count == _setbacks.Count;
+        if (isUnchanged) return null;
+        _reported = ToView();
+        return _reported;
+    }
 
     private static bool IsOpen(ServiceOutage outage) => outage is { To: null, IsDeleted: false };
 

@@ -1,14 +1,16 @@
+using Mainstay.Cib;
 using Mainstay.Scheduler;
 
-namespace Mainstay.Operations.Api.Incidents;
+namespace Mainstay.Incidents;
 
 /// <summary>A resource that serves on a node. A promoted instance has two places, one for each role.</summary>
 public sealed record RecordedPlace(string Resource, bool IsPromoted, string Node)
 {
     /// <summary>The places of all sound resources on sound nodes.</summary>
-    internal static IEnumerable<RecordedPlace> AllOf(CibMoment cib)
+    internal static IEnumerable<RecordedPlace> AllOf(CibDocument cib, long time)
     {
-        var primitives = Planner.ReadState(cib.Upgraded, cib.Planning).Resources.SelectMany(ResourceStatus.Primitives);
+        var state = Planner.ReadState(CibUpgrade.UpgradeInPlace(cib).Document, new PlannerOptions { Now = time / 1000 });
+        var primitives = state.Resources.SelectMany(ResourceStatus.Primitives);
         var sound = primitives.Where(primitive => primitive is { IsFailed: false, PendingTask: not "start" });
         foreach (var primitive in sound)
         {

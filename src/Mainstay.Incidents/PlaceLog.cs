@@ -1,30 +1,36 @@
 using Mainstay.Api;
 
-namespace Mainstay.Operations.Api.Incidents;
+namespace Mainstay.Incidents;
 
 /// <summary>The places in which resources serve now, and the times in which they have served.</summary>
 public sealed class PlaceLog
 {
-    private readonly Dictionary<RecordedPlace, long> _since = [];
-    private readonly List<PlacementSpan> _ended = [];
+    private readonly Dictionary<RecordedPlace, (long Number, long Since)> _present = [];
+    private readonly List<(long Number, PlacementSpan Span)> _changes = [];
+    private long _count;
 
     /// <summary>The time of the next additions and removals.</summary>
     public long Now { get; set; }
 
     /// <summary>The present places.</summary>
-    public IEnumerable<RecordedPlace> Present => _since.Keys;
+    public IEnumerable<RecordedPlace> Present => _present.Keys;
 
     /// <summary>Whether a resource serves in a place.</summary>
-    public bool Contains(RecordedPlace place) => _since.ContainsKey(place);
+    public bool Contains(RecordedPlace place) => _present.ContainsKey(place);
 
     /// <summary>Notes that a resource serves in a place, unless that is known.</summary>
-    public void Add(RecordedPlace place) => _since.TryAdd(place, Now);
+    public void Add(RecordedPlace place)
+    {
+        if (!_present.TryAdd(place, (_count, Now))) return;
+        _changes.Add((_count, Span(place, Now, IncidentEntry.Ongoing)));
+        _count++;
+    }
 
     /// <summary>Notes that a resource no longer serves in a place. Says whether it did.</summary>
     public bool Remove(RecordedPlace place)
     {
-        if (!_since.Remove(place, out var since)) return false;
-        _ended.Add(Span(place, since, Now));
+        if (!_present.Remove(place, out var begun)) return false;
+        _changes.Add((begun.Number, Span(place, begun.Since, Now)));
         return true;
     }
 
@@ -34,14 +40,13 @@ public sealed class PlaceLog
         foreach (var place in Present.Where(place => node is null || place.Node == node).ToList()) Remove(place);
     }
 
-    /// <summary>All spans, cut to a period. The present places last until its end.</summary>
-    public List<PlacementSpan> Spans(long from, long to) =>
-    [
-        .. _ended.Concat(_since.Select(entry => Span(entry.Key, entry.Value, to)))
-            .Select(span => span with { From = Math.Max(span.From, from), To = Math.Min(span.To, to) })
-            .Where(span => span.From < span.To)
-            .OrderBy(span => span.From),
-    ];
+    /// <summary>Returns the spans that have begun or ended since the last call. A span keeps its number.</summary>
+    public List<(long Number, PlacementSpan Span)> TakeChanges()
+    {
+        var changes = _changes.ToList();
+        _changes.Clear();
+        return changes;
+    }
 
     private static PlacementSpan Span(RecordedPlace place, long from, long to) =>
         new(place.Resource, place.Node, place.IsPromoted, from, to);
