@@ -85,4 +85,28 @@ public sealed record CibRevision(long Number, string Version, long Written, stri
 {
     /// <summary>Whether access control lists may hide parts of the revision from the caller.</summary>
     public bool IsFiltered { get; init; }
+
+    /// <summary>Whether the cluster has gone on without this revision.</summary>
+    public bool IsDropped { get; init; }
+}
+
+/// <summary>Committed changes that a node had to give up, because the cluster has gone on without them.</summary>
+/// <param name="Name">Its name in the history.</param>
+/// <param name="Node">The node that keeps the dropped revisions.</param>
+/// <param name="Common">The last revision before the dropped ones, such as <c>0.30</c>.</param>
+/// <param name="Last">The last dropped revision.</param>
+/// <param name="Time">When the node gave them up (seconds since the epoch).</param>
+public sealed record ConfigurationFork(string Name, string Node, string Common, string Last, long Time)
+{
+    /// <summary>What the name of every fork begins with.</summary>
+    public const string Prefix = "fork-";
+
+    /// <summary>The <see cref="CibRevision.Number"/> of <see cref="Common"/>; null unless the answering node keeps it.</summary>
+    public long? CommonNumber { get; init; }
+
+    /// <summary>The <see cref="CibRevision.Number"/> of <see cref="Last"/>; null unless the answering node keeps it.</summary>
+    public long? LastNumber { get; init; }
+
+    /// <summary>Whether the changes were brought back or dismissed.</summary>
+    public bool IsSettled { get; init; }
 }

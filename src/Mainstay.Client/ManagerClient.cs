@@ -146,6 +146,10 @@ public sealed class ManagerClient
     public Task<IReadOnlyList<CibRevision>> GetHistoryAsync(CancellationToken cancellationToken = default) =>
         GetAsync("/v1/history", ApiJson.Default.IReadOnlyListCibRevision, cancellationToken);
 
+    /// <summary>Ends the report of a fork on all members. They keep their copies of the dropped revisions.</summary>
+    public Task SettleForkAsync(string name, CancellationToken cancellationToken = default) =>
+        _http.DeleteAsync("/v1/forks/" + Uri.EscapeDataString(name), cancellationToken);
+
     /// <summary>One kept revision as a document.</summary>
     public Task<string> GetRevisionAsync(long number, CancellationToken cancellationToken = default) =>
         _http.GetTextAsync("/v1/history/" + number.ToString(CultureInfo.InvariantCulture), cancellationToken);

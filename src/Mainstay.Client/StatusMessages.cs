@@ -38,6 +38,12 @@ public sealed record ManagerStatus
     /// <summary>Why configuration changes cannot be stored on this node's disk; null while they can.</summary>
     public string? StorageError { get; init; }
 
+    /// <summary>The forks of this node, and those of other members that are not settled; null for none.</summary>
+    public IReadOnlyList<ConfigurationFork>? Forks { get; init; }
+
+    /// <summary>The members that have set damaged files of the configuration aside; null for none.</summary>
+    public IReadOnlyList<string>? DamagedNodes { get; init; }
+
     /// <summary>The timeout of this node's watchdog in milliseconds; null unless the manager feeds one.</summary>
     public int? WatchdogTimeoutMs { get; init; }
 

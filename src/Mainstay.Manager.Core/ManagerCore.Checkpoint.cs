@@ -92,6 +92,7 @@ public sealed partial class ManagerCore
         checkpoint.Keep(_attributeWaits);
         checkpoint.Keep(ref _lastCoordinator);
         checkpoint.Keep(ref _reportedMembership);
+        checkpoint.Keep(ref _managersDueMs);
         checkpoint.Keep(ref _bootstrapped);
         checkpoint.Keep(ref _undelivered);
         checkpoint.Keep(ref _planRetryMs);

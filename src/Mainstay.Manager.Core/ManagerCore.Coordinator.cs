@@ -16,12 +16,16 @@ public sealed partial class ManagerCore
     private const long UnfencedReturnMs = 12_000;
     private const long PlanRetryMaxMs = 30_000;
 
+    /// <summary>How long too few managers hold a change back for those that may be starting, and may have a later revision.</summary>
+    private const long ManagersWaitMs = 10_000;
+
     private readonly TimerTable _timers = new();
     private readonly ReturnedNodes _returned = new();
     private readonly SortedDictionary<uint, long> _lostManagers = [];
     private uint _lastCoordinator;
     private RingQuorum? _reportedQuorum;
     private long _reportedMembership;
+    private long _managersDueMs = long.MaxValue;
     private string _bootstrapped = "";
     private int _undelivered;
     private long _planRetryMs;
@@ -45,6 +49,7 @@ public sealed partial class ManagerCore
             next = Math.Min(next, Math.Min(NextAttributeWriteMs, _engine.NextPlanMs));
             next = Math.Min(next, _returned.DeadlineMs);
             next = Math.Min(next, _deadlines.EarliestMs);
+            if (_managersDueMs > _now.MonotonicMs) next = Math.Min(next, _managersDueMs);
             next = Math.Min(next, NextFencingDeadlineMs);
             foreach (var lost in _lostManagers.Values)
             {
@@ -164,13 +169,18 @@ public sealed partial class ManagerCore
             if (!quorum.Members.Contains(member)) return;
         }
 
-        if (ReferenceEquals(_reportedQuorum, quorum) && _reportedMembership == state.Data.MembershipCount) return;
+        var isReported = ReferenceEquals(_reportedQuorum, quorum) && _reportedMembership == state.Data.MembershipCount;
+        var isWaitOver = isReported && state.Data.Durability.IsTermDeferred && _managersDueMs <= _now.MonotonicMs;
+        if (isReported && !isWaitOver) return;
+        var awaitsManagers = AwaitsManagers(state, quorum, isWaitOver);
+        _managersDueMs = awaitsManagers == true ? _now.MonotonicMs + ManagersWaitMs : long.MaxValue;
         _reportedQuorum = quorum;
         _reportedMembership = state.Data.MembershipCount;
         Send(
             new QuorumCommand(
                 state.Data.MembershipCount, quorum.IsQuorate, [.. quorum.Members], quorum.Votes, quorum.ExpectedVotes, quorum.Quorum)
             {
+                AwaitsManagers = awaitsManagers,
                 Time = _now.WallMs,
                 Lineage = state.Data.Lineage,
             },

@@ -220,7 +220,8 @@ public sealed partial class ManagerCore
             NodeName = _identity.NodeName,
             Incarnation = _identity.Incarnation,
             IsLive = state is not null,
-            Term = state?.Data.Durability.ConfigurationTerm ?? _stored.Term,
+            Term = RankOf(state),
+            HasLostRevisions = _stored.HasLostRevisions,
             Promised = Math.Max(_stored.Promised, state?.Data.Durability.Term ?? 0),
             AdminEpoch = version.AdminEpoch,
             Epoch = version.Epoch,
@@ -235,6 +236,19 @@ public sealed partial class ManagerCore
             IsBusy = SharesPromises && !LocalRest.IsAtRest(_executor),
             Connections = _remotes.ForHello(),
         };
+    }
+
+    private long RankOf(ReplicatedState? state) => Protocol >= HelloCommand.Release4Protocol
+        ? state?.Rank ?? NewCluster.Rank(_stored.Term, _stored.Ancestry, _stored.Xml)
+        : state?.Data.Durability.ConfigurationTerm ?? _stored.Term;
+
+    /// <summary>See <see cref="QuorumCommand.AwaitsManagers"/>. Nobody waits for a manager that has shut down in order.</summary>
+    private bool? AwaitsManagers(ReplicatedState state, RingQuorum quorum, bool isWaitOver)
+    {
+        // Only the members of the state apply the report. A manager that is still joining receives the state later.
+        if (!state.Data.MemberOrder.TrueForAll(id => _rollCall.ProtocolOf(id) >= HelloCommand.Release4Protocol)) return null;
+        return !isWaitOver && quorum.Members.Any(
+            id => state.Data.Nodes.GetValueOrDefault(id) is null or { IsMember: false, IsExpectedDown: false });
     }
 
     private CibVersion NewestVersion(ReplicatedState state) =>

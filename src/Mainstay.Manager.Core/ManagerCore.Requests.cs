@@ -242,10 +242,18 @@ public sealed partial class ManagerCore
         _storeGoal = durability.Goal;
         _storing = durability.IsPromised
             ? new StoredConfiguration(durability.ConfigurationTerm, state.GoalConfiguration, durability.Term)
+            {
+                Ancestry = state.AncestryToStore(_identity.NodeId),
+            }
             : _stored with { Promised = durability.Term };
         _storeTicket++;
         _timers.Cancel(CoreTimer.StoreRetry);
-        outbox.Add(new StoreRevision(_storeTicket, _storing.Term, _storing.Promised, VersionOf(_storing.Xml).ToString(), _storing.Xml));
+        outbox.Add(new StoreRevision(_storeTicket, _storing.Term, _storing.Promised, VersionOf(_storing.Xml).ToString(), _storing.Xml)
+        {
+            IsOnlyPromise = !durability.IsPromised,
+            Ancestry = _storing.Ancestry,
+            HasLostRevisions = _storing.HasLostRevisions,
+        });
     }
 
     private void RegisterDevices(CoreOutbox outbox)

@@ -245,9 +245,8 @@ public sealed partial class ManagerCore
 
     private CibDocument ForTools(CibDocument document, ReplicatedState state)
     {
-
         // Until the first quorum lets the cluster write its nodes down, tools see those of the ring.
-        if (state.Data.Quorum is { IsCurrent: true, WasQuorate: false } && !state.MayWrite)
+        if (state.IsProvisional || (state.Data.Quorum is { IsCurrent: true, WasQuorate: false } && !state.MayWrite))
         {
             NodeEntries.Complete(document.Section("nodes"), _directory.Values.Select(node => (node.NodeId, node.Name)));
         }

@@ -332,6 +332,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
             case GoalChanged:
                 StoreGoal(outbox);
                 break;
+            case ChangeCommitted committed:
+                outbox.Add(new NoteCommitted(committed.Change));
+                break;
             case ConfigurationChanged:
                 RegisterDevices(outbox);
                 ConfigureAlerts(outbox);

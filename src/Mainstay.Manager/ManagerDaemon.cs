@@ -143,6 +143,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             Task.Run(() => Secrets.RunAsync(_stopping.Token)),
             Task.Run(() => JoinAsync(ring)),
             Task.Run(() => _storing.RunAsync(_stopping.Token)),
+            Task.Run(() => new StorageWatch(Loop, _store, Identity.NodeName, _logger).RunAsync(_stopping.Token)),
             Task.Run(() => _promises.RunAsync(Loop.Post, _stopping.Token)),
             Task.Run(() => RingTimingsWatch.RunAsync(_ring.ConnectAsync, timings, TakeTimings, _stopping.Token)),
             Task.Run(() => new TrialWatch(Loop, Arguments.SocketPath, _logger).RunAsync(_stopping.Token)),
@@ -210,6 +211,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         {
             case Multicast multicast: _ring.Multicast(multicast.Payload); break;
             case StoreRevision store: _storing.Enqueue(store); break;
+            case NoteCommitted note: _storing.Enqueue(note); break;
             case RunAction action: Run(action); break;
             case CoreCancel cancel: _agents.Cancel(cancel); break;
             case ForgetResource forget: _agents.Forget(forget); break;

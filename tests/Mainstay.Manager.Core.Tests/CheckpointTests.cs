@@ -25,7 +25,7 @@ public sealed class CheckpointTests
         _declaredFenced _delayedUntilMs _digestNonce _digestRound _echo _engine _exchangeCount _executor _feeding
         _fenceDeadlines _fencedMembers _fencePauses _group _heard _heldBack _idleWaiters _isAgreeing _isCondemned _isLapsed
         _isPromiseNew _isQuorumOld _isReceiving _isUnsure _isWatchdogLeft _isWatchdogWanted _lastCoordinator
-        _lostManagers _needsAnswerSoon _now _observed _observedNodes _owedSince _owesAnswer _ownAttributes _ownDigest
+        _lostManagers _managersDueMs _needsAnswerSoon _now _observed _observedNodes _owedSince _owesAnswer _ownAttributes _ownDigest
         _planRetryMs _promise _promises _protocols _pulseAt _pulses _quorumSinceMs _registered _reportedMembership
         _reportedQuorum _remoteResets _remotes _requests _returned _ringPauseHeldUntilMs _ringPauseMs _ringQuorum _selfFencing
         _silentSinceHit _state _storageError _storeGoal _storeTicket _storing _timers _timings _undelivered _watchdog

@@ -73,10 +73,13 @@ public sealed class LivenessTests
         Assert.Empty(cluster.Violations);
     }
 
-    [Fact]
-    public void A_change_that_was_refused_while_most_managers_hung_is_not_made_when_they_go_on()
+    [Theory]
+    [InlineData(HelloCommand.RemoteProtocol, false)]
+    [InlineData(HelloCommand.CurrentProtocol, true)]
+    public void The_answer_to_a_change_while_most_managers_hung_holds_when_they_go_on(int protocol, bool isStored)
     {
         var cluster = Start(5);
+        cluster[5].OwnProtocol = protocol;
         cluster[5].KillManager();
         for (var id = 2; id <= 4; id++) cluster[id].HangManager();
         cluster.RunFor(30_000);
@@ -87,11 +90,11 @@ public sealed class LivenessTests
             new CibChange { Operation = "modify", Scope = "tags", AllowCreate = true, Xml = "<tag id=\"late\"><obj_ref id=\"db\"/></tag>" },
             IsDryRun: false));
         cluster.RunFor(1000);
-        Assert.IsType<Refused>(cluster[1].Answers[request]);
+        Assert.IsType(isStored ? typeof(CibChanged) : typeof(Refused), cluster[1].Answers[request]);
 
         for (var id = 2; id <= 4; id++) cluster[id].EndHang();
         cluster.RunFor(60_000);
-        Assert.All(cluster.Nodes, node => Assert.DoesNotContain("late", node.Core.GetCib().ToXml(), StringComparison.Ordinal));
+        Assert.All(cluster.Nodes, node => Assert.Equal(isStored, node.Core.GetCib().ToXml().Contains("late", StringComparison.Ordinal)));
         Assert.Empty(cluster.Violations);
     }
 

@@ -36,12 +36,21 @@ public sealed class PromiseStoreTests : IDisposable
     [InlineData("")]
     [InlineData("null")]
     [InlineData("""{"format":1}""")]
-    [InlineData("""{"format":2,"promises":{"nodes":[],"binding_ms":0}}""")]
-    public void An_unreadable_file_counts_as_none(string content)
+    public void A_damaged_file_counts_as_none(string content)
     {
         File.WriteAllText(_folder["promises.json"], content);
         Assert.Null(Store.Load());
         Assert.Equal(LogLevel.Warning, Assert.Single(_log.Entries).Level);
+    }
+
+    [Fact]
+    public void A_file_that_is_unreadable_or_of_a_later_format_is_not_taken_for_none()
+    {
+        Directory.CreateDirectory(_folder["promises.json"]);
+        Assert.Contains("cannot be read", Assert.Throws<IOException>(Store.Load).Message, StringComparison.Ordinal);
+        Directory.Delete(_folder["promises.json"]);
+        File.WriteAllText(_folder["promises.json"], """{"format":2}""");
+        Assert.Contains("later version", Assert.Throws<IOException>(Store.Load).Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -111,7 +111,7 @@ internal sealed record HelloCommand : Command
     /// <summary>It has applied commands since it started; its state is more than a configuration from disk.</summary>
     public bool IsLive { get; init; }
 
-    /// <summary>Term of the newest configuration it holds.</summary>
+    /// <summary>Term of the newest configuration it holds, or the lower rank of a <see cref="NewCluster"/>.</summary>
     public long Term { get; init; }
 
     /// <summary>Highest term it has taken part in.</summary>
@@ -146,6 +146,10 @@ internal sealed record HelloCommand : Command
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsBusy { get; init; }
 
+    /// <inheritdoc cref="StoredConfiguration.HasLostRevisions"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasLostRevisions { get; init; }
+
     /// <summary>Its open connections to remote nodes; null for none.</summary>
     public List<HeldConnection>? Connections { get; init; }
 }
@@ -155,7 +159,14 @@ internal sealed record SnapshotCommand(string Nonce, StateSnapshot State) : Comm
 
 /// <summary>Quorum and ring membership as the coordinator's ring reported them.</summary>
 internal sealed record QuorumCommand(
-    long MembershipCount, bool IsQuorate, List<uint> RingMembers, uint Votes, uint ExpectedVotes, uint Quorum) : Command;
+    long MembershipCount, bool IsQuorate, List<uint> RingMembers, uint Votes, uint ExpectedVotes, uint Quorum) : Command
+{
+    /// <summary>
+    /// Whether a node of the ring has no manager and may get one in a moment. Null while a member of release 0.3.0 or earlier takes
+    /// part, because it stores changes only with quorum and never without the disks of such nodes.
+    /// </summary>
+    public bool? AwaitsManagers { get; init; }
+}
 
 /// <summary>Somebody waits in vain: every manager that works answers.</summary>
 internal sealed record RollCallCommand(string Nonce) : Command;

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Mainstay.Manager.Core;
 
 /// <summary>The whole replicated state as it is sent to a joining member and digested. Maps iterate in a defined order.</summary>
@@ -64,6 +66,9 @@ internal sealed class QuorumState
     public uint ExpectedVotes { get; set; }
 
     public uint Needed { get; set; }
+
+    /// <inheritdoc cref="QuorumCommand.AwaitsManagers"/>
+    public bool? AwaitsManagers { get; set; }
 }
 
 /// <summary>Where planning stands.</summary>
@@ -113,6 +118,16 @@ internal sealed class DurabilityState
 
     /// <summary>Changes that wait for the disk.</summary>
     public List<ConfigureCommand> Queue { get; set; } = [];
+
+    /// <summary>This membership has begun no term, and will try to when a change is requested.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsTermDeferred { get; set; }
+
+    /// <summary>The members whose disks have lost revisions, until a revision is committed; null for none.</summary>
+    public List<uint>? Damaged { get; set; }
+
+    /// <summary>The ancestry of the committed configuration; null if it is not known.</summary>
+    public Ancestry? Ancestry { get; set; }
 }
 
 /// <summary>A revision that is complete but not yet on enough disks.</summary>
@@ -122,6 +137,9 @@ internal sealed class PreparedChange
 
     /// <summary>Requests in it, with the versions to answer.</summary>
     public List<PreparedRequest> Requests { get; set; } = [];
+
+    /// <summary>The ancestry of this revision; null while a member of an earlier release takes part.</summary>
+    public Ancestry? Ancestry { get; set; }
 }
 
 /// <summary>A request within a prepared revision.</summary>

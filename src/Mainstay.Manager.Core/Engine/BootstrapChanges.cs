@@ -73,7 +73,7 @@ internal static class BootstrapChanges
         if (identity.ClusterName.Length > 0 && !hasName) wanted.Add(("cluster-name", identity.ClusterName));
 
         // Only once: whoever deletes the option does not want it.
-        if (identity.UsesWatchdog && section?.Descendants("nvpair").Any() != true) wanted.Add(("stonith-watchdog-timeout", "-1"));
+        if (identity.UsesWatchdog && IsFirstWrite(state, section)) wanted.Add(("stonith-watchdog-timeout", "-1"));
         var missing = wanted.FindAll(option =>
             values?.Elements("nvpair").Any(pair => pair.Value("name") == option.Name && pair.Value("value") == option.Value) != true);
         if (missing.Count == 0) return null;
@@ -85,6 +85,14 @@ internal static class BootstrapChanges
         return Modify("crm_config", new XElement("cluster_property_set", new XAttribute("id", set), pairs));
 
         string? IdOf(string name) => values?.Elements("nvpair").FirstOrDefault(pair => pair.Value("name") == name)?.Id();
+    }
+
+    /// <summary>On the first node of a new cluster, an administrator's properties come before the manager's own.</summary>
+    private static bool IsFirstWrite(ReplicatedState state, XElement? section)
+    {
+        var names = section?.Descendants("nvpair").Select(pair => pair.Value("name")).ToList() ?? [];
+        if (!state.IsProvisional) return names.Count == 0;
+        return !names.Exists(name => name is "dc-version" or "stonith-watchdog-timeout" or "fencing-watchdog-timeout");
     }
 
     private static CibChange Modify(string scope, XElement element) => new()

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
@@ -34,7 +35,15 @@ public sealed record ListedNode(uint NodeId, string Name, uint Votes);
 /// imported one.</param>
 /// <param name="Xml">The document without status.</param>
 /// <param name="Promised">Highest term this node has taken part in; never below <paramref name="Term"/>.</param>
-public sealed record StoredConfiguration(long Term, string Xml, long Promised = 0);
+public sealed record StoredConfiguration(long Term, string Xml, long Promised = 0)
+{
+    /// <summary>The changes that have led to the revision; null if they are not known.</summary>
+    public Ancestry? Ancestry { get; init; }
+
+    /// <summary>Whether the disk has lost a later revision, and the node has not stored the cluster's configuration since.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasLostRevisions { get; init; }
+}
 
 /// <summary>Why a member is gone.</summary>
 public enum DepartureReason

@@ -7,6 +7,7 @@ namespace Mainstay.Manager.Core;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "t")]
 [JsonDerivedType(typeof(Multicast), nameof(Multicast))]
 [JsonDerivedType(typeof(StoreRevision), nameof(StoreRevision))]
+[JsonDerivedType(typeof(NoteCommitted), nameof(NoteCommitted))]
 [JsonDerivedType(typeof(RunAction), nameof(RunAction))]
 [JsonDerivedType(typeof(CancelAction), nameof(CancelAction))]
 [JsonDerivedType(typeof(ForgetResource), nameof(ForgetResource))]
@@ -45,7 +46,22 @@ public sealed record Multicast(ReadOnlyMemory<byte> Payload) : CoreOutput;
 /// <param name="Promised">Promise to store with it.</param>
 /// <param name="Version">Version triple as text.</param>
 /// <param name="Xml">The document without status.</param>
-public sealed record StoreRevision(long Ticket, long Term, long Promised, string Version, string Xml) : CoreOutput;
+public sealed record StoreRevision(long Ticket, long Term, long Promised, string Version, string Xml) : CoreOutput
+{
+    /// <summary>Only the promise is new. The disk keeps its newest revision, which may be later than the core has heard.</summary>
+    [JsonIgnore]
+    public bool IsOnlyPromise { get; init; }
+
+    /// <inheritdoc cref="StoredConfiguration.Ancestry"/>
+    public Ancestry? Ancestry { get; init; }
+
+    /// <inheritdoc cref="StoredConfiguration.HasLostRevisions"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasLostRevisions { get; init; }
+}
+
+/// <summary>Note on the disk that a stored change has taken effect. The core expects no answer.</summary>
+public sealed record NoteCommitted(ChangeMark Change) : CoreOutput;
 
 /// <summary>Run a resource action on this node; every result goes to <see cref="ManagerCore.HandleActionResult"/>.</summary>
 public sealed record RunAction : CoreOutput

@@ -10,6 +10,7 @@ public static class OutputText
     {
         Multicast multicast => $"sends {Number(multicast.Payload.Length)} bytes",
         StoreRevision store => $"stores configuration {store.Version} in term {Number(store.Term)}",
+        NoteCommitted note => $"notes that configuration {note.Change.Version} is committed",
         RunAction action => $"runs {Action(action.Name, action.ResourceId, action.IntervalMs)}",
         CancelAction cancel => $"cancels {Action(cancel.Name, cancel.ResourceId, cancel.IntervalMs)}",
         ForgetResource forget => $"forgets {forget.ResourceId}",

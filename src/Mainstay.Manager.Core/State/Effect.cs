@@ -9,6 +9,9 @@ internal sealed record RequestAnswered(string Request, RequestAnswer Answer) : E
 /// <summary>Every member stores a revision.</summary>
 internal sealed record GoalChanged : Effect;
 
+/// <summary>A requested change has taken effect, which every member notes on its disk.</summary>
+internal sealed record ChangeCommitted(ChangeMark Change) : Effect;
+
 /// <summary>The committed configuration is another one.</summary>
 internal sealed record ConfigurationChanged : Effect;
 

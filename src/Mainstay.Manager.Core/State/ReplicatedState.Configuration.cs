@@ -9,8 +9,8 @@ namespace Mainstay.Manager.Core;
 /// disk hold enough votes; only then does it take effect and is it acknowledged. Every membership that may write begins a new term: first
 /// enough members promise it durably (two memberships with enough votes share a member, so no two use one term), then they store the
 /// configuration anew in this term, then changes may be prepared. A revision is newer than another if its (term, version) is higher. So
-/// the newest revision of any quorate set of disks holds every acknowledged change. A partition without quorum, or with too few managers,
-/// neither promises nor stores.
+/// the newest revision of any majority of disks holds every change that a majority has acknowledged. A change that fewer nodes have
+/// acknowledged can be dropped, which its <see cref="Ancestry"/> reveals.
 /// </content>
 internal sealed partial class ReplicatedState
 {
@@ -21,69 +21,8 @@ internal sealed partial class ReplicatedState
     /// <summary>The revision every member is to have on disk now.</summary>
     public string GoalConfiguration => Data.Durability.Prepared?.Configuration ?? Data.Configuration;
 
-    /// <summary>
-    /// Whether this partition may change the configuration (spec/manager.md section 1; no-quorum-policy=ignore relaxes it).
-    /// </summary>
-    public bool MayWrite => Data.Quorum.IsCurrent && (Data.Quorum.IsQuorate || IgnoresQuorum());
-
     /// <summary>Evaluates changes against the state without effect.</summary>
     public CibResult Evaluate(ConfigureCommand command) => Evaluate(_configuration, Version, command);
-
-    private bool IgnoresQuorum() =>
-        TimelessOptions.Choice("no-quorum-policy") == "ignore";
-
-    /// <summary>Members with these votes must have a revision on disk before it counts.</summary>
-    private uint VotesNeeded()
-    {
-        var majority = Math.Max(Data.Quorum.Needed, (Data.Quorum.ExpectedVotes / 2) + 1);
-
-        // Quorum by other means than node votes (two_node, last_man_standing, a quorum device, policy ignore): every node of the ring.
-        // Nodes whose manager is away count too: quorate by their votes alone, a lone manager could acknowledge what no other disk has.
-        return Math.Min(majority, VotesOf(Data.Quorum.RingMembers));
-    }
-
-    private uint VotesOf(IEnumerable<uint> nodes)
-    {
-        uint votes = 0;
-        foreach (var id in nodes) votes += Directory.TryGetValue(id, out var node) ? node.Votes : 1;
-        return votes;
-    }
-
-    /// <summary>The membership is settled and its quorum known: begin a term, or refuse what waits.</summary>
-    private void BeginTerm(List<Effect> effects)
-    {
-        var durability = Data.Durability;
-        if (durability.IsActive) return;
-        if (!MayWrite)
-        {
-            RefuseQueue(NoQuorum(), effects);
-            return;
-        }
-
-        if (VotesOf(Data.MemberOrder) < VotesNeeded())
-        {
-            RefuseQueue(TooFewManagers(), effects);
-            return;
-        }
-
-        NewTerm(effects);
-    }
-
-    private static Refused NoQuorum() => new(AnswerCodes.NoQuorum, Message.Of(
-        "change-without-quorum", "The partition has no quorum: configuration changes are refused."));
-
-    private static Refused TooFewManagers() => new(AnswerCodes.NoQuorum, Message.Of(
-        "change-lacks-managers",
-        "Too few managers are present to store the change, although the ring has quorum; "
-        + "start them on its other nodes."));
-
-    private void NewTerm(List<Effect> effects)
-    {
-        Data.Durability.IsActive = false;
-        Data.Durability.IsPromised = false;
-        Data.Durability.Term++;
-        NewGoal(effects);
-    }
 
     private void NewGoal(List<Effect> effects)
     {
@@ -98,15 +37,9 @@ internal sealed partial class ReplicatedState
     {
         if (TryApplyStatusOnly(command, effects)) return;
         var durability = Data.Durability;
-        if (Data.Quorum.IsCurrent && !MayWrite)
+        if (Data.Quorum.IsCurrent && WhyNotWritable() is { } refusal)
         {
-            Answer(command.Request, NoQuorum(), effects);
-            return;
-        }
-
-        if (Data.Quorum.IsCurrent && VotesOf(Data.MemberOrder) < VotesNeeded())
-        {
-            Answer(command.Request, TooFewManagers(), effects);
+            Answer(command.Request, refusal, effects);
             return;
         }
 
@@ -117,6 +50,7 @@ internal sealed partial class ReplicatedState
         }
 
         durability.Queue.Add(command);
+        if (durability.IsTermDeferred && Data.Quorum.IsCurrent) BeginTerm(effects);
         PrepareNext(effects);
     }
 
@@ -182,7 +116,12 @@ internal sealed partial class ReplicatedState
             return;
         }
 
-        durability.Prepared = new PreparedChange { Configuration = document.ToXml(CibPrintStyle.Compact), Requests = requests };
+        durability.Prepared = new PreparedChange
+        {
+            Configuration = document.ToXml(CibPrintStyle.Compact),
+            Requests = requests,
+            Ancestry = NextAncestry(version, requests),
+        };
         _lastPrepared = (durability.Prepared, document);
         NewGoal(effects);
     }
@@ -191,6 +130,7 @@ internal sealed partial class ReplicatedState
     {
         var durability = Data.Durability;
         if (command.Goal != durability.Goal || command.Term != durability.Term || !IsMember(command.NodeId) || !MayWrite) return;
+        if (durability.IsTermDeferred) return;
         Mark(durability.Stored, command.NodeId, command.Error is null);
         Mark(durability.Failed, command.NodeId, command.Error is not null);
         if (command.Error is not null)
@@ -211,7 +151,7 @@ internal sealed partial class ReplicatedState
             }
 
             durability.IsPromised = true;
-            durability.ConfigurationTerm = durability.Term;
+            if (!IsProvisional) durability.ConfigurationTerm = durability.Term;
             NewGoal(effects);
         }
         else if (VotesOf(Data.MemberOrder) - VotesOf(durability.Failed) < needed)
@@ -241,6 +181,8 @@ internal sealed partial class ReplicatedState
     private void Commit(List<Effect> effects)
     {
         var durability = Data.Durability;
+        durability.Damaged = null;
+        CommitAncestry(effects);
         if (durability.Prepared is { } prepared)
         {
             durability.Prepared = null;

@@ -53,6 +53,7 @@ internal sealed partial class ReplicatedState
         Data.Quorum.IsCurrent = false;
         Data.Durability.IsActive = false;
         Data.Durability.Term = hellos.Max(hello => Math.Max(hello.Term, hello.Promised));
+        ResetTerm(hellos);
         var present = new SortedSet<uint>(hellos.Select(hello => hello.NodeId));
         Data.MemberOrder.RemoveAll(id => !present.Contains(id));
         var newcomers = new List<NodeRecord>();
@@ -162,6 +163,7 @@ internal sealed partial class ReplicatedState
         quorum.Votes = command.Votes;
         quorum.ExpectedVotes = command.ExpectedVotes;
         quorum.Needed = command.Quorum;
+        quorum.AwaitsManagers = command.AwaitsManagers;
         if (hadQuorum != command.IsQuorate)
         {
             var text = command.IsQuorate

@@ -24,7 +24,7 @@ internal sealed partial class ReplicatedState
         {
             Configuration = configuration.ToXml(CibPrintStyle.Compact),
             NumUpdates = configuration.Version.NumUpdates,
-            Durability = { Term = Math.Max(stored.Term, stored.Promised), ConfigurationTerm = stored.Term },
+            Durability = { Term = Math.Max(stored.Term, stored.Promised), ConfigurationTerm = stored.Term, Ancestry = stored.Ancestry },
         };
     }
 

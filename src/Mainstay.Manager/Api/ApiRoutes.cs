@@ -4,6 +4,7 @@ using System.Text.Json.Serialization.Metadata;
 using Mainstay.Cib;
 using Mainstay.Client;
 using Mainstay.Manager.Core;
+using Mainstay.Manager.Storage;
 using Mainstay.Reports;
 using Microsoft.AspNetCore.Http;
 
@@ -92,6 +93,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
             ("DELETE", ["v1", "fencing", "history"]) => ForgetFencingAsync(context),
             ("GET", ["v1", "history"]) => GetHistoryAsync(context),
             ("GET", ["v1", "history", var number]) => GetRevisionAsync(context, number),
+            ("DELETE", ["v1", "forks", var name]) => SettleForkAsync(context, name),
             ("GET", ["v1", "secrets", var resource, var parameter]) =>
                 _secrets.GetAsync(context, Uri.UnescapeDataString(resource), Uri.UnescapeDataString(parameter)),
             ("POST", ["v1", "secrets"]) => _secrets.SetAsync(context),
@@ -166,9 +168,33 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
 
     private async Task GetStatusAsync(HttpContext context)
     {
-        var status = await daemon.Loop.QueryAsync(core => core.GetStatus()).ConfigureAwait(false);
+        var status = await ReadStatusAsync(context).ConfigureAwait(false);
+        await WriteAsync(context, status, ApiJson.Default.ManagerStatus).ConfigureAwait(false);
+    }
+
+    private async Task<ManagerStatus> ReadStatusAsync(HttpContext context)
+    {
+        var (status, notices) = await daemon.Loop.QueryAsync(core => (core.GetStatus(), StorageNotices.Read(core))).ConfigureAwait(false);
         if (Caller(context).User is not null) status = (await ViewAsync(context).ConfigureAwait(false)).Filter(status);
-        await WriteAsync(context, ApiViews.Status(status, daemon.Identity), ApiJson.Default.ManagerStatus).ConfigureAwait(false);
+        return StorageNotices.AddTo(ApiViews.Status(status, daemon.Identity), notices, daemon.Store.Forks.All);
+    }
+
+    private async Task SettleForkAsync(HttpContext context, string name)
+    {
+        var status = await ReadStatusAsync(context).ConfigureAwait(false);
+        var forks = status.Forks?.Where(fork => fork.Name == name).ToList() ?? [];
+        if (forks.Count == 0)
+        {
+            throw new RequestRefusedException(404, AnswerCodes.NoSuch, Message.Of(
+                "fork-unknown", $"No member reports a fork '{name:id}': give one that 'mainstay history' lists."));
+        }
+
+        var attribute = StorageNotices.Prefix + name;
+        foreach (var fork in forks.Where(fork => !fork.IsSettled))
+        {
+            _ = await AskAsync<Accepted>(context, id => StorageNotices.Set(id, fork.Node, attribute, StorageNotices.Settled))
+                .ConfigureAwait(false);
+        }
     }
 
     private async Task GetIdleAsync(HttpContext context)

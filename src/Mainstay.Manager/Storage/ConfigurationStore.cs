@@ -21,34 +21,57 @@ internal sealed class ConfigurationStore
     private readonly ILogger _logger;
     private RevisionFile? _latest;
     private long _latestNumber;
+    private long _nextNumber = 1;
+    private ChangeMark? _committed;
+    private string[] _damaged = [];
     private string? _exported;
 
     public ConfigurationStore(string stateDirectory, ILogger logger)
     {
         _directory = Path.Combine(stateDirectory, "cib");
         _logger = logger;
+        Forks = new ForkBook(_directory, logger);
         DurableFile.CreateDirectory(_directory);
         File.SetUnixFileMode(_directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 
-    /// <summary>The newest sound revision; null where there is none. Damaged ones are set aside.</summary>
+    public ForkBook Forks { get; }
+
+    /// <summary>Whether a file that was found damaged at this or an earlier start is still there.</summary>
+    public bool HasDamagedFiles => Array.Exists(_damaged, File.Exists);
+
+    private string CommittedPath => Path.Combine(_directory, "committed");
+
+    /// <summary>The newest sound revision; null if this node has never stored one. Damaged ones are set aside.</summary>
+    /// <exception cref="IOException">A file cannot be read now, or has a later format. The caller tries again.</exception>
     public StoredConfiguration? Load()
     {
+        Forks.Load();
+        _committed = ChangeMark.TryParse(Encoding.ASCII.GetString(StoredFile.Read(CommittedPath) ?? []));
         foreach (var number in Numbers().OrderDescending())
         {
-            _latestNumber = Math.Max(_latestNumber, number);
-            if (TryRead(number, out var reason) is { } revision && CibDocument.Parse(revision.Xml).Document is not null)
-            {
-                _latest = revision;
-                return new StoredConfiguration(revision.Term, revision.Xml, revision.Promised);
-            }
-
-            var aside = PathOf(number) + ".damaged";
-            _logger.RevisionDamaged(PathOf(number), reason.Length > 0 ? reason : "it is not a CIB", aside);
-            File.Move(PathOf(number), aside, overwrite: true);
+            _latest = ReadOrSetAside(number);
+            if (_latest is null) continue;
+            _latestNumber = number;
+            break;
         }
 
-        return null;
+        _damaged = Directory.GetFiles(_directory, "*" + StoredFile.DamagedSuffix);
+        var lastDamaged = Numbers(Suffix + StoredFile.DamagedSuffix).DefaultIfEmpty().Max();
+        var lastDropped = Forks.All.Select(fork => fork.Last.Number).DefaultIfEmpty().Max();
+        _nextNumber = Math.Max(_latestNumber, Math.Max(lastDamaged, lastDropped)) + 1;
+        var hasLost = lastDamaged > _latestNumber || (lastDamaged > 0 && _latest is { HasLostRevisions: true });
+        if (_latest is not { } latest)
+        {
+            var empty = new StoredConfiguration(0, CibDocument.CreateEmpty().ToXml(CibPrintStyle.Compact));
+            return hasLost ? empty with { HasLostRevisions = true } : null;
+        }
+
+        return new StoredConfiguration(latest.Term, latest.Xml, latest.Promised)
+        {
+            Ancestry = AncestryOf(latest),
+            HasLostRevisions = hasLost,
+        };
     }
 
     /// <summary>Reads a configuration in the reference's form; refuses a file that does not match the signature beside it.</summary>
@@ -76,23 +99,52 @@ internal sealed class ConfigurationStore
     /// <summary>Makes a revision durable. Null, or why it could not be done.</summary>
     public string? Write(StoreRevision store)
     {
-        var revision = new RevisionFile(store.Term, store.Promised, store.Version, store.Xml);
+        var revision = new RevisionFile(store.Term, store.Promised, store.Version, store.Xml)
+        {
+            Ancestry = store.Ancestry?.ToString() ?? "",
+            HasLostRevisions = store.HasLostRevisions,
+        };
+        if (store.IsOnlyPromise && _latest is { } latest)
+        {
+            revision = latest with { Promised = store.Promised, HasLostRevisions = store.HasLostRevisions };
+        }
 
         // A new term for the same document replaces its file; the history keeps one file per document.
-        var isSame = _latest is { } latest && string.Equals(latest.Xml, store.Xml, StringComparison.Ordinal);
-        var number = isSame ? _latestNumber : _latestNumber + 1;
+        var isSame = string.Equals(_latest?.Xml, revision.Xml, StringComparison.Ordinal);
+        var number = isSame && _latestNumber + 1 == _nextNumber ? _latestNumber : _nextNumber;
         try
         {
+            // A write whose last flush has failed leaves its file behind, which the next start would take for the newest.
+            if (isSame) DurableFile.Delete(PathOf(_nextNumber));
+            else KeepDroppedChanges(revision);
             DurableFile.Write(PathOf(number), revision.ToBytes());
             _latest = revision;
             _latestNumber = number;
-            Prune();
-            return null;
+            _nextNumber = number + 1;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             _logger.StoreFailed(exception.Message);
             return exception.Message;
+        }
+
+        Prune();
+        return null;
+    }
+
+    /// <summary>Notes that the newest revision has taken effect. Its own file was written before that was known.</summary>
+    public void NoteCommitted(ChangeMark change)
+    {
+        if (_latest is null || AncestryOf(_latest) is not { } ancestry) return;
+        if (ancestry.Newest != change || ancestry.Committed == change) return;
+        _committed = change;
+        try
+        {
+            DurableFile.Write(CommittedPath, Encoding.ASCII.GetBytes(change.ToString()));
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            _logger.Degraded("storage", $"The configuration is stored, but {CommittedPath} is outdated: {exception.Message}");
         }
     }
 
@@ -121,6 +173,7 @@ internal sealed class ConfigurationStore
     public IReadOnlyList<CibRevision> List()
     {
         var revisions = new List<CibRevision>();
+        Ancestry? later = null;
         foreach (var number in Numbers().OrderDescending())
         {
             if (TryRead(number, out _) is not { } revision || CibDocument.Parse(revision.Xml).Document is not { } document) continue;
@@ -128,13 +181,19 @@ internal sealed class ConfigurationStore
             // The file is written again whenever a node joins or leaves, so its time is only the last resort.
             var written = LastWritten.Of(document.Root)
                 ?? new DateTimeOffset(File.GetLastWriteTimeUtc(PathOf(number)), TimeSpan.Zero);
+            var isGivenUp = AncestryOf(revision)?.Newest is { } change && later?.Excludes(change) == true;
+            var isDropped = isGivenUp || IsDropped(number);
+            if (!isDropped) later = AncestryOf(revision);
             revisions.Add(new CibRevision(
                 number,
                 revision.Version,
                 written.ToUnixTimeSeconds(),
                 document.Root.Value("update-origin") ?? "",
                 document.Root.Value("update-client") ?? "",
-                document.Root.Value("update-user") ?? ""));
+                document.Root.Value("update-user") ?? "")
+            {
+                IsDropped = isDropped,
+            });
         }
 
         return revisions;
@@ -144,14 +203,70 @@ internal sealed class ConfigurationStore
     public string? Read(long number) =>
         TryRead(number, out _) is { } revision ? CibDocument.Parse(revision.Xml).Document?.ToXml() : null;
 
+    private static RevisionPlace PlaceOf(long number, RevisionFile revision)
+    {
+        var version = CibVersion.OfPrinted(revision.Xml);
+        return new RevisionPlace(number, string.Create(CultureInfo.InvariantCulture, $"{version.AdminEpoch}.{version.Epoch}"));
+    }
+
+    private Ancestry? AncestryOf(RevisionFile revision)
+    {
+        var ancestry = Ancestry.TryParse(revision.Ancestry);
+        return ancestry?.Newest == _committed ? ancestry?.Commit() : ancestry;
+    }
+
+    private bool IsDropped(long number) => Forks.All.Any(fork => fork.Drops(number));
+
+    private RevisionFile? ReadOrSetAside(long number)
+    {
+        var path = PathOf(number);
+        var bytes = StoredFile.Read(path);
+        if (RevisionFile.IsOfLaterFormat(bytes)) throw StoredFile.OfLaterFormat(path);
+        var revision = RevisionFile.TryRead(bytes, out var reason);
+        if (revision is not null && CibDocument.Parse(revision.Xml).Document is not null) return revision;
+        var aside = path + StoredFile.DamagedSuffix;
+        _logger.RevisionDamaged(path, reason.Length > 0 ? reason : "it is not a CIB", aside);
+        File.Move(path, aside, overwrite: true);
+        return null;
+    }
+
+    /// <summary>Records a fork if the next revision lacks committed changes. That comes first, so a crash cannot hide it.</summary>
+    private void KeepDroppedChanges(RevisionFile next)
+    {
+        if (_latest is not { } latest || AncestryOf(latest) is not { Committed: { } change } own) return;
+        var adopted = AncestryOf(next) ?? Ancestry.Unknown(CibVersion.OfPrinted(next.Xml));
+        if (!adopted.Drops(own) || IsDropped(_latestNumber)) return;
+        var last = PlaceOf(_latestNumber, latest);
+        var name = $"{ConfigurationFork.Prefix}{last.Name}-{change.Run}";
+        var copy = Path.Combine(_directory, name + ".xml");
+        DurableFile.Write(copy, Encoding.UTF8.GetBytes(CibDocument.ParsePrinted(latest.Xml).Document?.ToXml() ?? latest.Xml));
+        var now = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+        Forks.Put(new StoredFork(name, now, FindCommon(adopted), last, own.IsOnMinority, IsSettled: false));
+        _logger.Broken(
+            "storage",
+            $"The cluster has dropped acknowledged changes that this node had, up to revision {last.Name}. A copy is in {copy}. "
+            + $"Run 'mainstay undo {name}' on this node to bring them back");
+    }
+
+    private RevisionPlace? FindCommon(Ancestry adopted)
+    {
+        foreach (var number in Numbers().Where(number => number < _latestNumber && !IsDropped(number)).OrderDescending())
+        {
+            if (TryRead(number, out _) is not { } revision) continue;
+            if (!adopted.Drops(AncestryOf(revision)?.Commit())) return PlaceOf(number, revision);
+        }
+
+        return null;
+    }
+
     private string PathOf(long number) =>
         Path.Combine(_directory, string.Create(CultureInfo.InvariantCulture, $"{Prefix}{number:00000000}{Suffix}"));
 
-    private IEnumerable<long> Numbers()
+    private IEnumerable<long> Numbers(string suffix = Suffix)
     {
-        foreach (var path in Directory.EnumerateFiles(_directory, Prefix + "*" + Suffix))
+        foreach (var path in Directory.EnumerateFiles(_directory, Prefix + "*" + suffix))
         {
-            var name = Path.GetFileNameWithoutExtension(path)[Prefix.Length..];
+            var name = Path.GetFileName(path)[Prefix.Length..^suffix.Length];
             if (long.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var number)) yield return number;
         }
     }
@@ -171,6 +286,16 @@ internal sealed class ConfigurationStore
 
     private void Prune()
     {
-        foreach (var number in Numbers().OrderDescending().Skip(RevisionsMax).ToList()) File.Delete(PathOf(number));
+        try
+        {
+            foreach (var number in Numbers().OrderDescending().Skip(RevisionsMax).ToList())
+            {
+                if (!Forks.All.Any(fork => fork.Needs(number))) File.Delete(PathOf(number));
+            }
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            _logger.Degraded("storage", $"The configuration is stored, but an old revision cannot be deleted: {exception.Message}");
+        }
     }
 }

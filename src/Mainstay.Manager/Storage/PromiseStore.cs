@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using System.Threading.Channels;
 using Mainstay.Manager.Core;
 using Microsoft.Extensions.Logging;
@@ -16,21 +15,24 @@ internal sealed class PromiseStore(string stateDirectory, ILogger logger)
     private readonly string _path = Path.Combine(stateDirectory, "promises.json");
     private readonly Channel<StorePromises> _waiting = Channel.CreateUnbounded<StorePromises>();
 
-    /// <summary>The stored promises. The result is null if there is no file or if it is unreadable.</summary>
+    /// <summary>The stored promises. The result is null if there is no file or if it is damaged.</summary>
+    /// <exception cref="IOException">The file cannot be read now. Other nodes may rely on a promise in it.</exception>
     public StoredPromises? Load()
     {
-        if (!File.Exists(_path)) return null;
+        if (StoredFile.Read(_path) is not { } bytes) return null;
         try
         {
-            var content = JsonSerializer.Deserialize(File.ReadAllBytes(_path), PromiseJson.Default.PromiseFile);
+            var header = JsonSerializer.Deserialize(bytes, StorageJson.Default.FormatHeader);
+            if (header?.Format > Format) throw StoredFile.OfLaterFormat(_path);
+            var content = JsonSerializer.Deserialize(bytes, StorageJson.Default.PromiseFile);
             if (content?.Format == Format && content.Promises.Nodes.All(node => node is not null))
             {
                 return content.Promises;
             }
 
-            logger.PromisesUnreadable(_path, "this version does not know its format");
+            logger.PromisesUnreadable(_path, "its content is damaged");
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or JsonException)
+        catch (JsonException exception)
         {
             logger.PromisesUnreadable(_path, exception.Message);
         }
@@ -65,7 +67,7 @@ internal sealed class PromiseStore(string stateDirectory, ILogger logger)
         try
         {
             var content = new PromiseFile(Format, promises);
-            DurableFile.Write(_path, JsonSerializer.SerializeToUtf8Bytes(content, PromiseJson.Default.PromiseFile));
+            DurableFile.Write(_path, JsonSerializer.SerializeToUtf8Bytes(content, StorageJson.Default.PromiseFile));
             return null;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
@@ -91,11 +93,3 @@ internal sealed class PromiseStore(string stateDirectory, ILogger logger)
 
 /// <summary>The content of the file of promises.</summary>
 internal sealed record PromiseFile(int Format, StoredPromises Promises);
-
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
-    UseStringEnumConverter = true,
-    RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true)]
-[JsonSerializable(typeof(PromiseFile))]
-internal sealed partial class PromiseJson : JsonSerializerContext;

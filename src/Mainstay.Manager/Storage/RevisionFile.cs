@@ -6,12 +6,25 @@ namespace Mainstay.Manager.Storage;
 
 /// <summary>
 /// A stored revision: one line <c>mainstay-cib 1 term=T promised=P version=A.E.N length=BYTES sha256=HEX</c>, then the document. Reading
-/// treats the disk as hostile input.
+/// treats the disk as hostile input. Further fields may follow in that line, and a release that does not know them ignores them.
 /// </summary>
 internal sealed record RevisionFile(long Term, long Promised, string Version, string Xml)
 {
     private const string Magic = "mainstay-cib";
-    private const int HeaderSizeMax = 512;
+    private const int HeaderSizeMax = 1024;
+
+    /// <summary>The changes that have led to the revision, as one word; empty if they are not known.</summary>
+    public string Ancestry { get; init; } = "";
+
+    /// <summary>Whether this revision stands in for a later one that was damaged.</summary>
+    public bool HasLostRevisions { get; init; }
+
+    /// <summary>Whether a later release has written these bytes, so that they are not to be taken for damaged.</summary>
+    public static bool IsOfLaterFormat(ReadOnlySpan<byte> bytes)
+    {
+        var words = Encoding.ASCII.GetString(bytes[..Math.Min(bytes.Length, HeaderSizeMax)]).Split(' ', '\n');
+        return words is [Magic, var format, ..] && int.TryParse(format, CultureInfo.InvariantCulture, out var number) && number > 1;
+    }
 
     public byte[] ToBytes()
     {
@@ -19,8 +32,10 @@ internal sealed record RevisionFile(long Term, long Promised, string Version, st
         var digest = Convert.ToHexStringLower(SHA256.HashData(body));
         var header = string.Create(
             CultureInfo.InvariantCulture,
-            $"{Magic} 1 term={Term} promised={Promised} version={Version} length={body.Length} sha256={digest}\n");
-        return [.. Encoding.ASCII.GetBytes(header), .. body];
+            $"{Magic} 1 term={Term} promised={Promised} version={Version} length={body.Length} sha256={digest}");
+        if (Ancestry.Length > 0) header += $" ancestry={Ancestry}";
+        if (HasLostRevisions) header += " lost=1";
+        return [.. Encoding.ASCII.GetBytes(header + "\n"), .. body];
     }
 
     /// <summary>Reads a revision; null with the reason where it is damaged or of a later format.</summary>
@@ -42,7 +57,7 @@ internal sealed record RevisionFile(long Term, long Promised, string Version, st
 
         if (words[1] != "1")
         {
-            reason = $"its format {words[1]} is of a later version";
+            reason = $"its format {words[1]} is not known";
             return null;
         }
 
@@ -68,7 +83,11 @@ internal sealed record RevisionFile(long Term, long Promised, string Version, st
         }
 
         reason = "";
-        return new RevisionFile(term, promised, Field(words, "version"), Encoding.UTF8.GetString(body));
+        return new RevisionFile(term, promised, Field(words, "version"), Encoding.UTF8.GetString(body))
+        {
+            Ancestry = Field(words, "ancestry"),
+            HasLostRevisions = Field(words, "lost") == "1",
+        };
     }
 
     private static string Field(string[] words, string name)

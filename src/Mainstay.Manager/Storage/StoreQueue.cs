@@ -9,9 +9,11 @@ internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> r
     /// <summary>The export takes longer than the revision itself, so the changes of this period share one.</summary>
     public static readonly TimeSpan ExportDelay = TimeSpan.FromSeconds(5);
 
-    private readonly Channel<StoreRevision> _waiting = Channel.CreateUnbounded<StoreRevision>();
+    private readonly Channel<CoreOutput> _waiting = Channel.CreateUnbounded<CoreOutput>();
 
     public void Enqueue(StoreRevision revision) => _waiting.Writer.TryWrite(revision);
+
+    public void Enqueue(NoteCommitted note) => _waiting.Writer.TryWrite(note);
 
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -26,15 +28,21 @@ internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> r
         while (await _waiting.Reader.WaitToReadAsync(stopping).ConfigureAwait(false));
     }
 
+    private void WriteWaiting()
+    {
+        List<CoreOutput> orders = [];
+        while (_waiting.Reader.TryRead(out var order)) orders.Add(order);
+        if (orders.OfType<StoreRevision>().LastOrDefault() is { } newest) report(new StoredInput(newest.Ticket, store.Write(newest)));
+        if (orders.OfType<NoteCommitted>().LastOrDefault() is { } note) store.NoteCommitted(note.Change);
+    }
+
     private async Task WriteUntilAsync(CancellationToken end)
     {
         try
         {
             while (await _waiting.Reader.WaitToReadAsync(end).ConfigureAwait(false))
             {
-                StoreRevision? newest = null;
-                while (_waiting.Reader.TryRead(out var next)) newest = next;
-                if (newest is not null) report(new StoredInput(newest.Ticket, store.Write(newest)));
+                WriteWaiting();
             }
         }
         catch (OperationCanceledException)

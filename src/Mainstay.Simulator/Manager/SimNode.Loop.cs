@@ -1,3 +1,4 @@
+using Mainstay.Cib;
 using Mainstay.Manager.Core;
 
 namespace Mainstay.Simulator.Manager;
@@ -5,6 +6,7 @@ namespace Mainstay.Simulator.Manager;
 /// <content>The manager's loop, as the daemon has it: deadlines, a batch of inputs, settling, outputs in their order.</content>
 internal sealed partial class SimNode
 {
+    private (int Run, long Ticket) _lastWrite;
     /// <summary>The ring has something for the manager.</summary>
     public void Push(SimDelivery delivery)
     {
@@ -173,6 +175,10 @@ internal sealed partial class SimNode
             case Multicast multicast when IsMuted(multicast): break;
             case Multicast multicast: _cluster.Ring.Send(this, multicast.Payload.ToArray()); break;
             case StoreRevision store: Store(store); break;
+            case NoteCommitted note when Disk?.Ancestry is { } ancestry && ancestry.Newest == note.Change:
+                Disk = Disk with { Ancestry = ancestry.Commit() };
+                break;
+            case NoteCommitted: break;
             case RunAction action: Agents.Submit(action); break;
             case CancelAction cancel: Agents.Cancel(cancel.ResourceId, cancel.Name, cancel.IntervalMs); break;
             case ForgetResource forget: Agents.Forget(forget.ResourceId); break;
@@ -226,13 +232,35 @@ internal sealed partial class SimNode
         if (IsOnRing) _cluster.Ring.Leave(this, DepartureReason.Leave);
     }
 
+    private void Write(StoreRevision store, int run)
+    {
+        // The real store writes in the order of the tickets, and skips a revision that a later one has overtaken.
+        if (_lastWrite.Run == run && _lastWrite.Ticket > store.Ticket) return;
+        _lastWrite = (run, store.Ticket);
+        if (store.IsOnlyPromise && Disk is not null)
+        {
+            Disk = Disk with { Promised = store.Promised };
+            return;
+        }
+
+        var adopted = store.Ancestry ?? Ancestry.Unknown(CibVersion.OfPrinted(store.Xml));
+        if (Disk is { } own && own.Xml != store.Xml && adopted.Drops(own.Ancestry)) Forks.Add(own);
+        HasStoredOnMinority |= adopted.IsOnMinority;
+        var isNoted = adopted.Newest == Disk?.Ancestry?.Committed;
+        Disk = new StoredConfiguration(store.Term, store.Xml, store.Promised)
+        {
+            Ancestry = isNoted ? store.Ancestry?.Commit() : store.Ancestry,
+            HasLostRevisions = store.HasLostRevisions,
+        };
+    }
+
     private void Store(StoreRevision store)
     {
         var run = Run;
         _cluster.At(_cluster.Random.Between(1, DiskDelayMs), () =>
         {
             if (!IsRunning || Run != run) return;
-            if (!IsDiskFull) Disk = new StoredConfiguration(store.Term, store.Xml, store.Promised);
+            if (!IsDiskFull) Write(store, run);
             Input(run, new StoredInput(store.Ticket, IsDiskFull ? "no space left on device" : null));
         });
     }

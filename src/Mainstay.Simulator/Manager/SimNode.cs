@@ -88,6 +88,12 @@ internal sealed partial class SimNode : SimHost
 
     public StoredConfiguration? Disk { get; set; }
 
+    /// <summary>The committed configurations that it has given up, kept and reported.</summary>
+    public List<StoredConfiguration> Forks { get; } = [];
+
+    /// <summary>Whether it has stored a change while no majority of the managers was present.</summary>
+    public bool HasStoredOnMinority { get; private set; }
+
     public bool IsDiskFull { get; set; }
 
     public int DiskDelayMs { get; set; } = 3;

@@ -12,6 +12,7 @@ internal sealed class SimOperator
     private readonly Prng _random;
     private readonly List<Setting> _settings;
     private readonly SortedSet<string> _standby = new(StringComparer.Ordinal);
+    private List<StoredConfiguration> _knownForks = [];
     private long _token;
 
     public SimOperator(SimCluster cluster, List<Setting> settings, string configuration, Prng random)
@@ -103,19 +104,29 @@ internal sealed class SimOperator
         }
     }
 
-    /// <summary>CIB-1: what was acknowledged is there, on every node.</summary>
+    /// <summary>
+    /// CIB-1: what was acknowledged is there, on every node. Once a minority of the managers has taken changes, it may instead be in
+    /// the copy of a reported fork. Until then, no node may report a fork.
+    /// </summary>
     public void Check()
     {
+        var forks = _cluster.Nodes.SelectMany(node => node.Forks).ToList();
+        if (forks.Count > 0 && !_cluster.Nodes.Exists(node => node.HasStoredOnMinority))
+        {
+            _cluster.Violate("CIB-1", "a node reports a fork, although only majorities have taken changes");
+        }
+
+        var newForks = forks.Except(_knownForks).ToList();
+        _knownForks = forks;
         foreach (var node in _cluster.Nodes)
         {
             if (!node.IsRunning || node.IsHung || node.Core is not { Mode: ReplicaMode.Member, State: { } state }) continue;
             var xml = state.Configuration.ToXml();
             foreach (var setting in _settings)
             {
-                if (!setting.Allows(xml, out var found))
-                {
-                    _cluster.Violate("CIB-1", $"{setting.Id} is '{found}' on {node.Name}, acknowledged was '{setting.Known}'");
-                }
+                if (setting.Allows(xml, out var found)) continue;
+                if (newForks.Exists(fork => setting.Allows(fork.Xml, out _))) setting.Load(xml);
+                else _cluster.Violate("CIB-1", $"{setting.Id} is '{found}' on {node.Name}, acknowledged was '{setting.Known}'");
             }
         }
     }

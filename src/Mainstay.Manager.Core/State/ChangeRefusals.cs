@@ -1,0 +1,22 @@
+namespace Mainstay.Manager.Core;
+
+/// <summary>Why a partition stores no change, and what the administrator can do about it.</summary>
+internal static class ChangeRefusals
+{
+    public static Refused NoQuorum { get; } = new(AnswerCodes.NoQuorum, Message.Of(
+        "change-without-quorum",
+        "The partition has no quorum: configuration changes are refused. Start more nodes with 'mainstay cluster start --all'. "
+        + "If the missing nodes are off and will stay off, run 'mainstay quorum unblock' in a cluster that waits for all nodes, "
+        + "and otherwise 'mainstay quorum expected-votes' with the number of votes present."));
+
+    public static Refused TooFewManagers { get; } = new(AnswerCodes.NoQuorum, Message.Of(
+        "change-lacks-managers",
+        "Too few managers are present to store the change, although the ring has quorum; "
+        + "start them on its other nodes with 'mainstay cluster start --all'."));
+
+    public static Refused LostRevisions(IEnumerable<string> nodes) => new(AnswerCodes.NoQuorum, Message.Of(
+        "change-lacks-sound-disk",
+        $"The newest revisions on {Message.Join(ListStyle.And, nodes):nodes} are damaged, and an absent node may have a later "
+        + $"configuration. Start the other nodes with 'mainstay cluster start --all'. If they are lost, delete "
+        + $"/var/lib/mainstay/cib/*.damaged and restart the manager to go on with the present configuration."));
+}

@@ -1,0 +1,147 @@
+using System.Security.Cryptography;
+using System.Text;
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <content>
+/// Which membership may store changes, and when it begins its term. A membership that may lack the newest revision begins a term only
+/// for a requested change. Otherwise the manager that happens to start first would outrank the later configuration of another.
+/// </content>
+internal sealed partial class ReplicatedState
+{
+    private const int RunDigestBytes = 3;
+
+    /// <summary>
+    /// Whether this partition may change the configuration (spec/manager.md section 1; no-quorum-policy=ignore relaxes it).
+    /// </summary>
+    public bool MayWrite => Data.Quorum.IsCurrent && (Data.Quorum.IsQuorate || IgnoresQuorum || IsProvisional);
+
+    /// <summary>Whether these are the first nodes of a <see cref="NewCluster"/>, which store their changes in term 0.</summary>
+    public bool IsProvisional => AllowsFewManagers && IsNew && (IsMinority || !Data.Quorum.IsQuorate);
+
+    /// <summary>The term with which the newest configuration competes in an exchange.</summary>
+    public long Rank => NewCluster.Rank(Data.Durability.ConfigurationTerm, GoalAncestry, GoalConfiguration);
+
+    private Ancestry? GoalAncestry => Data.Durability.Prepared?.Ancestry ?? Data.Durability.Ancestry;
+
+    private bool IsNew => NewCluster.IsNew(Data.Durability.ConfigurationTerm, Data.Durability.Ancestry, Data.Configuration);
+
+    private bool IsMinority => VotesOf(Data.MemberOrder) * 2 <= VotesOf(Directory.Keys);
+
+    private bool AllowsFewManagers => Data.Quorum.AwaitsManagers is not null;
+
+    private bool IgnoresQuorum => TimelessOptions.Choice("no-quorum-policy") == "ignore";
+
+    /// <summary>The members whose disks count. Once all nodes are present, no better revision can turn up, so all count.</summary>
+    private IEnumerable<uint> SoundMembers =>
+        Data.Durability.Damaged is { } damaged && !Directory.Keys.All(IsMember) ? Data.MemberOrder.Except(damaged) : Data.MemberOrder;
+
+    /// <summary>The ancestry that a member stores with <see cref="GoalConfiguration"/>.</summary>
+    public Ancestry? AncestryToStore(uint nodeId)
+    {
+        if (GoalAncestry is not { } ancestry) return null;
+
+        // A lone member commits a change by storing it, and no other node could report its loss.
+        if (Data.MemberOrder.TrueForAll(id => id == nodeId)) ancestry = ancestry.Commit();
+        return ancestry with { IsOnMinority = ancestry.IsOnMinority && IsMinority };
+    }
+
+    /// <summary>
+    /// A majority of the votes. If the partition may write by other means (two_node, last_man_standing, a quorum device or the policy
+    /// ignore), the votes of all nodes of its ring.
+    /// </summary>
+    private uint VotesWanted()
+    {
+        var majority = Math.Max(Data.Quorum.Needed, (Data.Quorum.ExpectedVotes / 2) + 1);
+        return Math.Min(majority, VotesOf(Data.Quorum.RingMembers));
+    }
+
+    /// <summary>
+    /// Members with these votes must have a revision on disk before it counts. Managers that run the services must be able to store
+    /// changes however few they are, because agents write permanent attributes during a promotion.
+    /// </summary>
+    private uint VotesNeeded() =>
+        AllowsFewManagers ? Math.Min(VotesWanted(), Math.Max(1, VotesOf(Data.MemberOrder))) : VotesWanted();
+
+    private uint VotesOf(IEnumerable<uint> nodes)
+    {
+        uint votes = 0;
+        foreach (var id in nodes) votes += Directory.TryGetValue(id, out var node) ? node.Votes : 1;
+        return votes;
+    }
+
+    private Refused? WhyNotWritable()
+    {
+        if (!MayWrite) return ChangeRefusals.NoQuorum;
+        if (VotesOf(Data.MemberOrder) < VotesNeeded()) return ChangeRefusals.TooFewManagers;
+        var damaged = Data.MemberOrder.Except(SoundMembers).ToList();
+        var lacksSoundCopy = damaged.Count == Data.MemberOrder.Count || IsNew;
+        return damaged.Count > 0 && lacksSoundCopy ? ChangeRefusals.LostRevisions(damaged.Select(NodeName)) : null;
+    }
+
+    /// <summary>The membership is settled and its quorum known: begin a term, defer it, or refuse what waits.</summary>
+    private void BeginTerm(List<Effect> effects)
+    {
+        var durability = Data.Durability;
+        var needsFirstTerm = durability.ConfigurationTerm == 0 && !IsProvisional;
+        if (durability.IsActive && !needsFirstTerm) return;
+        durability.IsActive = false;
+        durability.IsTermDeferred = AllowsFewManagers;
+        if (WhyNotWritable() is { } refusal)
+        {
+            RefuseQueue(refusal, effects);
+            return;
+        }
+
+        var hasEnoughDisks = VotesOf(SoundMembers) >= VotesWanted();
+        var isEntitled = Data.Quorum.IsQuorate || IgnoresQuorum;
+        var hasChange = durability.Queue.Count > 0 || durability.Prepared is not null;
+        var isDue = hasEnoughDisks ? isEntitled || hasChange : hasChange && Data.Quorum.AwaitsManagers != true;
+        if (isDue) NewTerm(effects);
+    }
+
+    private void NewTerm(List<Effect> effects)
+    {
+        Data.Durability.IsActive = false;
+        Data.Durability.IsPromised = false;
+        Data.Durability.IsTermDeferred = false;
+        Data.Durability.Term++;
+        NewGoal(effects);
+    }
+
+    /// <summary>An exchange is complete. The state must hold nothing that a member of an earlier release would drop from it.</summary>
+    private void ResetTerm(IReadOnlyList<HelloCommand> hellos)
+    {
+        var durability = Data.Durability;
+        Data.Quorum.AwaitsManagers = null;
+        durability.IsTermDeferred = false;
+        durability.Damaged = null;
+        if (hellos.Any(hello => hello.Protocol < HelloCommand.Release4Protocol))
+        {
+            durability.Ancestry = null;
+            durability.Prepared?.Ancestry = null;
+            return;
+        }
+
+        var damaged = hellos.Where(hello => hello.HasLostRevisions).Select(hello => hello.NodeId).ToList();
+        if (damaged.Count > 0) durability.Damaged = damaged;
+    }
+
+    private Ancestry? NextAncestry(CibVersion version, List<PreparedRequest> requests)
+    {
+        if (!AllowsFewManagers) return null;
+        var ancestry = Data.Durability.Ancestry ?? Ancestry.Unknown(Version);
+        if (!requests.Exists(request => request is { IsChanged: true, Request.Length: > 0 })) return ancestry;
+        var digest = SHA256.HashData(Encoding.UTF8.GetBytes(Data.Nodes[Coordinator].Incarnation));
+        var change = new ChangeMark(Convert.ToHexStringLower(digest, 0, RunDigestBytes), version with { NumUpdates = 0 });
+        return ancestry.Add(change) with { IsOnMinority = true };
+    }
+
+    private void CommitAncestry(List<Effect> effects)
+    {
+        if (GoalAncestry is not { } ancestry) return;
+        Data.Durability.Ancestry = ancestry.Commit() with { IsOnMinority = ancestry.IsOnMinority && IsMinority };
+        if (ancestry.Newest is { } change && change != ancestry.Committed) effects.Add(new ChangeCommitted(change));
+    }
+}

@@ -1,0 +1,16 @@
+using System.Text.Json.Serialization;
+
+namespace Mainstay.Manager.Storage;
+
+/// <summary>The part of a stored JSON file that all its formats have.</summary>
+internal sealed record FormatHeader(int Format);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    UseStringEnumConverter = true,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(FormatHeader))]
+[JsonSerializable(typeof(ForkFile))]
+[JsonSerializable(typeof(PromiseFile))]
+internal sealed partial class StorageJson : JsonSerializerContext;
