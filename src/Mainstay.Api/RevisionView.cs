@@ -24,7 +24,15 @@ public sealed record RevisionView(
 
     /// <summary>The difference in the language of crm, with secrets masked. Lists leave it out.</summary>
     public string? Difference { get; init; }
+
+    /// <summary>Set if nobody made this change, but the node had to drop its revisions up to the previous one.</summary>
+    public ForkView? Fork { get; init; }
 }
+
+/// <summary>A place where the history of a node has parted from that of the cluster.</summary>
+/// <param name="Common">The last revision before the dropped ones.</param>
+/// <param name="IsSettled">Whether the dropped changes were brought back or dismissed.</param>
+public sealed record ForkView(string Common, bool IsSettled);
 
 /// <summary>An object that a revision has touched.</summary>
 /// <param name="Action"><c>created</c>, <c>changed</c> or <c>deleted</c>.</param>

@@ -14,6 +14,7 @@ internal static class RevisionText
     {
         var time = revision.Time is { } known ? Time(known) : "time unknown";
         var author = $"{revision.User ?? Unknown} on {revision.Node ?? Unknown} with {revision.Client ?? Unknown}";
+        if (revision.Fork is not null) author = $"fork: the cluster dropped changes that {revision.Node} had";
         var text = new StringBuilder($"{revision.Revision}  {time}  {author}\n");
         if (Remark(revision) is { } remark) text.Append($"    ({remark})\n");
         foreach (var changed in revision.Objects)
@@ -31,6 +32,9 @@ internal static class RevisionText
 
     private static string? Remark(RevisionView revision) => revision switch
     {
+        { Fork: { IsSettled: true } fork } => $"its revisions after {fork.Common}, up to {revision.Previous}; brought back or dismissed",
+        { Fork: { } fork } => $"its revisions after {fork.Common}, up to {revision.Previous}; "
+            + $"'mainstay undo {revision.Revision}' on {revision.Node} brings them back",
         { Previous: null } => "the oldest revision on this node",
         { IsSingleChange: false } =>
             $"all changes since {revision.Previous}: this node knows the author and the time of the last one only",

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Operations.Api.Revisions;
 
 namespace Mainstay.Cli.Api;
 
@@ -8,16 +9,32 @@ internal sealed class UndoTool(Toolbox toolbox) : ITool
     private const int WouldChange = 2;
 
     private static readonly HistoryArguments s_arguments =
-        new("undo", OperandsMax: 1, [Option.Flag("dry-run"), Option.Flag("yes"), Option.Flag("force")]);
+        new("undo", OperandsMax: 1, [Option.Flag("dry-run"), Option.Flag("yes"), Option.Flag("force"), Option.Flag("dismiss")]);
 
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args) =>
-        s_arguments.Run(context, args, given => Undo(context, given));
+        s_arguments.Run(context, args, given => given.Has("dismiss") ? Dismiss(context, given) : Undo(context, given));
+
+    private static int Dismiss(ToolContext context, GivenOptions given)
+    {
+        if (given.Rest is not [var name] || !Forks.IsFork(name) || given.Has("dry-run") || RemoteCluster.IsChosen(context))
+        {
+            throw CommandFailure.Of(
+                "dismiss-needs-fork",
+                "--dismiss needs the name of a fork from 'mainstay history'; run it on a node, without --dry-run and MAINSTAY_API");
+        }
+
+        Forks.Settle(context, name);
+        var forPerson = HistoryArguments.WantsJson(given) ? context.Error : context.Out;
+        forPerson.WriteLine($"{name} is dismissed: its changes stay dropped.");
+        return 0;
+    }
 
     private static RevisionView Choose(IHistorySource cluster, GivenOptions given)
     {
         if (given.Rest is [var name]) return cluster.Revision(name);
         var newest = cluster.Revisions(limit: null)
+            .Where(revision => revision.Fork is null)
             .FirstOrDefault(revision => revision.Objects.Any(changed => changed.Kind != ChangedObject.TrialKind))
             ?? throw CommandFailure.Of("undo-without-changes", "this node knows no recent change: name a revision");
         if (!given.Has("yes")) return newest;
@@ -60,6 +77,7 @@ internal sealed class UndoTool(Toolbox toolbox) : ITool
         var forPerson = wantsJson ? context.Error : context.Out;
         forPerson.Write(RevisionText.Of(revision));
         forPerson.Write(isNeeded ? ReportText.Of(preview) : "No change: nothing of this revision is left to undo\n");
+        if (!isNeeded && revision.Fork is { IsSettled: false }) forPerson.WriteLine("Add --dismiss to end the report of this fork.");
         ReportText.Print(context, preview.Reports);
         if (given.Has("dry-run") || !isNeeded)
         {

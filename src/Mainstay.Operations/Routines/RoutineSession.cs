@@ -47,7 +47,7 @@ internal sealed class RoutineSession(
                 && context.Clock.GetElapsedTime(began) < s_joinLimit
                 && !context.Cancellation.IsCancellationRequested)
             {
-                // Of two nodes, neither can write while the one that boots has its ring but no manager yet.
+                // A manager of release 0.3.0 cannot write while its only peer has its ring but no manager yet.
                 cluster.Pause(s_poll);
             }
         }

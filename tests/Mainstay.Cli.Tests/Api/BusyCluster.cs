@@ -31,6 +31,9 @@ internal sealed class BusyCluster(ApiConsole api) : CibSource, IRunningCluster, 
     /// <summary>Whether the connection ends after a write is stored.</summary>
     public bool LosesAnswers { get; init; }
 
+    /// <summary>The fork that the manager reports.</summary>
+    public ConfigurationFork? Fork { get; set; }
+
     public override string FilePath => api.CibPath;
 
     public override XDocument Read() => XDocument.Load(api.CibPath);
@@ -58,10 +61,15 @@ internal sealed class BusyCluster(ApiConsole api) : CibSource, IRunningCluster, 
     public IReadOnlyList<CibRevision> ListRevisions() =>
     [
         .. Writes.Select((cib, index) => new CibRevision(index, $"{CibVersion.Of(cib.Root!)}", 0, "", "", ""))
+            .Select(file => file with { IsDropped = file.Number > Fork?.CommonNumber && file.Number <= Fork?.LastNumber })
             .Reverse(),
     ];
 
     public XDocument ReadRevision(long number) => new(Writes[(int)number]);
+
+    public IReadOnlyList<ConfigurationFork> ListForks() => Fork is null ? [] : [Fork];
+
+    public void SettleFork(string name) => Fork = Fork! with { IsSettled = name == Fork.Name };
 
     public void WaitUntilIdle()
     {

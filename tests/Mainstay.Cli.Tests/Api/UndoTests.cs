@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
+using Mainstay.Client;
 
 namespace Mainstay.Cli.Tests.Api;
 
@@ -156,6 +157,50 @@ public sealed class UndoTests : IDisposable
 
         var listed = _api.Do("history", "--limit", "3").Split('\n').Select(line => line.Split(' ')[0]);
         Assert.Equal([newest, mixed, first], listed.Where(name => name.Length > 0));
+    }
+
+    [Fact]
+    public void The_undo_of_a_fork_brings_its_changes_back_beside_those_of_the_other_side()
+    {
+        Drop(Create, "property set batch-limit=3");
+        var other = Change("resource meta a priority=7");
+        Assert.Matches("^fork-1 .*changes that n1 had\n(    .*\n)*    deleted primitive c\n", _api.Do("history"));
+        Assert.DoesNotContain("deleted", _api.Do("history", other));
+
+        _api.Do("undo", "fork-1", "--yes");
+        Assert.All(["primitive c ", "batch-limit=3", "priority=7"], text => Assert.Contains(text, _api.Text));
+        Assert.True(_cluster.Fork!.IsSettled);
+    }
+
+    [Fact]
+    public void A_fork_replaces_a_setting_of_the_other_side_only_with_force()
+    {
+        Drop("property set batch-limit=3");
+        Change("property set batch-limit=4");
+        Assert.Equal(1, _api.Run(["undo", "fork-1", "--yes"]));
+        Assert.False(_cluster.Fork!.IsSettled);
+        _api.Do("undo", "fork-1", "--yes", "--force");
+        Assert.Contains("batch-limit=3", _api.Text);
+    }
+
+    [Fact]
+    public void Another_node_names_the_keeper_of_a_fork_and_can_dismiss_it()
+    {
+        _cluster.Fork = new ConfigurationFork("fork-1", "n2", "0.1", "0.2", 0);
+        Assert.Contains("'mainstay undo fork-1' on n2", _api.Do("history"));
+        Assert.Equal(1, _api.Run(["undo", "fork-1", "--yes"]));
+        Assert.Contains("kept on n2", _api.Error);
+        _api.Do("undo", "fork-1", "--dismiss");
+        Assert.True(_cluster.Fork.IsSettled);
+        Assert.Single(_cluster.Writes);
+    }
+
+    private void Drop(params string[] commands)
+    {
+        var common = _api.Version;
+        foreach (var command in commands) Change(command);
+        _cluster.Fork = new ConfigurationFork("fork-1", "n1", common, _api.Version, 0) { CommonNumber = 0, LastNumber = commands.Length };
+        _cluster.Writes[0].Save(_api.CibPath);
     }
 
     private string Change(string command)

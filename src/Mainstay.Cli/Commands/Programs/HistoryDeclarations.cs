@@ -18,6 +18,8 @@ internal static class HistoryDeclarations
             REVISION, the command prints the difference of that change. Secrets are masked.
 
             A node that was offline shows the changes that it missed as one entry, and says so.
+
+            An entry whose name begins with `fork-` stands for acknowledged changes that the cluster has dropped.
             """,
         Options = [Valued("limit", "NUMBER", "List this many changes. The default is 20."), Format],
         Examples = [new("history"), new("history 0.12", "See what one change did")],
@@ -36,6 +38,8 @@ internal static class HistoryDeclarations
             The command refuses if a later change has touched the same setting, or if somebody changes the
             configuration while you read the preview.
 
+            If REVISION is a fork, the command brings its dropped changes back. Run it on the node that the history names.
+
             Exit status: 0 undone, or nothing to do; 1 refused or failed; 2 with `--dry-run`, something would change;
             64 wrong arguments.
             """,
@@ -43,7 +47,8 @@ internal static class HistoryDeclarations
         [
             Flag("dry-run", "Print the preview, and change nothing."),
             Flag("yes", "Do not ask. This needs REVISION, because the newest change may be somebody else's."),
-            Flag("force", "Go on in spite of problems that can be overridden. A conflict cannot be overridden."),
+            Flag("force", "Go on in spite of problems that can be overridden. A conflict can be overridden only for a fork."),
+            Flag("dismiss", "Leave the changes of a fork dropped, and end its health finding."),
             Format,
         ],
         Examples = [new("undo"), new("undo 0.12 --yes")],

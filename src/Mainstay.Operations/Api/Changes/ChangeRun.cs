@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
+using Mainstay.Operations.Api.Revisions;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Local;
 
@@ -44,6 +45,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
             _follower = IsFollowed ? ChangeFollower.Begin(session, _script.Steps) : null;
             if (_script.IsOneEdit) Edit(_script.Steps, isLast: true, process);
             else RunInTurn(process);
+            SettleFork();
             if (request.TakeBackAfter is null) Follow(written: null, CancellationToken.None);
             if (_task.State != TaskStates.TakenBack) _task.State = TaskStates.Succeeded;
         }
@@ -76,6 +78,12 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         && step.Command is { IsEdit: false, Scope: ApiScopes.Read or ApiScopes.Configure };
 
     private static ApiException Invalid(Message message) => new(ApiCodes.InvalidRequest, message);
+
+    private void SettleFork()
+    {
+        if (request.Undo is not { } name || !Forks.IsFork(name) || _task.State == TaskStates.TakenBack) return;
+        Forks.Settle(session.Context, name);
+    }
 
     private void CheckRequest()
     {

@@ -11,4 +11,10 @@ public interface IRevisionStore
 
     /// <summary>Reads the part of a revision that the caller may see.</summary>
     XDocument ReadRevision(long number);
+
+    /// <summary>Lists the forks of this node, and then the open ones of the other members.</summary>
+    IReadOnlyList<ConfigurationFork> ListForks();
+
+    /// <summary>Ends the report of a fork on all members.</summary>
+    void SettleFork(string name);
 }

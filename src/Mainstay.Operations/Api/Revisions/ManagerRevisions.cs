@@ -7,6 +7,9 @@ namespace Mainstay.Operations.Api.Revisions;
 /// <summary>The revisions of this node's manager, which applies the access control lists to them.</summary>
 internal sealed class ManagerRevisions(OperationContext context) : IRevisionStore
 {
+    /// <summary>The store that a command works with.</summary>
+    public static IRevisionStore Of(OperationContext context) => context.StandIn<IRevisionStore>() ?? new ManagerRevisions(context);
+
     /// <inheritdoc/>
     public IReadOnlyList<CibRevision> ListRevisions()
     {
@@ -26,4 +29,11 @@ internal sealed class ManagerRevisions(OperationContext context) : IRevisionStor
         var xml = LocalManager.Ask(context, (client, token) => client.GetRevisionAsync(number, token));
         return CibXml.Parse(xml, $"checkpoint {number}");
     }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<ConfigurationFork> ListForks() =>
+        LocalManager.Ask(context, static (client, token) => client.GetStatusAsync(token)).Forks ?? [];
+
+    /// <inheritdoc/>
+    public void SettleFork(string name) => LocalManager.Tell(context, (client, token) => client.SettleForkAsync(name, token));
 }

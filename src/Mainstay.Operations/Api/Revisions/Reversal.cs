@@ -4,7 +4,7 @@ using Mainstay.Operations.Api.Changes;
 namespace Mainstay.Operations.Api.Revisions;
 
 /// <summary>The present configuration without one earlier change.</summary>
-/// <param name="Cib">The result. It must not be written if there are conflicts.</param>
+/// <param name="Cib">The result. In a conflict it has the earlier setting.</param>
 /// <param name="Conflicts">The elements that were changed again afterwards.</param>
 internal sealed record Reversal(XDocument Cib, IReadOnlyList<string> Conflicts)
 {

@@ -15,13 +15,13 @@ internal sealed class RevisionLog
     /// <summary>Lists the revisions of this node.</summary>
     public RevisionLog(ApiSession session)
     {
-        _store = session.Context.StandIn<IRevisionStore>() ?? new ManagerRevisions(session.Context);
+        _store = ManagerRevisions.Of(session.Context);
         _node = session.Paths.Name;
         var newest = CibVersion.Of(session.Source.ReadForPlanning().PackedRoot);
         _files = _store.ListRevisions();
         foreach (var file in _files)
         {
-            if (!CibVersion.TryParse(file.Version, out var stored)) continue;
+            if (file.IsDropped || !CibVersion.TryParse(file.Version, out var stored)) continue;
             var version = stored with { NumUpdates = 0 };
 
             // A node stores a change before it is in force. If the change is given up, its version is used again.
@@ -35,6 +35,33 @@ internal sealed class RevisionLog
 
     /// <summary>The revisions.</summary>
     public List<StoredRevision> NewestFirst { get; } = [];
+
+    /// <summary>Whether access control lists may hide parts of the revisions from the caller.</summary>
+    public bool IsFiltered => _files.Any(file => file.IsFiltered);
+
+    /// <summary>Each fork once, as this node keeps it if it does.</summary>
+    public List<ConfigurationFork> ListForks() => [.. _store.ListForks().DistinctBy(fork => fork.Name, StringComparer.Ordinal)];
+
+    /// <summary>Finds a fork whose revisions this node keeps. Returns null if no fork has that name.</summary>
+    /// <exception cref="ApiException">Only another node keeps them.</exception>
+    public ConfigurationFork? FindFork(string name)
+    {
+        var fork = Forks.IsFork(name) ? ListForks().Find(fork => fork.Name == name) : null;
+        if (fork is not { LastNumber: null }) return fork;
+        throw new ApiException(ApiCodes.NotFound, Message.Of(
+            "fork-kept-elsewhere", $"the dropped changes of {name:revision} are kept on {fork.Node:node}: run the command there"));
+    }
+
+    /// <summary>Whether <see cref="Read(ConfigurationFork)"/> finds the files that it needs.</summary>
+    public bool Keeps(ConfigurationFork fork) => _files.Any(file => file.Number == fork.LastNumber)
+        && (fork.CommonNumber is null || _files.Any(file => file.Number == fork.CommonNumber));
+
+    /// <summary>Reads the configuration with the dropped changes, and the one without them.</summary>
+    public (XDocument Before, XDocument After) Read(ConfigurationFork fork)
+    {
+        var common = fork.CommonNumber is { } number ? _store.ReadRevision(number) : new XDocument(CibDocument.CreateEmpty().Root);
+        return (_store.ReadRevision(fork.LastNumber!.Value), common);
+    }
 
     /// <summary>Finds a revision by its name.</summary>
     /// <exception cref="ApiException">This node does not have it.</exception>

@@ -16,26 +16,12 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
     /// <exception cref="ApiException">The change cannot be reverted.</exception>
     public List<ApiReport> Apply(DraftCib draft)
     {
-        var log = new RevisionLog(session);
-        var revision = log.Find(name);
-        CheckWhollyKnown(revision);
-        var before = WithoutTrials(log.Read(revision.Previous!));
-        var after = WithoutTrials(log.Read(revision));
-        CheckSameNodes(before, after);
-
+        var (before, after) = ReadChange();
         var present = draft.Cib;
         var reversal = Reversal.Of(before, after, present);
-        if (reversal.Conflicts.Count > 0)
-        {
-            throw new ApiException(ApiCodes.UndoConflict, Message.Of(
-                "undo-changed-again",
-                $"revision {name:revision} cannot be undone, because a later change has also touched "
-                + $"{Message.Join(ListStyle.Commas, reversal.Conflicts):objects}: find that change with "
-                + $"'mainstay history', and undo it first"));
-        }
-
+        var warnings = StrictChecks.Accept([.. CheckConflicts(reversal.Conflicts)]);
         CheckReferences(present, reversal.Cib);
-        var warnings = StrictChecks.Accept([.. CheckSecrets(present, reversal.Cib), .. CheckDrbd(before, after)]);
+        warnings.AddRange(StrictChecks.Accept([.. CheckSecrets(present, reversal.Cib), .. CheckDrbd(before, after)]));
         warnings.AddRange(StrictChecks.Accept([.. CheckRoutines(before, after), .. CheckProofs(before, after)]));
         warnings.AddRange(StrictChecks.Check(session, present, reversal.Cib, isForced));
         draft.Write(present, reversal.Cib);
@@ -59,15 +45,52 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
     private static IEnumerable<(string Id, string? Time)> Proofs(XDocument cib) =>
         RoutineEdits.Proofs(CibTree.Nodes(cib)).Select(pair => (CibTree.Id(pair), pair.Text("value")));
 
-    private void CheckWhollyKnown(StoredRevision revision)
+    private (XDocument Before, XDocument After) ReadChange()
     {
+        var log = new RevisionLog(session);
+
         // A user who sees only a part of a change would revert only that part.
-        if (revision.File.IsFiltered || session.IsUnderAcls)
+        if (log.IsFiltered || session.IsUnderAcls)
         {
             throw new ApiException(ApiCodes.AclDenied, Message.Of(
                 "undo-under-acls", "while access control lists are on, only root and hacluster may undo a change"));
         }
 
+        if (log.FindFork(name) is { } fork)
+        {
+            var (dropped, common) = log.Read(fork);
+            return (WithoutTrials(dropped), WithoutTrials(common));
+        }
+
+        var revision = log.Find(name);
+        CheckSingleChange(revision);
+        var before = WithoutTrials(log.Read(revision.Previous!));
+        var after = WithoutTrials(log.Read(revision));
+        CheckSameNodes(before, after);
+        return (before, after);
+    }
+
+    private IEnumerable<Report> CheckConflicts(IReadOnlyList<string> conflicts)
+    {
+        if (conflicts.Count == 0) yield break;
+        var objects = Message.Join(ListStyle.Commas, conflicts);
+        if (!Forks.IsFork(name))
+        {
+            throw new ApiException(ApiCodes.UndoConflict, Message.Of(
+                "undo-changed-again",
+                $"revision {name:revision} cannot be undone, because a later change has also touched "
+                + $"{objects:objects}: find that change with 'mainstay history', and undo it first"));
+        }
+
+        // Neither side of a fork is the later one, so the administrator may choose.
+        var problem = Message.Of(
+            "fork-changed-on-both-sides",
+            $"both sides of {name:revision} have changed {objects:objects}, where the dropped changes replace the present ones");
+        yield return StrictChecks.Overridable(problem, isForced);
+    }
+
+    private void CheckSingleChange(StoredRevision revision)
+    {
         if (revision.IsSingleChange) return;
         throw new ApiException(ApiCodes.UndoImpossible, Message.Of(
             "undo-previous-missing",

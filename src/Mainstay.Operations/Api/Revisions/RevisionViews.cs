@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
+using Mainstay.Client;
 using Mainstay.Operations.Api.Changes;
 using Mainstay.Operations.Api.Views;
 using Mainstay.Operations.Definitions;
@@ -32,6 +33,7 @@ public static class RevisionViews
             if (views.Count == count) break;
         }
 
+        InsertForks(views, log);
         return views;
     }
 
@@ -39,13 +41,41 @@ public static class RevisionViews
     public static RevisionView One(ApiSession session, string name)
     {
         var log = new RevisionLog(session);
+        if (log.FindFork(name) is { } fork)
+        {
+            var (dropped, common) = log.Read(fork);
+            return Describe(fork, log) with { Difference = Difference(session, dropped, common) };
+        }
+
         var revision = log.Find(name);
         var after = log.Read(revision);
         if (revision.Previous is not { } previous) return Describe(revision, before: null, after);
         var before = log.Read(previous);
-        var difference = DifferenceViews.Lines(
-            session, ConfigurationViews.Masked(before.Root!), ConfigurationViews.Masked(after.Root!));
-        return Describe(revision, before, after) with { Difference = difference };
+        return Describe(revision, before, after) with { Difference = Difference(session, before, after) };
+    }
+
+    private static string Difference(ApiSession session, XDocument before, XDocument after) =>
+        DifferenceViews.Lines(session, ConfigurationViews.Masked(before.Root!), ConfigurationViews.Masked(after.Root!));
+
+    /// <summary>An open fork comes first, so that it is not overlooked. A settled one stands where the histories have parted.</summary>
+    private static void InsertForks(List<RevisionView> views, RevisionLog log)
+    {
+        foreach (var fork in log.ListForks())
+        {
+            var index = fork.IsSettled ? views.FindIndex(view => view.Revision == fork.Common) : 0;
+            if (index >= 0) views.Insert(index, Describe(fork, log));
+        }
+    }
+
+    private static RevisionView Describe(ConfigurationFork fork, RevisionLog log)
+    {
+        var view = new RevisionView(fork.Name, fork.Time * 1000, User: null, fork.Node, Client: null, fork.Last, IsSingleChange: false, [])
+        {
+            Fork = new ForkView(fork.Common, fork.IsSettled),
+        };
+        if (!log.Keeps(fork)) return view;
+        var (before, after) = log.Read(fork);
+        return view with { Objects = Objects(before, after) };
     }
 
     private static bool IsOnlyProgress(XDocument before, XDocument after)

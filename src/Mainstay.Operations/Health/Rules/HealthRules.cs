@@ -38,6 +38,7 @@ public static class HealthRules
             .. PrerequisiteRules.Find(cluster, hosts),
             .. UnfinishedWorkRules.Find(cluster, hosts),
             .. HostRules.Find(cluster, hosts),
+            .. RevisionRules.Find(cluster),
         ];
         if (isCurrent) findings.AddRange(survey!.Losses);
         if (!isCurrent || cluster.Status is null) findings.Add(NotInspected(cluster, hasSurvey: survey is not null));

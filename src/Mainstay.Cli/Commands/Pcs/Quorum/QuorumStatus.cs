@@ -49,11 +49,20 @@ internal static class QuorumStatus
             throw new UsageFailure(Message.Of("expected-votes-invalid", "a positive number of votes is expected"));
         }
 
-        Ask(session, async ring =>
+        var before = Ask(session, async ring =>
         {
+            var facts = await QuorumFacts.ReadAsync(ring, CancellationToken.None);
             await ring.Votes.SetExpectedAsync(votes, CancellationToken.None);
-            return "";
+            return facts.Quorum;
         });
+        if (!before.IsQuorate && votes < before.ExpectedVotes)
+        {
+            session.Emit(Report.Warning(
+                "expected-votes-lowered",
+                "The missing nodes must stay off until they can reach this one. Otherwise services can run twice, "
+                + "and the configuration changes of one side are dropped"));
+        }
+
         return 0;
     }
 
@@ -65,7 +74,10 @@ internal static class QuorumStatus
         var state = Ask(session, static ring => ring.Map.ListAsync("runtime.votequorum.wait_for_all_status", CancellationToken.None));
         if (state is not [var key] || key.Value.ToString() != "1")
         {
-            throw CommandFailure.Of("quorum-not-waiting", "cluster is not waiting for nodes to establish quorum");
+            throw CommandFailure.Of(
+                "quorum-not-waiting",
+                "cluster is not waiting for nodes to establish quorum; if it lacks the votes of nodes that are off and will stay off, "
+                + "run 'mainstay quorum expected-votes' with the number of votes present");
         }
 
         var present = QuorumReport.Ask(session.Peers, session.Paths.Name)?.Votes ?? [];
