@@ -18,6 +18,9 @@ internal sealed class ProcessRun(ChildProcess child, Func<ProcessExit, RunOutcom
 {
     public Task<RunOutcome> Outcome { get; } = JudgeAsync(child, judge);
 
+    /// <summary>Whether the agent is still to be started, or does more than sleep.</summary>
+    public bool IsBusy => child.Pid <= 0 || HostLoad.IsTreeBusy(child.Pid);
+
     public void Signal(bool isKill, bool isAgentOnly) =>
         child.Signal(isKill ? NativeMethods.SIGKILL : NativeMethods.SIGTERM, isAgentOnly);
 

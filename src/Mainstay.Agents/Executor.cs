@@ -47,7 +47,8 @@ public sealed class Executor : IAsyncDisposable
         Runtime = runtime;
         Fencer = fencer;
         _store = new ParameterStore(runtime.Options.ParameterFile, message => runtime.Log(AgentLogLevel.Warning, "executor", message));
-        _queue = new ActionQueue(_store.Memory, runtime.Options.KillGrace);
+        var load = HostLoad.Local with { IsRunBusy = runId => _runs.GetValueOrDefault(runId) is ProcessRun { IsBusy: true } };
+        _queue = new ActionQueue(_store.Memory, runtime.Options.KillGrace, load);
         _journal = new RunJournal(
             runtime.Options.AdoptionDirectory, message => runtime.Log(AgentLogLevel.Warning, "executor", message));
         _runner = new AgentRunner(runtime, fencer, _journal);

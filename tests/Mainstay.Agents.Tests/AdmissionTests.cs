@@ -10,8 +10,10 @@ public sealed class AdmissionTests
     private readonly QueueDriver _driver;
     private int _otherTasks = 1;
     private bool _areAgentsAsleep;
+    private bool _doAgentsWorkThemselves;
 
-    public AdmissionTests() => _driver = new QueueDriver(load: new HostLoad(Processors, CountBusyTasks));
+    public AdmissionTests() =>
+        _driver = new QueueDriver(load: new HostLoad(Processors, CountBusyTasks) { IsRunBusy = _ => _doAgentsWorkThemselves });
 
     [Theory]
     [InlineData("stop", 0)]
@@ -59,6 +61,19 @@ public sealed class AdmissionTests
         _driver.Advance(30);
 
         Assert.Equal(Enumerable.Range(0, 7).Select(number => $"r{number}_stop_0"), _driver.Started);
+    }
+
+    [Fact]
+    public void Busy_agents_keep_their_slots_when_other_work_ends()
+    {
+        _otherTasks = 30;
+        _doAgentsWorkThemselves = true;
+        Submit(60, "stop");
+
+        _otherTasks = 10;
+        _driver.Advance(5);
+
+        Assert.Equal(4, _driver.Running.Count);
     }
 
     [Fact]

@@ -4,7 +4,7 @@ namespace Mainstay.Agents.Queueing;
 
 /// <summary>
 /// Keeps a burst of actions from starving each other past their timeouts. There are two slots for each processor. While the host
-/// is not much busier than before the burst, the running actions evidently sleep, so the oldest of them give up their slots.
+/// is not much busier than before the burst, the actions whose agents sleep give up their slots.
 /// </summary>
 /// <remarks>
 /// The coordinator's deadlines rely on three rules: actions begin in the order of arrival, there are at least two slots, and one
@@ -83,6 +83,9 @@ internal sealed class AdmissionLine(HostLoad host)
         _nextSample = now + SamplePeriod;
         if (host.CountBusyTasks() is not { } busy) return;
         var room = Math.Min(_baseline + SlotCount - busy, host.Processors);
-        _slots.RemoveRange(0, Math.Clamp(room, 0, _slots.Count));
+
+        // The host's load alone would mislead when other work ends during the burst.
+        var sleepers = _slots.Where(entry => !host.IsRunBusy(entry.RunId)).Take(room).ToList();
+        _slots.RemoveAll(sleepers.Contains);
     }
 }
