@@ -233,7 +233,7 @@ public sealed partial class ManagerCore
             Attributes = _ownAttributes,
             Promises = SharesPromises ? [.. _selfFencer.Promises.All] : null,
             Fenced = SharesPromises ? _selfFencer.Declarations.ForHello : null,
-            IsBusy = SharesPromises && !LocalRest.IsAtRest(_executor),
+            IsBusy = SharesPromises && !_selfFencer.IsNodeAtRest,
             Connections = _remotes.ForHello(),
         };
     }
@@ -287,7 +287,7 @@ public sealed partial class ManagerCore
     {
         var choice = ExchangeChoice.Make([.. round.Hellos.Values]);
         if (_selfFencer.Declarations.AwaitsFencedNode(choice, round.Hellos.Values, outbox)) return;
-        _selfFencer.Declarations.Adopt(choice, round.Hellos.Keys);
+        _selfFencer.Declarations.Adopt(choice, round.Hellos.Values);
         var hadState = SharedState is not null;
         var keepsState = choice.Keepers.Contains(_identity.NodeId);
         _exchange.Decide(round, choice.Donor.NodeId, keepsState);

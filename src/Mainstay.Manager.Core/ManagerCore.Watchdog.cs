@@ -34,6 +34,7 @@ public sealed partial class ManagerCore
     {
         Advance(now);
         _selfFencer.Promises.Load(stored);
+        _selfFencer.Declarations.Load(stored);
         Settle(now, outbox);
     }
 

@@ -23,6 +23,15 @@ public sealed class SelfFencingSimulationTests
         Assert.InRange(result.Faults.Sum(), 1, long.MaxValue);
     }
 
+    [Theory]
+    [InlineData(7300026UL)] // The managers that have fenced a paused node restart before it wakes.
+    [InlineData(7300163UL)] // A cleanup erases the history of a woken node just before it joins.
+    public void Seeds_that_have_found_bugs_are_sound(ulong seed)
+    {
+        var scenario = ManagerScenario.Draw(seed, ManagerProfile.SelfFencing, nodes: 0, TimeSpan.FromMinutes(13));
+        Assert.Empty(ManagerSimulation.Run(seed, scenario, trace: null, isLogging: false).Violations);
+    }
+
     [Fact]
     public void The_survivor_of_two_nodes_waits_for_the_quorum_device() =>
         AssertFound(ManagerMutation.QuorumDeviceTimesIgnored, "HEALTHY-1", Cluster(2), ManagerFault.PowerLoss);

@@ -345,8 +345,52 @@ public sealed class SelfFencingTests
         paused.Pause();
         Isolate(cluster, paused);
         AssertTakenOver(cluster, paused);
-        var successor = cluster.Nodes.Single(node => node != paused && node.Agents.IsActive("db"));
 
+        AssertResetsOnWaking(cluster, paused);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_machine_that_wakes_resets_although_all_other_managers_have_restarted(bool isOneDiskFull)
+    {
+        var cluster = Start(prepare: node => node.IsVirtualMachine = true);
+        var paused = Owner(cluster);
+        var others = cluster.Nodes.FindAll(node => node != paused);
+        paused.Pause();
+        Isolate(cluster, paused);
+        cluster.RunFor(1000);
+        others[0].IsDiskFull = isOneDiskFull;
+        cluster.RunUntil(() => others.Exists(node => node.Agents.IsActive("db")), "db is taken over", 60_000);
+        others.ForEach(node => node.KillManager());
+        others[0].IsDiskFull = false;
+        others.ForEach(node => node.StartManager());
+
+        // The new managers fence the node once more, because they have never seen it.
+        cluster.RunFor(120_000);
+        AssertResetsOnWaking(cluster, paused);
+    }
+
+    [Fact]
+    public void A_machine_that_wakes_resets_although_a_cleanup_has_erased_its_history()
+    {
+        var cluster = Start(prepare: node => node.IsVirtualMachine = true);
+        var paused = Owner(cluster);
+        paused.Pause();
+        Isolate(cluster, paused);
+        AssertTakenOver(cluster, paused);
+        paused.Agents.DurationMs = 10_000;
+        paused.Resume();
+        var cleanup = paused.Request(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, IsRefresh: true));
+        cluster.RunUntil(() => paused.Answers.ContainsKey(cleanup), "the history is erased");
+        Assert.IsType<CleanedUp>(paused.Answers[cleanup]);
+
+        AssertResetsOnWaking(cluster, paused);
+    }
+
+    private static void AssertResetsOnWaking(SimCluster cluster, SimNode paused)
+    {
+        var successor = cluster.Nodes.Single(node => node != paused && node.Agents.IsActive("db"));
         paused.RestartsAfterFencing = false;
         paused.Agents.DurationMs = 10_000;
         paused.Resume();

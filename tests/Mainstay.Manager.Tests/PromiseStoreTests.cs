@@ -32,6 +32,15 @@ public sealed class PromiseStoreTests : IDisposable
         Assert.Empty(_log.Entries);
     }
 
+    [Fact]
+    public void The_next_manager_knows_which_nodes_were_declared_fenced()
+    {
+        var fenced = new SortedDictionary<uint, string> { [2] = "run of n2" };
+        Assert.Null(Store.Write(Promises with { Fenced = fenced }));
+
+        Assert.Equal("run of n2", Store.Load()?.Fenced?[2]);
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("null")]

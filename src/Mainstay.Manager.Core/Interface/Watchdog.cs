@@ -104,7 +104,12 @@ public sealed record WatchdogPromise(
 /// <summary>What a node keeps on its disk about self-fencing.</summary>
 /// <param name="Nodes">The latest promise of each node, this one included.</param>
 /// <param name="BindingMs">The shortest promise of this node that another node may still count on; 0 for none.</param>
-public sealed record StoredPromises(IReadOnlyList<WatchdogPromise> Nodes, int BindingMs);
+public sealed record StoredPromises(IReadOnlyList<WatchdogPromise> Nodes, int BindingMs)
+{
+    /// <summary>By node id, the run of a manager that was declared fenced and has not joined since; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<uint, string>? Fenced { get; init; }
+}
 
 /// <summary>See <see cref="ManagerCore.HandleWatchdog"/>.</summary>
 public sealed record WatchdogInput(WatchdogFacts Facts) : CoreInput;

@@ -3,9 +3,10 @@ namespace Mainstay.Manager.Core;
 /// <summary>
 /// Remembers which nodes were declared fenced. Such a node may still run, for example a virtual machine that was paused
 /// together with its watchdog. Its resources may run elsewhere by now, so it resets itself when it learns of the
-/// declaration.
+/// declaration. The declarations are stored with the promises, because the managers may restart before the node wakes.
 /// </summary>
-internal sealed class FencingDeclarations(IReplicaContext replica, LocalExecutor executor, WatchdogLease lease)
+internal sealed class FencingDeclarations(
+    IReplicaContext replica, WatchdogFeeding feeder, WatchdogLease lease, PromiseBook promises)
 {
     private const int FencedExitCode = 100;
 
@@ -17,6 +18,17 @@ internal sealed class FencingDeclarations(IReplicaContext replica, LocalExecutor
 
     private uint Self => replica.Identity.NodeId;
 
+    /// <summary>Takes what an earlier manager has stored.</summary>
+    public void Load(StoredPromises stored)
+    {
+        if (stored.Fenced is null) return;
+        foreach (var (id, incarnation) in stored.Fenced) _declaredFenced[id] = incarnation;
+    }
+
+    /// <summary>Adds a copy of the declarations to what is about to be stored.</summary>
+    public StoredPromises AddTo(StoredPromises stored) =>
+        _declaredFenced.Count == 0 ? stored : stored with { Fenced = new SortedDictionary<uint, string>(_declaredFenced) };
+
     /// <summary>A fencing operation has taken a node down, or says so.</summary>
     public void NoteFenced(FenceFinished finished, CoreOutbox outbox)
     {
@@ -25,13 +37,17 @@ internal sealed class FencingDeclarations(IReplicaContext replica, LocalExecutor
         {
             // A node that is only cut off from its storage is expected to live on.
             if (finished.IsFabric || replica.State?.FindNode(entry.Target) is not { Remote: null } node) return;
-            if (node.Incarnation == finished.Incarnation) _declaredFenced[node.Id] = node.Incarnation;
+
+            // A state that has never seen the node does not know its manager, and must not replace a stored declaration.
+            if (node.Incarnation.Length == 0 || node.Incarnation != finished.Incarnation) return;
+            _declaredFenced[node.Id] = node.Incarnation;
+            promises.RequestWrite();
             return;
         }
 
         var by = entry.Delegate ?? "another node";
         var panics = replica.State is { } state && replica.Options(state).Choice("fencing-reaction") == "panic";
-        if (panics || (!finished.IsFabric && !LocalRest.IsAtRest(executor)))
+        if (panics || (!finished.IsFabric && !feeder.IsAtRest))
         {
             ResetThisHost($"This node was fenced ({entry.Action}) by {by} but still runs; it resets now.", outbox);
             return;
@@ -47,12 +63,14 @@ internal sealed class FencingDeclarations(IReplicaContext replica, LocalExecutor
     public bool AwaitsFencedNode(ExchangeChoice choice, IReadOnlyCollection<HelloCommand> hellos, CoreOutbox outbox)
     {
         if (hellos.Any(hello => hello.Protocol < HelloCommand.SharedPromisesProtocol)) return false;
-        var donor = choice.Donor;
+        var judges = Judges(choice, hellos);
         var isAwaiting = false;
         foreach (var hello in hellos)
         {
+            if (!hello.IsBusy || choice.Keepers.Contains(hello.NodeId)) continue;
+
             // Where each side has fenced the other, neither declaration counts.
-            if (!hello.IsBusy || !HasFenced(donor, hello) || HasFenced(hello, donor)) continue;
+            if (!judges.Exists(judge => HasFenced(judge, hello) && !HasFenced(hello, judge))) continue;
             isAwaiting = true;
             if (hello.NodeId == Self)
             {
@@ -69,20 +87,33 @@ internal sealed class FencingDeclarations(IReplicaContext replica, LocalExecutor
         return isAwaiting;
     }
 
-    /// <summary>The donor's declarations are everybody's, except those about the nodes that have now joined.</summary>
-    public void Adopt(ExchangeChoice choice, IEnumerable<uint> present)
+    /// <summary>The declarations that count become everybody's, except those about the nodes that have now joined.</summary>
+    public void Adopt(ExchangeChoice choice, IReadOnlyCollection<HelloCommand> hellos)
     {
-        if (!choice.Keepers.Contains(Self))
+        var before = _declaredFenced.ToList();
+        if (!choice.Keepers.Contains(Self)) _declaredFenced.Clear();
+        foreach (var judge in Judges(choice, hellos))
         {
-            _declaredFenced.Clear();
-            foreach (var (id, incarnation) in choice.Donor.Fenced ?? []) _declaredFenced[id] = incarnation;
+            foreach (var (id, incarnation) in judge.Fenced ?? []) _declaredFenced.TryAdd(id, incarnation);
         }
 
-        foreach (var id in present) _declaredFenced.Remove(id);
+        foreach (var hello in hellos) _declaredFenced.Remove(hello.NodeId);
+        if (!before.SequenceEqual(_declaredFenced)) promises.RequestWrite();
     }
 
     /// <summary>Saves or restores the declarations.</summary>
     public void Keep(Checkpoint checkpoint) => checkpoint.Keep(_declaredFenced);
+
+    /// <summary>
+    /// The members whose declarations count, the donor first. The donor's disk may have missed one, so all members of the newest term
+    /// are asked. A member of an older term may not know that the node has joined since. Earlier releases ask only the donor.
+    /// </summary>
+    private static List<HelloCommand> Judges(ExchangeChoice choice, IReadOnlyCollection<HelloCommand> hellos)
+    {
+        var donor = choice.Donor;
+        if (hellos.Any(hello => hello.Protocol < HelloCommand.Release4Protocol)) return [donor];
+        return [donor, .. hellos.Where(hello => hello.NodeId != donor.NodeId && hello.Term == donor.Term)];
+    }
 
     private static bool HasFenced(HelloCommand judge, HelloCommand target) =>
         judge.Fenced?.GetValueOrDefault(target.NodeId) == target.Incarnation;

@@ -106,6 +106,9 @@ internal sealed class PromiseBook(uint self)
         return generation >= Own?.Generation;
     }
 
+    /// <summary>Something else that is stored with the promises has changed.</summary>
+    public void RequestWrite() => _isChanged = true;
+
     /// <summary>The write that is due now; null where there is none.</summary>
     public StorePromises? TryBeginWrite(long nowMs)
     {

@@ -24,7 +24,7 @@ internal sealed class SelfFencer
         _maker = new PromiseMaker(replica, _lease, _promises);
         _feeder = new WatchdogFeeding(replica, executor, _lease, _promises);
         _waits = new ResetWaits(replica, _pulses);
-        Declarations = new FencingDeclarations(replica, executor, _lease);
+        Declarations = new FencingDeclarations(replica, _feeder, _lease, _promises);
     }
 
     /// <summary>What each node has last promised.</summary>
@@ -127,7 +127,7 @@ internal sealed class SelfFencer
         _lease.SendPulse(_watchdog, outbox);
         if (_replica.SharesPromises && _promises.TryBeginWrite(_replica.Now.MonotonicMs) is { } write)
         {
-            outbox.Add(write);
+            outbox.Add(write with { Promises = Declarations.AddTo(write.Promises) });
         }
 
         _feeder.Order(_watchdog, _maker.IsWatchdogWanted, isStarting: false, outbox);
@@ -142,6 +142,9 @@ internal sealed class SelfFencer
     /// <summary>A resource is about to start, so from now on the watchdog is fed only within the lease.</summary>
     public void BeforeStart(CoreOutbox outbox) =>
         _feeder.Order(_watchdog, _maker.IsWatchdogWanted, isStarting: true, outbox);
+
+    /// <inheritdoc cref="WatchdogFeeding.BeforeCleanup"/>
+    public void BeforeCleanup(string resource) => _feeder.BeforeCleanup(resource);
 
     /// <inheritdoc cref="WatchdogFeeding.Leave"/>
     public void Leave(CoreOutbox outbox) => _feeder.Leave(outbox);

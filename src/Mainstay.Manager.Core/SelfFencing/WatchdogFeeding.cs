@@ -7,7 +7,7 @@ internal sealed class WatchdogFeeding(
     private FeedWatchdog? _feeding;
     private bool _isWatchdogLeft;
 
-    /// <summary>Resources of an earlier manager may still run on this node.</summary>
+    /// <summary>Resources may run of which the executor knows nothing: those of an earlier manager, or after a cleanup.</summary>
     private bool _isUnsure = true;
     private bool _isLapsed;
 
@@ -18,6 +18,13 @@ internal sealed class WatchdogFeeding(
 
     /// <summary>The manager that ran here before has noted whether anything ran.</summary>
     public void Inherit(bool wasIdle) => _isUnsure = !wasIdle;
+
+    /// <summary>A cleanup is about to erase the history of a resource, which does not stop that resource.</summary>
+    public void BeforeCleanup(string resource)
+    {
+        if (executor.History.GetValueOrDefault(resource) is not { Class: not "stonith" } history) return;
+        if (!LocalRest.IsStopped(history)) _isUnsure = true;
+    }
 
     /// <summary>Once the cluster has probed this node, the executor knows everything that runs here.</summary>
     public void NoticeProbes(ReplicatedState state)
