@@ -42,6 +42,60 @@ public sealed class RemoteNodeTests
     }
 
     [Fact]
+    public void A_connection_that_a_probe_has_found_needs_no_plan_after_its_reconnect_interval()
+    {
+        Start(s_one with { ReconnectSeconds = 30 });
+        Refresh(Host.Name);
+        _cluster.RunFor(5000);
+        var transition = _cluster[1].Core.GetStatus().TransitionId;
+
+        _cluster.RunFor(60_000);
+        Assert.Equal(transition, _cluster[1].Core.GetStatus().TransitionId);
+    }
+
+    [Fact]
+    public void A_guest_that_answers_before_its_machine_is_probed_again_is_left_alone()
+    {
+        Start(new RemoteSetup { Remotes = 0, Guests = 1, Singles = 1 });
+        var boot = Host.Boot;
+        Host.Agents.DurationMs = 1000;
+
+        // The probe on the guest then holds up its owner's probes of the machine and of the connection.
+        SetProperty("node-action-limit", "1");
+        _cluster.RunFor(1000);
+        Refresh(Service);
+        _cluster.RunUntil(() => Host.Agents.IsBusy, "the service is being probed");
+        Refresh(resource: null);
+        _cluster.RunFor(60_000);
+
+        Assert.Equal(boot, Host.Boot);
+        Assert.False(IsLogged($"Node {Host.Name} is offline"), _cluster.Tail());
+        Assert.DoesNotContain($"stop {Service}", Host.Agents.History);
+        AssertFound("");
+    }
+
+    [Fact]
+    public void The_services_of_a_guest_wait_for_every_stop_of_its_machine()
+    {
+        Start(new RemoteSetup { Remotes = 1, Guests = 1, Singles = 2, ProbesMachinesOnRemotes = true });
+        var guest = _cluster.Remotes[1];
+        guest.Carrier!.Agents.DurationMs = 15_000;
+        Host.Agents.DurationMs = 2000;
+        Ask(id => new CleanUp(id, guest.Machine, Host.Name, Operation: null, IntervalMs: null, IsRefresh: true));
+        _cluster.RunUntil(() => Host.Agents.IsBusy, "the machine is being probed on the remote node");
+
+        // The probe fails, so the machine counts as active there too. The guest's service has to go elsewhere.
+        SetStandby(guest.Name, "true");
+        guest.EndDaemon();
+        _cluster.RunFor(100);
+        Host.EndDaemon();
+        _cluster.RunFor(120_000);
+
+        Assert.Single(_cluster.Where("svc2"));
+        AssertFound("");
+    }
+
+    [Fact]
     public void A_node_that_is_disabled_and_then_deleted_is_not_fenced()
     {
         Start(s_one);
@@ -335,6 +389,9 @@ public sealed class RemoteNodeTests
     [InlineData(1188UL)] // A change of the configuration waits while the donor of the state is lost.
     [InlineData(1213UL)] // The load of the members changes during the live migration of a guest.
     [InlineData(1647UL)] // A failed migration has no fail count, and its reconnect_interval must end all the same.
+    [InlineData(7300063UL)] // A probe finds a connection that has a reconnect_interval.
+    [InlineData(7300157UL)] // The machine of a guest counts as active on two nodes, and one of them is fenced.
+    [InlineData(7300196UL)] // A result from a guest arrives between a refresh and the probe of its machine.
     public void Seeds_that_have_found_bugs_are_sound(ulong seed)
     {
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.Remote, nodes: 0, TimeSpan.FromMinutes(5));
@@ -363,6 +420,9 @@ public sealed class RemoteNodeTests
     ];
 
     private void Ask(Func<long, Request> make) => _cluster.Nodes.First(node => node.IsRunning).Request(make);
+
+    private void Refresh(string? resource) =>
+        Ask(id => new CleanUp(id, resource, Node: null, Operation: null, IntervalMs: null, IsRefresh: true));
 
     private void SetStandby(string node, string? value) =>
         Ask(id => new SetAttribute(id, new AttributeChange { Name = "standby", Node = node, Value = value }, DampeningMs: null));

@@ -77,7 +77,7 @@ internal sealed class GraphRun
     private int _fired;
     private int _openProbes;
 
-    public GraphRun(TransitionGraph graph, long id, string coordinator, bool runsRemotes = false)
+    public GraphRun(TransitionGraph graph, long id, string coordinator, ReplicatedState state, bool runsRemotes)
     {
         Graph = graph;
         Id = id;
@@ -89,6 +89,7 @@ internal sealed class GraphRun
         if (runsRemotes) ConnectionOrders.Loosen(_steps);
         if (runsRemotes) ProbeCircles.Break(_steps);
         ProbeDependencies.Add(_steps);
+        if (runsRemotes) GuestFencings.AwaitProof(_steps, state);
         foreach (var synapse in graph.Synapses)
         {
             foreach (var action in synapse.Actions) Connect(_steps[action.Id]);

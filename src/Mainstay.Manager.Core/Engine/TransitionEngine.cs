@@ -105,7 +105,7 @@ internal sealed class TransitionEngine
         Id = Math.Max(Id, state.Data.Transition.Id) + 1;
         Base = state.Data.Position;
         RecheckBy = new[] { graph.RecheckBy, graph.ReconnectBy }.Min();
-        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, runsRemotes) { Base = Base };
+        _run = graph.IsEmpty ? null : new GraphRun(graph, Id, coordinator, state, runsRemotes) { Base = Base };
         foreach (var step in _run?.Steps ?? []) AdoptFencing(step, state);
         _notified.KeepFor(_run, IsHeld);
     }

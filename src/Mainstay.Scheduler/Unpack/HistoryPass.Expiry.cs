@@ -23,7 +23,7 @@ internal sealed partial class HistoryPass
                 state.UpdateRecheck(last + resource.Settings.FailureTimeout + 1);
             }
 
-            if (effective == 0 && entry.IsLastFailure && resource.Settings.ReconnectInterval != 0)
+            if (effective == 0 && entry.IsLastFailure && !IsAnsweredProbe(entry) && resource.Settings.ReconnectInterval != 0)
             {
                 state.UpdateReconnect(changed + resource.Settings.FailureTimeout + 1);
             }
@@ -51,9 +51,12 @@ internal sealed partial class HistoryPass
         }
 
         if (reason is not null) ClearFailCounts(resource, node, reason);
-        if (isExpired && entry.IsProbe && entry.ExitStatus is 0 or 7 or 8 or 190 or 191) isExpired = false;
+        if (isExpired && IsAnsweredProbe(entry)) isExpired = false;
         return isExpired;
     }
+
+    /// <summary>A probe that has found another state than expected is recorded as a failure, but is none.</summary>
+    private static bool IsAnsweredProbe(HistoryEntry entry) => entry.IsProbe && entry.ExitStatus is 0 or 7 or 8 or 190 or 191;
 
     private bool ParametersChanged(ResourceRun run, HistoryEntry entry)
     {

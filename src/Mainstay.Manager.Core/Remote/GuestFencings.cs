@@ -1,0 +1,57 @@
+using Mainstay.Scheduler;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// The fencing of a guest is a pseudo action: it states that the guest's machine is down. A plan orders it after one stop of the
+/// machine, or after none if the machine is still to be probed. This class makes it wait for all that could prove it wrong.
+/// </summary>
+internal static class GuestFencings
+{
+    /// <param name="steps">The steps of a plan that has not begun, by their numbers.</param>
+    /// <param name="state">The state that the plan was made from.</param>
+    public static void AwaitProof(IReadOnlyDictionary<int, Step> steps, ReplicatedState state)
+    {
+        ILookup<string, Step>? byKey = null;
+        foreach (var fencing in steps.Values)
+        {
+            if (fencing.Action is not { Kind: GraphActionKind.PseudoEvent, Task: "stonith", NodeName: { } guest }) continue;
+            if (state.FindRemote(guest)?.Remote?.Facts?.Container is not { } machine) continue;
+            byKey ??= steps.Values.ToLookup(step => step.Action.Key, StringComparer.Ordinal);
+            var stops = byKey[$"{machine}_stop_0"].ToList();
+            foreach (var stop in stops) Order(stop, fencing, steps);
+
+            // After a cleanup, a healthy guest looks failed until its machine and its connection have been found again.
+            var probes = byKey[$"{machine}_monitor_0"].Concat(byKey[$"{guest}_monitor_0"]);
+            List<Step> recovery = [fencing, .. stops, .. byKey[$"{guest}_stop_0"]];
+            foreach (var probe in probes.Where(probe => MayFind(probe, machine, state)))
+            {
+                foreach (var step in recovery) Order(probe, step, steps);
+            }
+        }
+    }
+
+    /// <summary>A remote node that has not run the machine must not hold the recovery up, because it may be out of reach.</summary>
+    private static bool MayFind(Step probe, string machine, ReplicatedState state) =>
+        probe.Action.RouterNode is null || state.FindRemote(probe.Action.NodeName)?.Remote?.Unconfirmed.ContainsKey(machine) == true;
+
+    private static void Order(Step first, Step then, IReadOnlyDictionary<int, Step> steps)
+    {
+        if (then.Inputs.Contains(first.Action.Id) || WaitsFor(first, then, steps)) return;
+        then.Inputs = [.. then.Inputs, first.Action.Id];
+    }
+
+    private static bool WaitsFor(Step step, Step other, IReadOnlyDictionary<int, Step> steps)
+    {
+        var open = new Stack<int>(step.Inputs);
+        var seen = new HashSet<int>();
+        while (open.TryPop(out var number))
+        {
+            if (number == other.Action.Id) return true;
+            if (!seen.Add(number) || !steps.TryGetValue(number, out var input)) continue;
+            foreach (var earlier in input.Inputs) open.Push(earlier);
+        }
+
+        return false;
+    }
+}
