@@ -58,6 +58,17 @@ internal static class FencingDirector
         return step is FencingFinish ordinary && operation.Action == "on" ? NextUnfencing(state, operation, ordinary) : step;
     }
 
+    /// <summary>Whether the target has offered a device, and the other members have none that they have not tried.</summary>
+    public static bool IsLeftToTarget(ReplicatedState state, FencingOperation operation)
+    {
+        var levels = FencingTopology.LevelsFor(state.Configuration, operation.Target);
+        var untried = InPreference(state, operation, operation.Action)
+            .Where(user => levels.Count == 0 || levels.Any(level => level.Devices.Contains(user.Offer.Device, StringComparer.Ordinal)))
+            .Where(user => !operation.Attempts.Exists(attempt => attempt.NodeId == user.Node && attempt.Device == user.Offer.Device))
+            .ToList();
+        return untried.Count > 0 && untried.TrueForAll(user => user.Node == TargetId(state, operation));
+    }
+
     /// <summary>Whether the cluster wanted this unfencing before a fencing of the same node, which it would now undo.</summary>
     public static bool WouldUndoFencing(ReplicatedState state, FencingOperation operation)
     {
@@ -69,9 +80,13 @@ internal static class FencingDirector
             && entry.Completed > operation.Requested);
     }
 
-    /// <summary>The target has restarted and joined while a device worked on it in vain, and no user waits.</summary>
+    /// <summary>
+    /// The target has restarted and joined since an attempt that reported no success. That attempt may well have reset it, and
+    /// another one would do so again. Only a user who wants the node switched off has not got what was asked for.
+    /// </summary>
     private static bool IsOvertaken(ReplicatedState state, FencingOperation operation) =>
-        operation is { Action: not "on", Waiting.Count: 0, Attempts.Count: > 0 }
+        operation is { Action: "reboot" } or { Action: not "on", Waiting.Count: 0 }
+        && operation.Attempts.Count > 0
         && !operation.Attempts.Exists(attempt => attempt.IsSuccess)
         && !state.IsCurrent(operation.Target, operation.Incarnation)
         && state.IsMember(TargetId(state, operation));
@@ -187,6 +202,9 @@ internal static class FencingDirector
                         && !(isOptional && candidate.Offer.IsRequiredForOn)
                         && !attempts.Exists(attempt => attempt.NodeId == candidate.Node)
                         && Failures(operation, level, device, candidate.Node).All(failure => failure.IsUnanswered));
+
+                // A target that runs the device cannot report the result, so it must wait for the offers of all others.
+                if (peer.Node == TargetId(state, operation) && !IsQueryComplete(operation)) return FencingWait.Instance;
                 if (peer.Offer is not null) return Run(operation, level.Index, peer.Node, peer.Offer, action);
                 if (!IsQueryComplete(operation)) return FencingWait.Instance;
                 if (!isOptional) return null;

@@ -119,7 +119,7 @@ public sealed partial class ManagerCore
                         outbox);
                     break;
                 default:
-                    ArmFencing(operation);
+                    ArmFencing(state, operation);
                     break;
             }
         }
@@ -143,7 +143,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>A query, or an attempt taken over from another coordinator, has its guard too.</summary>
-    private void ArmFencing(FencingOperation operation)
+    private void ArmFencing(ReplicatedState state, FencingOperation operation)
     {
         if (!_fenceDeadlines.TryGetValue(operation.Id, out var deadline))
         {
@@ -155,7 +155,8 @@ public sealed partial class ManagerCore
 
         // One member that does not answer does not keep the others from what they can do. An "on" needs the word of all.
         var hasOffer = operation.Running is null && operation.Offers.Values.Any(offers => offers.Count > 0);
-        if (hasOffer && operation.Action != "on") deadline = Math.Min(deadline, _now.MonotonicMs + QueryTimeoutMs);
+        var canGoOn = hasOffer && operation.Action != "on" && !FencingDirector.IsLeftToTarget(state, operation);
+        if (canGoOn) deadline = Math.Min(deadline, _now.MonotonicMs + QueryTimeoutMs);
         _fenceDeadlines[operation.Id] = deadline;
     }
 

@@ -68,7 +68,7 @@ internal sealed class SimDevices(SimCluster cluster)
                 0,
                 IsFabric(device) ? ["off", "on"] : ["off", "reboot", "on"]))];
         var run = node.Run;
-        cluster.At(1, () => node.Input(run, new FenceOffersInput(find.FenceId, offers)));
+        cluster.At(node.FencingQueryMs, () => node.Input(run, new FenceOffersInput(find.FenceId, offers)));
     }
 
     public void Fence(SimNode node, RunFence fence)

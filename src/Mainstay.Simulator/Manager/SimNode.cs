@@ -101,6 +101,9 @@ internal sealed partial class SimNode : SimHost
     /// <summary>No device can be reached from here.</summary>
     public bool IsFencingBroken { get; set; }
 
+    /// <summary>How long this node takes to find its devices for a target.</summary>
+    public int FencingQueryMs { get; set; } = 1;
+
     /// <summary>How long a device takes to say that it is done, after the target is down.</summary>
     public int FencingReplyMs { get; set; }
 
