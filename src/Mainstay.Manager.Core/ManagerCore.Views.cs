@@ -240,8 +240,8 @@ public sealed partial class ManagerCore
         };
     }
 
-    private CibDocument ComposeCib(ReplicatedState state, bool isBrief) =>
-        ForTools(StatusView.Compose(state.Configuration, state.Version, state, forScheduler: false, isBrief: isBrief), state);
+    private CibDocument ComposeCib(ReplicatedState state, bool isBrief) => ForTools(
+        StatusView.Compose(state.Configuration, state.Version, state, forScheduler: false, isBrief: isBrief, keepsRoles: true), state);
 
     private CibDocument ForTools(CibDocument document, ReplicatedState state)
     {

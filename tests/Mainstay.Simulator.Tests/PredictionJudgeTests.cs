@@ -16,7 +16,7 @@ public sealed class PredictionJudgeTests
     }
 
     [Theory]
-    [InlineData(88)] // A primary is promoted again after its reload.
+    [InlineData(88)] // A primary is reloaded.
     [InlineData(1366)] // With full nodes, a new plan in mid-transition drops the start of an instance.
     [InlineData(4085)] // An instance on a full node is promoted, so its address finds no room.
     [InlineData(5654)] // The cluster is idle although a new plan would move resources to make room.

@@ -177,6 +177,14 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
             ShutdownLock = action.ShutdownLock,
             Record = Describe(action, outcome),
         };
+        var history = _own.History.GetValueOrDefault(action.ResourceId);
+        if (ReloadResults.NeedsProbe(action, command.Record, history))
+        {
+            Drop(outcome.TransitionKey);
+            return Cancelled(outcome.TransitionKey, action.ResourceId, action.Task, action.IntervalMs, wallMs);
+        }
+
+        command = ReloadResults.KeepRole(command, history);
         command = WithOldDigests(command);
         var isFailed = ReplicatedState.IsFailed(command.Record);
         ReplicatedState.Record(_own, command, isFailed);

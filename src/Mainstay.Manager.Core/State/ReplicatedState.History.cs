@@ -81,6 +81,13 @@ internal sealed partial class ReplicatedState
             effects.Add(new ActionEnded(action, isAsWanted) { IsUnexpectedProbe = isUnexpectedProbe });
         }
 
+        // The reload of a promoted instance is recorded as a promotion. The event names what the agent has done.
+        if (action is not null && ReloadResults.IsReload(action.Task))
+        {
+            record = record with { Operation = action.Task };
+            command = command with { Record = record };
+        }
+
         var isFound = record is { Operation: "monitor", IntervalMs: 0, Status: 0, ExitCode: 0 or 8 or 190 or 191 };
         var level = isFailed && !isFound ? TraceLevel.Warning : TraceLevel.Information;
         var text = OperationResultText.Of(command, node.Name);

@@ -17,6 +17,9 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     /// <summary>Whether the histories are left out that only say that a probe has found nothing.</summary>
     public bool IsBrief { get; init; }
 
+    /// <summary>Whether a pending reload stands beside the last finished entry, which tells the role, instead of in its place.</summary>
+    public bool KeepsRoles { get; init; } = true;
+
     /// <summary>The only primitives to show, by their configured ids. Null stands for all.</summary>
     public HashSet<string>? Only { get; init; }
 
@@ -112,7 +115,8 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     private OperationRecord Pending(InFlightAction action, string node)
     {
         var key = $"{action.ResourceId}_{action.Task}_{action.IntervalMs.ToString(CultureInfo.InvariantCulture)}";
-        var replacesLast = action.IntervalMs == 0 && !IsMigration(action.Task) && !forScheduler;
+        var hasOwnEntry = IsMigration(action.Task) || (KeepsRoles && ReloadResults.IsReload(action.Task));
+        var replacesLast = action.IntervalMs == 0 && !hasOwnEntry && !forScheduler;
         return new OperationRecord
         {
             Id = replacesLast ? $"{action.ResourceId}_last_0" : key,

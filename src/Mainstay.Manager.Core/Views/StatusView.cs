@@ -21,12 +21,15 @@ internal static class StatusView
     /// <param name="showsPrivate">Private attributes among the others, to judge who may see and change them.</param>
     /// <param name="isBrief">Without the histories that only say that a probe has found nothing.</param>
     /// <param name="needsTimes">Times in <c>in_ccm</c> and <c>crmd</c>, whatever the cluster property says.</param>
+    /// <param name="keepsRoles">
+    /// See <see cref="StatusHistories.KeepsRoles"/>. It is off where a command is applied, which all releases must do alike.
+    /// </param>
     public static CibDocument Compose(
         CibDocument configuration, CibVersion version, ReplicatedState state, bool forScheduler, bool showsPrivate = false,
-        bool isBrief = false, bool needsTimes = false)
+        bool isBrief = false, bool needsTimes = false, bool keepsRoles = false)
     {
         var document = ComposeWithoutStatus(configuration, version, state);
-        var histories = new StatusHistories(state, forScheduler) { IsBrief = isBrief };
+        var histories = new StatusHistories(state, forScheduler) { IsBrief = isBrief, KeepsRoles = keepsRoles };
         var showsTimes = forScheduler || needsTimes || state.TimelessOptions.Boolean(NodePresence.TimesOption);
         FillStatus(document, state, histories, showsPrivate, showsTimes);
         return document;

@@ -61,10 +61,19 @@ internal sealed class ManagerBookkeeping(SimulatedStatus status)
                     .Where(entry => entry.Id() == $"{action.Resource!.Id}_last_0")
                     .Attributes("op-restart-digest")
                     .Remove();
+                KeepRole(action, node);
                 break;
             default:
                 break;
         }
+    }
+
+    /// <summary>The manager records the reload of a promoted instance as a promotion.</summary>
+    private void KeepRole(GraphAction action, XElement node)
+    {
+        if (action is not { Task: "reload" or "reload-agent", Planned.Resource.CurrentRole: Role.Promoted }) return;
+        var last = Entries(action, node).FirstOrDefault(entry => entry.Id() == $"{action.Resource!.Id}_last_0");
+        last?.SetAttributeValue("operation", "promote");
     }
 
     private IEnumerable<XElement> Entries(GraphAction action, XElement node) =>

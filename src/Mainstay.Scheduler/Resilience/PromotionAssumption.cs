@@ -28,14 +28,6 @@ internal sealed class PromotionAssumption(long now)
                     "loss-promotion-assumed",
                     $"the agent of {id:resource} decides after its start whether and where it is promoted"));
             }
-
-            // A reload is recorded as a start. A plan that is made before the next monitor misses the role.
-            if (action is { Task: "reload" or "reload-agent", Planned.Resource.CurrentRole: Role.Promoted })
-            {
-                doubts.Add(Message.Of(
-                    "loss-primary-reloaded",
-                    $"{id:resource} may be promoted again after its reload, which restarts what depends on that"));
-            }
         }
 
         return doubts;
