@@ -88,6 +88,8 @@ public sealed partial class ManagerCore
         _timers.Keep(checkpoint.Of(nameof(_timers)));
         _returned.Keep(checkpoint.Of(nameof(_returned)));
         _deadlines.Keep(checkpoint);
+        _failureAges.Keep(checkpoint.Of(nameof(_failureAges)));
+        _eventAges.Keep(checkpoint.Of(nameof(_eventAges)));
         checkpoint.Keep(_lostManagers);
         checkpoint.Keep(_attributeWaits);
         checkpoint.Keep(ref _lastCoordinator);

@@ -99,6 +99,7 @@ public sealed partial class ManagerCore
         {
             NoticeCoordinator(state, outbox);
             if (state.IsIdle) _returned.Rest();
+            if (state.IsIdle) _failureAges.Rest(state);
             WriteDampened(state, outbox);
             if (IsCoordinator) Coordinate(state, outbox);
         }
@@ -267,7 +268,8 @@ public sealed partial class ManagerCore
         if (!RunsRemotes) UnsupportedResources.Disable(document.Section("resources"));
         BegunMigrations.PreferTargets(document.Section("constraints"), state);
         var recheckMs = options.Milliseconds("cluster-recheck-interval");
-        LeftNodes.KeepDown(document.PackedRoot.Element("status"), state, _now.EpochSeconds, recheckMs);
+        LeftNodes.KeepDown(document.PackedRoot.Element("status"), state, _eventAges, _now, recheckMs);
+        _failureAges.Date(document.PackedRoot.Element("status"), state, _now);
 
         // A member that has just returned may be the only one that can take a connection, and the remote node would be fenced.
         if (_returned.IsWaiting && state.RemoteNodes.Any(node => node.Remote is { IsUp: true })) _returned.Admit();

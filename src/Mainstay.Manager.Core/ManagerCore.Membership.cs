@@ -125,7 +125,7 @@ public sealed partial class ManagerCore
         {
             if (departure.Reason != DepartureReason.ProcessDown) continue;
             var node = _state.Data.Nodes.GetValueOrDefault(departure.NodeId);
-            _lostManagers[departure.NodeId] = _now.MonotonicMs + HandOverNotice.ExtraWaitFor(node, _now.EpochSeconds);
+            _lostManagers[departure.NodeId] = _now.MonotonicMs + HandOverNotice.ExtraWaitFor(node, _eventAges, _now);
         }
 
         _state.ApplyDepartures(left, _effects);

@@ -172,7 +172,7 @@ public sealed partial class ManagerCore
                 _identity.NodeName,
                 request.Client,
                 request.TimeoutMs,
-                request.ToleranceMs,
+                ToleranceOf(request),
                 request.DelayMs)
             {
                 IsRemote = isRemote,

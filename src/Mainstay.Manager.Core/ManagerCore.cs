@@ -312,6 +312,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     {
         CoreInvariant.Check(_state is not null, "a member has a state");
         _state.Apply(sender, command, _effects);
+        NoteTimes(command, _state);
         CarryOut(outbox);
     }
 

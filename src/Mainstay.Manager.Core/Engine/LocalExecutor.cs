@@ -185,6 +185,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         }
 
         command = ReloadResults.KeepRole(command, history);
+        command = ResultOrder.After(command, history);
         command = WithOldDigests(command);
         var isFailed = ReplicatedState.IsFailed(command.Record);
         ReplicatedState.Record(_own, command, isFailed);

@@ -73,11 +73,13 @@ internal static class FencingDirector
     public static bool WouldUndoFencing(ReplicatedState state, FencingOperation operation)
     {
         if (operation is not { Action: "on", Waiting.Count: 0 }) return false;
-        if (state.IsBeingFenced(operation.Target) || state.FindNode(operation.Target) is { IsFenced: true }) return true;
+        var node = state.FindNode(operation.Target);
+        if (state.IsBeingFenced(operation.Target) || node is { IsFenced: true }) return true;
+
+        // The cluster unfences only members. If this one still is, every fencing in the history came before the request.
+        if (node is { IsMember: true } && node.Incarnation == operation.Incarnation) return false;
         return state.Data.FencingHistory.Exists(entry =>
-            entry is { State: "success", Action: not "on" }
-            && entry.Target == operation.Target
-            && entry.Completed > operation.Requested);
+            entry is { State: "success", Action: not "on" } && entry.Target == operation.Target);
     }
 
     /// <summary>

@@ -200,6 +200,7 @@ public sealed partial class ManagerCore
             _silentSinceHit.Add(returned.Id);
         }
 
+        if (isDown) _eventAges.Note(AgedEvent.Fenced, entry.Target, entry.Completed, _now);
         if (isDown) _selfFencer.Declarations.NoteFenced(finished, outbox);
     }
 

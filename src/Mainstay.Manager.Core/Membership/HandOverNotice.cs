@@ -18,10 +18,19 @@ public static class HandOverNotice
     private const int ValiditySeconds = 60;
 
     /// <summary>How much longer than usual the cluster waits for the manager of this node.</summary>
-    internal static int ExtraWaitFor(NodeRecord? node, long epochSeconds)
+    internal static int ExtraWaitFor(NodeRecord? node, EventAges ages, CoreTime now)
     {
-        var text = node?.Attributes.GetValueOrDefault(Attribute)?.Value;
-        var isValid = uint.TryParse(text, CultureInfo.InvariantCulture, out var given) && Math.Abs(epochSeconds - given) <= ValiditySeconds;
-        return isValid ? ExtraWaitMs : 0;
+        if (node is null || DateOf(node) is not { } date) return 0;
+        var age = ages.SecondsSince(AgedEvent.HandOver, node.Name, date, now);
+        return Math.Abs(age) <= ValiditySeconds ? ExtraWaitMs : 0;
     }
+
+    /// <summary>The attribute of this node has just been set.</summary>
+    internal static void Note(NodeRecord? node, EventAges ages, CoreTime now)
+    {
+        if (node is not null && DateOf(node) is { } date) ages.Note(AgedEvent.HandOver, node.Name, date, now);
+    }
+
+    private static long? DateOf(NodeRecord node) =>
+        uint.TryParse(node.Attributes.GetValueOrDefault(Attribute)?.Value, CultureInfo.InvariantCulture, out var date) ? date : null;
 }

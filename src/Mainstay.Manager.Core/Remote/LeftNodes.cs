@@ -12,12 +12,13 @@ namespace Mainstay.Manager.Core;
 internal static class LeftNodes
 {
     /// <summary>Shows these nodes as still shutting down in the document that a plan is made from.</summary>
-    public static void KeepDown(XElement? status, ReplicatedState state, long nowSeconds, long recheckMs)
+    public static void KeepDown(XElement? status, ReplicatedState state, EventAges ages, CoreTime now, long recheckMs)
     {
         foreach (var node in state.RemoteNodes)
         {
             if (node.Remote!.Leave is not { } leave || leave.Position < state.Data.LastTrigger) continue;
-            if (recheckMs > 0 && (nowSeconds - leave.Seconds + 1) * 1000 >= recheckMs) continue;
+            var age = ages.SecondsSince(AgedEvent.Left, node.Name, leave.Seconds, now);
+            if (recheckMs > 0 && (age + 1) * 1000 >= recheckMs) continue;
             var since = leave.Seconds.ToString(CultureInfo.InvariantCulture);
             var attributes = StatusView.Attributes(node.Name, [StatusView.Attribute($"status-{node.Name}", "shutdown", since)]);
             status?.Elements("node_state").FirstOrDefault(entry => entry.Id() == node.Name)?.AddFirst(attributes);

@@ -31,7 +31,8 @@ public sealed partial class ManagerCore : IRemoteContext
     {
         ObserveResult(outcome, outbox);
         if (_executor.Finish(outcome, _now.WallMs) is not { } result || Mode == ReplicaMode.Disconnected) return;
-        Send(new ConnectionResultCommand(result, change, facts) { Time = _now.WallMs }, outbox);
+        var time = facts is null ? _now.WallMs : ConnectionTimeMs(result.ResourceId);
+        Send(new ConnectionResultCommand(result, change, facts) { Time = time }, outbox);
     }
 
     void IRemoteContext.Finish(LocalExecutor executor, ActionOutcome outcome, CoreOutbox outbox) => Finish(executor, outcome, outbox);

@@ -51,7 +51,9 @@ internal sealed class PulseBook(uint self)
     public void Take(uint sender, PulseCommand pulse, long nowMs)
     {
         _heard[sender] = new Heard(pulse.Number, nowMs);
-        if (pulse.Heard.TryGetValue(self, out var answered)) _answered[sender] = answered;
+
+        // A higher number answers an earlier manager of this node, whose clock was ahead.
+        if (pulse.Heard.TryGetValue(self, out var answered) && answered <= _last) _answered[sender] = answered;
     }
 
     /// <summary>A member came or went: what it had heard, and what was heard of it, counts no more. When it was heard last does.</summary>

@@ -8,7 +8,7 @@ internal sealed partial class HistoryPass
         var (resource, node) = (run.Resource, run.Node);
         if (entry.Status == RecordedStatus.NotInstalled) return false;
         bool isExpired = false;
-        if (resource.Settings.FailureTimeout > 0 && entry.LastChange is { } changed)
+        if (resource.Settings.FailureTimeout > 0 && FailureTime.Of(entry, node) is { } changed)
         {
             isExpired = state.Now >= changed + resource.Settings.FailureTimeout;
             if (resource.Settings.ReconnectInterval != 0 && state.Options.FencingEnabled && entry.IntervalMs > 0

@@ -390,7 +390,7 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
         TransitionKey = action.TransitionKey,
         ExitCode = exitCode,
         Status = status,
-        LastChange = cluster.Time.EpochSeconds,
+        LastChange = node.WallMs / 1000,
         ExecTimeMs = 1,
         ReloadAction = SimAgentType.Of(action.Type).ReloadAction,
         RestartParameters = SimAgentType.Of(action.Type).RestartParameters,

@@ -38,6 +38,12 @@ internal abstract class SimHost
     /// <summary>Its clocks have stood still since its boot, so it may have outlived its own promise. Cleared by the simulation.</summary>
     public bool HasLostTime { get; set; }
 
+    /// <summary>How far its wall clock is ahead of the true time. It may change at any moment.</summary>
+    public long ClockAheadMs { get; set; }
+
+    /// <summary>Its wall clock, in milliseconds since 1970.</summary>
+    public long WallMs => Cluster.Time.WallMs + ClockAheadMs;
+
     public bool RestartsAfterFencing { get; set; } = true;
 
     /// <summary>A host with a watchdog is down when its time is over, and nobody says so.</summary>

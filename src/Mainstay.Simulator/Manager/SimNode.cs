@@ -70,7 +70,7 @@ internal sealed partial class SimNode : SimHost
     public int ClockPercent { get; set; } = 100;
 
     /// <summary>The time by the host's clock.</summary>
-    public CoreTime Time => _cluster.Time with { MonotonicMs = UptimeMs * ClockPercent / 100 };
+    public CoreTime Time => new(UptimeMs * ClockPercent / 100, WallMs);
 
     /// <summary>Its manager speaks the protocol of release 0.2.0, as during a rolling upgrade.</summary>
     public bool IsOlderRelease { get; set; }
