@@ -38,6 +38,8 @@ sysroot=$(bash eng/sysroot.sh "$arch")
 # A copy, because a restore for native code rewrites the lock files.
 tree=$PWD/artifacts/native$suffix
 sources=(src eng/BannedSymbols.* global.json .editorconfig Directory.*)
+# The largest programs come first, so that both lanes end at about the same time.
+projects=(Cli Web Manager Node Simulator Qdevice Remote Ring)
 options=(-c Release -r "$rid" -v quiet -nologo --self-contained
     -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false)
 
@@ -79,31 +81,56 @@ quietly() {
     "$@" >"$tree/build.log" 2>&1 || { cat "$tree/build.log" >&2; return 1; }
 }
 
-publish() {
-    local project
-    for project in "$@"; do native publish "$project" --no-build -o "$tree/out" || return 1; done
+# Builds are deterministic, so a program with the same assemblies, files and settings gives the same native binary.
+digest_of() {
+    local project=Mainstay.$1
+    {
+        find "$tree/artifacts/build/bin/$project/release_$rid" -maxdepth 1 -name '*.dll' -print0
+        find "src/$project" Directory.* eng/native.sh -type f -print0
+    } | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum
 }
 
-# With --no-build, the SDK would compile the project again and leave out its translations.
-publish_web() { native publish Web --no-restore -p:BuildProjectReferences=false -o "$tree/out/web"; }
+publish_program() {
+    if [ "$1" = Web ]; then
+        rm -rf "$tree/out/web"
+        # With --no-build, the SDK would compile the project again and leave out its translations.
+        native publish Web --no-restore -p:BuildProjectReferences=false -o "$tree/out/web"
+    else
+        native publish "$1" --no-build -o "$tree/out"
+    fi
+}
+
+# Each lane takes the next program that no other lane has claimed.
+publish_changed() {
+    local project digest stamp
+    for project in "${projects[@]}"; do
+        mkdir "$tree/claims/$project" 2>/dev/null || continue
+        digest=$(digest_of "$project")
+        stamp=$tree/$project.digest
+        [ "$digest" != "$(cat "$stamp" 2>/dev/null)" ] || continue
+        echo "Compiling Mainstay.$project to a native binary" >&2
+        rm -f "$stamp"
+        publish_program "$project" || return 1
+        echo "$digest" >"$stamp"
+    done
+}
 
 # The stamp names the sysroot, because the build would not notice another one and would keep the old programs.
 if [ -e "$tree/built" ] && [ "$(cat "$tree/built")" != "$sysroot" ]; then rm -rf "$tree"; fi
 
 if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -print -quit)" ]; then
-    rm -rf "$tree/src"
-    mkdir -p "$tree"
+    rm -rf "$tree/src" "$tree/claims"
+    mkdir -p "$tree/claims"
     echo "$sysroot" >"$tree/begun"
     write_linker
     cp -a --parents "${sources[@]}" "$tree/"
-    rm -rf "$tree/out/web"
 
     # The projects share their libraries, so they are built one after the other. Compiling a program to machine code leaves
-    # a processor idle for much of its time, so that step runs in two lanes of about equal length.
-    for project in Cli Manager Remote Node Simulator Ring Qdevice Web; do quietly native build "$project"; done
-    publish Cli Simulator Node Qdevice &
+    # a processor idle for much of its time, so that step runs in two lanes.
+    for project in "${projects[@]}"; do quietly native build "$project"; done
+    publish_changed &
     first_lane=$!
-    { publish_web && publish Manager Ring Remote; } &
+    publish_changed &
     second_lane=$!
     failed=0
     wait "$first_lane" || failed=1
