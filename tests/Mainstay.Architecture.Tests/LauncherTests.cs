@@ -64,6 +64,18 @@ public sealed class LauncherTests : IDisposable
         Assert.Equal(2, Lingering.Length);
     }
 
+    [Fact]
+    public void A_build_for_the_demo_serves_only_the_demo_and_a_whole_build_serves_all()
+    {
+        Launch("demo");
+        Launch("demo");
+        Assert.Single(Lingering);
+        Launch("sim");
+        Assert.Equal(2, Lingering.Length);
+        Assert.Equal((0, "ran demo --interactive\n"), Launch("demo", "--interactive"));
+        Assert.Equal(2, Lingering.Length);
+    }
+
     public void Dispose()
     {
         foreach (var id in Lingering)

@@ -76,10 +76,7 @@ internal sealed class DemoTool : ITool
     {
         var script = new DemoScript(cluster, layout, timeline, probe);
         var serving = await script.StartAsync(context.Cancellation).ConfigureAwait(false);
-        timeline.Heading("The web interface, on every node");
-        foreach (var node in layout.Nodes) timeline.Say($"{node.Name}: {layout.InterfaceOf(node)}");
-        timeline.Say("the browser will warn of the demo's own certificate"
-            + (options.Interactive || options.Keep ? "" : "; with --interactive or --keep you have time to open it"));
+        ShowWebInterface(options, layout, timeline);
         FailoverTimes? times = null;
         TimeSpan? rejoin = null;
         if (options.Interactive)
@@ -100,6 +97,20 @@ internal sealed class DemoTool : ITool
         }
 
         return isGood ? Survived : Failed;
+    }
+
+    private static void ShowWebInterface(DemoOptions options, DemoLayout layout, Timeline timeline)
+    {
+        timeline.Heading("The web interface, on every node");
+        if (!Directory.Exists(Path.Combine(AppContext.BaseDirectory, "web")))
+        {
+            timeline.Say("'./mainstay demo --interactive' builds it, and gives you time to open it");
+            return;
+        }
+
+        foreach (var node in layout.Nodes) timeline.Say($"{node.Name}: {layout.InterfaceOf(node)}");
+        timeline.Say("the browser will warn of the demo's own certificate"
+            + (options.Interactive || options.Keep ? "" : "; with --interactive or --keep you have time to open it"));
     }
 
     private static bool Summarise(Timeline timeline, ServiceProbe probe, FailoverTimes? times, TimeSpan? rejoin)
