@@ -6,7 +6,7 @@
 #
 # A name also selects the parts that begin with it and a hyphen: "vm" runs all VM fixtures.
 #   MAINSTAY_PACKAGE   the Debian package to test; by default eng/package.sh builds one
-#   UPGRADE_FROM       the package with which "upgrade" begins; by default that of commit 005d047 is built
+#   UPGRADE_FROM       the package with which "upgrade" and "harmless" begin; by default that of 0.2.0 or 0.3.0 is built
 #   NEMESIS_MINUTES    the length of each nemesis part (30)
 #   NEMESIS_SEED       the seed of the nemesis's faults (1)
 set -u -o pipefail
@@ -21,6 +21,7 @@ labs=/srv/lab-acceptance-$$
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-remote takeover-dnf takeover-zypper
     remote-forms failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
+    harmless-device harmless-watchdogs outages
     vm-watchdog vm-watchdog-drivers vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
@@ -38,8 +39,9 @@ build_package() {
 }
 
 build_earlier_package() {
-    [ -z "${UPGRADE_FROM:-}" ] || return 0
-    local commit=005d047
+    earlier_package=${UPGRADE_FROM:-}
+    [ -z "$earlier_package" ] || return 0
+    local commit=$1
     local tree=$root/artifacts/release-$commit
     if [ ! -e "$tree/built" ]; then
         mkdir -p "$tree"
@@ -48,7 +50,7 @@ build_earlier_package() {
         touch "$tree/built"
     fi
     local built=("$tree"/artifacts/package/*.deb)
-    UPGRADE_FROM=${built[0]}
+    earlier_package=${built[0]}
 }
 
 # A user may build from any clone, and a local URL once made the build fail.
@@ -70,6 +72,10 @@ debian_13() {
 }
 
 routines() { LAB_DIR=$labs/routines "$root/lab/routines.py" --package "$MAINSTAY_PACKAGE" "$@"; }
+
+harmless() {
+    LAB_DIR=$labs/harmless "$root/lab/harmless.py" --package "$MAINSTAY_PACKAGE" --upgrade-from "$earlier_package" "$@"
+}
 
 # The scenarios with remote nodes, guests and bundles run once for each remote daemon.
 live() {
@@ -168,7 +174,10 @@ run_part() {
     failover-soak) build_programs && "$root/bench/cluster/soak.py" --labs "$labs/soak" ;;
     health) build_package && host_script health-faults.long ;;
     routines) build_package && routines ;;
-    upgrade) build_package && build_earlier_package && routines --upgrade-from "$UPGRADE_FROM" ;;
+    upgrade) build_package && build_earlier_package 005d047 && routines --upgrade-from "$earlier_package" ;;
+    harmless-device) build_package && build_earlier_package 8adc3c2 && harmless ;;
+    harmless-watchdogs) build_package && build_earlier_package 8adc3c2 && harmless --watchdogs --in-place ;;
+    outages) build_package && MAINSTAY_LABS=1 host_script 'outage-*.long' ;;
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/$1.sh" "$MAINSTAY_PACKAGE" ;;

@@ -25,6 +25,7 @@ packages=(
     chromium fonts-dejavu-core                                                     # the browser of the interface's tests
     sqlite3 libcbor0.8 libconfig9 libhoel1.4 libiddawc1.1 liboath0 libulfius2.7    # what the OpenID Connect provider loads
     podman crun containernetworking-plugins iptables libgnutls30                   # bundles, and the TLS of remote nodes
+    strace                                                                         # failing system calls
     shellcheck flake8 mypy                                                         # eng/lint.sh
 )
 

@@ -69,7 +69,7 @@ class Command:
 
 def set_up(package: Path) -> None:
     with ThreadPoolExecutor() as pool:
-        list(pool.map(lambda host: _install(host, package), HOSTS))
+        list(pool.map(lambda host: install(host, package), HOSTS))
     must("n1", f"""
         until pcs host auth n1 n2 n3 -u hacluster -p routines; do sleep 2; done
         pcs cluster setup routines n1 n2 n3 totem token=10000 --start --wait=300
@@ -82,7 +82,7 @@ def set_up(package: Path) -> None:
     expect_whole(HOSTS)
 
 
-def _install(host: str, package: Path) -> None:
+def install(host: str, package: Path) -> None:
     must(host, f"""{AWAIT_BOOT}
         rm -f /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf
         rm -rf /etc/corosync/qnetd/nssdb

@@ -13,7 +13,7 @@ MOVES = 2
 
 def upgrade(package: Path) -> str:
     install = f"dpkg --force-unsafe-io --install {shlex.quote(str(package))}"
-    before = must("n1", "sha256sum /usr/sbin/mainstay-manager")
+    before = must("n1", "sha256sum </proc/$(systemctl show --property=MainPID --value mainstay-ring)/exe")
     boots = [boot_of(host) for host in HOSTS]
     home = web_hosts()
 
@@ -28,7 +28,7 @@ def upgrade(package: Path) -> str:
         seen = client.expect(0, "up ")
 
     for host in HOSTS:
-        expect(must(host, "sha256sum /usr/sbin/mainstay-manager") != before, f"{host} still has the old manager")
+        expect(must(host, "sha256sum </usr/sbin/mainstay-ring") != before, f"{host} still has the old release")
         must(host, """for daemon in mainstay-ring mainstay-manager mainstay-node; do
             cmp /usr/sbin/$daemon /proc/$(systemctl show --property=MainPID --value $daemon)/exe
         done""")
