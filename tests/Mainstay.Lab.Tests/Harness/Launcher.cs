@@ -1,21 +1,12 @@
 using System.Diagnostics;
-using Mainstay.Lab.Tests.Harness;
 using Mainstay.Testing;
-
-[assembly: AssemblyFixture(typeof(Launcher))]
 
 namespace Mainstay.Lab.Tests.Harness;
 
 /// <summary>Builds <c>artifacts/bin</c> through <c>./mainstay</c>, for the tests that install from there.</summary>
-public sealed class Launcher
+internal static class Launcher
 {
     private static readonly Lazy<CommandResult> s_build = new(Build);
-
-    /// <summary>A whole test run builds before its first lab starts, because the compiler would disturb the labs.</summary>
-    public Launcher()
-    {
-        if (MachineShare.IsPartOfTestRun && LabCluster.Obstacle() is null) _ = s_build.Value;
-    }
 
     /// <summary>Returns the folder of the programs, and builds them if they are out of date.</summary>
     internal static string BuiltFolder()

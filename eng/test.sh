@@ -1,0 +1,131 @@
+#!/usr/bin/env bash
+# Runs a suite of the tests that a plain "dotnet test" leaves out.
+#
+# Usage: eng/test.sh [--no-build] SUITE [OPTION...]
+#   long       campaigns of the simulators and fuzzers, and other slow tests
+#   recorded   comparisons with the outside recordings in ../shared
+#   host       tests that need root or Debian's packages, but no lab
+#   browser    the web interface in Chromium
+#   lab        real clusters with the packages
+#
+# As root on Debian, the script installs what a suite needs. Otherwise it says what is missing.
+# The options go to the test programs, such as --filter-class '*FailoverTests'.
+set -eu -o pipefail
+cd "$(dirname "$(readlink -f "$0")")/.."
+
+usage() { sed -n '2,/^set /s/^# \?//p' eng/test.sh; }
+
+fail() {
+    echo "eng/test.sh: $1" >&2
+    exit 1
+}
+
+need_root() { [ "$(id -u)" = 0 ] || fail "the suite $suite needs root: run it with sudo"; }
+
+need_programs() {
+    local program missing=()
+    if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then bash eng/install-lab-packages.sh; fi
+    for program in "$@"; do
+        PATH=$PATH:/usr/sbin command -v "$program" >/dev/null || missing+=("$program")
+    done
+    [ "${#missing[@]}" = 0 ] ||
+        fail "the suite $suite needs ${missing[*]}: run eng/install-lab-packages.sh as root on Debian"
+}
+
+need_recordings() {
+    local folder=${MAINSTAY_SHARED:-../shared}/cases
+    [ -d "$folder" ] || fail "the suite $suite needs $folder: set MAINSTAY_SHARED to the folder of the outside recordings"
+}
+
+need_visible_checkout() {
+    case $PWD in
+    /etc/* | /var/* | /usr/* | /opt/* | /run/* | /tmp/* | /dev/*)
+        fail "the lab's hosts cannot see $PWD: move the checkout below /srv or /home" ;;
+    esac
+}
+
+need_package() {
+    if [ -z "${MAINSTAY_PACKAGE:-}" ]; then
+        rm -f artifacts/package/*.deb
+        bash eng/package.sh --fast
+        local built=("$PWD"/artifacts/package/*.deb)
+        export MAINSTAY_PACKAGE=${built[0]}
+    fi
+    if [ -z "${MAINSTAY_PROGRAMS:-}" ]; then
+        bash eng/native.sh
+        export MAINSTAY_PROGRAMS=$PWD/artifacts/bin
+    fi
+}
+
+# Usage: run PROJECT [OPTION...]
+run() {
+    local project=$1
+    shift
+    # Exit code 8 says that the options selected no test of this project. The totals decide about that.
+    if "artifacts/build/bin/$project/debug/$project" --no-ansi --ignore-exit-code 8 --report-xunit-xml \
+        --results-directory "${MAINSTAY_REPORTS:-$logs}" "$@" >"$logs/$project.log" 2>&1; then
+        echo "$project has passed after $SECONDS s."
+        grep -A 1 '^skipped ' "$logs/$project.log" || true
+    else
+        touch "$logs/failed"
+        grep -vE '^  (total|failed|succeeded|skipped): ' "$logs/$project.log"
+    fi
+}
+
+count() { cat "$logs"/*.log | awk -v label="$1:" '$0 ~ "^  " label " [0-9]+$" {sum += $2} END {print sum + 0}'; }
+
+builds=true
+if [ "${1:-}" = --no-build ]; then
+    builds=false
+    shift
+fi
+suite=${1:-}
+[ $# = 0 ] || shift
+
+# A suite has the tests with its [Suite] attribute, and may have a whole project.
+own_project=
+case $suite in
+long) ;;
+recorded)
+    need_recordings
+    need_programs python3 xmllint faketime
+    own_project=Mainstay.Conformance.Tests ;;
+host)
+    need_root
+    need_programs unshare /usr/lib/ocf/resource.d/heartbeat/IPaddr2 ;;
+browser)
+    need_programs chromium /opt/mainstay-lab/usr/bin/glewlwyd
+    own_project=Mainstay.Browser.Tests ;;
+lab)
+    need_root
+    need_visible_checkout
+    need_programs ip nft python3 gcc corosync pacemakerd pcsd
+    need_package
+    own_project=Mainstay.Lab.Tests ;;
+--help) usage; exit 0 ;;
+*) usage >&2; exit 64 ;;
+esac
+mapfile -t projects < <(grep -rlF "[Suite(Suite.${suite^})]" tests --include='*.cs' | cut -d / -f 2 | sort -u)
+
+if $builds; then
+    [ "${#projects[@]}" = 0 ] || dotnet build Mainstay.slnx
+    [ -z "$own_project" ] || dotnet build "tests/$own_project"
+fi
+
+logs=$PWD/artifacts/tests/$suite
+rm -rf "$logs"
+mkdir -p "$logs"
+echo "Running the suite $suite. Its logs are in $logs."
+SECONDS=0
+[ -z "$own_project" ] || run "$own_project" "$@"
+for project in "${projects[@]}"; do run "$project" --filter-trait "Suite=${suite^}" "$@"; done
+
+passed=$(count succeeded)
+skipped=$(count skipped)
+printf 'Test run summary of the suite %s:\n  failed: %s\n  succeeded: %s\n  skipped: %s\n' \
+    "$suite" "$(count failed)" "$passed" "$skipped"
+[ ! -e "$logs/failed" ] || exit 1
+[ "$passed" -gt 0 ] || fail "no test of the suite $suite has run: check the options and the reasons above"
+
+# Single tests depend on the machine, such as those for an old glibc. More skips mean that the suite has not really run.
+[ $((skipped * 5)) -le "$passed" ] || fail "the suite $suite skipped $skipped tests: provide what the reasons above name"
