@@ -86,7 +86,7 @@ digest_of() {
     local project=Mainstay.$1
     {
         find "$tree/artifacts/build/bin/$project/release_$rid" -maxdepth 1 -name '*.dll' -print0
-        find "src/$project" Directory.* eng/native.sh -type f -print0
+        find "src/$project" src/Mainstay.Platform/*.{c,targets} Directory.* eng/native.sh -type f -print0
     } | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum
 }
 
