@@ -233,19 +233,28 @@ internal sealed class ConfigurationStore
     /// <summary>Records a fork if the next revision lacks committed changes. That comes first, so a crash cannot hide it.</summary>
     private void KeepDroppedChanges(RevisionFile next)
     {
-        if (_latest is not { } latest || AncestryOf(latest) is not { Committed: { } change } own) return;
+        if (_latest is not { } latest) return;
+        var own = AncestryOf(latest);
         var adopted = AncestryOf(next) ?? Ancestry.Unknown(CibVersion.OfPrinted(next.Xml));
-        if (!adopted.Drops(own) || IsDropped(_latestNumber)) return;
+        var losesChanges = adopted.Drops(own) || DropsUnmarked(adopted, latest);
+        if (!losesChanges || IsDropped(_latestNumber)) return;
         var last = PlaceOf(_latestNumber, latest);
-        var name = $"{ConfigurationFork.Prefix}{last.Name}-{change.Run}";
+        var name = $"{ConfigurationFork.Prefix}{last.Name}-{own?.Committed?.Run ?? "000000"}";
         var copy = Path.Combine(_directory, name + ".xml");
         DurableFile.Write(copy, Encoding.UTF8.GetBytes(CibDocument.ParsePrinted(latest.Xml).Document?.ToXml() ?? latest.Xml));
         var now = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
-        Forks.Put(new StoredFork(name, now, FindCommon(adopted), last, own.IsOnMinority, IsSettled: false));
+        Forks.Put(new StoredFork(name, now, FindCommon(adopted), last, own?.IsOnMinority == true, IsSettled: false));
         _logger.Broken(
             "storage",
             $"The cluster has dropped acknowledged changes that this node had, up to revision {last.Name}. A copy is in {copy}. "
             + $"Run 'mainstay undo {name}' on this node to bring them back");
+    }
+
+    /// <summary>Changes under an earlier release have no marks. A history whose marks begin before those changes lacks them.</summary>
+    private bool DropsUnmarked(Ancestry adopted, RevisionFile revision)
+    {
+        var own = AncestryOf(revision) ?? Ancestry.Unknown(CibVersion.OfPrinted(revision.Xml));
+        return revision.Term > 0 && adopted.Newest is not null && own.Committed is null && own.Since > adopted.Since;
     }
 
     private RevisionPlace? FindCommon(Ancestry adopted)
@@ -253,7 +262,7 @@ internal sealed class ConfigurationStore
         foreach (var number in Numbers().Where(number => number < _latestNumber && !IsDropped(number)).OrderDescending())
         {
             if (TryRead(number, out _) is not { } revision) continue;
-            if (!adopted.Drops(AncestryOf(revision)?.Commit())) return PlaceOf(number, revision);
+            if (!adopted.Drops(AncestryOf(revision)?.Commit()) && !DropsUnmarked(adopted, revision)) return PlaceOf(number, revision);
         }
 
         return null;
