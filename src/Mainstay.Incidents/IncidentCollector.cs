@@ -19,6 +19,7 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
     private readonly List<IncidentEntry> _changes = [];
     private readonly string _run = NameRun(identity, since);
     private CibDocument? _configuration;
+    private CibDocument? _previousConfiguration;
     private SecretMask? _mask;
     private ServiceMap? _services;
     private long? _lastObserved;
@@ -81,6 +82,7 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
     private void TakeConfiguration(CibDocument? configuration, long time)
     {
         if (configuration is null || ReferenceEquals(configuration, _configuration)) return;
+        _previousConfiguration = _configuration;
         _configuration = configuration;
         _mask = null;
         var map = ServiceMap.Of(configuration.Section("resources"), time);
@@ -99,6 +101,9 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
         {
             var mask = new SecretMask();
             mask.Apply(_configuration.Clone().Xml);
+
+            // A monitor that still runs with the old password can fail just after its change.
+            if (_previousConfiguration is not null) mask.Apply(_previousConfiguration.Clone().Xml);
             _mask = mask;
         }
 
