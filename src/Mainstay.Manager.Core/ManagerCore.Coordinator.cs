@@ -182,6 +182,7 @@ public sealed partial class ManagerCore
                 state.Data.MembershipCount, quorum.IsQuorate, [.. quorum.Members], quorum.Votes, quorum.ExpectedVotes, quorum.Quorum)
             {
                 AwaitsManagers = awaitsManagers,
+                ListedVotes = awaitsManagers is null ? null : (uint)_directory.Values.Sum(node => (long)node.Votes),
                 Time = _now.WallMs,
                 Lineage = state.Data.Lineage,
             },

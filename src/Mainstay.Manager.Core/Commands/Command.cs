@@ -166,6 +166,9 @@ internal sealed record QuorumCommand(
     /// part, because it stores changes only with quorum and never without the disks of such nodes.
     /// </summary>
     public bool? AwaitsManagers { get; init; }
+
+    /// <summary>The votes in the coordinator's node list. Each member reloads its own list at another time. Null as above.</summary>
+    public uint? ListedVotes { get; init; }
 }
 
 /// <summary>Somebody waits in vain: every manager that works answers.</summary>

@@ -69,6 +69,9 @@ internal sealed class QuorumState
 
     /// <inheritdoc cref="QuorumCommand.AwaitsManagers"/>
     public bool? AwaitsManagers { get; set; }
+
+    /// <inheritdoc cref="QuorumCommand.ListedVotes"/>
+    public uint? ListedVotes { get; set; }
 }
 
 /// <summary>Where planning stands.</summary>

@@ -164,6 +164,7 @@ internal sealed partial class ReplicatedState
         quorum.ExpectedVotes = command.ExpectedVotes;
         quorum.Needed = command.Quorum;
         quorum.AwaitsManagers = command.AwaitsManagers;
+        quorum.ListedVotes = command.ListedVotes;
         if (hadQuorum != command.IsQuorate)
         {
             var text = command.IsQuorate

@@ -27,7 +27,7 @@ internal sealed partial class ReplicatedState
 
     private bool IsNew => NewCluster.IsNew(Data.Durability.ConfigurationTerm, Data.Durability.Ancestry, Data.Configuration);
 
-    private bool IsMinority => VotesOf(Data.MemberOrder) * 2 <= VotesOf(Directory.Keys);
+    private bool IsMinority => VotesOf(Data.MemberOrder) * 2 <= (Data.Quorum.ListedVotes ?? VotesOf(Directory.Keys));
 
     private bool AllowsFewManagers => Data.Quorum.AwaitsManagers is not null;
 
@@ -115,6 +115,7 @@ internal sealed partial class ReplicatedState
     {
         var durability = Data.Durability;
         Data.Quorum.AwaitsManagers = null;
+        Data.Quorum.ListedVotes = null;
         durability.IsTermDeferred = false;
         durability.Damaged = null;
         if (hellos.Any(hello => hello.Protocol < HelloCommand.Release4Protocol))
