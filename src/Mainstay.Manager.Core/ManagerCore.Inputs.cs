@@ -43,6 +43,9 @@ public sealed partial class ManagerCore
         foreach (var id in removed) _selfFencer.Promises.Forget(id);
         _directory.Clear();
         foreach (var node in nodes) _directory[node.NodeId] = node;
+
+        // The report of the quorum carries the votes of this list.
+        _reportedQuorum = null;
         Settle(now, outbox);
     }
 }
