@@ -70,7 +70,7 @@ internal sealed class FencingDeclarations(
             if (!hello.IsBusy || choice.Keepers.Contains(hello.NodeId)) continue;
 
             // Where each side has fenced the other, neither declaration counts.
-            if (!judges.Exists(judge => HasFenced(judge, hello) && !HasFenced(hello, judge))) continue;
+            if (!judges.Exists(judge => HasFenced(judge, hello) && !HasFencedBack(hello, judge, hellos))) continue;
             isAwaiting = true;
             if (hello.NodeId == Self)
             {
@@ -117,6 +117,12 @@ internal sealed class FencingDeclarations(
 
     private static bool HasFenced(HelloCommand judge, HelloCommand target) =>
         judge.Fenced?.GetValueOrDefault(target.NodeId) == target.Incarnation;
+
+    /// <summary>A judge keeps its declarations across the reboot that its own fencing causes, so any run of it counts.</summary>
+    private static bool HasFencedBack(HelloCommand accused, HelloCommand judge, IReadOnlyCollection<HelloCommand> hellos) =>
+        hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol)
+            ? accused.Fenced?.ContainsKey(judge.NodeId) == true
+            : HasFenced(accused, judge);
 
     private void ResetThisHost(string reason, CoreOutbox outbox)
     {
