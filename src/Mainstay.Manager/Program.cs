@@ -44,6 +44,9 @@ var logger = factory.CreateLogger("mainstay-manager");
 // systemd counts from the start of the process, and the ring may keep this manager waiting for any time.
 using var waiting = new CancellationTokenSource();
 _ = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?.RunAsync(() => Task.CompletedTask, waiting.Token);
+
+// The mark of a postponed sbd is gone once the readiness is announced, so it is read first.
+_ = SbdDaemon.IsPostponed;
 var readiness = new ServiceReadiness(TimeProvider.System);
 if (NotifySocket.FindAddress(Environment.GetEnvironmentVariable) is { } systemd) _ = readiness.AnnounceAsync(systemd);
 

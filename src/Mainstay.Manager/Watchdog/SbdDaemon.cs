@@ -9,6 +9,8 @@ internal static class SbdDaemon
     private const string PostponedMark = "/run/mainstay/sbd-postponed";
     private const string Units = "/etc/systemd/system";
 
+    private static bool? s_isPostponed;
+
     public static bool IsRunning => ProcessId is not null;
 
     /// <summary>It starts with the cluster: the device has to be left to it.</summary>
@@ -16,7 +18,8 @@ internal static class SbdDaemon
         && Directory.EnumerateDirectories(Units).Any(folder => LeadsToFile(Path.Combine(folder, "sbd.service")));
 
     /// <summary>Whether systemd has left sbd out because this manager replaces one that ran without it.</summary>
-    public static bool IsPostponed => File.Exists(PostponedMark);
+    /// <remarks>The first answer is kept, because the unit removes the mark when the manager counts as started.</remarks>
+    public static bool IsPostponed => s_isPostponed ??= File.Exists(PostponedMark);
 
     private static int? ProcessId
     {

@@ -34,6 +34,7 @@ internal sealed class SbdGuard
         _absence = _lastSeen;
         _hasMissedStart = _absence == SbdAbsence.WithDisks && !isPostponed;
         if (_hasMissedStart) logger.Broken("sbd", $"This node starts no resource, because {Reason}");
+        else if (_absence == SbdAbsence.WithDisks) logger.Degraded("sbd", Reason);
     }
 
     /// <summary>The failure to report in the place of an action; null if the action may run. This reads no file.</summary>
