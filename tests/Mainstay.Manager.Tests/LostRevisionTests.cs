@@ -67,6 +67,17 @@ public sealed class LostRevisionTests : IDisposable
         Assert.InRange(File.ReadLines(_folder["cib/revision-00000003.cib"]).First().Length, 0, 500);
     }
 
+    [Theory]
+    [InlineData(4, 1)]
+    [InlineData(5, 0)]
+    public void A_change_under_an_earlier_release_is_a_fork_if_the_adopted_history_began_before_it(int since, int forks)
+    {
+        Assert.Null(_store.Write(Revision(s_own.Add(Mark("aa", 5))) with { Ancestry = null }));
+        var adopted = Ancestry.Unknown(new CibVersion(0, since, 0)).Add(Mark("bb", 6));
+        Assert.Null(_store.Write(Revision(adopted)));
+        Assert.Equal(forks, _store.Forks.All.Count);
+    }
+
     [Fact]
     public void A_promise_never_takes_the_disk_back_to_an_earlier_revision()
     {
