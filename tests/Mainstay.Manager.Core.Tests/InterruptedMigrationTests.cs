@@ -78,6 +78,44 @@ public sealed class InterruptedMigrationTests
         Assert.Empty(ManagerSimulation.Run(seed, scenario, trace: null, isLogging: false).Violations);
     }
 
+    /// <summary>The target hangs during the migration, and joins after every manager that knew of it has lost its state.</summary>
+    [Fact]
+    public void A_storm_that_erases_every_record_of_a_migration_starts_no_second_copy()
+    {
+        const ulong Seed = 9200033;
+        var scenario = ManagerScenario.Draw(Seed, ManagerProfile.Storm, nodes: 0, TimeSpan.FromSeconds(600));
+        Assert.Empty(ManagerSimulation.Run(Seed, scenario, trace: null, isLogging: false).Violations);
+    }
+
+    [Theory]
+    [InlineData(1, 2, 3)]
+    [InlineData(2, 3, 1)]
+    [InlineData(3, 1, 2)]
+    public void A_service_that_arrived_without_a_record_is_found_before_any_start(int first, int second, int third)
+    {
+        _cluster[3].Agents.DurationMs = 2000;
+        Standby("node3");
+        _cluster.RunFor(500);
+        _cluster.Nodes.ForEach(node => node.StopRing());
+        _cluster.RunFor(3000);
+        Assert.Equal(["node2"], _cluster.Where("vm"));
+
+        Lose("restart", _cluster[3]);
+        _cluster[first].StartRing();
+        _cluster.RunFor(5000);
+
+        // A target that comes back alone finds the service, and stops it for lack of quorum.
+        var isTargetAlone = first == 2;
+        Assert.Equal(!isTargetAlone, _cluster[2].Agents.IsActive("vm"));
+        _cluster[second].StartRing();
+        _cluster[third].StartRing();
+        _cluster.RunFor(60_000);
+
+        Assert.Empty(_cluster.Violations);
+        Assert.Single(_cluster.Where("vm"));
+        Assert.Equal(isTargetAlone ? 2 : 1, _cluster.Nodes.SelectMany(each => each.Agents.History).Count(call => call == "start vm"));
+    }
+
     private void Lose(string loss, SimNode node)
     {
         if (loss == "power") node.PowerOff();

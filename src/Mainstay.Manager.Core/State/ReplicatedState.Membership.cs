@@ -67,6 +67,11 @@ internal sealed partial class ReplicatedState
 
         foreach (var command in since) Repeat(command, newcomers, effects);
         newcomers.ForEach(DoubtMigrationsTo);
+        if (newcomers.Count > 0 && hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol))
+        {
+            UnrecordedArrivals.ForgetStopped(this, _configuration.Section("resources"), _configuration.Section("rsc_defaults"));
+        }
+
         foreach (var id in present)
         {
             if (!Data.MemberOrder.Contains(id)) Data.MemberOrder.Add(id);

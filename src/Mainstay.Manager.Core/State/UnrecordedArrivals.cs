@@ -1,0 +1,99 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// A live migration puts a service on its target before any action runs there, so the target's history still says "stopped". The
+/// record of the migration can be lost with the source's manager or with a state that is given up. After nodes have joined, the
+/// members are therefore probed again for each migratable resource that seems to run on none of them.
+/// </summary>
+internal static class UnrecordedArrivals
+{
+    /// <summary>Erases the histories that may be out of date, so that the next plan probes before it starts the resource.</summary>
+    public static void ForgetStopped(ReplicatedState state, XElement? resources, XElement? defaults)
+    {
+        var migratable = FindMigratable(resources, defaults);
+        if (migratable.Count == 0) return;
+        var busy = state.Data.InFlight.Values
+            .Where(action => action.Task != "monitor")
+            .Select(action => action.ResourceId)
+            .ToHashSet(StringComparer.Ordinal);
+        var membersByResource = state.Data.Nodes.Values
+            .Where(node => node.IsMember)
+            .SelectMany(node => node.History.Keys, (node, resource) => (Node: node, Resource: resource))
+            .Where(pair => migratable.Contains(InstanceName.Base(pair.Resource)) && !busy.Contains(pair.Resource))
+            .ToLookup(pair => pair.Resource, pair => pair.Node, StringComparer.Ordinal);
+        foreach (var members in membersByResource)
+        {
+            var resource = members.Key;
+            if (!members.All(node => LocalRest.IsStopped(node.History[resource]))) continue;
+
+            // The scheduler needs both histories to recover a migration that is on record.
+            var ends = state.Data.Nodes.Values.SelectMany(source => UnfinishedEnds(state, source, resource)).ToList();
+            foreach (var node in members.Except(ends))
+            {
+                if (CanForget(node, node.History[resource])) node.History.Remove(resource);
+            }
+        }
+    }
+
+    /// <summary>
+    /// The executor keeps its history when the state's is erased. The new probe replaces the stop that ended a migration from this
+    /// node, which would make that migration look unfinished at the next join.
+    /// </summary>
+    public static void ForgetDeparture(NodeRecord own, ResultCommand result)
+    {
+        if (result.Record is not { Operation: "monitor", IntervalMs: 0 }) return;
+        if (ReplicatedState.EntryOf(own, result.ResourceId, "migrate_to") is not { } departure) return;
+        if (ReplicatedState.EntryOf(own, result.ResourceId, "last") is { Operation: "stop" } stop && stop.CallId > departure.CallId)
+        {
+            own.History[result.ResourceId].Entries.Remove(departure.Id);
+        }
+    }
+
+    /// <summary>A node that shuts down is not probed, and failures and shutdown locks must go on deciding the placement.</summary>
+    private static bool CanForget(NodeRecord node, ResourceHistory history) =>
+        node is { Remote: null, IsShuttingDown: false }
+        && history is { IsConnection: false, ShutdownLock: null or 0, Class: not "stonith" }
+        && !history.Entries.Values.Any(IsFailure);
+
+    private static bool IsFailure(OperationRecord entry) =>
+        ReplicatedState.IsFailed(entry) && entry is not { Operation: "monitor", IntervalMs: 0, Status: 0, ExitCode: 0 or 7 };
+
+    private static IEnumerable<NodeRecord> UnfinishedEnds(ReplicatedState state, NodeRecord source, string resource)
+    {
+        var open = source.OpenMigrations?.GetValueOrDefault(resource);
+        var departure = ReplicatedState.EntryOf(source, resource, "migrate_to");
+        var name = open?.Attribute("CRM_meta_migrate_target") ?? departure?.MigrateTarget;
+        if (name is null || state.FindNode(name) is not { IsMember: true } target) return [];
+        if (!target.History.TryGetValue(resource, out var history)) return [];
+        var isUnfinished = open is not null || history.Entries.Values.All(entry => entry.LastChange < departure?.LastChange);
+        return isUnfinished ? [source, target] : [];
+    }
+
+    /// <summary>Rules and precedence are ignored, because a resource too many only costs a probe.</summary>
+    private static HashSet<string> FindMigratable(XElement? resources, XElement? defaults)
+    {
+        var settings = (resources?.Descendants("nvpair") ?? [])
+            .Concat(defaults?.Descendants("nvpair") ?? [])
+            .Where(pair => (string?)pair.Attribute("name") == "allow-migrate" && CibBoolean.IsTrue((string?)pair.Attribute("value")))
+            .ToList();
+        if (resources is null || settings.Count == 0) return [];
+        var ids = settings.SelectMany(pair => new[] { pair.Id(), pair.Parent?.Id() }).OfType<string>().ToHashSet(StringComparer.Ordinal);
+
+        bool Allows(XElement? owner) => owner is not null && owner.Elements("meta_attributes")
+            .DescendantsAndSelf()
+            .Any(element => ids.Contains((string?)element.Attribute("id-ref") ?? element.Id() ?? ""));
+
+        var isDefault = Allows(defaults);
+        var templates = resources.Elements("template").Where(Allows).Select(template => template.Id()).ToHashSet(StringComparer.Ordinal);
+        return resources.Descendants("primitive")
+            .Where(primitive => isDefault
+                || templates.Contains((string?)primitive.Attribute("template"))
+                || primitive.AncestorsAndSelf().TakeWhile(owner => owner != resources).Any(Allows))
+            .Select(primitive => primitive.Id())
+            .OfType<string>()
+            .ToHashSet(StringComparer.Ordinal);
+    }
+}
