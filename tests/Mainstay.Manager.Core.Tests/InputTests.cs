@@ -11,7 +11,11 @@ public sealed class InputTests
         var methods = typeof(ManagerCore).GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
             .Where(method => method.Name != nameof(ManagerCore.Handle) && method.GetParameters().Any(p => p.ParameterType == typeof(CoreOutbox)))
             .Select(method => method.Name.Replace("Handle", "", StringComparison.Ordinal) + "Input");
-        var records = typeof(CoreInput).Assembly.GetTypes().Where(type => type.BaseType == typeof(CoreInput)).Select(type => type.Name);
+
+        // An unreadable input only stands in a recording, and never reaches the core.
+        var records = typeof(CoreInput).Assembly.GetTypes()
+            .Where(type => type.BaseType == typeof(CoreInput) && type != typeof(UnreadableInput))
+            .Select(type => type.Name);
 
         Assert.Equal(records.Order(StringComparer.Ordinal), methods.Order(StringComparer.Ordinal));
     }

@@ -16,7 +16,6 @@ public sealed class PredictionJudgeTests
     }
 
     [Theory]
-    [InlineData(88)] // A primary is reloaded.
     [InlineData(1366)] // With full nodes, a new plan in mid-transition drops the start of an instance.
     [InlineData(4085)] // An instance on a full node is promoted, so its address finds no room.
     [InlineData(5654)] // The cluster is idle although a new plan would move resources to make room.
@@ -30,6 +29,7 @@ public sealed class PredictionJudgeTests
     }
 
     [Theory]
+    [InlineData(88)] // A primary is reloaded.
     [InlineData(887)] // A level of a topology fails on the one node that cannot use its device.
     [InlineData(7120)] // The last node is lost under no-quorum-policy=ignore.
     public void A_cluster_that_was_once_judged_wrongly_has_no_surprise(int seed) =>
