@@ -1,4 +1,5 @@
 using Mainstay.Agents.Alerts;
+using Mainstay.Testing;
 
 namespace Mainstay.Agents.Tests;
 
@@ -85,6 +86,7 @@ public sealed class AlertRunnerTests : IAsyncDisposable
     }
 
     [Fact]
+    [Suite(Suite.Host)]
     public async Task Root_runs_agents_as_the_clusters_user()
     {
         Assert.SkipUnless(Environment.UserName == "root", "needs root");

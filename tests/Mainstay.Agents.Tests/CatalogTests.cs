@@ -1,3 +1,5 @@
+using Mainstay.Testing;
+
 namespace Mainstay.Agents.Tests;
 
 /// <summary>Finding agents and reading what they say of themselves (spec/agents.md sections 1 and 11).</summary>
@@ -167,6 +169,7 @@ public sealed class CatalogTests : IAsyncDisposable
     }
 
     [Fact]
+    [Suite(Suite.Host)]
     public async Task Installed_agents_describe_themselves()
     {
         Assert.SkipUnless(File.Exists("/usr/lib/ocf/resource.d/heartbeat/IPaddr2"), "the package resource-agents is not installed");

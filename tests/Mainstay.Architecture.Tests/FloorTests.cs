@@ -1,3 +1,5 @@
+using Mainstay.Testing;
+
 namespace Mainstay.Architecture.Tests;
 
 /// <summary>docs/internals/architecture.md, "Inside the command line".</summary>
@@ -8,6 +10,7 @@ public sealed class FloorTests
     private static readonly string[] s_floors = ["Tools", "Text", "Commands", "Api", ""];
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_floor_uses_only_those_below_and_no_family_of_commands_another()
     {
         var uses = (

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Mainstay.Testing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -19,6 +20,7 @@ public sealed partial class OwnershipTests
         SymbolEqualityComparer.Default);
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_property_is_changed_only_by_the_passes_that_it_names()
     {
         var changes = (

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Mainstay.Testing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -21,6 +22,7 @@ public sealed class TypeNameTests
 
     /// <summary>The public types of the client libraries are there for users.</summary>
     [Fact]
+    [Suite(Suite.Long)]
     public void No_type_is_there_for_tests_alone()
     {
         var mentioned = (

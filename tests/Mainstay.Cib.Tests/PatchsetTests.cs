@@ -1,10 +1,12 @@
 using System.Xml.Linq;
+using Mainstay.Testing;
 
 namespace Mainstay.Cib.Tests;
 
 public sealed class PatchsetTests
 {
     [Fact]
+    [Suite(Suite.Long)]
     public void Applying_the_difference_of_two_documents_to_the_first_gives_the_second()
     {
         for (var seed = 0; seed < 1500; seed++)

@@ -23,6 +23,7 @@ public sealed class ResilienceToolTests
     }
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void The_report_names_every_node_and_the_exit_status_tells_whether_services_are_lost()
     {
         var (code, output, _) = Run("resilience", "--file", Case("whitebox-fail1"));
@@ -34,6 +35,7 @@ public sealed class ResilienceToolTests
     }
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void Pairs_are_played_through_when_asked_for()
     {
         var (code, output, _) = Run("resilience", "--file", Case("whitebox-fail1"), "--pairs");
@@ -44,6 +46,7 @@ public sealed class ResilienceToolTests
     }
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void A_node_that_no_device_covers_is_not_called_safe()
     {
         Assert.SkipWhen(Repository.Shared is null, "the conformance data is not there");
@@ -58,6 +61,7 @@ public sealed class ResilienceToolTests
     }
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void Json_holds_the_same()
     {
         var (code, output, _) = Run("resilience", "--file", Case("whitebox-fail1"), "--lose", "18node1,18node2", "--output-format=json");
@@ -83,6 +87,7 @@ public sealed class ResilienceToolTests
     }
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void An_unknown_node_is_refused_with_the_nearest_name()
     {
         var (code, _, error) = Run("resilience", "--file", Case("whitebox-fail1"), "--lose", "18node-1");

@@ -30,6 +30,7 @@ public sealed class RingToolTests
     [InlineData("knet3lms", "before-split-node1", 1, "1 2 3", 5, 5, "AV AV AV", 2)]
     [InlineData("knet3lms", "split-node1", 1, "1", 5, 1, "A", 2)]
     [InlineData("knet3lms", "split-node2", 2, "2", 5, 1, "A", 2)]
+    [Suite(Suite.Recorded)]
     public void The_quorum_tools_text_is_that_of_the_recordings(
         string ring, string file, uint local, string members, uint expected, uint total, string devices, uint deviceVotes)
     {

@@ -1,3 +1,5 @@
+using Mainstay.Testing;
+
 namespace Mainstay.Knet.Tests;
 
 /// <summary>The data path allocates nothing once it is warm: a garbage collection would come when the token is due.</summary>
@@ -10,6 +12,7 @@ public sealed class AllocationTests
     [InlineData(CryptoCipher.Aes256, CryptoHash.Sha256, LinkMode.Passive)]
     [InlineData(CryptoCipher.None, CryptoHash.Sha512, LinkMode.Active)]
     [InlineData(CryptoCipher.Aes128, CryptoHash.Sha1, LinkMode.RoundRobin)]
+    [Suite(Suite.Long)]
     public void Sending_and_receiving_packets_of_any_size_allocates_nothing(CryptoCipher cipher, CryptoHash hash, LinkMode mode)
     {
         var network = new VirtualNetwork(2, 2, s => s with { Crypto = TestSettings.Crypto(cipher, hash), Mode = mode });

@@ -11,6 +11,7 @@ public sealed class BadInputTests
     [Theory]
     [InlineData("knet2plain")]
     [InlineData("knet3aes256")]
+    [Suite(Suite.Recorded)]
     public void Mutated_captures_and_random_bytes_never_throw_and_keep_memory_bounded(string name)
     {
         using var capture = GoldenCapture.Read(name);
@@ -35,6 +36,7 @@ public sealed class BadInputTests
     }
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void With_crypto_on_nothing_that_is_not_authentic_changes_state_or_is_answered()
     {
         using var capture = GoldenCapture.Read("knet3aes256");

@@ -1,4 +1,5 @@
 using Mainstay.Knet.Wire;
+using Mainstay.Testing;
 using Mainstay.Totem;
 
 namespace Mainstay.Knet.Tests;
@@ -10,6 +11,7 @@ public sealed class CaptureTests
 
     [Theory]
     [MemberData(nameof(Captures))]
+    [Suite(Suite.Recorded)]
     public void Every_packet_is_read_and_written_again_byte_for_byte(string name)
     {
         using var capture = GoldenCapture.Read(name);
@@ -26,6 +28,7 @@ public sealed class CaptureTests
     [InlineData("knet2nss")]
     [InlineData("knet2hash")]
     [InlineData("knet2rekey")]
+    [Suite(Suite.Recorded)]
     public void Every_packet_is_protected_again_byte_for_byte(string name)
     {
         using var capture = GoldenCapture.Read(name);
@@ -49,6 +52,7 @@ public sealed class CaptureTests
     [InlineData("knet2nss", 2, 1)]
     [InlineData("knet2hash", 1, 2)]
     [InlineData("knet2zlib", 2, 1)]
+    [Suite(Suite.Recorded)]
     public void The_engine_in_the_place_of_a_node_delivers_what_the_other_sent(string name, int self, int other)
     {
         using var capture = GoldenCapture.Read(name);

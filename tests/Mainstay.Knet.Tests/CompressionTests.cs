@@ -17,6 +17,7 @@ public sealed class CompressionTests
 
     [Theory]
     [MemberData(nameof(Models))]
+    [Suite(Suite.Host)]
     public void Every_model_gives_the_packet_back_and_refuses_what_is_cut_or_too_large(CompressionModel model)
     {
         Assert.SkipUnless(KnetSettings.IsAvailable(model), $"{PacketCodec.MissingLibrary(model)} is not installed");

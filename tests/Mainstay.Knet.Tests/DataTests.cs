@@ -88,6 +88,7 @@ public sealed class DataTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Every_packet_arrives_through_the_wrap_of_the_sequence_number()
     {
         const int Count = 140_000;

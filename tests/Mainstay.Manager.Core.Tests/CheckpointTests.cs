@@ -1,6 +1,7 @@
 using System.Reflection;
 using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -52,6 +53,7 @@ public sealed class CheckpointTests
     [InlineData(1UL)]
     [InlineData(2UL)]
     [InlineData(3UL)]
+    [Suite(Suite.Long)]
     public void A_core_made_from_a_checkpoint_goes_on_as_the_recorded_one_did(ulong seed)
     {
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.Storm, nodes: 3, TimeSpan.FromMinutes(3)) with
@@ -80,6 +82,7 @@ public sealed class CheckpointTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void So_does_one_that_is_connected_to_remote_nodes_and_guests()
     {
         var scenario = ManagerScenario.Draw(1, ManagerProfile.Remote, nodes: 3, TimeSpan.FromMinutes(2)) with

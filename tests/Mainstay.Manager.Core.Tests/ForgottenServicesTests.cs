@@ -1,5 +1,6 @@
 using Mainstay.Simulator;
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -217,6 +218,7 @@ public sealed class ForgottenServicesTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void The_storm_in_which_a_node_left_with_a_forgotten_service_breaks_no_rule()
     {
         const ulong Seed = 225;

@@ -1,4 +1,5 @@
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -61,6 +62,7 @@ public sealed class InterruptedMigrationTests
     [Theory]
     [InlineData(3313ul, 4)]
     [InlineData(6112ul, 23)]
+    [Suite(Suite.Long)]
     public void A_migration_is_not_mistaken_for_an_earlier_one_of_the_same_second(ulong seed, int minutes)
     {
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.Failover, nodes: 0, TimeSpan.FromMinutes(minutes));

@@ -1,6 +1,7 @@
 using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
 using Mainstay.Simulator.Manager.Checkers;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -235,6 +236,7 @@ public sealed class ManagerMutationTests
     [InlineData(nameof(ManagerMutation.GuestNodesPlanned), "CR", "REST-1")]
     [InlineData(nameof(ManagerMutation.ImpossibleUnitFailsToStop), "SH", "LIVE-1")]
     [InlineData(nameof(ManagerMutation.SkippedStartSucceeds), "SH", "LIVE-1")]
+    [Suite(Suite.Long)]
     public void What_cannot_run_leaves_the_rest_of_the_cluster_in_peace(string rule, string services, string found)
     {
         var scenario = ManagerScenario.Draw(1, ManagerProfile.Failover, nodes: 3, TimeSpan.FromMinutes(2)) with { Services = services };

@@ -1,4 +1,5 @@
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -8,6 +9,7 @@ public sealed class ManagerSimulationTests
     [Theory]
     [InlineData(ManagerProfile.Storm, 12)]
     [InlineData(ManagerProfile.Failover, 1)]
+    [Suite(Suite.Long)]
     public void Clusters_survive(ManagerProfile profile, int count)
     {
         var campaign = ManagerCampaign.Run(
@@ -30,6 +32,7 @@ public sealed class ManagerSimulationTests
     [InlineData(ManagerProfile.Storm, 3072)]
     [InlineData(ManagerProfile.Storm, 3557)]
     [InlineData(ManagerProfile.Storm, 4529)]
+    [Suite(Suite.Long)]
     public void Seeds_that_failed_once_pass(ManagerProfile profile, int seed)
     {
         // These seeds failed in clusters whose failures never expire.

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -65,6 +66,7 @@ public sealed class ManyProbesTests
     [InlineData("batch-limit", 450)]
     [InlineData("node-action-limit", 200)]
     [InlineData("node-action-limit", 50)]
+    [Suite(Suite.Long)]
     public void Everything_starts_under_another_limit_too(string option, int limit)
     {
         var cluster = Create($"<nvpair id='limit' name='{option}' value='{limit}'/>");

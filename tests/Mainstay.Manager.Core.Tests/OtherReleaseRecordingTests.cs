@@ -17,6 +17,7 @@ public sealed class OtherReleaseRecordingTests
     [Theory]
     [InlineData("005d047", 421, 216)]
     [InlineData("8adc3c2", 510, 348)]
+    [Suite(Suite.Recorded)]
     public void The_sample_of_a_release_opens_whole(string release, int inputs, int outputs)
     {
         Assert.SkipWhen(Repository.Shared is null, "../shared is not there");

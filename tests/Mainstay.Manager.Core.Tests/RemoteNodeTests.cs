@@ -1,5 +1,6 @@
 using Mainstay.Simulator.Manager;
 using Mainstay.Simulator.Manager.Checkers;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -392,6 +393,7 @@ public sealed class RemoteNodeTests
     [InlineData(7300063UL)] // A probe finds a connection that has a reconnect_interval.
     [InlineData(7300157UL)] // The machine of a guest counts as active on two nodes, and one of them is fenced.
     [InlineData(7300196UL)] // A result from a guest arrives between a refresh and the probe of its machine.
+    [Suite(Suite.Long)]
     public void Seeds_that_have_found_bugs_are_sound(ulong seed)
     {
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.Remote, nodes: 0, TimeSpan.FromMinutes(5));

@@ -1,5 +1,6 @@
 using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -62,6 +63,7 @@ public sealed class SbdDiskTests
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(4)]
+    [Suite(Suite.Long)]
     public void No_service_runs_twice_under_random_losses_of_disks_links_and_managers(int nodes)
     {
         for (var seed = 1; seed <= 20; seed++)

@@ -1,4 +1,5 @@
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -14,6 +15,7 @@ public sealed class SelfFencingSimulationTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Suite(Suite.Long)]
     public void Drawn_clusters_keep_every_rule(ulong seed)
     {
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.SelfFencing, nodes: 0, TimeSpan.FromMinutes(10));
@@ -58,6 +60,7 @@ public sealed class SelfFencingSimulationTests
         AssertFound(ManagerMutation.FencedNodeRejoins, "RES-3", Cluster(3), ManagerFault.HostPause);
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Restarted_managers_remember_that_a_lost_node_has_no_watchdog()
     {
         var setup = Cluster(3) with { Drivers = [SimDriver.Exact, SimDriver.Null, SimDriver.Exact] };

@@ -1,5 +1,6 @@
 using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -421,6 +422,7 @@ public sealed class SelfFencingTests
         (string?)cluster[1].Core.GetCib().Status!.Elements("node_state").ElementAt(id - 1).Attribute("watchdog");
 
     [Fact]
+    [Suite(Suite.Long)]
     public void No_resource_runs_twice_whatever_clocks_delays_and_managers_do()
     {
         for (var seed = 1; seed <= 60; seed++)

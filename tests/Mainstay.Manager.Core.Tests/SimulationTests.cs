@@ -1,5 +1,6 @@
 using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -11,12 +12,15 @@ namespace Mainstay.Manager.Core.Tests;
 public sealed class SimulationTests
 {
     [Fact]
+    [Suite(Suite.Long)]
     public void Clusters_of_three_survive_a_few_hundred_bad_days() => RunSeeds(1, 200, 3, new MiniPlanner());
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Clusters_with_the_real_scheduler_survive_bad_days() => RunSeeds(2001, 40, 3, new RealPlanner());
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Clusters_of_five_survive_bad_days() => RunSeeds(1001, 20, 5, new RealPlanner());
 
     [Fact]
@@ -29,6 +33,7 @@ public sealed class SimulationTests
 
     /// <summary>More seeds than a commit's worth: <c>MAINSTAY_SEEDS=FIRST,COUNT,NODES</c>.</summary>
     [Fact]
+    [Suite(Suite.Long)]
     public void As_many_seeds_as_asked_for()
     {
         var asked = Environment.GetEnvironmentVariable("MAINSTAY_SEEDS")?.Split(',').Select(int.Parse).ToArray();

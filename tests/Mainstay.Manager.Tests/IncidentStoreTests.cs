@@ -39,6 +39,7 @@ public sealed class IncidentStoreTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void The_recording_of_release_0_3_0_fills_the_store_once()
     {
         Assert.SkipWhen(Repository.Shared is null, "../shared is not there");

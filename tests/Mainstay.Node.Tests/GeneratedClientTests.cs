@@ -86,6 +86,7 @@ public sealed class GeneratedClientTests : IAsyncLifetime
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task It_builds_changes_and_removes_a_web_group_and_its_second_run_changes_nothing()
     {
         var plan = await _client.PutGroupAsync("web", WebGroup(), dryRun: true, cancellationToken: Cancellation);

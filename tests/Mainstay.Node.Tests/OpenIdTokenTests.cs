@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Mainstay.Api;
+using Mainstay.Testing;
 using Microsoft.Extensions.Time.Testing;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
@@ -48,6 +49,7 @@ public sealed class OpenIdTokenTests : IDisposable
     [InlineData("nonce", "other")]
     [InlineData("nonce", null)]
     [InlineData("exp", null)]
+    [Suite(Suite.Long)]
     public async Task A_token_with_a_wrong_or_missing_claim_is_refused(string claim, string? value)
     {
         var token = Signed(Payload(claim, value), _key);

@@ -2,6 +2,7 @@ using System.Net;
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Mainstay.Node.Tests;
@@ -137,6 +138,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Callers))]
+    [Suite(Suite.Long)]
     public async Task Each_route_lets_in_exactly_its_callers_and_audits_changes_and_refusals(string caller)
     {
         _node.HasAcls = caller == "limited";

@@ -10,6 +10,7 @@ public sealed class CaptureTests
     [Theory]
     [InlineData("knet2qdev")]
     [InlineData("knet3lms")]
+    [Suite(Suite.Recorded)]
     public void The_handshake_is_the_same_to_the_byte_and_each_ring_gets_the_same_vote(string name)
     {
         var arbiter = new Arbiter(new() { Tls = QnetTls.Unsupported });

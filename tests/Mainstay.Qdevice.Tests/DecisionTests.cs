@@ -1,6 +1,7 @@
 using Mainstay.Qnetd.Arbitration;
 using Mainstay.Qnetd.Voting;
 using Mainstay.Qnetd.Wire;
+using Mainstay.Testing;
 
 namespace Mainstay.Qdevice.Tests;
 
@@ -82,6 +83,7 @@ public sealed class DecisionTests
     public void A_wrong_setting_is_named(string changes, string problem) => Assert.Contains(problem, Assert.Single(Wired.Settings(1, 2, changes).Problems));
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Damaged_sessions_of_another_cluster_change_no_vote()
     {
         var (wired, random, ring) = (new Wired(), new Random(1), new QnetRing(1, 1));

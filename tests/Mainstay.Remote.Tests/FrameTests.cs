@@ -17,6 +17,7 @@ public sealed class FrameTests
     [InlineData("start-3.0.0")]
     [InlineData("promote-2.1.5")]
     [InlineData("shutdown-3.0.0-under-2.1.5")]
+    [Suite(Suite.Recorded)]
     public void Recorded_frames_are_read_and_their_headers_are_written_alike(string conversation)
     {
         var frames = 0;
@@ -99,6 +100,7 @@ public sealed class FrameTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Damaged_frames_give_a_document_that_can_be_read_and_written_or_a_refusal()
     {
         byte[][] samples = [Frame(ExecutorMessages.Execute(Action()).ToString()), Frame(ExecutorMessages.Result(Result("x")).ToString())];

@@ -5,6 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Xml.Linq;
 using Mainstay.Client;
 using Mainstay.RemoteProtocol;
+using Mainstay.Testing;
 
 namespace Mainstay.Remote.Tests;
 
@@ -50,6 +51,7 @@ public sealed class RemoteDaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_client_that_does_not_read_loses_only_its_own_connection()
     {
         using var daemon = new DaemonUnderTest();
@@ -124,6 +126,7 @@ public sealed class RemoteDaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Host)]
     public async Task As_the_first_process_of_a_container_the_daemon_loses_no_result_and_stops_in_order()
     {
         string[] launcher = ["unshare", "--pid", "--mount-proc", "--kill-child"];

@@ -1,3 +1,5 @@
+using Mainstay.Testing;
+
 namespace Mainstay.Ring.Core.Tests;
 
 /// <summary>The hot path allocates nothing: a message in, around the ring, out to a client.</summary>
@@ -8,6 +10,7 @@ public sealed class AllocationTests
     [InlineData(10_000, 13_000, 500)]
     [InlineData(100_000, 30_000, 100)]
     [InlineData(1_000_000, 60_000, 20)]
+    [Suite(Suite.Long)]
     public void A_node_alone_sends_and_delivers_without_allocating(int size, int steps, int expected)
     {
         var ring = new VirtualRing([1]);

@@ -17,6 +17,7 @@ public sealed class ChatSampleTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Two_who_chat_on_two_nodes_read_the_same_lines()
     {
         using var cluster = new DaemonCluster(2);

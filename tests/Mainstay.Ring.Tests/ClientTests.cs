@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
 using Mainstay.Ring.Client;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -18,6 +19,7 @@ public sealed class ClientTests
     [InlineData("uidgid {\n    uid: 4000001\n}\n", true)]
     [InlineData("uidgid {\n    gid: 4000002\n}\n", true)]
     [InlineData("uidgid {\n    uid: 4000002\n    gid: 4000001\n}\n", false)]
+    [Suite(Suite.Host)]
     public async Task Only_users_and_groups_of_uidgid_are_admitted_besides_root_and_the_daemons_own(string sections, bool isAdmitted)
     {
         Assert.SkipUnless(RawClient.CanBeSomebodyElse, "only root can connect as somebody else");
@@ -34,6 +36,7 @@ public sealed class ClientTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Connections_without_end_neither_end_a_daemon_with_few_descriptors_nor_shut_others_out_for_good()
     {
         using var cluster = new DaemonCluster(1);
@@ -90,6 +93,7 @@ public sealed class ClientTests
     }
 
     [Fact]
+    [Suite(Suite.Host)]
     public async Task A_file_in_uidgid_d_admits_from_the_next_reload_on_until_it_is_gone()
     {
         Assert.SkipUnless(RawClient.CanBeSomebodyElse, "only root can connect as somebody else");
@@ -113,6 +117,7 @@ public sealed class ClientTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_client_that_does_not_read_is_dropped_at_its_bound_and_the_others_lose_nothing()
     {
         using var cluster = new DaemonCluster(2, totem: "    netmtu: 9000\n");
@@ -148,6 +153,7 @@ public sealed class ClientTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_client_that_sends_more_than_it_reads_is_made_to_wait_and_loses_nothing()
     {
         const int StandingStill = 50;
@@ -203,6 +209,7 @@ public sealed class ClientTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Requests_of_every_kind_with_rubbish_in_them_never_end_the_daemon()
     {
         const int Rounds = 40;

@@ -1,5 +1,6 @@
 using Mainstay.Ring.Client;
 using Mainstay.Ring.Client.Corosync;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -7,6 +8,7 @@ namespace Mainstay.Ring.Tests;
 public sealed class CorosyncRingTests
 {
     [Fact]
+    [Suite(Suite.Host)]
     public async Task Without_a_running_Corosync_or_its_libraries_the_refusal_says_what_to_do()
     {
         Assert.SkipWhen(File.Exists("/run/corosync.pid"), "a Corosync runs on this host");

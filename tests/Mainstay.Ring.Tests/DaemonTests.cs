@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Mainstay.Ring.Client;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -95,6 +96,7 @@ public sealed class DaemonTests
 
     /// <summary>A node that stands alone must not become quorate because somebody damaged its file.</summary>
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_reload_without_the_quorum_section_or_with_another_transport_leaves_both_as_they_run()
     {
         using var cluster = new DaemonCluster(2);
@@ -120,6 +122,7 @@ public sealed class DaemonTests
     [Theory]
     [InlineData("    max_messages: 100000\n", "corosync.conf:6: error: totem.max_messages is 100000")]
     [InlineData("    window_size: 100000\n", "corosync.conf:6: error: totem.window_size is 100000")]
+    [Suite(Suite.Long)]
     public async Task What_the_protocol_refuses_is_refused_by_check_start_and_reload_with_its_line(string totem, string expected)
     {
         using var cluster = new DaemonCluster(1);
@@ -140,6 +143,7 @@ public sealed class DaemonTests
 
     /// <summary>Two sites whose hosts have the same short names.</summary>
     [Fact]
+    [Suite(Suite.Host)]
     public async Task A_host_is_the_node_that_has_its_whole_name()
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a host another name");
@@ -256,6 +260,7 @@ public sealed class DaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Rubbish_on_the_socket_ends_that_client_only()
     {
         using var cluster = new DaemonCluster(1);

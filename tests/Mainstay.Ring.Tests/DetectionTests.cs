@@ -1,6 +1,7 @@
 using Mainstay.Knet;
 using Mainstay.Ring.Client;
 using Mainstay.Ring.Links;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -13,6 +14,7 @@ public sealed class DetectionTests
     [InlineData("udpu", 1, "")]
     [InlineData("knet", 1, "")]
     [InlineData("knet", 2, "    crypto_cipher: aes256\n    crypto_hash: sha256\n")]
+    [Suite(Suite.Long)]
     public async Task A_host_that_refuses_packets_is_lost_after_the_tolerated_pause(string transport, int links, string totem)
     {
         using var cluster = new DaemonCluster(3);

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -17,6 +18,7 @@ public sealed class DuplicateNodeIdTests
     [Theory]
     [InlineData("udpu")]
     [InlineData("udp")]
+    [Suite(Suite.Long)]
     public async Task It_is_told_with_its_address_and_does_not_disturb_the_ring(string transport)
     {
         using var cluster = new DaemonCluster(2);

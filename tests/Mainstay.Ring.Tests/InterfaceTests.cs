@@ -71,6 +71,7 @@ public sealed class InterfaceTests
     }
 
     [Fact]
+    [Suite(Suite.Host)]
     public void The_kernel_tells_of_the_loopback_interface()
     {
         using var watch = new InterfaceWatch();

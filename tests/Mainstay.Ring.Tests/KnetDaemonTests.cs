@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Mainstay.Ring.Client;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -14,6 +15,7 @@ public sealed class KnetDaemonTests
     [InlineData("")]
     [InlineData("    crypto_cipher: aes256\n    crypto_hash: sha256\n")]
     [InlineData("    crypto_cipher: none\n    crypto_hash: sha512\n    link_mode: rr\n    knet_compression_model: zlib\n")]
+    [Suite(Suite.Long)]
     public async Task Three_nodes_exchange_messages_of_all_sizes(string totem)
     {
         using var cluster = new DaemonCluster(3);
@@ -44,6 +46,7 @@ public sealed class KnetDaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Keys_change_at_run_time_without_losing_the_ring()
     {
         using var cluster = new DaemonCluster(2);
@@ -77,6 +80,7 @@ public sealed class KnetDaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_change_of_keys_that_goes_round_the_ring_costs_no_packet()
     {
         const int Nodes = 3;
@@ -103,6 +107,7 @@ public sealed class KnetDaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_node_with_another_key_stays_outside_and_both_sides_say_why()
     {
         using var cluster = new DaemonCluster(2);
@@ -119,6 +124,7 @@ public sealed class KnetDaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_link_can_be_added_and_removed_by_reload_while_the_ring_stands()
     {
         using var cluster = new DaemonCluster(2);
@@ -140,6 +146,7 @@ public sealed class KnetDaemonTests
     [InlineData("    crypto_cipher: aes256\n", "corosync.conf:6: error: crypto_cipher requires crypto_hash")]
     [InlineData("    crypto_hash: sha1\n    keyfile: /nonexistent\n", "corosync.conf:7: error: Could not open the key file")]
     [InlineData("    interface {\n        knet_transport: sctp\n    }\n", "corosync.conf:7: error: knet_transport sctp is not supported")]
+    [Suite(Suite.Long)]
     public async Task Knet_options_that_cannot_work_are_refused_with_their_line(string totem, string expected)
     {
         using var cluster = new DaemonCluster(1);
@@ -158,6 +165,7 @@ public sealed class KnetDaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task An_illegal_change_of_a_link_is_refused_whole()
     {
         using var cluster = new DaemonCluster(2);
@@ -174,6 +182,7 @@ public sealed class KnetDaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Rubbish_on_the_port_does_no_harm()
     {
         using var cluster = new DaemonCluster(1);

@@ -1,4 +1,5 @@
 using Mainstay.Ring.Core.Configuration;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -47,6 +48,7 @@ public sealed class LogTests : IDisposable
     [Theory]
     [InlineData("/dev/full", "No space left on device")]
     [InlineData("/nowhere/ring.log", "No such file or directory")]
+    [Suite(Suite.Long)]
     public async Task A_log_file_that_takes_nothing_is_told_once_and_the_other_targets_get_everything(string file, string reason)
     {
         using var cluster = new DaemonCluster(1);

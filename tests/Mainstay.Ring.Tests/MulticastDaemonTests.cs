@@ -1,5 +1,6 @@
 using System.Text;
 using Mainstay.Ring.Client;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -11,6 +12,7 @@ public sealed class MulticastDaemonTests
     [Theory]
     [InlineData("")]
     [InlineData("    interface {\n        mcastaddr: 239.255.77.1\n        mcastport: 5505\n        ttl: 0\n    }\n")]
+    [Suite(Suite.Long)]
     public async Task Three_nodes_agree_on_one_order(string totem)
     {
         using var cluster = new DaemonCluster(3);

@@ -1,5 +1,6 @@
 using System.Net;
 using Mainstay.Platform;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -14,6 +15,7 @@ public sealed class NameResolutionTests
 
     /// <summary>The platform's own resolver adds every interface's address to the host's own name.</summary>
     [Fact]
+    [Suite(Suite.Host)]
     public void The_own_name_has_the_addresses_that_the_hosts_file_gives_it()
     {
         var given = File.ReadLines("/etc/hosts")

@@ -1,4 +1,5 @@
 using Mainstay.Ring.Client;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -10,6 +11,7 @@ public sealed class ReconnectTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task It_joins_again_and_again()
     {
         using var cluster = new DaemonCluster(2);

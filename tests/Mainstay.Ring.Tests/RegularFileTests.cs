@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Mainstay.Ring.Client;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -62,6 +63,7 @@ public sealed partial class RegularFileTests : IDisposable
     [InlineData("pipe", "it is a named pipe, not a regular file")]
     [InlineData("folder", "it is a directory, not a regular file")]
     [InlineData("/dev/zero", "it is a character device, not a regular file")]
+    [Suite(Suite.Long)]
     public async Task A_key_file_that_is_none_is_refused_at_start_and_at_reload(string what, string reason)
     {
         using var cluster = new DaemonCluster(1);
@@ -88,6 +90,7 @@ public sealed partial class RegularFileTests : IDisposable
     [InlineData("pipe", "it is a named pipe, not a regular file")]
     [InlineData("folder", "it is a directory, not a regular file")]
     [InlineData("/dev/zero", "it is a character device, not a regular file")]
+    [Suite(Suite.Long)]
     public async Task A_configuration_that_is_no_file_is_refused_at_start_and_at_reload(string what, string reason)
     {
         using var cluster = new DaemonCluster(1);
@@ -106,6 +109,7 @@ public sealed partial class RegularFileTests : IDisposable
 
     // As the reference: what is no regular file in that folder does not count, a link to nowhere refuses the configuration.
     [Fact]
+    [Suite(Suite.Long)]
     public async Task In_the_folder_of_users_pipes_do_not_count_and_a_link_to_nowhere_is_refused()
     {
         using var cluster = new DaemonCluster(1);

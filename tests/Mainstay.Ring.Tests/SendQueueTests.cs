@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Mainstay.Ring.Links;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -38,6 +39,7 @@ public sealed class SendQueueTests
     [InlineData(1400, 3000)]
     [InlineData(40_000, 5)]
     [InlineData(65_507, 3)]
+    [Suite(Suite.Long)]
     public void Nothing_is_lost_at_the_limits_of_a_packet_and_of_a_call(int size, int count)
     {
         var kernel = new SendingKernel();

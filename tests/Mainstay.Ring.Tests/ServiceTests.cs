@@ -1,5 +1,6 @@
 using System.Text;
 using Mainstay.Ring.Client;
+using Mainstay.Testing;
 using Mainstay.Totem;
 
 namespace Mainstay.Ring.Tests;
@@ -10,6 +11,7 @@ public sealed class ServiceTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task The_map_shows_the_file_the_members_and_what_programs_put_there()
     {
         using var cluster = new DaemonCluster(1);
@@ -39,6 +41,7 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Trackers_hear_of_changes_by_other_clients_and_by_the_daemon()
     {
         using var cluster = new DaemonCluster(1);
@@ -126,6 +129,7 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Messages_that_are_sent_together_arrive_in_order_and_share_packets()
     {
         const int Count = 300;
@@ -151,6 +155,7 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Votes_links_and_groups_are_told()
     {
         using var cluster = new DaemonCluster(2);
@@ -178,6 +183,7 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_device_registers_polls_and_decides()
     {
         using var cluster = new DaemonCluster(2,
@@ -204,6 +210,7 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_reload_is_answered_with_what_became_of_it()
     {
         using var cluster = new DaemonCluster(1);
@@ -225,6 +232,7 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_shutdown_can_be_forbidden_by_a_watcher_and_forced()
     {
         using var cluster = new DaemonCluster(1);
@@ -246,6 +254,7 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_second_shutdown_request_of_a_client_is_busy_and_the_first_one_is_answered_all_the_same()
     {
         using var cluster = new DaemonCluster(1);
@@ -264,6 +273,7 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_message_of_megabytes_arrives_whole_between_others()
     {
         using var cluster = new DaemonCluster(1);

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Mainstay.Ring.Client;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -99,6 +100,7 @@ public sealed partial class StorageTests
     /// node, and every further start says why it does not take part.
     /// </summary>
     [Fact]
+    [Suite(Suite.Long)]
     public async Task A_ring_whose_id_cannot_be_stored_is_not_formed()
     {
         using var cluster = new DaemonCluster(2);

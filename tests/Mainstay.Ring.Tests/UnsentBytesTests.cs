@@ -1,3 +1,5 @@
+using Mainstay.Testing;
+
 namespace Mainstay.Ring.Tests;
 
 /// <summary>What waits for a client: a stream of bytes in chunks of memory that are used again.</summary>
@@ -10,6 +12,7 @@ public sealed class UnsentBytesTests
     [InlineData(ChunkPool.ChunkSize)]
     [InlineData(ChunkPool.ChunkSize + 1)]
     [InlineData(5 * ChunkPool.ChunkSize)]
+    [Suite(Suite.Long)]
     public void Bytes_come_out_as_they_went_in_whatever_the_pieces(int piece)
     {
         var unsent = new UnsentBytes(new ChunkPool());

@@ -1,4 +1,5 @@
 using Mainstay.Ring.Client;
+using Mainstay.Testing;
 
 namespace Mainstay.Ring.Tests;
 
@@ -11,6 +12,7 @@ public sealed class VoteLimitTests
 
     /// <summary>One of two nodes: without quorum there is no other reason to refuse a number.</summary>
     [Fact]
+    [Suite(Suite.Long)]
     public async Task More_votes_than_a_sum_has_room_for_are_refused()
     {
         using var cluster = new DaemonCluster(2);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Mainstay.Scheduler.Tests.Properties;
+using Mainstay.Testing;
 
 namespace Mainstay.Scheduler.Tests;
 
@@ -12,9 +13,11 @@ public sealed class MergeSummaryTests
     private const uint Seeds = 400;
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Sums_of_colocations_give_the_scores_of_following_each() => Compare(Random);
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Sums_of_loops_give_the_scores_of_following_each() => Compare(Loop);
 
     private static void Compare(Func<uint, TestCluster> make)
@@ -67,6 +70,7 @@ public sealed class MergeSummaryTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Sums_of_running_loops_with_branches_give_the_scores_of_following_each() => Compare(seed =>
     {
         var random = new Sequence(seed);

@@ -1,9 +1,12 @@
+using Mainstay.Testing;
+
 namespace Mainstay.Scheduler.Tests;
 
 /// <summary>A table that shares its entries must behave like one that has its own, and must stay small.</summary>
 public sealed class NodeTableTests
 {
     [Fact]
+    [Suite(Suite.Long)]
     public void A_shared_table_agrees_with_a_full_one_and_leaves_its_siblings_alone()
     {
         var state = StateWith(nodes: 40);

@@ -1,3 +1,5 @@
+using Mainstay.Testing;
+
 namespace Mainstay.Scheduler.Tests;
 
 /// <summary>What a plan costs, counted in steps: no clock is asked, so that the numbers are the same everywhere.</summary>
@@ -88,6 +90,7 @@ public sealed class WorkTests
     [InlineData(Link.WithPreviousIfPossible, false)]
     [InlineData(Link.WithAndAfterPrevious, true)]
     [InlineData(Link.WithPreviousAfterNext, false)]
+    [Suite(Suite.Long)]
     public void A_chain_of_ten_thousand_needs_no_deep_stack(Link link, bool isBlocked)
     {
         const int Length = 10_000;

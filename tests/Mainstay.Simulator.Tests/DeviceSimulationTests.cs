@@ -1,4 +1,5 @@
 using Mainstay.Simulator.Arbitration;
+using Mainstay.Testing;
 
 namespace Mainstay.Simulator.Tests;
 
@@ -8,12 +9,14 @@ public sealed class DeviceSimulationTests
     private static IEnumerable<ulong> Seeds => Enumerable.Range(1, 200).Select(seed => (ulong)seed);
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Never_two_sides_and_at_last_one() => Assert.All(Seeds, seed => Assert.Null(new DeviceSimulation(seed).Run()));
 
     [Theory]
     [InlineData("test", true)]
     [InlineData("2nodelms", false)]
     [InlineData("ffsplit", false)]
+    [Suite(Suite.Long)]
     public void An_arbiter_that_is_careless_or_forgets_is_found_out(string algorithm, bool hasDisk) =>
         Assert.Contains(Seeds, seed => new DeviceSimulation(seed, algorithm, hasDisk: hasDisk).Run()?.Contains("two sides") == true);
 

@@ -1,10 +1,12 @@
 using Mainstay.Simulator.Predictions;
+using Mainstay.Testing;
 
 namespace Mainstay.Simulator.Tests;
 
 public sealed class PredictionJudgeTests
 {
     [Fact]
+    [Suite(Suite.Long)]
     public void Predictions_come_true_and_few_of_them_are_doubts()
     {
         var verdicts = Seeds(1, count: 20).Select(comparison => comparison.Verdict).ToList();
@@ -20,6 +22,7 @@ public sealed class PredictionJudgeTests
     [InlineData(4085)] // An instance on a full node is promoted, so its address finds no room.
     [InlineData(5654)] // The cluster is idle although a new plan would move resources to make room.
     [InlineData(7829)] // After a loss, a newly started instance on a full node is promoted.
+    [Suite(Suite.Long)]
     public void A_cluster_that_was_once_called_safe_wrongly_gets_a_doubt(int seed)
     {
         var verdicts = Seeds(seed, count: 1).Select(comparison => comparison.Verdict).ToList();
@@ -38,6 +41,7 @@ public sealed class PredictionJudgeTests
             comparison => comparison.Verdict is PredictionVerdict.FalseSafe or PredictionVerdict.IncompleteAlarm);
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Full_nodes_give_no_false_safe_and_few_doubts()
     {
         var verdicts = Enumerable.Range(70, 10)

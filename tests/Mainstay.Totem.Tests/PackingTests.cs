@@ -1,5 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
+using Mainstay.Testing;
 using Mainstay.Totem.Wire;
 
 namespace Mainstay.Totem.Tests;
@@ -9,6 +10,7 @@ public sealed class PackingTests
     private const int PacketSizeMax = 1410;
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Any_sequence_of_messages_comes_out_as_it_went_in() =>
         Prop.ForAll(
             Gen.Choose(0, 9000).Zip(Gen.Choose(0, 3)).ListOf().ToArbitrary(),

@@ -17,6 +17,7 @@ public sealed class ExplanationLanguageTests
     private static readonly string[] s_freeTexts = ["exitReason", "command", "nodes"];
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void No_english_is_left_in_the_explanations_of_the_schedulers_cases()
     {
         var files = Directory.GetFiles(Repository.SharedPath("cases", "scheduler", "xml"))

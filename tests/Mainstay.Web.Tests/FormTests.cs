@@ -22,6 +22,7 @@ public sealed class FormTests : IDisposable
     [InlineData("mariadb", Disk + "|address=192.0.2.10/24|datadir=/srv/my data/mysql", "mariadb-files mariadb-address mariadb-server")]
     [InlineData("fencing", "id=bmc|node=n1|parameter:ip=192.0.2.1|parameter:password=a b", "bmc")]
     [InlineData("fencing", "id=pdu|kind=fence_apc_snmp|targets=n1:3 n2|parameter:ip=192.0.2.1", "pdu")]
+    [Suite(Suite.Host)]
     public async Task A_wizard_and_its_file_make_the_same(string wizard, string answers, string started)
     {
         SkipWithoutAgents();
@@ -42,6 +43,7 @@ public sealed class FormTests : IDisposable
     [InlineData("web", "address=10.77.0.100/24|server=nginx")]
     [InlineData("filesystem", "device=none|directory=/srv/my data|fstype=tmpfs")]
     [InlineData("database", "address=10.77.0.101/24|programs=/usr/lib/postgresql/15/bin")]
+    [Suite(Suite.Host)]
     public async Task The_files_that_the_lab_starts_are_the_wizards(string wizard, string answers)
     {
         SkipWithoutAgents();
@@ -87,6 +89,7 @@ public sealed class FormTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Host)]
     public async Task The_parameters_that_a_kind_of_device_asks_for_are_its_agents()
     {
         SkipWithoutAgents();

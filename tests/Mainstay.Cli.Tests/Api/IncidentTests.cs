@@ -63,6 +63,7 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void The_sample_of_release_0_3_0_shows_its_incidents_from_the_recording_and_from_the_store()
     {
         Assert.SkipWhen(Repository.Shared is null, "../shared is not there");

@@ -15,6 +15,7 @@ public sealed class RoundTripTests : IDisposable
     public void Dispose() => _api.Dispose();
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void Objects_and_exports_of_the_scheduler_cases_change_nothing()
     {
         var files = Directory.EnumerateFiles(Repository.SharedPath("cases", "scheduler"), "*.xml", SearchOption.AllDirectories)

@@ -17,6 +17,7 @@ public sealed class StateTests
 
     // The manager leaves them out for the live pages, by the same rule.
     [Fact]
+    [Suite(Suite.Recorded)]
     public void Probes_that_have_found_nothing_make_no_difference_to_the_state()
     {
         using var console = new ApiConsole();

@@ -27,6 +27,7 @@ public sealed partial class RecordedToolTests(ITestOutputHelper output)
     private static readonly SearchValues<char> s_shellCharacters = SearchValues.Create("|<>$&;\"");
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void Tools_behave_as_recorded()
     {
         var folder = Repository.SharedPath("cases", "cli");

@@ -8,6 +8,7 @@ public sealed class ExplainExpectationTests
     private sealed record Question(string Case, string Ask, List<(string Kind, string Text)> Lines);
 
     [Fact]
+    [Suite(Suite.Recorded)]
     public void The_answers_say_what_was_worked_out_by_hand()
     {
         var wrong = new List<string>();

@@ -162,6 +162,7 @@ public sealed class ExplainToolTests : IDisposable
 
     /// <summary>Nothing that can be asked about any recorded case may fail: every resource and every node.</summary>
     [Fact]
+    [Suite(Suite.Recorded)]
     public void Every_question_about_a_small_case_of_each_group_is_answered()
     {
         string folder = Repository.SharedPath("cases", "scheduler");

@@ -6,6 +6,7 @@ using Mainstay.Cli.Tools;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Backups;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.HostWork;
 
@@ -40,6 +41,7 @@ public sealed class ClusterBackupTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_wiped_host_gets_its_secrets_scripts_and_tokens_back_but_no_sessions()
     {
         var credentials = new Credentials(_paths, TimeProvider.System);
@@ -58,6 +60,7 @@ public sealed class ClusterBackupTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_restore_keeps_what_it_replaces_and_revives_no_token_that_the_host_knows_as_withdrawn()
     {
         var credentials = new Credentials(_paths, TimeProvider.System);
@@ -74,6 +77,7 @@ public sealed class ClusterBackupTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Rolling_work_and_proofs_of_fencing_do_not_come_back()
     {
         WriteCib("""
@@ -114,6 +118,7 @@ public sealed class ClusterBackupTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_bad_file_or_passphrase_is_refused_with_its_cause_before_anything_changes()
     {
         Create();
@@ -155,6 +160,7 @@ public sealed class ClusterBackupTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void The_documented_layout_opens_a_backup()
     {
         Create();
@@ -171,6 +177,7 @@ public sealed class ClusterBackupTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_listing_names_the_files_and_the_gaps()
     {
         WriteRing("shop", OtherNode);
@@ -189,6 +196,7 @@ public sealed class ClusterBackupTests : IDisposable
     [InlineData("shop", "", "--full", "no old host runs")]
     [InlineData("another", "", "--force", "the cluster 'another'")]
     [InlineData("shop", OtherNode, "--yes", "became a node after the backup")]
+    [Suite(Suite.Long)]
     public void A_restore_spares_a_cluster_that_may_still_exist(string name, string node, string option, string cause)
     {
         Create();
@@ -201,6 +209,7 @@ public sealed class ClusterBackupTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_failed_restore_leaves_a_host_that_cannot_start_and_is_finished_by_repeating_it()
     {
         Create();
@@ -216,6 +225,7 @@ public sealed class ClusterBackupTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Another_node_gets_its_own_slot_of_sbd()
     {
         var settings = _paths.InEtc("default/sbd");
@@ -228,6 +238,7 @@ public sealed class ClusterBackupTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void The_node_agent_stays_at_the_port_at_which_it_was_introduced()
     {
         var settings = _paths.InEtc("default/pcsd");
@@ -243,6 +254,7 @@ public sealed class ClusterBackupTests : IDisposable
     [Theory]
     [InlineData("host/alert.sh")]
     [InlineData("host/etc/corosync.conf.tmp")]
+    [Suite(Suite.Host)]
     public void A_link_of_another_user_stops_a_restore_before_anything_changes(string name)
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a link to another user");
@@ -263,6 +275,7 @@ public sealed class ClusterBackupTests : IDisposable
     [Theory]
     [InlineData("077")]
     [InlineData("000")]
+    [Suite(Suite.Long)]
     public void The_mode_of_a_missing_folder_does_not_depend_on_the_umask(string umask)
     {
         const string Alert = "host/scripts/mail/alert.sh";
@@ -288,6 +301,7 @@ public sealed class ClusterBackupTests : IDisposable
     [Theory]
     [InlineData("host/state/alert.sh")]
     [InlineData("host/etc/../state/node/alert.sh")]
+    [Suite(Suite.Long)]
     public void A_script_in_a_folder_of_mainstay_is_named_as_left_out(string alert)
     {
         var script = Path.GetFullPath(PathOf(alert));

@@ -2,6 +2,7 @@ using Mainstay.Cli.Tests.ClusterTools;
 using Mainstay.Cli.Tools;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.HostWork;
 
@@ -83,6 +84,7 @@ public sealed class NodeRejoinTests : IDisposable
         Assert.Contains("rejoin-proof-stays", Rejoin(hasQuorum: false));
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_survivor_without_quorum_is_warned_that_it_may_have_missed_changes() =>
         Assert.Contains("rejoin-gives-quorum", Rejoin(hasQuorum: false));
 

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Rules;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Pcs;
 
@@ -32,6 +33,7 @@ public sealed class PrintedCommandsTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Suite(Suite.Long)]
     public void Hostile_values_come_back(int seed)
     {
         using var original = new PcsConsole();

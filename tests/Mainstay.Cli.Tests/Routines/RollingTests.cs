@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Operations.Routines;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Routines;
 
@@ -34,6 +35,7 @@ public sealed class RollingTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_command_killed_before_any_of_its_writes_is_resumed_without_doing_anything_twice()
     {
         const string Line = "cluster rolling run upgrade --reboot --return";

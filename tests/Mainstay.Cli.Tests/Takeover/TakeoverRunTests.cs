@@ -1,4 +1,5 @@
 using Mainstay.Operations.Takeover;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Takeover;
 
@@ -44,6 +45,7 @@ public sealed class TakeoverRunTests
 
     [Theory]
     [MemberData(nameof(Beginnings))]
+    [Suite(Suite.Long)]
     public void A_command_that_is_killed_after_any_change_is_resumed(ClusterStack from, string? maintenance)
     {
         foreach (var count in EveryChange(from))
@@ -58,6 +60,7 @@ public sealed class TakeoverRunTests
 
     [Theory]
     [MemberData(nameof(Beginnings))]
+    [Suite(Suite.Long)]
     public void A_command_that_is_killed_after_any_change_is_reversed(ClusterStack from, string? maintenance)
     {
         foreach (var count in EveryChange(from))
@@ -79,6 +82,7 @@ public sealed class TakeoverRunTests
     [InlineData(ClusterStack.Pacemaker, 0)]
     [InlineData(ClusterStack.Pacemaker, 2)]
     [InlineData(ClusterStack.Mainstay, 1)]
+    [Suite(Suite.Long)]
     public void A_node_that_dies_after_any_change_is_taken_along_when_it_is_back(ClusterStack from, int index)
     {
         foreach (var count in EveryChange(from))

@@ -146,6 +146,7 @@ public sealed class LibraryServerTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void The_daemon_allocates_nothing_for_a_message()
     {
         using var rig = new LibraryRig();

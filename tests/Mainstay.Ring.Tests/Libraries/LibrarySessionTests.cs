@@ -17,6 +17,7 @@ public sealed class LibrarySessionTests
     [InlineData((int)LibraryService.Votequorum)]
     [InlineData((int)LibraryService.Cmap)]
     [InlineData((int)LibraryService.Cfg)]
+    [Suite(Suite.Long)]
     public void Every_random_request_is_answered_once_or_held_or_refused(int number)
     {
         using var rig = new LibraryRig();

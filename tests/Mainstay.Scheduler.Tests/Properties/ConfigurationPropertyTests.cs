@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cib;
+using Mainstay.Testing;
 
 namespace Mainstay.Scheduler.Tests.Properties;
 
@@ -13,6 +14,7 @@ public sealed class ConfigurationPropertyTests
     private const uint DefaultSeedCount = 300;
 
     [Fact]
+    [Suite(Suite.Long)]
     public void The_same_input_gives_the_same_plan_to_the_last_byte() => ForEachSeed(seed =>
     {
         var configuration = RandomConfiguration.Build(seed);
@@ -24,6 +26,7 @@ public sealed class ConfigurationPropertyTests
     });
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Where_the_rules_do_not_order_the_order_of_the_document_decides_nothing() => ForEachSeed(seed =>
     {
         // The order of node states decides which instance of an anonymous clone is which.
@@ -37,6 +40,7 @@ public sealed class ConfigurationPropertyTests
     });
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Once_carried_out_a_plan_leaves_nothing_to_do() => ForEachSeed(seed =>
     {
         var configuration = RandomConfiguration.Build(seed, withFailures: false);
@@ -58,6 +62,7 @@ public sealed class ConfigurationPropertyTests
     });
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Nothing_is_started_where_that_makes_it_run_twice() => ForEachSeed(seed =>
     {
         var plan = Plan(RandomConfiguration.Build(seed).Document());
@@ -73,6 +78,7 @@ public sealed class ConfigurationPropertyTests
     });
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Nothing_recovers_from_an_unclean_node_before_its_fencing()
     {
         int recoveries = 0;

@@ -9,6 +9,7 @@ public sealed class DecoderFuzzerTests
     private const ulong PacketCount = 6 * DecoderFuzzer.ChunkSize;
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Mutated_and_random_packets_break_no_decoder()
     {
         var captures = Repository.Shared is null ? null : Repository.SharedPath("cases", "ring");
@@ -25,6 +26,7 @@ public sealed class DecoderFuzzerTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void The_same_seed_feeds_the_same_packets_whatever_the_jobs()
     {
         var one = DecoderFuzzer.Run(2 * DecoderFuzzer.ChunkSize, 7, jobs: 1, captures: null, TestContext.Current.CancellationToken);

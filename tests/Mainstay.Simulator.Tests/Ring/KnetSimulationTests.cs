@@ -1,5 +1,6 @@
 using Mainstay.Knet;
 using Mainstay.Simulator.Ring;
+using Mainstay.Testing;
 using Mainstay.Totem;
 
 namespace Mainstay.Simulator.Tests.Ring;
@@ -10,6 +11,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
     private const ulong SeedCount = 100;
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Every_guarantee_holds_on_knet_and_the_runs_reach_what_links_can_do()
     {
         var campaign = RingCampaign.Run(
@@ -66,6 +68,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
     [InlineData(651)]
     [InlineData(751)]
     [InlineData(1443)]
+    [Suite(Suite.Long)]
     public void Full_packets_are_recovered(ulong seed) =>
         Assert.Empty(RingSimulation.Run(seed, RingScenario.Draw(seed, RingProfile.Storm, SimTransport.Knet)).Violations);
 
@@ -84,6 +87,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
     [InlineData(LinkMode.Passive, 0)]
     [InlineData(LinkMode.RoundRobin, 1)]
     [InlineData(LinkMode.Active, 0)]
+    [Suite(Suite.Long)]
     public void Flapping_of_one_of_two_links_changes_no_membership(LinkMode mode, int link)
     {
         for (var seed = 1UL; seed <= 2; seed++)
@@ -106,6 +110,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
     [InlineData(HalfDeath.Joins)]
     [InlineData(HalfDeath.CrashLoop)]
     [InlineData(HalfDeath.Slow)]
+    [Suite(Suite.Long)]
     public void A_half_dead_member_is_held_out_and_the_others_get_on(HalfDeath kind)
     {
         var kinds = (ulong)Enum.GetValues<HalfDeath>().Length;
@@ -126,6 +131,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
     [Theory]
     [InlineData(45)]
     [InlineData(269)]
+    [Suite(Suite.Long)]
     public void A_half_dead_node_does_not_keep_a_ring_from_being_formed(ulong seed) =>
         Assert.Empty(RingSimulation.Run(seed, RingScenario.Draw(seed, RingProfile.HalfDead)).Violations);
 
@@ -135,6 +141,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
     /// </summary>
     [Theory]
     [InlineData(96)]
+    [Suite(Suite.Long)]
     public void A_crash_loop_faster_than_the_token_timeout_does_not_stop_the_others(ulong seed)
     {
         var result = RingSimulation.Run(seed, RingScenario.Draw(seed, RingProfile.HalfDead));

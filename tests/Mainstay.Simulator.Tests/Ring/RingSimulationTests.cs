@@ -9,6 +9,7 @@ public sealed class RingSimulationTests(ITestOutputHelper output)
     private const ulong SeedCount = 1200;
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Every_guarantee_holds_in_every_run_and_the_runs_reach_every_transition()
     {
         var campaign = RingCampaign.Run(
@@ -43,6 +44,7 @@ public sealed class RingSimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void Every_guarantee_holds_with_the_timers_of_real_clusters()
     {
         var campaign = RingCampaign.Run(
