@@ -62,6 +62,9 @@ def uninterrupted(name: str, cuts_client: bool = False) -> Iterator[None]:
         yield
         time.sleep(AFTERMATH_SECONDS)
         must(HOME, "crm_resource --wait")
+
+        # The client reports a gap only when that has ended.
+        must("sw", f"curl --noproxy '*' -sSfm 5 -o /dev/null {ADDRESS}; sleep 0.2")
     finally:
         client.signal("TERM")
         seen = client.expect(0, "up ")
@@ -70,7 +73,6 @@ def uninterrupted(name: str, cuts_client: bool = False) -> Iterator[None]:
     expect(web_hosts() == [HOME], f"the address is on {web_hosts()}")
     expect(len(fencing_events()) == len(requested_fencings), f"the lab saw these fencings: {fencing_events()}")
     expect("fail-count-" not in must(HOME, "cibadmin --query --scope status"), "a resource has failed")
-    expect("forever" not in seen, "the service does not answer")
     gaps = [float(line.split()[2]) for line in seen.splitlines() if line.startswith("down ")]
     allowed = TOLERATED_PAUSE_SECONDS if cuts_client else 0
     expect(all(gap < allowed for gap in gaps), f"the client saw gaps of {gaps} s")
