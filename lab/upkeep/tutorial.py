@@ -71,7 +71,8 @@ def uninterrupted(name: str, cuts_client: bool = False) -> Iterator[None]:
 
     expect(_apache_process() == process, "Apache was restarted")
     expect(web_hosts() == [HOME], f"the address is on {web_hosts()}")
-    expect(len(fencing_events()) == len(requested_fencings), f"the lab saw these fencings: {fencing_events()}")
+    resets = [line for line in fencing_events() if not line.endswith(" done")]
+    expect(len(resets) == len(requested_fencings), f"the lab saw these resets: {resets}")
     expect("fail-count-" not in must(HOME, "cibadmin --query --scope status"), "a resource has failed")
     gaps = [float(line.split()[2]) for line in seen.splitlines() if line.startswith("down ")]
     allowed = TOLERATED_PAUSE_SECONDS if cuts_client else 0
