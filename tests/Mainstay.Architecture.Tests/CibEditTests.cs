@@ -1,10 +1,12 @@
 using System.Text.RegularExpressions;
+using Mainstay.Testing;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Mainstay.Architecture.Tests;
 
 /// <summary>The pcs commands parse and print. They change a CIB through <c>Mainstay.Configuration.Edits</c>.</summary>
+[Suite(Suite.Long)]
 public sealed partial class CibEditTests
 {
     private const string Root = "src/Mainstay.Cli/Commands/Pcs/";

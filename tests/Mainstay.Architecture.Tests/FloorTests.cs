@@ -3,6 +3,7 @@ using Mainstay.Testing;
 namespace Mainstay.Architecture.Tests;
 
 /// <summary>docs/internals/architecture.md, "Inside the command line".</summary>
+[Suite(Suite.Long)]
 public sealed class FloorTests
 {
     private const string Root = "src/Mainstay.Cli/";
@@ -10,7 +11,6 @@ public sealed class FloorTests
     private static readonly string[] s_floors = ["Tools", "Text", "Commands", "Api", ""];
 
     [Fact]
-    [Suite(Suite.Long)]
     public void A_floor_uses_only_those_below_and_no_family_of_commands_another()
     {
         var uses = (

@@ -8,6 +8,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace Mainstay.Architecture.Tests;
 
 /// <summary>Compares the messages in the source code with their translations (CONTRIBUTING.md, "Messages").</summary>
+[Suite(Suite.Long)]
 public sealed class MessageCodeTests
 {
     private const string Translations = "src/Mainstay.Web/Language/Messages/";

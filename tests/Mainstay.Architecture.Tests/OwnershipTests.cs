@@ -10,6 +10,7 @@ namespace Mainstay.Architecture.Tests;
 /// A pass of the scheduler changes only what <c>[ChangedBy]</c> gives it. A method of the model acts for whoever calls it. A collection that
 /// is changed through a variable or parameter is not seen.
 /// </summary>
+[Suite(Suite.Long)]
 public sealed partial class OwnershipTests
 {
     private const string Root = "src/Mainstay.Scheduler/";
@@ -20,7 +21,6 @@ public sealed partial class OwnershipTests
         SymbolEqualityComparer.Default);
 
     [Fact]
-    [Suite(Suite.Long)]
     public void A_property_is_changed_only_by_the_passes_that_it_names()
     {
         var changes = (

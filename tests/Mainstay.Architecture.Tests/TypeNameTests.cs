@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Mainstay.Architecture.Tests;
 
+[Suite(Suite.Long)]
 public sealed class TypeNameTests
 {
     private static IEnumerable<INamedTypeSymbol> Types =>
@@ -22,7 +23,6 @@ public sealed class TypeNameTests
 
     /// <summary>The public types of the client libraries are there for users.</summary>
     [Fact]
-    [Suite(Suite.Long)]
     public void No_type_is_there_for_tests_alone()
     {
         var mentioned = (
