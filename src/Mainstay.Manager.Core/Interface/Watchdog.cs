@@ -109,6 +109,10 @@ public sealed record StoredPromises(IReadOnlyList<WatchdogPromise> Nodes, int Bi
     /// <summary>By node id, the run of a manager that was declared fenced and has not joined since; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<uint, string>? Fenced { get; init; }
+
+    /// <summary>By node id, the run of the manager that has joined last; null in a cluster without armed watchdogs.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<uint, string>? LastRuns { get; init; }
 }
 
 /// <summary>See <see cref="ManagerCore.HandleWatchdog"/>.</summary>

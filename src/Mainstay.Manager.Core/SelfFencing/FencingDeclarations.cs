@@ -13,21 +13,30 @@ internal sealed class FencingDeclarations(
     /// <summary>By node, the run of its manager that was declared powered off or reset and has not joined since.</summary>
     private readonly SortedDictionary<uint, string> _declaredFenced = [];
 
+    /// <summary>By node, the run of its manager that joined last. Managers that restart before a fencing know it only from disk.</summary>
+    private readonly SortedDictionary<uint, string> _lastRuns = [];
+
     /// <summary>The declarations for this node's hello; null if there are none.</summary>
     public SortedDictionary<uint, string>? ForHello => _declaredFenced.Count > 0 ? _declaredFenced : null;
 
     private uint Self => replica.Identity.NodeId;
 
+    private bool HasArmedNode => promises.All.Any(promise => promise.Status == WatchdogStatus.Armed);
+
     /// <summary>Takes what an earlier manager has stored.</summary>
     public void Load(StoredPromises stored)
     {
+        foreach (var (id, incarnation) in stored.LastRuns?.AsEnumerable() ?? []) _lastRuns[id] = incarnation;
         if (stored.Fenced is null) return;
         foreach (var (id, incarnation) in stored.Fenced) _declaredFenced[id] = incarnation;
     }
 
     /// <summary>Adds a copy of the declarations to what is about to be stored.</summary>
-    public StoredPromises AddTo(StoredPromises stored) =>
-        _declaredFenced.Count == 0 ? stored : stored with { Fenced = new SortedDictionary<uint, string>(_declaredFenced) };
+    public StoredPromises AddTo(StoredPromises stored) => stored with
+    {
+        Fenced = _declaredFenced.Count == 0 ? null : new SortedDictionary<uint, string>(_declaredFenced),
+        LastRuns = HasArmedNode ? new SortedDictionary<uint, string>(_lastRuns) : null,
+    };
 
     /// <summary>A fencing operation has taken a node down, or says so.</summary>
     public void NoteFenced(FenceFinished finished, CoreOutbox outbox)
@@ -38,10 +47,7 @@ internal sealed class FencingDeclarations(
             // A node that is only cut off from its storage is expected to live on.
             if (finished.IsFabric || replica.State?.FindNode(entry.Target) is not { Remote: null } node) return;
 
-            // A state that has never seen the node does not know its manager, and must not replace a stored declaration.
-            if (node.Incarnation.Length == 0 || node.Incarnation != finished.Incarnation) return;
-            _declaredFenced[node.Id] = node.Incarnation;
-            promises.RequestWrite();
+            if (node.Incarnation == finished.Incarnation) Declare(node);
             return;
         }
 
@@ -99,10 +105,15 @@ internal sealed class FencingDeclarations(
 
         foreach (var hello in hellos) _declaredFenced.Remove(hello.NodeId);
         if (!before.SequenceEqual(_declaredFenced)) promises.RequestWrite();
+        foreach (var hello in hellos) NoteRun(hello);
     }
 
     /// <summary>Saves or restores the declarations.</summary>
-    public void Keep(Checkpoint checkpoint) => checkpoint.Keep(_declaredFenced);
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(_declaredFenced);
+        checkpoint.Keep(_lastRuns);
+    }
 
     /// <summary>
     /// The members whose declarations count, the donor first. The donor's disk may have missed one, so all members of the newest term
@@ -123,6 +134,22 @@ internal sealed class FencingDeclarations(
         hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol)
             ? accused.Fenced?.ContainsKey(judge.NodeId) == true
             : HasFenced(accused, judge);
+
+    private void Declare(NodeRecord node)
+    {
+        // A state that has never seen the node does not know its manager, and must not replace a stored declaration.
+        if (node.Incarnation.Length > 0) _declaredFenced[node.Id] = node.Incarnation;
+        else if (_lastRuns.TryGetValue(node.Id, out var lastRun)) _declaredFenced.TryAdd(node.Id, lastRun);
+        else return;
+        promises.RequestWrite();
+    }
+
+    private void NoteRun(HelloCommand hello)
+    {
+        if (hello.NodeId == Self || _lastRuns.GetValueOrDefault(hello.NodeId) == hello.Incarnation) return;
+        _lastRuns[hello.NodeId] = hello.Incarnation;
+        if (HasArmedNode) promises.RequestWrite();
+    }
 
     private void ResetThisHost(string reason, CoreOutbox outbox)
     {
