@@ -60,13 +60,14 @@ def main():
     a.add_argument("--cases", default=HERE + "/scenarios", help="folder of scenarios")
     a.add_argument("--bin", help="Mainstay's artifacts/bin")
     a.add_argument("--remote", choices=DAEMONS, default="pacemaker", help="whose daemon and tools remote hosts and guests have")
+    a.add_argument("--init", choices=("mini", "systemd"), default="mini", help="PID 1 of the hosts")
     a.add_argument("--skip", action="append", default=[], help="leave out names that begin so; may be repeated")
     a.add_argument("--verbose", action="store_true", help="all differences, not only the first")
     a.add_argument("--keep", action="store_true", help="leave the lab up at the end, to look into it")
     a = a.parse_args()
     if "mainstay" in (a.stack, a.remote) and not a.bin:
         sys.exit("mainstay needs --bin")
-    scenarios = [Scenario(f) for f in sorted(glob.glob(a.cases + "/*.txt"))]
+    scenarios = [Scenario(f, a.stack) for f in sorted(glob.glob(a.cases + "/*.txt"))]
     if a.only:
         beginnings = tuple(set(a.only) - {s.name for s in scenarios})
         scenarios = [s for s in scenarios if s.name in a.only or s.name.startswith(beginnings)]
@@ -80,13 +81,16 @@ def main():
     for s in [s for s in scenarios if "needs own-manager" in s.config and a.stack != "mainstay"]:
         print("skip %-34s needs --stack mainstay" % s.name)
         scenarios.remove(s)
+    for s in [s for s in scenarios if "needs systemd" in s.config and a.init != "systemd"]:
+        print("skip %-34s needs --init systemd" % s.name)
+        scenarios.remove(s)
     if not scenarios:
         sys.exit("no scenarios")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended"))        # the lab goes down all the same
     lab, clean, bad, begin = Lab(a.stack, a.bin), False, [], time.time()
     lacking = equip(lab, scenarios, a.remote)
     try:
-        lab.up()
+        lab.up(a.init)
         for s in scenarios:
             t = time.time()
             wrong, clean, notes = ([lacking[s.name]], clean, []) if s.name in lacking else play(lab, s, a.record, clean)

@@ -46,8 +46,8 @@ class Lab:
             raise RuntimeError("%s: %s: %s" % (node, script[:80], (r.stderr + r.stdout).strip()[:500]))
         return r.returncode, (r.stdout + r.stderr).strip()
 
-    def up(self):
-        self.lab("up", "5" if self.outposts else "3")
+    def up(self, init):
+        self.lab("up", "5" if self.outposts else "3", "--init", init)
         self.write("first.xml", FIRST_CIB)
         if self.stack == "corosync":
             self.lab("corosync", "3", "--no-start", "--no-boot", "--token", str(TOKEN))
