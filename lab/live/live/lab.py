@@ -58,6 +58,7 @@ class Lab:
             cp agents/Thing agents/Machine /usr/lib/ocf/resource.d/judge/; cp agents/judge_alert agents/judge_power /usr/local/sbin/
             cp agents/Thing /usr/lib/ocf/resource.d/judge/OldThing
             cp agents/fence_judge /usr/sbin/fence_judge; cp agents/fence_judge /usr/sbin/fence_judge_fabric
+            cp hosts/settings /etc/lab/settings
             rm -f /etc/lab/boot; cp hosts/%s /etc/lab/boot; chmod 755 /etc/lab/boot""" % (HERE, self.dir, self.stack))
         if self.outposts:
             self.outposts.install(NODES)
@@ -86,15 +87,15 @@ class Lab:
         self.write("log", "")
         os.chmod(self.dir + "/log", 0o666)
 
-    def reboot_all(self, remote_hosts=()):
+    def reboot_all(self, remote_hosts=(), members=NODES, settings=""):
         """All hosts off, and the members and these on again, with no memory of a cluster."""
         self.lab("thaw", "all", check=False)
         self.lab("heal")
         self.lab("poweroff", "all")
         self.clear()
-        hosts = NODES + tuple(remote_hosts)
+        hosts = members + tuple(remote_hosts)
         for n in hosts:
-            self.write("fresh/" + n, "")
+            self.write("fresh/" + n, settings)
         self.lab("poweron", ",".join(hosts))
 
     def power_events(self):
