@@ -125,7 +125,9 @@ public sealed partial class ManagerCore
         {
             if (departure.Reason != DepartureReason.ProcessDown) continue;
             var node = _state.Data.Nodes.GetValueOrDefault(departure.NodeId);
-            _lostManagers[departure.NodeId] = _now.MonotonicMs + HandOverNotice.ExtraWaitFor(node, _eventAges, _now);
+            var forHandOver = HandOverNotice.ExtraWaitFor(node, _eventAges, _now);
+            var forStall = _rollCall.IsAbsent(departure.NodeId) ? StalledManagers.ExtraWaitFor(node) : 0;
+            _lostManagers[departure.NodeId] = _now.MonotonicMs + Math.Max(forHandOver, forStall);
         }
 
         _state.ApplyDepartures(left, _effects);

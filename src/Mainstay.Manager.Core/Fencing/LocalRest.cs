@@ -12,7 +12,11 @@ internal static class LocalRest
     /// <summary>No resource runs, may run or is on its way. What is not known to have stopped runs.</summary>
     public static bool IsAtRest(LocalExecutor executor) =>
         !executor.Pending.Any(action => action.Class != "stonith" && Begins(action.Task))
-        && executor.History.Values.All(history => history.Class == "stonith" || IsStopped(history));
+        && !RunsServices(executor.History.Values);
+
+    /// <summary>Whether a resource other than a fence device may run, according to the histories of one node.</summary>
+    public static bool RunsServices(IEnumerable<ResourceHistory> histories) =>
+        histories.Any(history => history.Class != "stonith" && !IsStopped(history));
 
     /// <summary>The last action of a resource has stopped it, or has found it stopped.</summary>
     public static bool IsStopped(ResourceHistory history)
