@@ -106,6 +106,17 @@ public sealed class IncidentStoreTests : IDisposable
     }
 
     [Fact]
+    public void A_password_that_was_just_removed_is_masked_too()
+    {
+        _collector.Take(new StepObservation(_now, [], Configuration, IsIdle: true));
+        var changed = Configuration.ToXml().Replace("hunter22", "another-one", StringComparison.Ordinal);
+        _collector.Take(new StepObservation(_now, [Failure("db")], CibDocument.Parse(changed).DocumentOrThrow(), IsIdle: false));
+        Write();
+        Assert.Contains("login with ******", File.ReadAllText(FilePath), StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter22", File.ReadAllText(FilePath), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Entries_expire_after_a_year_of_running_whatever_the_clock_does()
     {
         Flap("web");
