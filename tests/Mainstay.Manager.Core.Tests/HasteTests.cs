@@ -97,6 +97,55 @@ public sealed class HasteTests
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_service_runs_on_when_the_rings_of_a_restarted_cluster_come_one_after_another(bool isOwnerFirst)
+    {
+        var cluster = Start("<nvpair id='f' name='startup-fencing' value='false'/>");
+        var owner = cluster.Nodes.Single(node => node.Agents.IsActive("db"));
+        RestartApart(cluster, owner, isOwnerFirst);
+
+        cluster.RunFor(12_000);
+        cluster.Ring.Reconfigure(_ => 0);
+        cluster.Nodes.FindAll(node => !node.IsRunning).ForEach(node => node.StartManager());
+        cluster.RunUntilIdle();
+
+        Assert.DoesNotContain("stop db", _orders.Names);
+        Assert.Equal([owner.Name], cluster.Where("db"));
+    }
+
+    [Fact]
+    public void A_first_node_that_stays_alone_stops_its_services_after_the_wait()
+    {
+        var cluster = Start();
+        RestartApart(cluster, cluster.Nodes.Single(node => node.Agents.IsActive("db")), isOwnerFirst: true);
+
+        cluster.RunFor(22_000);
+
+        Assert.Empty(cluster.Where("db"));
+    }
+
+    [Theory]
+    [InlineData(38_000, false)]
+    [InlineData(45_000, true)]
+    public void A_node_with_services_is_fenced_only_after_its_manager_has_stalled_for_40_s(int stallMs, bool isFenced)
+    {
+        var cluster = Start();
+        var stalled = cluster.Nodes.Last(node => node.Agents.IsActive("db") || node.Agents.IsActive("web"));
+        var boot = stalled.Boot;
+        stalled.HangManager(stallMs);
+        var change = new CibChange { Operation = "create", Scope = "resources", Xml = $"<primitive id='new' {Dummy}/>" };
+
+        cluster[1].Request(id => new ChangeCib(id, change, IsDryRun: false));
+        cluster.RunFor(60_000);
+
+        Assert.Equal(isFenced, stalled.Boot != boot);
+        Assert.Single(cluster.Where("new"));
+        Assert.DoesNotContain(_orders.Names, name => name is "stop db" or "stop web");
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Theory]
     [InlineData(HelloCommand.Release4Protocol, null)]
     [InlineData(HelloCommand.RemoteProtocol, 45_000L)]
     public void An_action_waits_only_as_long_as_every_possible_coordinator_allows(int protocol, long? limitMs)
@@ -146,6 +195,14 @@ public sealed class HasteTests
 
         Assert.Equal(FiringPolicy.ActionsPerRemoteMax, most);
         Assert.All(Enumerable.Range(0, 30), number => Assert.True(remote.Agents.IsActive($"vm{number}")));
+    }
+
+    private static void RestartApart(SimCluster cluster, SimNode owner, bool isOwnerFirst)
+    {
+        cluster.Nodes.ForEach(node => node.KillManager());
+        cluster.Ring.Reconfigure(node => node == owner ? 1 : 0);
+        cluster.RunFor(5000);
+        cluster.Nodes.FindAll(node => (node == owner) == isOwnerFirst).ForEach(node => node.StartManager());
     }
 
     private static SimNode SlowHostOf(SimCluster cluster, string resource)

@@ -106,16 +106,15 @@ public sealed class InterruptedMigrationTests
         _cluster[first].StartRing();
         _cluster.RunFor(5000);
 
-        // A target that comes back alone finds the service, and stops it for lack of quorum.
-        var isTargetAlone = first == 2;
-        Assert.Equal(!isTargetAlone, _cluster[2].Agents.IsActive("vm"));
+        // A target that comes back alone finds the service, and waits for its peers.
+        Assert.True(_cluster[2].Agents.IsActive("vm"));
         _cluster[second].StartRing();
         _cluster[third].StartRing();
         _cluster.RunFor(60_000);
 
         Assert.Empty(_cluster.Violations);
         Assert.Single(_cluster.Where("vm"));
-        Assert.Equal(isTargetAlone ? 2 : 1, _cluster.Nodes.SelectMany(each => each.Agents.History).Count(call => call == "start vm"));
+        Assert.Equal(1, _cluster.Nodes.SelectMany(each => each.Agents.History).Count(call => call == "start vm"));
     }
 
     private void Lose(string loss, SimNode node)

@@ -74,6 +74,9 @@ internal sealed class FiringPolicy
         _pausing = pausing;
     }
 
+    /// <summary>Whether other nodes rely on the coordinator's watchdog.</summary>
+    public bool HasPromisedReset { get; init; }
+
     /// <summary>Whether all members know remote nodes.</summary>
     public bool RunsRemotes { get; init; }
 
@@ -102,7 +105,7 @@ internal sealed class FiringPolicy
     {
         var node = route.NodeId;
         if (AwaitsFencing(state, node, action) || (route.RouterId is { } router && AwaitsFencing(state, router, action))) return false;
-        if (_isStartGrace && action.Task != "monitor" && UnseenManagers.AreAwaited(state)) return false;
+        if (_isStartGrace && action.Task != "monitor" && UnseenManagers.AreAwaited(state, HasPromisedReset)) return false;
         CountInFlight(state);
         if (IsRemoteFull(state, node) && !IsProbe(action.Task, action.IntervalMs)) return false;
         var remote = route.RouterId is null ? null : action.NodeName;

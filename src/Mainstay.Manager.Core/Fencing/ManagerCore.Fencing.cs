@@ -57,6 +57,7 @@ public sealed partial class ManagerCore
 
         return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing)
         {
+            HasPromisedReset = _selfFencer.Promises.BindingMs > 0,
             RunsRemotes = RunsRemotes,
             TwoNodeDelayMs = _selfFencer.Timings.TwoNodeDelayMs ?? TwoNodeDelay.DelayMs,
         };
