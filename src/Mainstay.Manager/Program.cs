@@ -41,6 +41,12 @@ Environment.SetEnvironmentVariable("MAINSTAY_API", null);
 using var factory = LoggerFactory.Create(ConsoleLog.Configure);
 var logger = factory.CreateLogger("mainstay-manager");
 
+// systemd would kill a manager that paging has stalled. The next one would start too slowly, and the node would be fenced.
+if (arguments.IsHostsOwn && HostPrivileges.Host.LockMemory() is { } refusal)
+{
+    logger.Degraded("start", $"Memory cannot be locked ({refusal}), so paging may get this node fenced. Give the daemon CAP_IPC_LOCK.");
+}
+
 // systemd counts from the start of the process, and the ring may keep this manager waiting for any time.
 using var waiting = new CancellationTokenSource();
 _ = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?.RunAsync(() => Task.CompletedTask, waiting.Token);

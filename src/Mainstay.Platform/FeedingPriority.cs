@@ -22,7 +22,6 @@ public sealed class FeedingPriority(HostPrivileges host, Action<string> warn)
         }
 
         host.DropPriority();
-        host.UnlockMemory();
     }
 
     private void Raise()

@@ -39,9 +39,6 @@ public partial class HostPrivileges
     /// </remarks>
     public virtual string? LockMemory() => ProblemOf(LockAll(LockCurrentFutureOnFault));
 
-    /// <summary>Lets the kernel page this process out again.</summary>
-    public virtual void UnlockMemory() => _ = UnlockAll();
-
     /// <summary>Life where memory runs out.</summary>
     public virtual string? SpareFromMemoryKiller() => Write("/proc/self/oom_score_adj", NeverKilled);
 
@@ -80,7 +77,4 @@ public partial class HostPrivileges
 
     [LibraryImport("libc", EntryPoint = "mlockall", SetLastError = true)]
     private static partial int LockAll(int flags);
-
-    [LibraryImport("libc", EntryPoint = "munlockall")]
-    private static partial int UnlockAll();
 }

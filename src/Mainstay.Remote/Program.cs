@@ -25,6 +25,9 @@ if (FirstProcess.GiveWayToShell(args) is { } obstacle)
 DescriptorLimit.Raise();
 ThreadReserve.Fill();
 
+// A daemon that paging stalls gets its node fenced. Containers usually refuse the lock, so a refusal is not logged.
+_ = HostPrivileges.Host.LockMemory();
+
 // From an administrator's shell it would turn the tools that agents call to another cluster.
 Environment.SetEnvironmentVariable("MAINSTAY_API", null);
 await using var log = new RemoteLog(Console.Error, TimeProvider.System);

@@ -113,7 +113,7 @@ public sealed class SickHostTests : IDisposable
 
         foreach (var isArmed in (bool[])[false, true, true, false]) priority.Follow(isArmed);
 
-        Assert.Equal(["nice", "lock", "drop", "unlock"], host.Calls);
+        Assert.Equal(["nice", "lock", "drop"], host.Calls);
         Assert.Contains("nice -20", Assert.Single(warnings), StringComparison.Ordinal);
     }
 
@@ -151,8 +151,6 @@ public sealed class SickHostTests : IDisposable
         public override string? LockMemory() => Grant("lock");
 
         public override void DropPriority() => Calls.Add("drop");
-
-        public override void UnlockMemory() => Calls.Add("unlock");
 
         private string? Grant(string call)
         {
