@@ -1,5 +1,4 @@
 using System.Globalization;
-using Mainstay.Manager.Api;
 
 namespace Mainstay.Hosts;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using Mainstay.Manager.Storage;
 
 namespace Mainstay.Hosts;
 

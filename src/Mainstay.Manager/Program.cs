@@ -5,6 +5,7 @@ using Mainstay.Manager;
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Storage;
 using Mainstay.Manager.Watchdog;
+using Mainstay.Platform.Watchdog;
 using Mainstay.Ring.Client;
 using Mainstay.Ring.Client.Corosync;
 using Microsoft.Extensions.Logging;

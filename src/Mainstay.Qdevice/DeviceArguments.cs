@@ -1,4 +1,4 @@
-using Mainstay.Cli.Tools;
+using Mainstay.CommandLine;
 using Mainstay.Hosts;
 using Mainstay.Qnetd.Arbitration;
 using Mainstay.Qnetd.Wire;

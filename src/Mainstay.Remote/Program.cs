@@ -1,7 +1,6 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using Mainstay.Agents.Processes;
-using Mainstay.Manager;
 using Mainstay.Remote;
 
 if (RemoteArguments.TryParse(args, out var problem) is not { } arguments)

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Mainstay.Knet;
-using Mainstay.Manager.Api;
 using Mainstay.Ring.Core.Configuration;
 
 namespace Mainstay.Ring;

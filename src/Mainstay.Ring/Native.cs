@@ -123,6 +123,9 @@ internal static unsafe partial class Native
     [LibraryImport(LibC, EntryPoint = "bind", SetLastError = true)]
     public static partial int Bind(int descriptor, byte* address, uint addressSize);
 
+    [LibraryImport(LibC, EntryPoint = "listen", SetLastError = true)]
+    public static partial int Listen(int socket, int backlog);
+
     [LibraryImport(LibC, EntryPoint = "close", SetLastError = true)]
     public static partial int Close(int descriptor);
 

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Mainstay.Cli.Tools;
+using Mainstay.CommandLine;
 using Mainstay.Simulator.CommandLine;
 
 using var ending = new CancellationTokenSource();

@@ -1,4 +1,4 @@
-using Mainstay.Hosts;
+using Mainstay.Platform;
 using Mainstay.Web;
 using Mainstay.Web.Frame;
 using Microsoft.AspNetCore.Components.Server;

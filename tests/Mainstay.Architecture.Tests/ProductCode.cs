@@ -10,7 +10,7 @@ internal static class ProductCode
     private static readonly string[] s_implicitUsings =
     [
         "System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Threading", "System.Threading.Tasks",
-        "Mainstay.Hosts", "Mainstay.Operations", "Mainstay.Cli.Tools", "Mainstay.Reports",
+        "Mainstay.Hosts", "Mainstay.Operations", "Mainstay.Cli.Tools", "Mainstay.Reports", "Mainstay.CommandLine", "Mainstay.Platform",
         "Mainstay.Operations.Input", "Mainstay.Configuration", "Mainstay.Configuration.Checks", "Mainstay.Configuration.Edits",
     ];
 

@@ -12,7 +12,8 @@ public sealed class ProjectReferenceTests
     private static readonly SortedDictionary<string, string[]> Allowed = new(StringComparer.Ordinal)
     {
         ["Mainstay.Reports"] = [],
-        ["Mainstay.Platform"] = [],
+        ["Mainstay.Platform"] = ["Mainstay.Reports"],
+        ["Mainstay.CommandLine"] = ["Mainstay.Reports"],
         ["Mainstay.Totem"] = [],
         ["Mainstay.Knet"] = ["Mainstay.Totem"],
         ["Mainstay.Ring.Core"] = ["Mainstay.Totem", "Mainstay.Knet"],
@@ -20,7 +21,7 @@ public sealed class ProjectReferenceTests
         ["Mainstay.Ring"] = ["Mainstay.Platform", "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Ring.Client"],
         ["Mainstay.Cib"] = ["Mainstay.Reports"],
         ["Mainstay.Scheduler"] = ["Mainstay.Cib"],
-        ["Mainstay.Agents"] = ["Mainstay.Platform", "Mainstay.Reports"],
+        ["Mainstay.Agents"] = ["Mainstay.Cib", "Mainstay.Platform", "Mainstay.Reports"],
         ["Mainstay.Configuration"] = ["Mainstay.Reports", "Mainstay.Cib", "Mainstay.Agents"],
         ["Mainstay.Client"] = ["Mainstay.Reports"],
         ["Mainstay.Manager.Core"] = ["Mainstay.Cib", "Mainstay.Scheduler"],
@@ -33,18 +34,20 @@ public sealed class ProjectReferenceTests
         ],
         ["Mainstay.Api"] = ["Mainstay.Reports"],
         ["Mainstay.Incidents"] = ["Mainstay.Api", "Mainstay.Manager.Core"],
-        ["Mainstay.Web"] = ["Mainstay.Api"],
+        ["Mainstay.Web"] = ["Mainstay.Platform", "Mainstay.Api"],
         ["Mainstay.Hosts"] = ["Mainstay.Platform", "Mainstay.Api", "Mainstay.Client", "Mainstay.Ring.Core"],
         ["Mainstay.Operations"] =
         [
+            "Mainstay.CommandLine",
             "Mainstay.Api", "Mainstay.Configuration", "Mainstay.Hosts", "Mainstay.Manager.Core", "Mainstay.Ring.Client",
             "Mainstay.Scheduler", "Mainstay.Incidents",
         ],
         ["Mainstay.Node"] = ["Mainstay.Hosts"],
         ["Mainstay.Qnetd"] = [],
-        ["Mainstay.Qdevice"] = ["Mainstay.Qnetd", "Mainstay.Hosts", "Mainstay.Ring.Client"],
+        ["Mainstay.Qdevice"] = ["Mainstay.CommandLine", "Mainstay.Qnetd", "Mainstay.Hosts", "Mainstay.Ring.Client"],
         ["Mainstay.Simulator"] =
         [
+            "Mainstay.CommandLine", "Mainstay.Platform",
             "Mainstay.Qnetd",
             "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
         ],

@@ -1,7 +1,7 @@
 using Mainstay.Cli.Commands.Native;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Commands.Ring;
-using Mainstay.Cli.Tools;
+using Mainstay.CommandLine;
 
 namespace Mainstay.Cli.Tests;
 

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Storage;
+using Mainstay.Platform;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 

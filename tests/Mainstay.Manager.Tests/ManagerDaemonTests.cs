@@ -3,6 +3,7 @@ using Mainstay.Client;
 using Mainstay.Incidents;
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Storage;
+using Mainstay.Platform;
 using Mainstay.Ring.Client;
 using Microsoft.Extensions.Logging.Abstractions;
 

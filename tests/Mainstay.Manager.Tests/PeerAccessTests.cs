@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Mainstay.Manager.Api;
+using Mainstay.Platform;
 
 namespace Mainstay.Manager.Tests;
 

@@ -7,7 +7,7 @@ namespace Mainstay.Cib;
 /// MD5 (RFC 1321), the digest of the CIB's interchange format; it protects nothing. The framework's goes through OpenSSL, whose start costs
 /// more than all the digests of a plan.
 /// </summary>
-internal static class Md5
+public static class Md5
 {
     /// <summary>Bytes of a digest.</summary>
     public const int Size = 16;

@@ -1,4 +1,3 @@
-using Mainstay.Agents;
 using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Hosts.Backups;

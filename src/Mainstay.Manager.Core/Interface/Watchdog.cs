@@ -32,7 +32,7 @@ public sealed record WatchdogFacts(WatchdogState State, int TimeoutMs, long? Hel
     public static WatchdogFacts None { get; } = new(WatchdogState.None, 0);
 
     /// <summary>
-    /// The device resets the node no later than this after the last feeding (<see cref="WatchdogDrivers.LatestResetMs"/>).
+    /// The device resets the node no later than this after the last feeding.
     /// Null: the driver is not known, and twice the timeout is assumed.
     /// </summary>
     public int? LatestResetMs { get; init; }

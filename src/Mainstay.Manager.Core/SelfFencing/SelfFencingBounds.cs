@@ -69,8 +69,9 @@ internal static class SelfFencingBounds
 
     /// <summary>
     /// The longest time from the manager's last feeding to the reset. The kernel feeds once more when the descriptor of a killed
-    /// manager closes, which can happen just before the watchdog would have fired.
+    /// manager closes, which can happen just before the watchdog would have fired. An unknown timer may reset only at its
+    /// second expiry.
     /// </summary>
     private static long AfterFeedingMs(WatchdogFacts watchdog) =>
-        2L * (watchdog.LatestResetMs ?? WatchdogDrivers.LatestResetMs(identity: null, watchdog.TimeoutMs));
+        2L * (watchdog.LatestResetMs ?? (2 * watchdog.TimeoutMs));
 }

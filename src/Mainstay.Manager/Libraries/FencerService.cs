@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
+using Mainstay.Platform.Libqb;
 using Mainstay.RemoteProtocol;
-using Mainstay.Ring.Libraries.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Mainstay.Manager.Libraries;

@@ -1,4 +1,4 @@
-using Mainstay.Ring.Libraries.Transport;
+using Mainstay.Platform.Libqb;
 
 namespace Mainstay.Manager.Libraries;
 

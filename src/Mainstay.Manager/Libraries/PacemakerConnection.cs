@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using System.Xml.Linq;
-using Mainstay.Ring.Libraries.Transport;
+using Mainstay.Platform.Libqb;
 
 namespace Mainstay.Manager.Libraries;
 

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using Mainstay.Ring.Libraries.Transport;
+using Mainstay.Platform.Libqb;
 using Microsoft.Extensions.Logging;
 
 namespace Mainstay.Manager.Libraries;

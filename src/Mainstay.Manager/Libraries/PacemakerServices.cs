@@ -1,4 +1,4 @@
-using Mainstay.Ring.Libraries.Transport;
+using Mainstay.Platform.Libqb;
 using Microsoft.Extensions.Logging;
 
 namespace Mainstay.Manager.Libraries;

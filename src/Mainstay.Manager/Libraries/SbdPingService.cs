@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Manager.Watchdog;
-using Mainstay.Ring.Libraries.Transport;
+using Mainstay.Platform.Libqb;
 
 namespace Mainstay.Manager.Libraries;
 

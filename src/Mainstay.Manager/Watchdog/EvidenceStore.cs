@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Mainstay.Platform.Watchdog;
 using Mainstay.Reports;
 
 namespace Mainstay.Manager.Watchdog;

@@ -1,3 +1,5 @@
+using Mainstay.Platform.Watchdog;
+
 namespace Mainstay.Manager.Watchdog;
 
 /// <summary>The clock, the devices and the processes that the watchdog code uses.</summary>

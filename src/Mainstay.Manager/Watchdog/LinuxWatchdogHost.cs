@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Manager.Watchdog;
 

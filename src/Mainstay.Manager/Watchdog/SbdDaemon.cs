@@ -1,4 +1,5 @@
 using System.Globalization;
+using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Manager.Watchdog;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Mainstay.Manager.Core;
+using Mainstay.Platform.Watchdog;
 using Mainstay.Reports;
 
 namespace Mainstay.Manager.Watchdog;

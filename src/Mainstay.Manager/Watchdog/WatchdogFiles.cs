@@ -1,3 +1,5 @@
+using Mainstay.Platform.Watchdog;
+
 namespace Mainstay.Manager.Watchdog;
 
 /// <summary>The files through which the manager, the feeder and the tester of a host work together.</summary>

@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Platform.Watchdog;
 using Mainstay.Reports;
 
 namespace Mainstay.Manager.Watchdog;

@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Platform.Watchdog;
 using Mainstay.Reports;
 using Microsoft.Extensions.Logging;
 

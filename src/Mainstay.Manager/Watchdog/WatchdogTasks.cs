@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Mainstay.Platform.Watchdog;
 using Mainstay.Reports;
 
 namespace Mainstay.Manager.Watchdog;

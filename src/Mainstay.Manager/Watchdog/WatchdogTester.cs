@@ -1,3 +1,5 @@
+using Mainstay.Platform.Watchdog;
+
 namespace Mainstay.Manager.Watchdog;
 
 /// <summary>

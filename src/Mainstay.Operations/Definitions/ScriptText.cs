@@ -1,4 +1,5 @@
 using System.Text;
+using Mainstay.CommandLine;
 
 namespace Mainstay.Operations.Definitions;
 

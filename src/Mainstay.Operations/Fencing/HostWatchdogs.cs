@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Mainstay.Manager.Watchdog;
+using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Operations;
 

@@ -1,4 +1,4 @@
-using Mainstay.Manager.Watchdog;
+using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Operations;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
-using Mainstay.Manager.Core;
-using Mainstay.Manager.Watchdog;
+using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Remote.Watchdog;
 

@@ -1,3 +1,4 @@
+using Mainstay.Platform.Libqb;
 using Mainstay.Ring.Libraries.Sessions;
 using Mainstay.Ring.Libraries.Transport;
 using Mainstay.Totem;

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Mainstay.Platform.Libqb;
 using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Map;
 using Mainstay.Ring.Libraries.Sessions;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Mainstay.Cli.Tools;
+using Mainstay.CommandLine;
 
 namespace Mainstay.Simulator.CommandLine;
 

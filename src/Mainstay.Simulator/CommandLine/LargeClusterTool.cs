@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Mainstay.Cib;
-using Mainstay.Cli.Tools;
+using Mainstay.CommandLine;
 using Mainstay.Manager.Core;
 using Mainstay.Scheduler;
 using Mainstay.Simulator.Manager;

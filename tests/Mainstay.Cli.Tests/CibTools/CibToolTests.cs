@@ -2,6 +2,7 @@ using Mainstay.Cib;
 using Mainstay.Cli.Commands.Native;
 using Mainstay.Cli.Commands.Native.Documents;
 using Mainstay.Cli.Tools;
+using Mainstay.CommandLine;
 
 namespace Mainstay.Cli.Tests.CibTools;
 

@@ -1,5 +1,5 @@
 using Mainstay.Cli.Tests.Crm;
-using Mainstay.Operations.Input;
+using Mainstay.CommandLine;
 
 namespace Mainstay.Cli.Tests.Input;
 

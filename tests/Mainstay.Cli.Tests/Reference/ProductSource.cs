@@ -24,7 +24,7 @@ internal static class ProductSource
     public static IEnumerable<string> Find(string source, string pattern) =>
         Regex.Matches(source, pattern).Select(match => match.Groups[1].Value).Distinct(StringComparer.Ordinal);
 
-    /// <summary>The text of a constant such as <c>Agents/SecretsFolder.Usual</c>; null if it does not exist.</summary>
+    /// <summary>The text of a constant such as <c>Platform/SecretsFolder.Usual</c>; null if it does not exist.</summary>
     public static string? Text(string constant) => Initializer(constant)?.Trim('"');
 
     /// <summary>The value of a constant such as <c>Node/NodeServer.ConnectionsMax</c>; null if it does not exist.</summary>

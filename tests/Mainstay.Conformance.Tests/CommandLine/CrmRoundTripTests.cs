@@ -5,6 +5,7 @@ using Mainstay.Cib;
 using Mainstay.Cli.Commands.Crm;
 using Mainstay.Cli.Commands.Crm.Configure;
 using Mainstay.Cli.Tools;
+using Mainstay.CommandLine;
 using Mainstay.Operations;
 using Mainstay.Operations.Definitions;
 using Mainstay.Testing;

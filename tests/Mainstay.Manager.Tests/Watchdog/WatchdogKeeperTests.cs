@@ -1,5 +1,6 @@
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Watchdog;
+using Mainstay.Platform.Watchdog;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Mainstay.Manager.Tests.Watchdog;

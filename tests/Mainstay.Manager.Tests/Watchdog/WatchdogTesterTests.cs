@@ -1,5 +1,5 @@
-using Mainstay.Manager.Core;
 using Mainstay.Manager.Watchdog;
+using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Manager.Tests.Watchdog;
 

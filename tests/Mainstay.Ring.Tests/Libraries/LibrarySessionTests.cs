@@ -1,8 +1,8 @@
 using System.Text;
+using Mainstay.Platform.Libqb;
 using Mainstay.Ring.Core;
 using Mainstay.Ring.Libraries;
 using Mainstay.Ring.Libraries.Sessions;
-using Mainstay.Ring.Libraries.Transport;
 using Mainstay.Testing;
 using Mainstay.Totem;
 

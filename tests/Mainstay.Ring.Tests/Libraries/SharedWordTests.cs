@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Mainstay.Ring.Libraries.Transport;
+using Mainstay.Platform.Libqb;
 
 namespace Mainstay.Ring.Tests.Libraries;
 

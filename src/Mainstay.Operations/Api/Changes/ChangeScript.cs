@@ -2,6 +2,7 @@ using System.Text;
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib.Secrets;
+using Mainstay.CommandLine;
 using Mainstay.Operations.Api.Revisions;
 using Mainstay.Operations.Local;
 

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
+using Mainstay.CommandLine;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Api.Changes;

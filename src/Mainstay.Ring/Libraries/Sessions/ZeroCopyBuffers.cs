@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Mainstay.Ring.Libraries.Transport;
+using Mainstay.Platform.Libqb;
 using Microsoft.Win32.SafeHandles;
 
 namespace Mainstay.Ring.Libraries.Sessions;
@@ -80,7 +80,7 @@ internal sealed class ZeroCopyBuffers(Action<Action> runElsewhere)
             return LibraryError.Access;
         }
 
-        _ = SystemCalls.Unlink(path);
+        SystemCalls.RemoveName(path);
         var ofClient = _files.Keys.Count(key => key.Client == client);
         if (_files.Count == CountMax || ofClient == CountPerClientMax) return LibraryError.NoResources;
         _lastToken++;

@@ -1,3 +1,4 @@
+using Mainstay.Platform.Libqb;
 using Mainstay.Totem;
 
 namespace Mainstay.Ring.Libraries.Transport;

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Mainstay.Platform.Libqb;
 
 namespace Mainstay.Ring.Libraries.Transport;
 

@@ -30,7 +30,7 @@ internal sealed unsafe record ServiceSocket(LibraryService Service, int Descript
         {
             isOpen = descriptor >= 0
                 && Native.Bind(descriptor, bytes, AddressSize) == 0
-                && SystemCalls.Listen(descriptor, Backlog) == 0;
+                && Native.Listen(descriptor, Backlog) == 0;
         }
 
         problem = isOpen ? string.Empty : Native.LastErrorText;

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Mainstay.Manager.Watchdog;
+using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Cli.Commands.Pcs.Stonith;
 

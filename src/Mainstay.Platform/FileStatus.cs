@@ -1,0 +1,105 @@
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+namespace Mainstay.Platform;
+
+/// <summary>Kind, owner and size of a file, by <c>statx</c>: its structure is the same on all machines.</summary>
+public readonly partial struct FileStatus
+{
+    private const int StructureSize = 256;
+    private const int LinkCountOffset = 16;
+    private const int OwnerOffset = 20;
+    private const int GroupOffset = 24;
+    private const int ModeOffset = 28;
+    private const int SizeOffset = 40;
+    private const int MajorOffset = 128;
+    private const int MinorOffset = 132;
+    private const int CurrentDirectory = -100;
+    private const int EmptyPath = 0x1000;
+    private const uint WantedFields = 0x21f;
+
+    private const int KindMask = 0xf000;
+    private const int Pipe = 0x1000;
+    private const int Character = 0x2000;
+    private const int Regular = 0x8000;
+
+    private readonly int _kind;
+
+    private FileStatus(int kind, ulong size)
+    {
+        _kind = kind;
+        Size = size;
+    }
+
+    /// <summary>Bytes.</summary>
+    public ulong Size { get; }
+
+    /// <summary>The user id of its owner.</summary>
+    public uint Owner { get; private init; }
+
+    /// <summary>The id of its group.</summary>
+    public uint Group { get; private init; }
+
+    /// <summary>Its permissions.</summary>
+    public UnixFileMode Mode { get; private init; }
+
+    /// <summary>The number of a character device as sysfs writes it ("10:130"), or null.</summary>
+    public string? CharacterDevice { get; private init; }
+
+    /// <summary>Whether it is a pipe.</summary>
+    public bool IsPipe => _kind == Pipe;
+
+    /// <summary>How many names it has.</summary>
+    public uint LinkCount { get; private init; }
+
+    /// <summary>Whether it is neither a folder nor a pipe, socket or device.</summary>
+    public bool IsRegular => _kind == Regular;
+
+    /// <summary>What it is, in words.</summary>
+    public string KindText => _kind switch
+    {
+        Pipe => "a named pipe",
+        Character => "a character device",
+        0x4000 => "a directory",
+        0x6000 => "a block device",
+        Regular => "a regular file",
+        0xc000 => "a socket",
+        _ => "something of another kind",
+    };
+
+    /// <summary>Of what is behind a name; symbolic links are followed.</summary>
+    /// <exception cref="IOException">There is no such file, or it is out of reach; the message says which.</exception>
+    public static FileStatus Of(string path) => Find(path) ?? throw LastError();
+
+    /// <summary>The same, but null if there is no such file or it is out of reach.</summary>
+    public static FileStatus? Find(string path) => Read(CurrentDirectory, path, 0);
+
+    /// <summary>Of an open file.</summary>
+    /// <exception cref="IOException">The system does not tell; the message says why.</exception>
+    public static FileStatus Of(SafeFileHandle file) => Read((int)file.DangerousGetHandle(), string.Empty, EmptyPath) ?? throw LastError();
+
+    private static IOException LastError() => new(Marshal.GetLastPInvokeErrorMessage());
+
+    private static FileStatus? Read(int directory, string path, int flags)
+    {
+        Span<byte> status = stackalloc byte[StructureSize];
+        if (GetStatus(directory, path, flags, WantedFields, status) != 0) return null;
+
+        // In the machine's own order of bytes.
+        var mode = MemoryMarshal.Read<ushort>(status[ModeOffset..]);
+        var kind = mode & KindMask;
+        var major = MemoryMarshal.Read<uint>(status[MajorOffset..]);
+        var minor = MemoryMarshal.Read<uint>(status[MinorOffset..]);
+        return new FileStatus(kind, MemoryMarshal.Read<ulong>(status[SizeOffset..]))
+        {
+            Mode = (UnixFileMode)(mode & ~KindMask),
+            CharacterDevice = kind == Character ? $"{major}:{minor}" : null,
+            Owner = MemoryMarshal.Read<uint>(status[OwnerOffset..]),
+            Group = MemoryMarshal.Read<uint>(status[GroupOffset..]),
+            LinkCount = MemoryMarshal.Read<uint>(status[LinkCountOffset..]),
+        };
+    }
+
+    [LibraryImport("libc", EntryPoint = "statx", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int GetStatus(int directory, string path, int flags, uint wanted, Span<byte> status);
+}

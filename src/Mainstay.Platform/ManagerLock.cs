@@ -1,0 +1,66 @@
+using System.Globalization;
+using System.Text;
+
+namespace Mainstay.Platform;
+
+/// <summary>The lock on a run directory: one manager each. The kernel drops it with the process, however that ends.</summary>
+public static class ManagerLock
+{
+    private const int WouldBlock = 11;
+
+    /// <summary>Takes the lock; null where another process has it.</summary>
+    /// <exception cref="IOException">The directory or the file cannot be written.</exception>
+    public static FileStream? TryTake(string directory)
+    {
+        Directory.CreateDirectory(directory);
+        return TryLock(Path.Combine(directory, "manager.pid"));
+    }
+
+    /// <summary>The file that a ring daemon's one manager locks, whatever directories it was given: it lies beside the socket.</summary>
+    public static string OfRing(string socket) =>
+        (File.ResolveLinkTarget(socket, returnFinalTarget: true)?.FullName ?? socket) + ".manager";
+
+    /// <summary>Whether a process has locked the file with <see cref="TryLock"/>.</summary>
+    public static bool IsHeld(string path)
+    {
+        if (!File.Exists(path)) return false;
+        try
+        {
+            using var shared = File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.Read);
+            return false;
+        }
+        catch (IOException problem)
+        {
+            return problem is not FileNotFoundException;
+        }
+    }
+
+    /// <summary>Locks a file and writes this process's id into it; null where another process has it.</summary>
+    /// <exception cref="IOException">The file cannot be written.</exception>
+    public static FileStream? TryLock(string path)
+    {
+        FileStream file;
+        try
+        {
+            // FileShare.None is an advisory lock of the file.
+            file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
+        }
+        catch (Exception problem) when (problem.HResult == WouldBlock || (problem is UnauthorizedAccessException && File.Exists(path)))
+        {
+            return null;
+        }
+
+        try
+        {
+            // Writing over the last manager's id needs no free space.
+            file.Write(Encoding.ASCII.GetBytes(Environment.ProcessId.ToString(CultureInfo.InvariantCulture) + "\n"));
+            file.SetLength(file.Position);
+            return file;
+        }
+        catch
+        {
+            file.Dispose();
+            throw;
+        }
+    }
+}
