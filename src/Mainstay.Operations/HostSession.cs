@@ -1,43 +1,32 @@
+using Mainstay.Operations.Local;
+
 namespace Mainstay.Operations;
 
 /// <summary>
 /// What one operation on hosts works with. Disposing it releases the hosts that the operation has claimed.
 /// </summary>
-public sealed class HostSession : IReportReceiver, IDisposable
+/// <param name="context">The caller, who receives the reports.</param>
+/// <param name="options">The caller's choices.</param>
+public sealed class HostSession(OperationContext context, HostOptions options) : IReportReceiver, IDisposable
 {
     private const int RingFileSizeMax = 16 << 20;
 
     private Peers? _peers;
 
-    /// <summary>Looks up an environment variable.</summary>
-    public required Func<string, string?> Environment { get; init; }
-
-    /// <summary>The clock.</summary>
-    public required TimeProvider Clock { get; init; }
-
-    /// <summary>Gives the token that ends a wait. It is asked only by an operation that waits.</summary>
-    public required Func<CancellationToken> CancellationSource { get; init; }
-
-    /// <summary>Takes warnings and progress.</summary>
-    public required Action<Report> Sink { get; init; }
+    /// <summary>The caller's environment, clock and cancellation.</summary>
+    public OperationContext Context => context;
 
     /// <summary>The cluster of this host.</summary>
-    public required ILocalCluster Cluster { get; init; }
+    public LocalCluster Cluster { get; } = new(context);
 
     /// <summary>The caller's choices.</summary>
-    public required HostOptions Options { get; init; }
+    public HostOptions Options => options;
 
     /// <inheritdoc/>
     public bool IsForced => Options.Force;
 
     /// <summary>The files of this host.</summary>
-    public HostPaths Paths => field ??= HostPaths.Of(Environment);
-
-    /// <summary>The time in the local zone.</summary>
-    public DateTimeOffset Now => Clock.GetLocalNow();
-
-    /// <summary>Cancelled when the caller gives up.</summary>
-    public CancellationToken Cancellation => CancellationSource();
+    public HostPaths Paths => field ??= HostPaths.Of(context.Environment);
 
     /// <summary>This host and the others.</summary>
     public Peers Peers => LazyInitializer.EnsureInitialized(ref _peers, () => new Peers(this));
@@ -49,7 +38,7 @@ public sealed class HostSession : IReportReceiver, IDisposable
     public string RingFile => Options.RingFile ?? Paths.CorosyncConf;
 
     /// <inheritdoc/>
-    public void Emit(Report report) => Sink(report);
+    public void Emit(Report report) => context.Emit(report);
 
     /// <summary>Ends the operation with an error, or only warns of it if the operation is forced.</summary>
     public void Overridable(Report error)

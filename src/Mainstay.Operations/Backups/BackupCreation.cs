@@ -35,7 +35,7 @@ public sealed class BackupCreation(OperationContext context, HostSession session
             if (!XNode.DeepEquals(CibTree.Configuration(cib), CibTree.Configuration(ReadCib()))) continue;
             RequireOneRing(images);
             var release = typeof(BackupCreation).Assembly.GetName().Version!.ToString(3);
-            return new ClusterBackup(session.Now, release, CibXml.Print(cib.Root!), images);
+            return new ClusterBackup(session.Context.Now, release, CibXml.Print(cib.Root!), images);
         }
 
         throw CommandFailure.Of(

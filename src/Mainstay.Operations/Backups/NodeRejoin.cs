@@ -146,7 +146,7 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         peers.Tell([node], HostCall.Of("mainstay_start_ring"));
         var patience = 3 * ClusterJoin.MergeTime(ring);
         var timeout = limit < patience ? limit : patience;
-        Waiting.Until(timeout, () => IsInRing() || session.Cancellation.IsCancellationRequested);
+        Waiting.Until(timeout, () => IsInRing() || session.Context.Cancellation.IsCancellationRequested);
         if (IsInRing()) return;
 
         // A manager that ran before this command may have services, so it is left alone.
@@ -187,7 +187,7 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         var before = _cluster.Read();
         var after = new XDocument(before);
         RoutineEdits.Proofs(CibTree.Nodes(after).Where(entry => entry.Text("uname") == node)).Remove();
-        var now = session.Clock.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
+        var now = session.Context.Clock.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
         RoutineEdits.SetAttribute(after, node, FencingRules.ReinstalledAttribute, now);
         _cluster.Write(before, after);
         return after;

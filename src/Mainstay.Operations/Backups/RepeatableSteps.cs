@@ -10,7 +10,7 @@ internal sealed class RepeatableSteps(HostSession session, Message remedy)
     {
         try
         {
-            session.Cancellation.ThrowIfCancellationRequested();
+            session.Context.Cancellation.ThrowIfCancellationRequested();
             session.Emit(new Report(ReportSeverity.Info, title));
             step();
         }
@@ -22,7 +22,7 @@ internal sealed class RepeatableSteps(HostSession session, Message remedy)
 
     private IReadOnlyList<Report> Causes(Exception error) => error switch
     {
-        CommandFailure failure when !session.Cancellation.IsCancellationRequested => failure.Reports,
+        CommandFailure failure when !session.Context.Cancellation.IsCancellationRequested => failure.Reports,
         HostException failure => [failure.ToReport()],
         _ => [Report.Error("steps-interrupted", "the command was interrupted")],
     };

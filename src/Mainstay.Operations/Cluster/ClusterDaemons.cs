@@ -165,7 +165,9 @@ public sealed class ClusterDaemons(HostSession session)
     }
 
     private string StoppingUser =>
-        session.Environment(StopNote.CallerVariable) ?? session.Environment("SUDO_USER") ?? Environment.UserName;
+        session.Context.Environment(StopNote.CallerVariable)
+        ?? session.Context.Environment("SUDO_USER")
+        ?? Environment.UserName;
 
     private List<PeerAnswer<string>> StopPart(IReadOnlyList<string> nodes, string part) => Do(
         nodes,
@@ -200,7 +202,7 @@ public sealed class ClusterDaemons(HostSession session)
         Waiting.Until(limit, () =>
         {
             late = FindLate(nodes);
-            return late.Count == 0 || session.Cancellation.IsCancellationRequested;
+            return late.Count == 0 || session.Context.Cancellation.IsCancellationRequested;
         });
         if (late.Count > 0)
         {

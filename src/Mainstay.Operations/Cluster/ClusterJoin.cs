@@ -52,7 +52,7 @@ public sealed class ClusterJoin(HostSession session, CorosyncConf conf, List<str
         {
             // A member that stops meanwhile is not waited for.
             running = Online(Peers.Each(running.Intersect(Unseen(), StringComparer.Ordinal), Ask));
-            return running.Count == 0 || session.Cancellation.IsCancellationRequested;
+            return running.Count == 0 || session.Context.Cancellation.IsCancellationRequested;
         });
         if (running.Count == 0) return;
         throw CommandFailure.Of(

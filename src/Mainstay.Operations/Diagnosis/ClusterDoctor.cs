@@ -1,3 +1,4 @@
+using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations;
@@ -36,7 +37,7 @@ public sealed class ClusterDoctor(HostSession session)
         var watchdogs = session.Cluster.Promises()
             .Where(watchdog => nodes.Count == 0 || nodes.Contains(watchdog.Node, StringComparer.Ordinal))
             .ToList();
-        var health = session.Cluster.CheckHealth();
+        var health = new LocalHost(session.Paths).Manager.IsAnswering ? ClusterHealth.Check(session.Context) : null;
         var findings = (health?.Findings ?? [])
             .Where(finding => nodes.Count == 0 || finding.Node is null || nodes.Contains(finding.Node, StringComparer.Ordinal));
         checkup.Problems.AddRange(HealthProblems.Of(findings, checkup.Problems));

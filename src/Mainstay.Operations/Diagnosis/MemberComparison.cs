@@ -53,7 +53,7 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
         {
             rings = Peers.Each(_running, name => QuorumReport.Ask(session.Peers, name));
             var isWhole = rings.TrueForAll(ring => MissingFrom(ring.Value).Count == 0 && !LacksDeviceVote(ring.Value));
-            return isWhole || session.Cancellation.IsCancellationRequested;
+            return isWhole || session.Context.Cancellation.IsCancellationRequested;
         });
         return rings;
     }

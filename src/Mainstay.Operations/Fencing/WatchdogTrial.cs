@@ -95,9 +95,9 @@ public sealed class WatchdogTrial(HostSession session, string node)
 
     private WatchdogReport AwaitResult(string? earlierTest, TimeSpan limit)
     {
-        var began = session.Clock.GetTimestamp();
+        var began = session.Context.Clock.GetTimestamp();
         var hasReportedSilence = false;
-        while (session.Clock.GetElapsedTime(began) < limit && !session.Cancellation.WaitHandle.WaitOne(s_pollPeriod))
+        while (session.Context.Clock.GetElapsedTime(began) < limit && !session.Context.Cancellation.WaitHandle.WaitOne(s_pollPeriod))
         {
             var answer = Peers.Try(node, host => HostWatchdogs.Ask(session, host));
             var test = answer.Value?.LastTest;

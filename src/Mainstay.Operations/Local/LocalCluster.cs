@@ -1,35 +1,21 @@
 using System.Xml.Linq;
-using Mainstay.Api;
 using Mainstay.Cib;
-using Mainstay.Operations.Health;
 
 namespace Mainstay.Operations.Local;
 
 /// <summary>The cluster of this host, as work on hosts needs it.</summary>
-public sealed class LocalCluster(OperationContext context) : ILocalCluster
+public sealed class LocalCluster(OperationContext context)
 {
     private readonly LocalHost _host = new(HostPaths.Of(context.Environment));
 
-    /// <summary>Begins an operation on hosts, whose reports go to the tool's caller.</summary>
-    public static HostSession Open(OperationContext context, HostOptions options) => new()
-    {
-        Environment = context.Environment,
-        Clock = context.Clock,
-        CancellationSource = () => context.Cancellation,
-        Sink = context.Emit,
-        Cluster = new LocalCluster(context),
-        Options = options,
-    };
-
-    /// <inheritdoc/>
+    /// <summary>
+    /// The means of fencing that two nodes lose when their ring goes over to <c>two_node</c>, or null.
+    /// </summary>
     public Report? FencingLossUnderTwoNode(IReadOnlyList<string> nodes) => ReadCib(out var isRunning) is { } cib
         ? FencingLoss.OfTwoNode(cib, isRunning, nodes, context.Now)?.Report
         : null;
 
-    /// <inheritdoc/>
-    public HealthReport? CheckHealth() => _host.Manager.IsAnswering ? ClusterHealth.Check(context) : null;
-
-    /// <inheritdoc/>
+    /// <summary>The remote and guest nodes; null if the manager runs and does not give this host the CIB.</summary>
     public RemoteNodeList? RemoteNodes()
     {
         try
@@ -43,7 +29,7 @@ public sealed class LocalCluster(OperationContext context) : ILocalCluster
         }
     }
 
-    /// <inheritdoc/>
+    /// <summary>The remote and guest nodes that a member is connected to. The list is empty unless this host is a running member.</summary>
     public IReadOnlyList<string> ConnectedRemoteNodes()
     {
         // The remote daemon answers on the manager's socket too, with the status of a cluster that this host is no member of.
@@ -51,10 +37,10 @@ public sealed class LocalCluster(OperationContext context) : ILocalCluster
         return [.. status.RemoteNodes.Where(node => node.Owner is not null).Select(node => node.Name)];
     }
 
-    /// <inheritdoc/>
+    /// <summary>Whether the running cluster counts on the watchdogs of its nodes.</summary>
     public bool UsesSelfFencing() => Promises().Count > 0;
 
-    /// <inheritdoc/>
+    /// <summary>The means of fencing that the cluster loses when self-fencing is switched off, or null.</summary>
     public FencingLoss? FencingLossWithoutWatchdogs()
     {
         if (ReadCib(out _) is not { } before) return null;

@@ -112,7 +112,7 @@ public sealed class HostLogins(HostSession session)
             peers.Known.Change([own]);
         }
 
-        return new HostInvitation(own, peers.Tokens.Invite(lifetime), session.Now + lifetime);
+        return new HostInvitation(own, peers.Tokens.Invite(lifetime), session.Context.Now + lifetime);
     }
 
     /// <summary>Accepts the invitation of a host. Afterwards each of the two may administer the other.</summary>

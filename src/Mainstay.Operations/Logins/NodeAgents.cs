@@ -21,7 +21,7 @@ public sealed class NodeAgents(HostSession session)
             session.Overridable(Report.Error("host-certificate-exists", "certificate and key already exist"));
         }
 
-        own.Replace(Read(certificateFile), Read(keyFile), session.Now);
+        own.Replace(Read(certificateFile), Read(keyFile), session.Context.Now);
         session.Emit(Report.Info(
             "host-certificate-installed",
             $"The certificate is {own.Fingerprint():fingerprint} from now on. The other nodes will accept it automatically"));

@@ -100,9 +100,9 @@ public sealed class Checkup
         var peers = _session.Peers;
         var check = peers.Ask(name, HostCall.Of("check_host"));
         var addresses = _conf.Nodes.SelectMany(node => node.Addresses).Select(link => link.Address).ToJson();
-        var asked = _session.Now.ToUnixTimeSeconds();
+        var asked = _session.Context.Now.ToUnixTimeSeconds();
         var answer = peers.CallIfKnown(name, HostCall.Of("mainstay_get_facts", Json.Object(("names", addresses))));
-        var answered = _session.Now.ToUnixTimeSeconds();
+        var answered = _session.Context.Now.ToUnixTimeSeconds();
         var facts = JsonReading.Parse(answer ?? "null", "response");
 
         // The host has read its clock at some moment between the question and the answer.

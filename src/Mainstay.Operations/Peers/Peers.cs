@@ -28,9 +28,9 @@ public sealed class Peers : IDisposable
         _session = session;
         Local = new LocalHost(session.Paths);
         Known = new KnownHosts(session.Paths.AgentDir);
-        Settings = new AgentSettings(session.Paths, session.Environment);
-        Tokens = new IssuedTokens(session.Paths, session.Clock);
-        _own = new CallTable(Local, Settings, session.Clock);
+        Settings = new AgentSettings(session.Paths, session.Context.Environment);
+        Tokens = new IssuedTokens(session.Paths, session.Context.Clock);
+        _own = new CallTable(Local, Settings, session.Context.Clock);
     }
 
     /// <summary>This host.</summary>
@@ -200,7 +200,7 @@ public sealed class Peers : IDisposable
             // pcsd knows no claims.
             if (One(name, host => CallIfKnown(host, call)) is null) continue;
             var period = HostClaim.Lease / 3;
-            var renewal = _session.Clock.CreateTimer(_ => Try(name, host => Call(host, call)), null, period, period);
+            var renewal = _session.Context.Clock.CreateTimer(_ => Try(name, host => Call(host, call)), null, period, period);
             _claims.Add((name, renewal));
         }
     }

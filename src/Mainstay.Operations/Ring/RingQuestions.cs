@@ -40,8 +40,8 @@ public sealed class RingQuestions(HostSession session)
 
         async Task<T> AskAsync()
         {
-            var socket = session.Environment(RingClient.SocketVariable) ?? RingClient.DefaultSocketPath;
-            await using var ring = await RingClient.ConnectAsync(socket, session.Cancellation);
+            var socket = session.Context.Environment(RingClient.SocketVariable) ?? RingClient.DefaultSocketPath;
+            await using var ring = await RingClient.ConnectAsync(socket, session.Context.Cancellation);
             return await question(ring);
         }
     }

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using System.Text;
 using System.Xml.Linq;
 using Mainstay.Agents;
@@ -83,16 +84,10 @@ public sealed class HostWorkTests : IDisposable
     {
         // The parser warns of the comment after the value, which gives the other administrator a moment to write.
         WriteConf("first # doubtful", Here);
-        var context = Context("mainstay");
-        using var hosts = new HostSession
-        {
-            Environment = context.Environment,
-            Clock = context.Clock,
-            CancellationSource = () => CancellationToken.None,
-            Sink = _ => WriteConf("second", Here),
-            Cluster = new LocalCluster(context),
-            Options = new HostOptions { Purpose = "cluster config uuid" },
-        };
+        var reports = new ObservableCollection<Report>();
+        reports.CollectionChanged += (_, _) => WriteConf("second", Here);
+        var options = new HostOptions { Purpose = "cluster config uuid" };
+        using var hosts = new HostSession(Context("mainstay", reports), options);
 
         var failure = Assert.Throws<CommandFailure>(() => new RingMaintenance(hosts).GenerateUuid());
 
@@ -202,7 +197,7 @@ public sealed class HostWorkTests : IDisposable
         var expected = pcs.Configuration;
         File.WriteAllText(pcs.CibPath, empty);
         var context = Context("crm");
-        using var hosts = LocalCluster.Open(context, new HostOptions());
+        using var hosts = new HostSession(context, new HostOptions());
         new BoothResources(new BoothInstance(hosts)).Create(context, "192.0.2.1", hosts);
 
         Assert.Equal(6, expected.Descendants("op").Count());
@@ -221,10 +216,11 @@ public sealed class HostWorkTests : IDisposable
         _agent.Answer = answer;
     }
 
-    private ToolContext Context(string tool) =>
+    private ToolContext Context(string tool, ICollection<Report>? reports = null) =>
         new(tool, _text, _text, TextReader.Null, _environment.GetValueOrDefault, TerminalFacts.Plain)
         {
             StandIns = _standIns,
+            ReportSink = reports,
         };
 
     private int Run(string line)

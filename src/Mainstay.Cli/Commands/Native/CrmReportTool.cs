@@ -81,7 +81,7 @@ internal sealed class CrmReportTool : ClusterTool
     {
         try
         {
-            using var hosts = LocalCluster.Open(context, new HostOptions { Purpose = "report" });
+            using var hosts = new HostSession(context, new HostOptions { Purpose = "report" });
             var named = string.Join(' ', options.All("nodes")).Split(' ', StringSplitOptions.RemoveEmptyEntries);
             var scope = ReportScope.OfPeriod(options["from"], options["to"], context.Now) with
             {

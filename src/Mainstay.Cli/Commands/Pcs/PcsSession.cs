@@ -95,7 +95,7 @@ internal sealed class PcsSession : ICibDraft, IDisposable
 
     /// <summary>The same command as an operation on hosts.</summary>
     public HostSession Hosts =>
-        LazyInitializer.EnsureInitialized(ref _hosts, () => LocalCluster.Open(Context, PcsHostOptions.Of(Options)));
+        LazyInitializer.EnsureInitialized(ref _hosts, () => new HostSession(Context, PcsHostOptions.Of(Options)));
 
     /// <inheritdoc/>
     public bool IsForced => Options.Force;

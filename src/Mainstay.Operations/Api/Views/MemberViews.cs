@@ -17,7 +17,7 @@ internal static class MemberViews
     public static ClusterLog Logs(ApiSession session, string? search, string? node)
     {
         session.DemandNoAcls(Message.Of("logs-subject", "reading the logs"));
-        using var hosts = LocalCluster.Open(session.Context, s_options);
+        using var hosts = new HostSession(session.Context, s_options);
         var nodes = NodesOf(session).FindAll(name => node is null || name == node);
         if (nodes.Count == 0)
         {
@@ -48,7 +48,7 @@ internal static class MemberViews
                 "host-checks-too-many", $"a check may have up to {NeedsMax:limit} needs, and each must be an object"));
         }
 
-        using var hosts = LocalCluster.Open(session.Context, s_options);
+        using var hosts = new HostSession(session.Context, s_options);
         var call = HostCall.Of(NeedsCall.Name, ("request", ContractJson.Write(request)));
         var results = new List<HostCheckResult>();
         foreach (var answer in Peers.Each(NodesOf(session), name => Ask<HostCheckResult>(hosts, name, call)))

@@ -15,7 +15,7 @@ internal static class UpkeepViews
     public static IReadOnlyList<RoutineProgress> Routines(ApiSession session)
     {
         if (!session.Source.IsLive) return [];
-        using var hosts = LocalCluster.Open(session.Context, new HostOptions { RequestTimeout = TimeSpan.FromSeconds(5) });
+        using var hosts = new HostSession(session.Context, new HostOptions { RequestTimeout = TimeSpan.FromSeconds(5) });
         var control = new RoutineControl(session.Context, hosts);
         if (control.Latest() is not { } record) return [];
         var steps = RoutinePlan.Steps(record).ToList();
@@ -78,7 +78,7 @@ internal static class UpkeepViews
             Clock = session.Context.Clock,
             ReportSink = reports,
         };
-        using var hosts = LocalCluster.Open(context, options);
+        using var hosts = new HostSession(context, options);
         var content = make(context, hosts);
         if (content.Length > ArchiveSizeMax)
         {

@@ -61,7 +61,7 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
     private HostInspection Call(string node, DeviceCheckScope devices)
     {
         var timeout = devices == DeviceCheckScope.None ? s_timeout : s_deviceTimeout;
-        using var session = LocalCluster.Open(context, new HostOptions { RequestTimeout = timeout });
+        using var session = new HostSession(context, new HostOptions { RequestTimeout = timeout });
         var call = HostCall.Of(
             InspectionCalls.HealthCall,
             ("devices", devices.ToString().ToLowerInvariant()),

@@ -17,7 +17,7 @@ internal static class HostWork
     /// <param name="purpose">What other administrators are told meanwhile.</param>
     /// <param name="isForced">Whether errors that can be overridden are.</param>
     public static HostSession OpenHosts(this CrmShell shell, string purpose, bool isForced = false) =>
-        LocalCluster.Open(shell.Context, new HostOptions { Purpose = purpose, Force = isForced });
+        new HostSession(shell.Context, new HostOptions { Purpose = purpose, Force = isForced });
 
     /// <summary>
     /// Runs an operation that pcs has too. A failure is printed as pcs prints it, and ends the command.
@@ -35,7 +35,7 @@ internal static class HostWork
     {
         try
         {
-            using var hosts = LocalCluster.Open(shell.Context, options);
+            using var hosts = new HostSession(shell.Context, options);
             operation(hosts);
             return true;
         }
