@@ -1,4 +1,5 @@
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Predictions;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Explain;
@@ -25,7 +26,7 @@ public static class Explanations
     /// <exception cref="CommandFailure">The resource or the node does not exist.</exception>
     public static Answer Resource(PlannedCluster cluster, string id, string? onNode, bool triesChanges)
     {
-        var resource = cluster.Find(id) ?? throw UnknownResource(id, cluster.ResourceNames);
+        var resource = cluster.Find(id) ?? throw UnknownObject.Resource(id, cluster.ResourceNames);
         var node = onNode is null ? null : Node(cluster, onNode);
         return new ResourceAnswers(cluster).Explain(resource, node, triesChanges);
     }
@@ -33,19 +34,7 @@ public static class Explanations
     /// <summary>Finds a node by its name.</summary>
     /// <exception cref="CommandFailure">The node does not exist.</exception>
     public static ClusterNode Node(PlannedCluster cluster, string name) =>
-        cluster.State.FindNode(name) ?? throw UnknownNode(name, cluster.State.Nodes.Select(node => node.Name));
-
-    internal static CommandFailure UnknownResource(string id, IEnumerable<string> known) => CommandFailure.Of(
-        "explain-resource-not-found",
-        $"there is no resource '{id:id}'{Suggestion.For(id, known):hint}",
-        ReportCategory.NotFound,
-        NativeExit.NoSuchObject);
-
-    internal static CommandFailure UnknownNode(string name, IEnumerable<string> known) => CommandFailure.Of(
-        "explain-node-not-found",
-        $"there is no node '{name:id}'{Suggestion.ForNode(name, known):hint}",
-        ReportCategory.NotFound,
-        NativeExit.NoSuchObject);
+        cluster.State.FindNode(name) ?? throw UnknownObject.Node(name, cluster.State.Nodes.Select(node => node.Name));
 
     // A plan for a CIB without parameters would restart every resource that has some.
     private static void RefuseReducedCib(OperationContext context, PlanningInput input, ClusterState state)

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
-using Mainstay.Operations.Explain;
 
 namespace Mainstay.Operations.Predictions;
 
@@ -52,7 +51,7 @@ public sealed class WhatIfEditor(CibDocument cib)
     {
         var nodes = Section("nodes").Elements("node").ToList();
         return nodes.Find(node => node.Value("uname") == name)
-            ?? throw Explanations.UnknownNode(name, nodes.Select(node => node.Value("uname") ?? ""));
+            ?? throw UnknownObject.Node(name, nodes.Select(node => node.Value("uname") ?? ""));
     }
 
     // The new value replaces all other values of the name, whatever rules they stand under.
@@ -77,7 +76,7 @@ public sealed class WhatIfEditor(CibDocument cib)
     {
         var resources = Resources();
         return resources.Find(resource => resource.Id() == id)
-            ?? throw Explanations.UnknownResource(id, resources.Select(resource => resource.Id() ?? ""));
+            ?? throw UnknownObject.Resource(id, resources.Select(resource => resource.Id() ?? ""));
     }
 
     private List<XElement> Resources() => Section("resources").Descendants()

@@ -10,9 +10,6 @@ namespace Mainstay.Operations.Routines;
 /// </summary>
 public sealed class DrillSchedule(OperationContext context, HostSession session)
 {
-    /// <summary>The name of the property.</summary>
-    internal const string Property = "mainstay-drill-schedule";
-
     private const string Unit = "/etc/systemd/system/mainstay-drill";
 
     // The timers of all nodes fire for the same drill, each by its own clock.
@@ -20,7 +17,7 @@ public sealed class DrillSchedule(OperationContext context, HostSession session)
     private readonly CibSource _source = CibSource.Of(context);
 
     /// <summary>The calendar expression in force, or null.</summary>
-    public string? Calendar => RoutineEdits.Property(_source.Read(), Property);
+    public string? Calendar => RoutineEdits.Property(_source.Read(), RoutineEdits.ScheduleProperty);
 
     /// <summary>Installs the timer on all nodes, and then puts the schedule into force.</summary>
     public void Set(string calendar)
@@ -135,7 +132,7 @@ public sealed class DrillSchedule(OperationContext context, HostSession session)
     {
         var before = _source.Read();
         var after = new XDocument(before);
-        RoutineEdits.SetProperty(after, Property, calendar);
+        RoutineEdits.SetProperty(after, RoutineEdits.ScheduleProperty, calendar);
         _source.Write(before, after);
         return after;
     });

@@ -10,7 +10,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
     private readonly IRoutineCluster _cluster = LiveRoutineCluster.Of(context);
     private readonly IRoutineHosts _hosts = context.StandIn<IRoutineHosts>() ?? new LiveRoutineHosts(context, session);
 
-    private RoutineStore Store => field ??= new RoutineStore(CibSource.Of(context), _hosts);
+    private RoutineStore Store => field ??= new RoutineStore(CibSource.Of(context), _hosts.ReadKey);
 
     private RoutineKeys Keys => new(context, _cluster, _hosts);
 

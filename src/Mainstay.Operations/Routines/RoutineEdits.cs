@@ -8,6 +8,9 @@ internal static class RoutineEdits
     /// <summary>How the ids of a routine's temporary constraints begin.</summary>
     public const string ConstraintPrefix = "mainstay-routine-";
 
+    /// <summary>The cluster property that holds the schedule of drills.</summary>
+    public const string ScheduleProperty = "mainstay-drill-schedule";
+
     private const string PropertySet = "cluster_property_set";
     private const string AttributeSet = "instance_attributes";
 
@@ -65,7 +68,7 @@ internal static class RoutineEdits
     /// <summary>Whether a change has touched the record, the schedule or the temporary constraints.</summary>
     public static bool AreTouched(XDocument before, XDocument after) =>
         Property(before, RoutineStore.Property) != Property(after, RoutineStore.Property)
-        || Property(before, DrillSchedule.Property) != Property(after, DrillSchedule.Property)
+        || Property(before, ScheduleProperty) != Property(after, ScheduleProperty)
         || !ConstraintIds(before).SequenceEqual(ConstraintIds(after), StringComparer.Ordinal);
 
     /// <summary>The attributes in which drills have recorded a fencing of some nodes.</summary>

@@ -15,7 +15,7 @@ internal sealed class RoutineSession(
     private static readonly TimeSpan s_grace = TimeSpan.FromMinutes(1);
 
     // An interrupted routine still has to record where it stands.
-    private readonly RoutineStore _store = new(CibSource.Of(context.WithoutCancellation()), hosts);
+    private readonly RoutineStore _store = new(CibSource.Of(context.WithoutCancellation()), hosts.ReadKey);
 
     public OperationContext Context => context;
 

@@ -9,7 +9,9 @@ namespace Mainstay.Operations.Routines;
 /// Keeps the latest routine in a cluster property, which managers of all releases replicate and store. The manager
 /// refuses a write that is based on an older configuration, so the property is also the lock between administrators.
 /// </summary>
-public sealed class RoutineStore(CibSource source, IRoutineHosts hosts)
+/// <param name="source">The CIB.</param>
+/// <param name="readKey">Reads the key that seals a routine. It returns null if this host has none.</param>
+public sealed class RoutineStore(CibSource source, Func<Guid, byte[]?> readKey)
 {
     /// <summary>The name of the property.</summary>
     public const string Property = "mainstay-routine";
@@ -43,7 +45,7 @@ public sealed class RoutineStore(CibSource source, IRoutineHosts hosts)
     private RoutineRecord? Authenticate(XDocument cib)
     {
         var record = Read(cib);
-        if (record is null || hosts.ReadKey(record.Id) is not { } key) return record;
+        if (record is null || readKey(record.Id) is not { } key) return record;
         return RoutineSeal.IsIntact(RoutineEdits.Property(cib, Property)!, key) ? record with { Key = key } : record;
     }
 
