@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
 using Mainstay.Cli.Api;
 using Mainstay.Cli.Tools;
-using Mainstay.Operations.Api;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Explain;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Sessions;
 using Mainstay.Scheduler;
 using Mainstay.Testing;
 

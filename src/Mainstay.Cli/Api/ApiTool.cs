@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
-using Mainstay.Operations.Api;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Changes;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Cli.Api;
 

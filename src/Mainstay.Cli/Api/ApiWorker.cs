@@ -3,6 +3,7 @@ using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Api;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Cli.Api;
 

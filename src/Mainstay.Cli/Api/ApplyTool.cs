@@ -1,6 +1,6 @@
 using System.Text;
 using Mainstay.Api;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Definitions;
 
 namespace Mainstay.Cli.Api;

@@ -2,10 +2,10 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Text.Scripts;
-using Mainstay.Operations.Api;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Cli.Api;
 

@@ -7,7 +7,7 @@ using Mainstay.Cli.Commands.Pcs.OldForms;
 using Mainstay.Cli.Commands.Programs;
 using Mainstay.Cli.Text.Manual;
 using Mainstay.Cli.Tools.Declarations;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Changes;
 
 namespace Mainstay.Cli.Api;
 

@@ -1,7 +1,7 @@
 using System.Collections.ObjectModel;
 using System.Text;
 using Mainstay.Api;
-using Mainstay.Operations.Api;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Cli.Api;
 

@@ -1,9 +1,8 @@
 using Mainstay.Api;
-using Mainstay.Operations.Api;
-using Mainstay.Operations.Api.Changes;
-using Mainstay.Operations.Api.Incidents;
-using Mainstay.Operations.Api.Revisions;
 using Mainstay.Operations.Api.Views;
+using Mainstay.Operations.Changes;
+using Mainstay.Operations.History;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Cli.Api;
 

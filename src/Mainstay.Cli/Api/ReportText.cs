@@ -1,6 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Hosts;
-using Mainstay.Operations.Api;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Cli.Api;
 

@@ -1,7 +1,7 @@
 using Mainstay.Cib.Secrets;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Commands.Programs;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Changes;
 
 namespace Mainstay.Cli.Api;
 

@@ -1,5 +1,5 @@
 using Mainstay.Api;
-using Mainstay.Operations.Api.Revisions;
+using Mainstay.Operations.History;
 
 namespace Mainstay.Cli.Api;
 

@@ -1,10 +1,11 @@
 using Mainstay.Api;
-using Mainstay.Operations.Api.Changes;
-using Mainstay.Operations.Api.Incidents;
-using Mainstay.Operations.Api.Objects;
-using Mainstay.Operations.Api.Revisions;
 using Mainstay.Operations.Api.Views;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.History;
+using Mainstay.Operations.Objects;
+using Mainstay.Operations.Sessions;
+using Mainstay.Operations.Views;
 
 namespace Mainstay.Operations.Api;
 

@@ -1,9 +1,10 @@
 using System.Threading.Channels;
 using Mainstay.Api;
 using Mainstay.Client;
-using Mainstay.Operations.Api.Views;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Sessions;
+using Mainstay.Operations.Views;
 
 namespace Mainstay.Operations.Api;
 

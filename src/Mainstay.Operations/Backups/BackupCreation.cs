@@ -1,8 +1,9 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Hosts.Backups;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Routines;
+using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Backups;
 

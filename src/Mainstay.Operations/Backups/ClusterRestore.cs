@@ -1,4 +1,7 @@
 using Mainstay.Hosts.Backups;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Quorum;
 
 namespace Mainstay.Operations.Backups;
 

@@ -1,5 +1,7 @@
 using Mainstay.Api;
+using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Backups;

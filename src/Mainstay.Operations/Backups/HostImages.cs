@@ -1,6 +1,7 @@
 using System.Text;
 using System.Xml.Linq;
 using Mainstay.Hosts.Backups;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Operations.Backups;
 

@@ -1,10 +1,14 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Client;
-using Mainstay.Operations.Api.Changes;
-using Mainstay.Operations.Health;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Fencing;
+using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Routines;
+using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Records;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Operations.Backups;
 

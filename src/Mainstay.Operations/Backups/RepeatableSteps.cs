@@ -1,3 +1,5 @@
+using Mainstay.Operations.Hosts;
+
 namespace Mainstay.Operations.Backups;
 
 /// <summary>Announces each step of a command. After a failure or a signal, it says how to go on.</summary>

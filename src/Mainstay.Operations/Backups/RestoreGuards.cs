@@ -1,5 +1,6 @@
 using System.Net;
 using System.Xml.Linq;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Operations.Backups;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Xml.Linq;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>Gives a node its new name in all places of a CIB that have the old one.</summary>
 /// <param name="oldName">The name that the CIB has.</param>

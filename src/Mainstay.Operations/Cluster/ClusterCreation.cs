@@ -1,8 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Fencing;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Ring;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>Sets a cluster up on all hosts or none, or into a file (spec/pcsd-protocol.md section 3.2).</summary>
 public sealed class ClusterCreation(HostSession session, SetupChoices choices)

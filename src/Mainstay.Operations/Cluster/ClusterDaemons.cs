@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Nodes;
+using Mainstay.Operations.Quorum;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>Starts, stops and destroys the cluster on hosts.</summary>
 public sealed class ClusterDaemons(HostSession session)

@@ -1,6 +1,7 @@
 using Mainstay.Cib;
+using Mainstay.Operations.Hosts;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>Destroys the cluster on this host, or on all members and the hosts of their remote nodes.</summary>
 public sealed class ClusterDestruction

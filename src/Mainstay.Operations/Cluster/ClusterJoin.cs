@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
+using Mainstay.Operations.Hosts;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>
 /// Waits until started nodes have found the rest of their cluster. A node that starts is a cluster of its own for a

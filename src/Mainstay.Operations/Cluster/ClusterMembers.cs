@@ -1,6 +1,11 @@
+using Mainstay.Operations.Fencing;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Nodes;
+using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Ring;
+using Mainstay.Operations.Sites;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>Adds, removes and renames nodes while services run (spec/pcsd-protocol.md section 3.4).</summary>
 public sealed class ClusterMembers(HostSession session)

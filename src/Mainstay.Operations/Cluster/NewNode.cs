@@ -1,4 +1,6 @@
-namespace Mainstay.Operations;
+using Mainstay.Operations.Fencing;
+
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>A host that is to become a node.</summary>
 /// <param name="Name">Its name.</param>

@@ -1,6 +1,7 @@
 using Mainstay.Cib;
+using Mainstay.Operations.Hosts;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>Prepares and clears the hosts of remote and guest nodes through their node agents (spec/remote.md section 14).</summary>
 public sealed class RemoteHosts(HostSession session)

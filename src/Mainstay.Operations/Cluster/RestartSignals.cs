@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>Keeps signals from ending a restart between its stop and its start.</summary>
 public sealed class RestartSignals : IDisposable

@@ -1,4 +1,4 @@
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>How a new cluster differs from the usual one.</summary>
 public sealed record SetupChoices

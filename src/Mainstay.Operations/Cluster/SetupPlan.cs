@@ -1,4 +1,7 @@
-namespace Mainstay.Operations;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Ring;
+
+namespace Mainstay.Operations.Cluster;
 
 /// <summary>The nodes and options of a new cluster.</summary>
 public sealed class SetupPlan

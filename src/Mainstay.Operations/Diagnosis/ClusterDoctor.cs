@@ -1,7 +1,9 @@
+using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Diagnosis;
 
 /// <summary>Runs the checks of a set-up at any time, and checks whether the members of a cluster agree.</summary>
 public sealed class ClusterDoctor(HostSession session)

@@ -1,8 +1,9 @@
 using System.Text;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using ArchiveFile = System.Collections.Generic.KeyValuePair<string, byte[]>;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Diagnosis;
 
 /// <summary>
 /// Collects the archive of <c>mainstay report</c>. Every node packs its own part, so secrets never leave the node.

@@ -1,7 +1,8 @@
 using Mainstay.Api;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Diagnosis;
 
 /// <summary>What <c>doctor</c> has found.</summary>
 /// <param name="SoundHosts">The hosts that have answered and have no problem.</param>

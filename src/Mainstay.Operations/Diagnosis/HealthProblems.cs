@@ -1,6 +1,7 @@
 using Mainstay.Api;
+using Mainstay.Operations.Hosts;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Diagnosis;
 
 /// <summary>The health findings that concern hosts, in the form of <c>doctor</c>.</summary>
 internal static class HealthProblems

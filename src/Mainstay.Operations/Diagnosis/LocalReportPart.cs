@@ -1,8 +1,9 @@
 using Mainstay.Cib.Secrets;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using ArchiveFile = System.Collections.Generic.KeyValuePair<string, byte[]>;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Diagnosis;
 
 /// <summary>Gathers the files that this host contributes to a report.</summary>
 internal sealed class LocalReportPart(HostSession session, ReportScope scope)

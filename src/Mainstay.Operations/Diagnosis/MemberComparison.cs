@@ -1,6 +1,9 @@
 using System.Security.Cryptography;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Quorum;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Diagnosis;
 
 /// <summary>Checks that members have this host's corosync.conf and key, and that their rings are one.</summary>
 internal sealed class MemberComparison(HostSession session, Checkup checkup, CorosyncConf conf)

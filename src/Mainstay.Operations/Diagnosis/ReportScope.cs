@@ -1,4 +1,4 @@
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Diagnosis;
 
 /// <summary>What goes into the archive of <c>mainstay report</c>.</summary>
 /// <param name="From">The beginning of the period.</param>

@@ -2,6 +2,8 @@ using Mainstay.Agents.Fencing;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 

@@ -1,6 +1,11 @@
 using System.Globalization;
 using Mainstay.Api;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Operations.Failover;
 

@@ -4,7 +4,7 @@ using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Fencing;
 
 /// <summary>What a fence device has said about the power of a node.</summary>
 public enum NodePower

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
+using Mainstay.Operations.Hosts;
 using Mainstay.Platform.Watchdog;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Fencing;
 
 /// <summary>Asks hosts about their watchdogs, and tells the administrator what follows from the answers.</summary>
 public static class HostWatchdogs

@@ -1,4 +1,4 @@
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Fencing;
 
 /// <summary>The watchdogs and shared disks of nodes. A path that ends in <c>@NODE</c> is that node's own.</summary>
 /// <param name="Watchdogs">The watchdog devices.</param>

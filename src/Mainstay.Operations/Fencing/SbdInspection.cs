@@ -1,4 +1,6 @@
-namespace Mainstay.Operations;
+using Mainstay.Operations.Hosts;
+
+namespace Mainstay.Operations.Fencing;
 
 /// <summary>The state of the daemon of sbd on one host.</summary>
 /// <param name="IsInstalled">Whether the host has sbd.</param>

@@ -1,4 +1,4 @@
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Fencing;
 
 /// <summary>Runs the program sbd on this host. Each method returns what sbd has printed.</summary>
 public static class SbdProgram

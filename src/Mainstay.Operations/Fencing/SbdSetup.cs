@@ -1,4 +1,7 @@
-namespace Mainstay.Operations;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Ring;
+
+namespace Mainstay.Operations.Fencing;
 
 /// <summary>
 /// Sets up fencing by watchdogs and shared disks (spec/pcsd-protocol.md section 3.6). Without shared disks Mainstay's

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Operations.Local;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Fencing;
 
 /// <summary>
 /// Changes the disks of a device that fences by SCSI reservations, without restarting a service. The cluster unfences

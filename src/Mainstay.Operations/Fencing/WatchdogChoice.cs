@@ -1,4 +1,4 @@
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Fencing;
 
 /// <summary>Whether a new cluster uses its watchdogs.</summary>
 /// <param name="IsOn">It does.</param>

@@ -1,6 +1,9 @@
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Quorum;
 using Mainstay.Platform.Watchdog;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Fencing;
 
 /// <summary>The outcome of a <see cref="WatchdogTrial"/>.</summary>
 /// <param name="Watchdog">What the host reports about its watchdog afterwards.</param>

@@ -1,8 +1,10 @@
 using Mainstay.Client;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;
 using CibUpgrade = Mainstay.Cib.CibUpgrade;
+using CibVersion = Mainstay.Cib.CibVersion;
 
 namespace Mainstay.Operations.Health;
 
@@ -81,7 +83,7 @@ public sealed class ClusterFacts(CibDocument cib, long time)
                 IsBrief = isBrief,
                 Ring = RingFacts.Read(context),
                 HasQuorumDevice = LiveVotes.IsDeviceConfigured(context),
-                IsLimitedByAcls = Api.ApiSession.IsLimitedByAcls(context, context.Environment("CIB_user")),
+                IsLimitedByAcls = UserAcls.ApplyTo(context, context.Environment("CIB_user")),
             };
         }
         catch (TimeoutException)
@@ -112,7 +114,8 @@ public sealed class ClusterFacts(CibDocument cib, long time)
 
     private IEnumerable<string> SituationParts()
     {
-        yield return $"{Api.ApiSession.VersionOf(cib.PackedRoot)} {State.HasQuorum}";
+        var version = CibVersion.Of(cib.PackedRoot);
+        yield return $"{version.AdminEpoch}.{version.Epoch} {State.HasQuorum}";
         yield return $"{Ring.Votes?.Needed} {Ring.Votes?.Members.Values.Sum()} {Ring.Votes?.DeviceVotesFor.Count}";
         foreach (var node in State.Nodes)
         {

@@ -1,5 +1,7 @@
 using Mainstay.Agents;
 using Mainstay.Api;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 

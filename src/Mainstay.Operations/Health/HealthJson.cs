@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Mainstay.Operations.Health.Inspection;
 
 namespace Mainstay.Operations.Health;
 

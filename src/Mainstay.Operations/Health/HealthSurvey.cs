@@ -1,4 +1,6 @@
 using Mainstay.Api;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Rules;
 
 namespace Mainstay.Operations.Health;
 

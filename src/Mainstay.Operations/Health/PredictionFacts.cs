@@ -1,3 +1,5 @@
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Health;

@@ -1,3 +1,4 @@
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
 using Mainstay.Ring.Client;
 using Mainstay.Scheduler;

@@ -1,7 +1,8 @@
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Hosts;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Logins;
 
 /// <summary>
 /// Has a node agent run a command. After <c>client local-auth</c>, the agent of this host runs commands that need root

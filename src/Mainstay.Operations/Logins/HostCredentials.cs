@@ -1,4 +1,4 @@
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Logins;
 
 /// <summary>The account with which this host logs in at the node agent of another.</summary>
 /// <param name="user">A member of the group haclient on the other host.</param>

@@ -1,6 +1,6 @@
 using Mainstay.Hosts.Trust;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Logins;
 
 /// <summary>Lets one other host log in here without a password.</summary>
 /// <param name="Host">How the other host reaches this one, and the fingerprint that it must find there.</param>

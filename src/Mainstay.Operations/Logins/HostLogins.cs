@@ -1,7 +1,8 @@
 using System.Globalization;
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Hosts;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Logins;
 
 /// <summary>Changes which hosts this one may talk to: by passwords, tokens or invitations (docs/operations/hosts.md).</summary>
 public sealed class HostLogins(HostSession session)

@@ -1,6 +1,7 @@
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Hosts;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Logins;
 
 /// <summary>Checks node agents, and changes the certificate and the tokens of this host's agent.</summary>
 public sealed class NodeAgents(HostSession session)

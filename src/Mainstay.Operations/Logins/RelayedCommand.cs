@@ -1,6 +1,7 @@
 using System.Globalization;
+using Mainstay.Operations.Cluster;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Logins;
 
 /// <summary>
 /// A request that a node agent carries out as root. The protocol of pcsd spells it as a command line of pcs

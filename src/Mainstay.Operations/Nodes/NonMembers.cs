@@ -1,4 +1,5 @@
 using Mainstay.Cib;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Operations.Nodes;
 

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Quorum;
 
 /// <summary>What a <see cref="QuorumDaemon"/> has answered.</summary>
 /// <param name="IsAccepted">Whether the daemon has carried the request out.</param>

@@ -1,4 +1,4 @@
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Quorum;
 
 /// <summary>Options of a quorum device, by the names in corosync.conf. An empty value removes its option.</summary>
 public sealed record QuorumDeviceSettings

@@ -1,7 +1,9 @@
 using System.Net.Sockets;
 using System.Text;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Ring;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Quorum;
 
 /// <summary>The cluster's side of a quorum device (spec/pcsd-protocol.md section 3.5).</summary>
 public sealed class QuorumDeviceSetup(HostSession session)

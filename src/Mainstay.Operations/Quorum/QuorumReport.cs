@@ -1,4 +1,6 @@
-namespace Mainstay.Operations;
+using Mainstay.Operations.Hosts;
+
+namespace Mainstay.Operations.Quorum;
 
 /// <summary>
 /// The votes as a host tells them, in the text of the quorum tool (spec/pcsd-protocol.md section 3.3).

@@ -1,4 +1,6 @@
-namespace Mainstay.Operations;
+using Mainstay.Operations.Hosts;
+
+namespace Mainstay.Operations.Ring;
 
 /// <summary>Adds, changes and removes links while the ring runs.</summary>
 public sealed class LinkChanges(HostSession session)

@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using Mainstay.Hosts.Calls;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Hosts;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Ring;
 
 /// <summary>Asks the members which of their links are up. Each end of a link decides that for itself.</summary>
 public static class LinkSurvey

@@ -1,6 +1,8 @@
 using System.Text;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Quorum;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Ring;
 
 /// <summary>
 /// A change of corosync.conf: in the file of <c>--corosync_conf</c>, or on all members or none, with a reload.

@@ -1,4 +1,8 @@
-namespace Mainstay.Operations;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Quorum;
+
+namespace Mainstay.Operations.Ring;
 
 /// <summary>Changes the ring's options, name and key, and spreads its files.</summary>
 public sealed class RingMaintenance(HostSession session)

@@ -1,6 +1,7 @@
+using Mainstay.Operations.Hosts;
 using Mainstay.Ring.Client;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Ring;
 
 /// <summary>Questions to the ring daemon of this host.</summary>
 public sealed class RingQuestions(HostSession session)

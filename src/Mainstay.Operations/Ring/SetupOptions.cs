@@ -1,4 +1,4 @@
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Ring;
 
 /// <summary>
 /// The option names of <c>cluster setup</c>, by group, with checks of their values (spec/cli-pcs.md section 11).

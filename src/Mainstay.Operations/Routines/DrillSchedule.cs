@@ -1,6 +1,7 @@
 using System.Xml.Linq;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Routines;
 

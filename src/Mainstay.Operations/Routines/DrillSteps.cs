@@ -1,4 +1,6 @@
-using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Routines;
 
@@ -193,7 +195,7 @@ internal sealed class DrillSteps(RoutineSession session)
     }
 
     private void SetProof(string time) =>
-        session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, FencingRules.ProofAttribute, time));
+        session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, RoutineEdits.ProofAttribute, time));
 
     private void Keep(DrillResult result)
     {

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Xml.Linq;
-using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
+using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Routines;
 
@@ -51,7 +52,7 @@ public sealed class Drills(OperationContext context)
     private long ProvenAt(string node)
     {
         var entry = CibTree.Nodes(_cib).FirstOrDefault(element => element.Text("uname") == node);
-        var text = entry is null ? null : NvSetEditor.Value(entry, "instance_attributes", FencingRules.ProofAttribute);
+        var text = entry is null ? null : NvSetEditor.Value(entry, "instance_attributes", RoutineEdits.ProofAttribute);
         return long.TryParse(text, CultureInfo.InvariantCulture, out var seconds) ? seconds : 0;
     }
 }

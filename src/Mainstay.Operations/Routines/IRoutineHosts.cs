@@ -1,3 +1,5 @@
+using Mainstay.Operations.Records;
+
 namespace Mainstay.Operations.Routines;
 
 /// <summary>What a routine does on hosts. A host that fails causes a <see cref="HostException"/>.</summary>

@@ -1,6 +1,7 @@
 using Mainstay.Cib;
 using Mainstay.Client;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 

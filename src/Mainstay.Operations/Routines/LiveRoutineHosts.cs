@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Routines;
 

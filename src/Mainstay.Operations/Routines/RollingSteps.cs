@@ -1,3 +1,5 @@
+using Mainstay.Operations.Records;
+
 namespace Mainstay.Operations.Routines;
 
 /// <summary>The steps that take a node out of the cluster and bring it back.</summary>

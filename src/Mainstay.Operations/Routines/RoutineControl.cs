@@ -1,5 +1,7 @@
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
+using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Routines;
 

@@ -1,3 +1,5 @@
+using Mainstay.Operations.Records;
+
 namespace Mainstay.Operations.Routines;
 
 /// <summary>Finds the reasons why a routine must not take its next step.</summary>

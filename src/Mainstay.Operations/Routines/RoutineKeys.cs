@@ -1,3 +1,6 @@
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Records;
+
 namespace Mainstay.Operations.Routines;
 
 /// <summary>

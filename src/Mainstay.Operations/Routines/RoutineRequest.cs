@@ -1,3 +1,5 @@
+using Mainstay.Operations.Records;
+
 namespace Mainstay.Operations.Routines;
 
 /// <summary>What an administrator asks for.</summary>

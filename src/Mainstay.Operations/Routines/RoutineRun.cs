@@ -1,4 +1,6 @@
 using Mainstay.Api;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Routines;
 

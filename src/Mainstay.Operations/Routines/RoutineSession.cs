@@ -1,5 +1,7 @@
 using System.Xml.Linq;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Routines;
 

@@ -1,4 +1,5 @@
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Records;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Routines;

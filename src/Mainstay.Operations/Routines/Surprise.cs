@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Operations.Health.Rules;
 
 namespace Mainstay.Operations.Routines;
 
@@ -21,7 +22,7 @@ public sealed record Surprise(string? Key, Message Reason)
     [
         .. findings
             .Where(finding => finding.Severity >= HealthSeverity.Warning)
-            .Where(finding => finding.Code != Health.UnfinishedWorkRules.RoutineStopped)
+            .Where(finding => finding.Code != UnfinishedWorkRules.RoutineStopped)
             .Select(finding => new Surprise($"{finding.Key}/{finding.Severity}", Describe(finding))
             {
                 IsMinor = finding.Severity != HealthSeverity.Critical,

@@ -1,8 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using Mainstay.Operations.Hosts;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Sites;
 
 /// <summary>The configuration and the key of one instance of booth.</summary>
 public sealed class BoothInstance

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Operations.Local;
 
-namespace Mainstay.Operations;
+namespace Mainstay.Operations.Sites;
 
 /// <summary>The resources that run an instance of booth in a cluster: an address and the service, in a group.</summary>
 public sealed class BoothResources(BoothInstance booth)

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Routines;
+using Mainstay.Operations.Records;
 using Mainstay.Scheduler;
 using static Mainstay.Operations.Takeover.TakeoverFinding;
 

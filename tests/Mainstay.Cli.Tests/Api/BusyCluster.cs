@@ -1,8 +1,8 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Client;
-using Mainstay.Operations.Api.Changes;
-using Mainstay.Operations.Api.Revisions;
+using Mainstay.Operations.Changes;
+using Mainstay.Operations.History;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Cli.Tests.Api;

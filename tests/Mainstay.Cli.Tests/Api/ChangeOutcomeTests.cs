@@ -1,5 +1,6 @@
 using System.Text;
 using Mainstay.Api;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Tests.Api;
 

@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib.Secrets;
-using Mainstay.Operations.Api.Views;
+using Mainstay.Operations.Views;
 
 namespace Mainstay.Cli.Tests.Api;
 

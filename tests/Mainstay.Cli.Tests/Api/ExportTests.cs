@@ -1,4 +1,5 @@
 using System.Text;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Tests.Api;
 

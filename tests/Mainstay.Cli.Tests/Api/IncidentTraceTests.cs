@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using Mainstay.Api;
-using Mainstay.Operations.Api.Incidents;
+using Mainstay.Operations.History;
 
 namespace Mainstay.Cli.Tests.Api;
 

@@ -1,5 +1,5 @@
 using Mainstay.Cli.Tests.Health;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Changes;
 
 namespace Mainstay.Cli.Tests.Api;
 

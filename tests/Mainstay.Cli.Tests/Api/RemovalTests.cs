@@ -2,8 +2,9 @@ using System.Text;
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cli.Tools;
-using Mainstay.Operations.Api;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Changes;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Cli.Tests.Api;
 

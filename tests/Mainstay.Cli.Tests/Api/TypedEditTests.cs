@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Tests.Api;
 

@@ -1,6 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Operations.Api;
-using Mainstay.Operations.Api.Objects;
+using Mainstay.Operations.Objects;
 
 namespace Mainstay.Cli.Tests.Api;
 

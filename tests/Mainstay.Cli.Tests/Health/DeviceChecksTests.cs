@@ -1,6 +1,6 @@
 using Mainstay.Agents;
 using Mainstay.Cli.Tools;
-using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Health;

@@ -3,6 +3,8 @@ using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Client;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Rules;
 
 namespace Mainstay.Cli.Tests.Health;
 

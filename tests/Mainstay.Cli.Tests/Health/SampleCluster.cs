@@ -3,6 +3,8 @@ using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Client;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Tests.Health;

@@ -6,7 +6,11 @@ using Mainstay.Cli.Tests.Pcs;
 using Mainstay.Cli.Tools;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Logins;
+using Mainstay.Operations.Ring;
+using Mainstay.Operations.Sites;
 
 namespace Mainstay.Cli.Tests.HostWork;
 

@@ -3,6 +3,7 @@ using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Tools;
 using Mainstay.Hosts;
+using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;
 using Mainstay.Scheduler;
 

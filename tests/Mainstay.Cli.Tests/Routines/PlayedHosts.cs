@@ -1,3 +1,4 @@
+using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;
 
 namespace Mainstay.Cli.Tests.Routines;

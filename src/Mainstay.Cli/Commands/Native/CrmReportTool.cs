@@ -2,6 +2,8 @@ using System.Globalization;
 using Mainstay.Cli.Text;
 using Mainstay.Cli.Text.Native;
 using Mainstay.Hosts;
+using Mainstay.Operations.Diagnosis;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Cli.Commands.Native;

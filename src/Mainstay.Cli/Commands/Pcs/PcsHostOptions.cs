@@ -1,3 +1,5 @@
+using Mainstay.Operations.Hosts;
+
 namespace Mainstay.Cli.Commands.Pcs;
 
 /// <summary>The options of a command line that concern work on hosts.</summary>

@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Hosts;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;

@@ -1,4 +1,6 @@
 using Mainstay.Cli.Text.Status;
+using Mainstay.Operations.Diagnosis;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Text.Hosts;
 

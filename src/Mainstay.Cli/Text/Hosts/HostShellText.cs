@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Mainstay.Hosts;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Text.Hosts;
 

@@ -1,4 +1,5 @@
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Logins;
 
 namespace Mainstay.Cli.Text.Hosts;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Mainstay.Operations.Routines;
+using Mainstay.Operations.Records;
 
 namespace Mainstay.Cli.Text.Hosts;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Mainstay.Operations.Fencing;
 
 namespace Mainstay.Cli.Text.Hosts;
 

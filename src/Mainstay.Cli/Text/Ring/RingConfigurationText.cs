@@ -1,5 +1,6 @@
 using System.Text;
 using Mainstay.Hosts;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Text.Ring;
 

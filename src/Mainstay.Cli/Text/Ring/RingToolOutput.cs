@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Quorum;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Cli.Text.Ring;

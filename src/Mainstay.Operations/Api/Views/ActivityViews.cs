@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib.Secrets;
+using Mainstay.Operations.Sessions;
+using Mainstay.Operations.Views;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Api.Views;

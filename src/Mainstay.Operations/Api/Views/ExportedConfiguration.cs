@@ -1,7 +1,9 @@
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Operations.Api.Changes;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Definitions;
+using Mainstay.Operations.Sessions;
+using Mainstay.Operations.Views;
 
 namespace Mainstay.Operations.Api.Views;
 

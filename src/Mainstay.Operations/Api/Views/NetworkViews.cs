@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Sessions;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Operations.Api.Views;

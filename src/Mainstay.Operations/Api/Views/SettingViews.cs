@@ -4,6 +4,7 @@ using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Operations.Api.Views;
 

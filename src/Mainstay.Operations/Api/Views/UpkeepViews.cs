@@ -1,7 +1,13 @@
 using Mainstay.Api;
 using Mainstay.Operations.Backups;
+using Mainstay.Operations.Diagnosis;
+using Mainstay.Operations.History;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Objects;
+using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Operations.Api.Views;
 
@@ -56,7 +62,7 @@ internal static class UpkeepViews
         var name = $"cluster-{session.Context.Now:yyyyMMdd-HHmmss}.backup";
         return Make(session, name, new HostOptions { SkipOffline = request.SkipOffline == true }, (context, hosts) =>
         {
-            var included = Objects.DefinitionShape.Items("include", request.Include);
+            var included = DefinitionShape.Items("include", request.Include);
             var backup = new BackupCreation(context, hosts).Collect(included);
             foreach (var gap in BackupGaps.Of(backup)) context.Emit(gap);
             return BackupFile.Seal(name, backup, request.Passphrase);

@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Operations.Explain;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Operations.Api.Views;
 

@@ -1,4 +1,5 @@
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 

@@ -1,6 +1,7 @@
+using Mainstay.Operations.Fencing;
 using Mainstay.Scheduler;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Inspection;
 
 /// <summary>Which fence devices an inspection logs in to.</summary>
 public enum DeviceCheckScope

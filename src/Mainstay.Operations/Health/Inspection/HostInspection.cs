@@ -1,4 +1,6 @@
-namespace Mainstay.Operations.Health;
+using Mainstay.Operations.Records;
+
+namespace Mainstay.Operations.Health.Inspection;
 
 /// <summary>What a member has found on its own host. Times are milliseconds since 1970.</summary>
 public sealed record HostInspection
@@ -34,7 +36,7 @@ public sealed record HostInspection
     public bool HasLostArbiter { get; init; }
 
     /// <summary>The process on this host that should drive rolling work or a drill, if it no longer runs.</summary>
-    public Routines.RoutineDriver? DeadDriver { get; init; }
+    public RoutineDriver? DeadDriver { get; init; }
 
     /// <summary>The state of sbd. It is null unless the cluster fences through sbd's disks.</summary>
     public SbdInspectionResult? Sbd { get; init; }

@@ -2,10 +2,12 @@ using System.Security.Cryptography;
 using System.Text;
 using Mainstay.Agents;
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Routines;
+using Mainstay.Operations.Records;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Inspection;
 
 /// <summary>Inspects this host for the health check. It needs root and a running manager.</summary>
 public static class HostInspector

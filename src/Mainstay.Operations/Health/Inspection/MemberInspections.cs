@@ -1,8 +1,9 @@
 using Mainstay.Agents;
 using Mainstay.Hosts.Calls;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Inspection;
 
 /// <summary>Has each member that is online inspect its host.</summary>
 internal sealed class MemberInspections(OperationContext context, ClusterFacts cluster)

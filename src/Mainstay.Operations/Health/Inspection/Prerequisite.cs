@@ -2,7 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Scheduler;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Inspection;
 
 /// <summary>What a resource needs on a host: its agent or unit, or one of its secrets.</summary>
 /// <param name="Resource">The id of the primitive in the configuration.</param>

@@ -1,4 +1,7 @@
-namespace Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Hosts;
+
+namespace Mainstay.Operations.Health.Inspection;
 
 /// <summary>What a host has found out about its sbd.</summary>
 /// <param name="IsRunning">Whether the daemon runs.</param>

@@ -2,7 +2,7 @@ using Mainstay.Api;
 using Mainstay.Operations.Local;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds what keeps the whole cluster from its work.</summary>
 internal static class ClusterRules

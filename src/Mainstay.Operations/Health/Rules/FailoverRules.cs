@@ -1,7 +1,8 @@
 using Mainstay.Api;
 using Mainstay.Operations.Failover;
+using Mainstay.Operations.Health.Inspection;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Estimates the time of a failover, and finds out whether the cluster still keeps to its goal.</summary>
 internal sealed class FailoverRules

@@ -3,7 +3,7 @@ using Mainstay.Api;
 using Mainstay.Manager.Core;
 using Mainstay.Scheduler;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds out whether two nodes that lose each other would both be fenced.</summary>
 internal static class FenceRaceRule

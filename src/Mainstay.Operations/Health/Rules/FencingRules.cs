@@ -1,16 +1,15 @@
 using Mainstay.Api;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Records;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds out for each node whether it can be fenced now, by what, and when that was last proven.</summary>
 internal sealed class FencingRules
 {
-    /// <summary>The node attribute in which a drill records its success, in seconds since 1970.</summary>
-    public const string ProofAttribute = "mainstay-fence-proven";
-
     /// <summary>The node attribute that says when a reinstalled host came back, in seconds since 1970.</summary>
     public const string ReinstalledAttribute = "mainstay-reinstalled";
 
@@ -83,7 +82,7 @@ internal sealed class FencingRules
             .Where(entry => entry is { State: "success", Action: not "on", Device: not (null or FencingMeans.Watchdog) })
             .Where(entry => entry.Target == node.Name && entry.Client != DrillClient)
             .Select(entry => (long?)entry.Completed)
-            .Append(TimeOf(node, ProofAttribute));
+            .Append(TimeOf(node, RoutineEdits.ProofAttribute));
         return times.Where(time => time > reinstalled).Max();
     }
 

@@ -1,7 +1,7 @@
 using Mainstay.Api;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Turns facts into findings and a verdict. The rules read no clock and no file.</summary>
 public static class HealthRules

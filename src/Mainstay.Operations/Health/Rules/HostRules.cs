@@ -1,7 +1,9 @@
 using Mainstay.Api;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Hosts;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Judges the daemons, disks, clocks and certificates of the hosts.</summary>
 internal static class HostRules

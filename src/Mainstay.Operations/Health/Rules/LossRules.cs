@@ -1,9 +1,10 @@
 using Mainstay.Api;
 using Mainstay.Operations.Explain.Resilience;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Simulates the loss of each node, as <c>check resilience</c> does.</summary>
 internal static class LossRules

@@ -2,7 +2,7 @@ using Mainstay.Api;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds the nodes that cannot take services.</summary>
 internal static class NodeRules

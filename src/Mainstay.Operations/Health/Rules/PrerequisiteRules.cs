@@ -1,7 +1,8 @@
 using Mainstay.Agents;
 using Mainstay.Api;
+using Mainstay.Operations.Health.Inspection;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds agents, units and secrets that are missing or differ on a node that may need them.</summary>
 internal static class PrerequisiteRules

@@ -4,7 +4,7 @@ using Mainstay.Cib;
 using Mainstay.Operations.Resources;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds what is unsafe about remote and guest nodes. <see cref="NodeRules"/> finds those that are offline.</summary>
 internal static class RemoteNodeRules

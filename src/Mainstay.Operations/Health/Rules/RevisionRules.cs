@@ -1,7 +1,7 @@
 using Mainstay.Api;
 using Mainstay.Client;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds the revisions of the configuration that members have lost.</summary>
 internal static class RevisionRules

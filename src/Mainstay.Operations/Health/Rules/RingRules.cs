@@ -1,9 +1,10 @@
 using Mainstay.Api;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds missing votes and broken links.</summary>
 internal static class RingRules

@@ -3,7 +3,7 @@ using Mainstay.Api;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds the services that should run and do not, and what is left of failures and moves.</summary>
 internal sealed class ServiceRules(ClusterFacts cluster)

@@ -1,9 +1,11 @@
 using System.Globalization;
 using Mainstay.Api;
+using Mainstay.Operations.Fencing;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Judges what keeps two writers apart besides a power switch: DLM, sbd, SCSI reservations and tickets.</summary>
 internal static class SharedStorageRules

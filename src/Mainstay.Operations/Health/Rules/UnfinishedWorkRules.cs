@@ -1,9 +1,10 @@
 using Mainstay.Api;
-using Mainstay.Operations.Routines;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Records;
 using static Mainstay.Api.HealthSeverity;
 using TrialRecord = Mainstay.Cib.TrialRecord;
 
-namespace Mainstay.Operations.Health;
+namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Finds work that has stopped half way. It may have run unattended, so that nobody saw its error.</summary>
 internal static class UnfinishedWorkRules

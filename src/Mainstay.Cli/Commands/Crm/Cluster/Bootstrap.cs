@@ -1,5 +1,10 @@
 using Mainstay.Cli.Commands.Crm.Configure;
 using Mainstay.Hosts;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Fencing;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Logins;
+using Mainstay.Operations.Quorum;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 

@@ -1,6 +1,9 @@
 using Mainstay.Cli.Text.Hosts;
 using Mainstay.Cli.Text.Resilience;
 using Mainstay.Cli.Tools.Declarations;
+using Mainstay.Operations.Diagnosis;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 

@@ -1,6 +1,10 @@
 using System.Text;
 using Mainstay.Cli.Text.Ring;
 using Mainstay.Hosts;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Logins;
+using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 

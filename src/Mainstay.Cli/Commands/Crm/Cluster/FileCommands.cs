@@ -1,4 +1,5 @@
 using Mainstay.Cli.Text.Hosts;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 

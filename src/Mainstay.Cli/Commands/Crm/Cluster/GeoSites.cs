@@ -1,3 +1,6 @@
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Sites;
+
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 
 /// <summary><c>cluster geo_*</c>: sites that share tickets by booth.</summary>

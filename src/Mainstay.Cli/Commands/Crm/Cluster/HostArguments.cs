@@ -1,3 +1,5 @@
+using Mainstay.Operations.Hosts;
+
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 
 /// <summary>The arguments of a crm command that works on hosts. It takes the same options as its pcs twin.</summary>

@@ -2,7 +2,10 @@ using Mainstay.Cli.Text;
 using Mainstay.Cli.Text.Hosts;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Logins;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 

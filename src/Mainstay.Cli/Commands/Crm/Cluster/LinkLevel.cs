@@ -1,4 +1,5 @@
 using Mainstay.Cli.Text.Ring;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 

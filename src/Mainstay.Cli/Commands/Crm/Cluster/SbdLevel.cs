@@ -1,5 +1,6 @@
 using Mainstay.Cli.Text.Hosts;
 using Mainstay.Hosts;
+using Mainstay.Operations.Fencing;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
 

@@ -1,5 +1,7 @@
 using Mainstay.Cli.Text.Ring;
 using Mainstay.Hosts;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Logins;
 using Mainstay.Operations.Nodes;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;

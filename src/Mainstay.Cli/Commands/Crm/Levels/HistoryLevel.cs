@@ -5,6 +5,7 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Crm.Cluster;
 using Mainstay.Operations.Definitions;
+using Mainstay.Operations.Diagnosis;
 using Mainstay.Operations.Explain.History;
 using Mainstay.Operations.Explain.Replay;
 using Mainstay.Operations.Local;

@@ -1,5 +1,6 @@
 using Mainstay.Cli.Text.Ring;
 using Mainstay.Hosts;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 

@@ -1,3 +1,5 @@
+using Mainstay.Operations.Ring;
+
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
 /// <summary><c>cluster link add|delete|update</c>.</summary>

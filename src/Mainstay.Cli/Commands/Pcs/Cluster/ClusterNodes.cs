@@ -1,6 +1,8 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Hosts;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Logins;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 

@@ -1,3 +1,5 @@
+using Mainstay.Operations.Cluster;
+
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
 /// <summary><c>cluster setup</c>.</summary>

@@ -1,4 +1,5 @@
 using Mainstay.Cli.Text;
+using Mainstay.Operations.Cluster;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 

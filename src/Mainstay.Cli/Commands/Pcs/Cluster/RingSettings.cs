@@ -1,6 +1,8 @@
 using Mainstay.Cli.Text.Status;
 using Mainstay.Hosts;
 using Mainstay.Operations.Failover;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 

@@ -1,4 +1,5 @@
 using Mainstay.Cli.Text.Hosts;
+using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;

@@ -1,3 +1,4 @@
+using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Failover;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;

@@ -2,6 +2,7 @@ using System.Globalization;
 using Mainstay.Cli.Text.Hosts;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Logins;
 
 namespace Mainstay.Cli.Commands.Pcs.Hosts;
 

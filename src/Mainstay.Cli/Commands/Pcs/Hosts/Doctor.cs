@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Cli.Commands.Pcs.Status;
 using Mainstay.Cli.Text.Hosts;
+using Mainstay.Operations.Diagnosis;
 
 namespace Mainstay.Cli.Commands.Pcs.Hosts;
 

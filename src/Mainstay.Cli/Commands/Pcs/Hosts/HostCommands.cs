@@ -1,5 +1,6 @@
 using Mainstay.Cli.Text.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Logins;
 
 namespace Mainstay.Cli.Commands.Pcs.Hosts;
 

@@ -1,4 +1,5 @@
 using Mainstay.Hosts;
+using Mainstay.Operations.Logins;
 
 namespace Mainstay.Cli.Commands.Pcs.Hosts;
 

@@ -1,3 +1,5 @@
+using Mainstay.Operations.Diagnosis;
+
 namespace Mainstay.Cli.Commands.Pcs.Hosts;
 
 /// <summary><c>report</c> and <c>cluster report</c>.</summary>

@@ -2,6 +2,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Metrics;
 

@@ -1,6 +1,7 @@
 using Mainstay.Cli.Text.Metrics;
 using Mainstay.Hosts;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Ring.Client;
 

@@ -1,6 +1,7 @@
 using System.Text;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Hosts;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Commands.Pcs.Quorum;
 

@@ -2,6 +2,8 @@ using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Ring;
 using Mainstay.Client;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Ring;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Cli.Commands.Pcs.Quorum;

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Resources;
 using Mainstay.Scheduler;

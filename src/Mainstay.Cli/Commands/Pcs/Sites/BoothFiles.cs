@@ -1,3 +1,5 @@
+using Mainstay.Operations.Sites;
+
 namespace Mainstay.Cli.Commands.Pcs.Sites;
 
 /// <summary>The <c>booth</c> commands that write an instance's configuration and key.</summary>

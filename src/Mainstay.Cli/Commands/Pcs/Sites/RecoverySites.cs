@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Mainstay.Hosts;
+using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Commands.Pcs.Sites;
 

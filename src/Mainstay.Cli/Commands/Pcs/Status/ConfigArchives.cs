@@ -1,5 +1,7 @@
 using Mainstay.Agents;
 using Mainstay.Hosts;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Commands.Pcs.Status;
 

@@ -2,6 +2,8 @@ using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Rules;
 
 namespace Mainstay.Cli.Commands.Pcs.Status;
 

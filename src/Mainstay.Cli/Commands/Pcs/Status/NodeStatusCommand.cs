@@ -1,6 +1,7 @@
 using System.Text;
 using Mainstay.Cli.Commands.Pcs.Cluster;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Quorum;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Status;

@@ -1,4 +1,5 @@
 using Mainstay.Agents;
+using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 

@@ -1,3 +1,5 @@
+using Mainstay.Operations.Fencing;
+
 namespace Mainstay.Cli.Commands.Pcs.Stonith;
 
 /// <summary><c>stonith update-scsi-devices</c>.</summary>

@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using Mainstay.Operations.Fencing;
+using Mainstay.Operations.Hosts;
 using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Cli.Commands.Pcs.Stonith;

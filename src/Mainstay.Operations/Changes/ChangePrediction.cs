@@ -1,0 +1,192 @@
+using System.Text;
+using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Sessions;
+using Mainstay.Operations.Views;
+
+namespace Mainstay.Operations.Changes;
+
+/// <summary>Previews a change: makes it on a draft, plans the draft, and words the change for pcs and crm.</summary>
+public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
+{
+    private readonly ChangeScript _script = new(session, request);
+    private readonly StringBuilder _crm = new();
+    private CheckedStep? _previous;
+    private bool _isPredicted = true;
+
+    /// <summary>Makes the preview. It changes nothing, and really runs only the test of a fence device.</summary>
+    public ChangePreview Make()
+    {
+        // Anybody may ask what an operator's action would do. Trying definitions runs agents, and shows secrets.
+        foreach (var step in _script.Steps.Where(NeedsPermission)) _script.Authorize(step);
+        var pcs = string.Concat(_script.Steps.Select(step => Line(step, "pcs")));
+        if (Present() is not { } before) return WithoutCluster(pcs);
+
+        _script.CheckVersion(before);
+        var draft = new DraftCib(before);
+        var future = new PlannedFuture(session, _script.Reports, before, request.Assumptions ?? []);
+        var start = Shown(before);
+        _script.Edit(draft);
+        if (_script.HasEdits) pcs = ChangeWords.Pcs(session, start, Shown(draft.Cib), andThen: pcs);
+        var worded = ModelSteps(draft, future, start);
+        var edited = Shown(draft.Cib);
+        var beforeRemovals = _script.HasEdits ? before : draft.Cib;
+        _script.Load(draft);
+        var after = Shown(draft.Cib);
+        if (_script.Text is not null) pcs = ChangeWords.Pcs(session, edited, after, first: pcs);
+        _crm.Append(ChangeWords.Crm(session, worded, after));
+        if (session.Source is CibLiveSource live) live.Try(before, PlannedFuture.WithStatusOf(draft.Cib, before));
+        var moves = future.Finish(future.StopRemoved(beforeRemovals, draft.Cib));
+        var deletesResources = StopBeforeRemoval.Removed(before, draft.Cib).Count > 0;
+        return new ChangePreview(
+            ApiSession.VersionOf(before.Root!),
+            _isPredicted,
+            CanTakeBack: _script.IsOneEdit && !deletesResources,
+            WithServices(moves, draft.Cib, before),
+            _script.Reports,
+            _script.Output,
+            Difference: DifferenceViews.Lines(session, start, after),
+            pcs,
+            _crm.ToString(),
+            File: _script.IsOneEdit ? ChangeWords.File(session, start, after) : null);
+    }
+
+    // A resource that the change deletes is only in the earlier configuration.
+    private static List<PlannedMove> WithServices(IEnumerable<PlannedMove> moves, params XDocument[] configurations)
+    {
+        var services = configurations.SelectMany(CibTree.Resources)
+            .DistinctBy(CibTree.Id, StringComparer.Ordinal)
+            .ToDictionary(CibTree.Id, resource => CibTree.Id(CibTree.Outermost(resource)), StringComparer.Ordinal);
+        return [.. moves.Select(move => move.Action == "fence" ? move : move with { Service = services.GetValueOrDefault(move.Subject) })];
+    }
+
+    private static bool NeedsPermission(CheckedStep step) =>
+        step.Command.Scope == ApiScopes.Configure || step.Effect == CommandEffect.TestsFenceDevice;
+
+    private string Line(CheckedStep step, string program) =>
+        session.Commands.CommandLine(step, program, masksSecrets: false) + "\n";
+
+    private ChangePreview WithoutCluster(string pcs)
+    {
+        var crm = _script.Steps.Select(step => session.Commands.CrmScript(step) ?? Line(step, "mainstay"));
+        return new ChangePreview(
+            Version: null,
+            IsPredicted: false,
+            CanTakeBack: false,
+            Moves: [],
+            Reports: [],
+            Output: "",
+            Difference: "",
+            pcs,
+            string.Concat(crm),
+            SetupLine.Of(_script.Steps));
+    }
+
+    /// <summary>The present CIB; null if the cluster is down and no step needs its configuration.</summary>
+    private XDocument? Present()
+    {
+        var worksWithoutCluster = _script is { Text: null, Steps.Count: > 0, NeedsVersion: false };
+        try
+        {
+            return session.Source.Read();
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == NativeExit.Disconnected && worksWithoutCluster)
+        {
+            return null;
+        }
+    }
+
+    private XDocument Shown(XDocument cib) =>
+        session.SeesSecrets ? ConfigurationViews.WithoutStatus(cib.Root!) : ConfigurationViews.Masked(cib.Root!);
+
+    /// <summary>Models all steps. An edit without a command in crm is worded later, by its definitions.</summary>
+    /// <returns>The configuration that the commands of crm have reached.</returns>
+    private XDocument ModelSteps(DraftCib draft, PlannedFuture future, XDocument start)
+    {
+        var worded = start;
+        foreach (var step in _script.Steps)
+        {
+            var words = session.Commands.CrmScript(step);
+            if (words is null && step.Command.IsEdit)
+            {
+                Model(step, draft, future);
+                continue;
+            }
+
+            _crm.Append(ChangeWords.Crm(session, worded, Shown(draft.Cib)));
+            _crm.Append(words ?? Line(step, "mainstay"));
+            Model(step, draft, future);
+            worded = Shown(draft.Cib);
+        }
+
+        return worded;
+    }
+
+    private void Model(CheckedStep step, DraftCib draft, PlannedFuture future)
+    {
+        // Edits that follow each other are one write. The cluster acts between all other steps.
+        var isSameWrite = step.IsDraftable && _previous is { IsDraftable: true };
+        if (_previous is not null && !isSameWrite) draft.Write(draft.Cib, future.Settle(draft.Cib));
+        _previous = step;
+        var before = draft.Cib;
+        switch (step.Effect)
+        {
+            case var _ when step.IsDeletion:
+                _script.Run(step, draft);
+                draft.Write(draft.Cib, future.StopRemoved(before, draft.Cib));
+                break;
+            case var _ when step.Command.IsEdit:
+            case CommandEffect.TestsFenceDevice:
+                _script.Run(step, draft);
+                break;
+            case CommandEffect.MovesOneResource:
+                MakeInterimEdit(step, draft);
+                draft.Write(draft.Cib, future.Move(before, draft.Cib, step.Arguments[0]));
+                break;
+            case CommandEffect.RestartsResource when step.Arguments is [var id, var node]:
+                draft.Write(draft.Cib, future.Restart(before, future.HoldOn(before, id, node)));
+                break;
+            case CommandEffect.RestartsResource:
+                MakeInterimEdit(step, draft);
+                draft.Write(draft.Cib, future.Restart(before, draft.Cib));
+                break;
+            case CommandEffect.ClearsFailures:
+                future.CleanUp(draft.Cib, step.Arguments);
+                break;
+            case CommandEffect.StartsNodes:
+                future.Assume("node-starts", NodesOf(step, draft));
+                break;
+            case CommandEffect.StopsNodes:
+                future.Assume("node-stops", NodesOf(step, draft));
+                break;
+            case CommandEffect.FencesNode:
+                future.Assume("node-fails", NodesOf(step, draft));
+                break;
+            case CommandEffect.ConfirmsFencing:
+                future.Assume("node-fails", NodesOf(step, draft));
+                future.Confirmed.AddRange(NodesOf(step, draft));
+                break;
+            default:
+                if (step.Command.Scope is ApiScopes.Hosts or ApiScopes.Operate) _isPredicted = false;
+                break;
+        }
+    }
+
+    private IEnumerable<string> NodesOf(CheckedStep step, DraftCib draft) => step.Options.ContainsKey("all")
+        ? CibTree.Nodes(draft.Cib).Select(node => node.Text("uname")!)
+        : step.Arguments.DefaultIfEmpty(session.Paths.Name);
+
+    /// <summary>Makes the edit that a move or a restart makes first and undoes afterwards.</summary>
+    private void MakeInterimEdit(CheckedStep step, DraftCib draft)
+    {
+        var earlierCount = _script.Reports.Count;
+        _script.Run(step, draft, session.Commands.InterimEdit(step));
+
+        // The ban of this step will not stay, so it needs no warning. The ban of an earlier step does.
+        for (var index = _script.Reports.Count - 1; index >= earlierCount; index--)
+        {
+            if (_script.Reports[index].Detail?.Code == "ban-created") _script.Reports.RemoveAt(index);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+using Mainstay.Agents;
+using Mainstay.Cib;
+using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Rules;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Operations.Changes;
+
+/// <summary>What the hosts have and lack for a draft, which may need more than the present configuration.</summary>
+/// <param name="present">The running cluster.</param>
+/// <param name="inspect">Has the members inspect their hosts, and look for further agents.</param>
+public sealed class PreviewFacts(ClusterFacts present, Func<IReadOnlyList<AgentId>, List<InspectedHost>> inspect)
+{
+    private readonly List<AgentId> _furtherAgents = [];
+    private List<InspectedHost>? _hosts;
+
+    /// <summary>The facts for planning a draft.</summary>
+    public LiveFacts For(CibDocument cib)
+    {
+        var draft = new ClusterFacts(cib, present.Time) { Ring = present.Ring };
+        var hosts = HostsFor(draft);
+        var facts = PredictionFacts.Of(draft, hosts);
+
+        // A resource that the draft disables or deletes still needs its agent for the stop.
+        var wanted = draft.Prerequisites.Select(needed => needed.Resource).ToHashSet(StringComparer.Ordinal);
+        var leaving = PredictionFacts.Of(present, hosts).Unrunnable.Where(defect => !wanted.Contains(defect.Resource));
+        return facts with { Unrunnable = [.. facts.Unrunnable, .. leaving] };
+    }
+
+    /// <summary>What the nodes lack for the resources that a draft creates or enables, and what is unknown.</summary>
+    public (List<UnrunnableResource> Missing, List<Message> Doubts) NewNeeds(CibDocument cib)
+    {
+        var draft = new ClusterFacts(cib, present.Time);
+        var hosts = HostsFor(draft);
+        var known = present.Prerequisites.Select(needed => (needed.Resource, needed.Key)).ToHashSet();
+        var missing = new List<UnrunnableResource>();
+        var doubts = new List<Message>();
+        foreach (var needed in draft.Prerequisites.Where(needed => !known.Contains((needed.Resource, needed.Key))))
+        {
+            foreach (var host in hosts.Where(host => needed.Nodes.Any(node => node.Name == host.Node)))
+            {
+                if (PrerequisiteRules.IsMissing(needed, host))
+                {
+                    missing.Add(new(needed.Resource, host.Node, PrerequisiteRules.DescribeMissing(needed, host.Node)));
+                }
+                else if (host.Inspection?.Digests.ContainsKey(needed.Key) != true)
+                {
+                    doubts.Add(Unknown(needed, host));
+                }
+            }
+        }
+
+        return (missing, doubts);
+    }
+
+    private static Message Unknown(Prerequisite needed, InspectedHost host)
+    {
+        var reason = host.Problem ?? Message.Of("preview-need-not-inspected", "the node has not checked for it");
+        return Message.Of(
+            "preview-need-unknown", $"it is unknown whether {host.Node:node} has {needed.Key:need}: {reason:reason}");
+    }
+
+    private static IEnumerable<AgentId> AgentsOf(ClusterFacts cluster) =>
+        cluster.Prerequisites.Select(needed => needed.Agent);
+
+    private static InspectedHost WithChecksOf(HashSet<string> devices, InspectedHost host)
+    {
+        if (host.Inspection is not { } inspection) return host;
+        var checks = inspection.Devices.Where(check => devices.Contains(check.Device));
+        return host with { Inspection = inspection with { Devices = [.. checks] } };
+    }
+
+    private List<InspectedHost> HostsFor(ClusterFacts draft)
+    {
+        var unasked = AgentsOf(draft).Except(AgentsOf(present)).Except(_furtherAgents).ToList();
+        _furtherAgents.AddRange(unasked);
+        if (_hosts is null || unasked.Count > 0) _hosts = inspect(_furtherAgents);
+
+        // The check of a fence device says nothing about other settings.
+        var devices = draft.Means.Devices.Where(IsUnchanged).Select(device => device.Id)
+            .ToHashSet(StringComparer.Ordinal);
+        var hosts = _hosts.ConvertAll(host => WithChecksOf(devices, host));
+        var offline = Message.Of("preview-node-offline", "the node is not online");
+        foreach (var node in draft.State.Nodes.Where(node => node.Kind == NodeKind.Cluster))
+        {
+            if (hosts.Exists(host => host.Node == node.Name)) continue;
+            hosts.Add(new InspectedHost(node.Name, Inspection: null, offline, SkewMs: 0));
+        }
+
+        return hosts;
+    }
+
+    private bool IsUnchanged(EnabledFenceDevice device) => present.Means.Devices.Any(old =>
+        old.Id == device.Id && old.Agent == device.Agent && old.Parameters.SequenceEqual(device.Parameters));
+}

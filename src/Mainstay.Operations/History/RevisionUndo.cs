@@ -1,0 +1,165 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Api;
+using Mainstay.Cib;
+using Mainstay.Operations.Changes;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Records;
+using Mainstay.Operations.Sessions;
+
+namespace Mainstay.Operations.History;
+
+/// <summary>Reverts the change of one revision in a draft, and keeps all later changes.</summary>
+internal sealed class RevisionUndo(ApiSession session, string name, bool isForced)
+{
+    /// <summary>Edits and checks the draft.</summary>
+    /// <returns>The warnings.</returns>
+    /// <exception cref="ApiException">The change cannot be reverted.</exception>
+    public List<ApiReport> Apply(DraftCib draft)
+    {
+        var (before, after) = ReadChange();
+        var present = draft.Cib;
+        var reversal = Reversal.Of(before, after, present);
+        var warnings = StrictChecks.Accept([.. CheckConflicts(reversal.Conflicts)]);
+        CheckReferences(present, reversal.Cib);
+        warnings.AddRange(StrictChecks.Accept([.. CheckSecrets(present, reversal.Cib), .. CheckDrbd(before, after)]));
+        warnings.AddRange(StrictChecks.Accept([.. CheckRoutines(before, after), .. CheckProofs(before, after)]));
+        warnings.AddRange(StrictChecks.Check(session, present, reversal.Cib, isForced));
+        draft.Write(present, reversal.Cib);
+        return warnings;
+    }
+
+    // An undo neither ends a trial nor begins one again.
+    private static XDocument WithoutTrials(XDocument cib)
+    {
+        TrialRecord.All(cib.Root!).Select(record => record.FindIn(cib.Root!)).Remove();
+        return cib;
+    }
+
+    private static HashSet<(string Id, string? Name)> Nodes(XDocument cib) =>
+        [.. CibTree.Nodes(cib).Select(node => (CibTree.Id(node), node.Text("uname")))];
+
+    private static IEnumerable<string> SecretPairs(XDocument cib) => CibTree.Configuration(cib).Descendants("nvpair")
+        .Where(pair => pair.Text("value") == SecretFiles.Marker)
+        .Select(CibTree.Id);
+
+    private static IEnumerable<(string Id, string? Time)> Proofs(XDocument cib) =>
+        RoutineEdits.Proofs(CibTree.Nodes(cib)).Select(pair => (CibTree.Id(pair), pair.Text("value")));
+
+    private (XDocument Before, XDocument After) ReadChange()
+    {
+        var log = new RevisionLog(session);
+
+        // A user who sees only a part of a change would revert only that part.
+        if (log.IsFiltered || session.IsUnderAcls)
+        {
+            throw new ApiException(ApiCodes.AclDenied, Message.Of(
+                "undo-under-acls", "while access control lists are on, only root and hacluster may undo a change"));
+        }
+
+        if (log.FindFork(name) is { } fork)
+        {
+            var (dropped, common) = log.Read(fork);
+            return (WithoutTrials(dropped), WithoutTrials(common));
+        }
+
+        var revision = log.Find(name);
+        CheckSingleChange(revision);
+        var before = WithoutTrials(log.Read(revision.Previous!));
+        var after = WithoutTrials(log.Read(revision));
+        CheckSameNodes(before, after);
+        return (before, after);
+    }
+
+    private IEnumerable<Report> CheckConflicts(IReadOnlyList<string> conflicts)
+    {
+        if (conflicts.Count == 0) yield break;
+        var objects = Message.Join(ListStyle.Commas, conflicts);
+        if (!Forks.IsFork(name))
+        {
+            throw new ApiException(ApiCodes.UndoConflict, Message.Of(
+                "undo-changed-again",
+                $"revision {name:revision} cannot be undone, because a later change has also touched "
+                + $"{objects:objects}: find that change with 'mainstay history', and undo it first"));
+        }
+
+        // Neither side of a fork is the later one, so the administrator may choose.
+        var problem = Message.Of(
+            "fork-changed-on-both-sides",
+            $"both sides of {name:revision} have changed {objects:objects}, where the dropped changes replace the present ones");
+        yield return StrictChecks.Overridable(problem, isForced);
+    }
+
+    private void CheckSingleChange(StoredRevision revision)
+    {
+        if (revision.IsSingleChange) return;
+        throw new ApiException(ApiCodes.UndoImpossible, Message.Of(
+            "undo-previous-missing",
+            $"{session.Paths.Name:node} lacks the revision just before {name:revision}, so it cannot determine what that change was: "
+            + $"try a node that was online then"));
+    }
+
+    private void CheckSameNodes(XDocument before, XDocument after)
+    {
+        if (Nodes(before).SetEquals(Nodes(after))) return;
+        throw new ApiException(ApiCodes.UndoImpossible, Message.Of(
+            "undo-changes-nodes",
+            $"revision {name:revision} changed the list of nodes: use 'mainstay cluster node' to change it again"));
+    }
+
+    // These settings describe what has happened on the hosts, which an undo does not take back.
+    private IEnumerable<Report> CheckRoutines(XDocument before, XDocument after)
+    {
+        if (!RoutineEdits.AreTouched(before, after)) yield break;
+        var problem = Message.Of(
+            "undo-changes-routine",
+            $"revision {name:revision} changed the state of rolling work or drills: use 'mainstay cluster rolling' or "
+            + $"'mainstay drill schedule' for that, or name another revision from 'mainstay history'");
+
+        // A replacement of the whole configuration touches them too, and there has to be a way back from it.
+        yield return StrictChecks.Overridable(problem, isForced);
+    }
+
+    private IEnumerable<Report> CheckProofs(XDocument before, XDocument after)
+    {
+        if (!Proofs(before).Except(Proofs(after)).Any()) yield break;
+        var problem = Message.Of(
+            "undo-restores-proof",
+            $"revision {name:revision} withdrew or replaced a proof of fencing: run 'mainstay drill' for a new proof");
+        yield return StrictChecks.Overridable(problem, isForced);
+    }
+
+    private void CheckReferences(XDocument present, XDocument reverted)
+    {
+        var mentions = new ReferenceRemoval(new XDocument(reverted));
+        var remaining = CibTree.Resources(reverted).Select(CibTree.Id);
+        foreach (var id in CibTree.Resources(present).Select(CibTree.Id).Except(remaining, StringComparer.Ordinal))
+        {
+            if (mentions.Remove(id) is not [var mention, ..]) continue;
+            throw new ApiException(ApiCodes.UndoConflict, Message.Of(
+                "undo-leaves-reference",
+                $"revision {name:revision} cannot be undone, because '{CibTree.Id(mention.Holder):holder}' "
+                + $"now refers to '{id:id}': remove that reference first"));
+        }
+    }
+
+    private IEnumerable<Report> CheckSecrets(XDocument present, XDocument reverted)
+    {
+        foreach (var id in SecretPairs(reverted).Except(SecretPairs(present), StringComparer.Ordinal))
+        {
+            var problem = Message.Of(
+                "undo-restores-secret",
+                $"'{id:id}' was a secret, and the history does not have its value: it needs 'cibsecret set' again");
+            yield return StrictChecks.Overridable(problem, isForced);
+        }
+    }
+
+    private IEnumerable<Report> CheckDrbd(XDocument before, XDocument after)
+    {
+        if (PresentSituation.CheckDrbdFences(before, after, isForced).Count == 0) yield break;
+        var problem = Message.Of(
+            "undo-removes-drbd-fence",
+            $"revision {name:revision} was made by DRBD's fence handler: without it, outdated data can be promoted");
+        yield return StrictChecks.Overridable(problem, isForced);
+    }
+}

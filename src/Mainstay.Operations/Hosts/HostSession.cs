@@ -1,0 +1,87 @@
+using Mainstay.Operations.Local;
+
+namespace Mainstay.Operations.Hosts;
+
+/// <summary>
+/// What one operation on hosts works with. Disposing it releases the hosts that the operation has claimed.
+/// </summary>
+/// <param name="context">The caller, who receives the reports.</param>
+/// <param name="options">The caller's choices.</param>
+public sealed class HostSession(OperationContext context, HostOptions options) : IReportReceiver, IDisposable
+{
+    private const int RingFileSizeMax = 16 << 20;
+
+    private Peers? _peers;
+
+    /// <summary>The caller's environment, clock and cancellation.</summary>
+    public OperationContext Context => context;
+
+    /// <summary>The cluster of this host.</summary>
+    public LocalCluster Cluster { get; } = new(context);
+
+    /// <summary>The caller's choices.</summary>
+    public HostOptions Options => options;
+
+    /// <inheritdoc/>
+    public bool IsForced => Options.Force;
+
+    /// <summary>The files of this host.</summary>
+    public HostPaths Paths => field ??= HostPaths.Of(context.Environment);
+
+    /// <summary>This host and the others.</summary>
+    public Peers Peers => LazyInitializer.EnsureInitialized(ref _peers, () => new Peers(this));
+
+    /// <summary>Whether the operation changes a named corosync.conf instead of the cluster's.</summary>
+    public bool UsesRingFile => Options.RingFile is not null;
+
+    /// <summary>The corosync.conf that the operation works on.</summary>
+    public string RingFile => Options.RingFile ?? Paths.CorosyncConf;
+
+    /// <inheritdoc/>
+    public void Emit(Report report) => context.Emit(report);
+
+    /// <summary>Ends the operation with an error, or only warns of it if the operation is forced.</summary>
+    public void Overridable(Report error)
+    {
+        if (!IsForced) throw new CommandFailure(error.AsForceable());
+        Emit(error.AsWarning());
+    }
+
+    /// <summary>Reads <see cref="RingFile"/>.</summary>
+    /// <exception cref="CommandFailure">It cannot be read.</exception>
+    public CorosyncConf ReadRing()
+    {
+        var content = ReadRingFile();
+        return ParseRing(content, RingFile);
+    }
+
+    /// <summary>The bytes of <see cref="RingFile"/>.</summary>
+    /// <exception cref="CommandFailure">It cannot be read.</exception>
+    public byte[] ReadRingFile()
+    {
+        try
+        {
+            return InputFile.Read(RingFile, RingFileSizeMax);
+        }
+        catch (InputRefusedException)
+        {
+            // The other refusal is of a device that gives nothing but zeros, which has no end either.
+            throw CommandFailure.Of(
+                "ring-configuration-too-large",
+                $"'{RingFile:file}' is larger than {RingFileSizeMax >> 20:limit} MiB: check that it is a "
+                + $"corosync.conf");
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw CommandFailure.Of(
+                "ring-configuration-unreadable", $"Unable to read '{RingFile:file}': {error.Message:reason}");
+        }
+    }
+
+    /// <summary>Parses a corosync.conf, and warns of what is doubtful in it.</summary>
+    public CorosyncConf ParseRing(byte[] content, string source) => CorosyncConf.Parse(
+        content, source, doubt => Emit(Report.Warning("ring-configuration-doubt", $"{doubt:problem}")));
+
+    /// <inheritdoc/>
+    public void Dispose() => _peers?.Dispose();
+}

@@ -1,0 +1,112 @@
+using System.Xml.Linq;
+
+namespace Mainstay.Operations.Records;
+
+/// <summary>What routines change in the configuration.</summary>
+internal static class RoutineEdits
+{
+    /// <summary>How the ids of a routine's temporary constraints begin.</summary>
+    public const string ConstraintPrefix = "mainstay-routine-";
+
+    /// <summary>The cluster property that holds the schedule of drills.</summary>
+    public const string ScheduleProperty = "mainstay-drill-schedule";
+
+    /// <summary>The node attribute in which a drill records its success, in seconds since 1970.</summary>
+    public const string ProofAttribute = "mainstay-fence-proven";
+
+    private const string PropertySet = "cluster_property_set";
+    private const string AttributeSet = "instance_attributes";
+
+    /// <summary>The value of a cluster property, or null.</summary>
+    public static string? Property(XDocument cib, string name) =>
+        CibTree.FindSection(cib, "crm_config") is { } section ? NvSetEditor.Value(section, PropertySet, name) : null;
+
+    /// <summary>
+    /// Sets a cluster property; an empty value removes it. Like the state of an agent, it gets a set of its own, which
+    /// an export leaves out and pruning keeps.
+    /// </summary>
+    public static void SetProperty(XDocument cib, string name, string value)
+    {
+        var section = CibTree.Section(cib, "crm_config");
+        if (Property(cib, name) is null && value.Length > 0)
+        {
+            var ids = new IdPool(cib);
+            var id = ids.Take(name);
+            section.Add(new XElement(PropertySet, new XAttribute("id", id), NvSetEditor.Pair(id, name, value, ids)));
+            return;
+        }
+
+        Set(cib, section, PropertySet, name, new(name, value));
+    }
+
+    /// <summary>Sets a permanent attribute of a node, if the node still exists. An empty value removes it.</summary>
+    public static void SetAttribute(XDocument cib, string node, string name, string value)
+    {
+        if (CibTree.Nodes(cib).FirstOrDefault(element => element.Text("uname") == node) is not { } owner) return;
+        Set(cib, owner, AttributeSet, $"nodes-{owner.Id()}", new(name, value));
+    }
+
+    /// <summary>Ends the standby that the routine has set. A standby of the administrator's stays.</summary>
+    public static RoutineRecord EndStandby(RoutineRecord record, XDocument cib)
+    {
+        if (record.OwnsStandby) SetAttribute(cib, record.Node, "standby", "");
+        return record with { OwnsStandby = false };
+    }
+
+    /// <summary>Gives a service, or its promoted role, a score on its former node.</summary>
+    public static void Constrain(XDocument cib, ServicePlace place, string score) =>
+        CibTree.Section(cib, "constraints").Add(new XElement(
+            "rsc_location",
+            new XAttribute("id", new IdPool(cib).Take(ConstraintPrefix + place.Id)),
+            new XAttribute("rsc", place.Id),
+            place.Promoted.Count > 0 ? new XAttribute("role", PromotedRole(cib)) : null,
+            new XAttribute("node", place.Home!),
+            new XAttribute("score", score)));
+
+    /// <summary>Removes all that <see cref="Constrain"/> has added.</summary>
+    public static void RemoveConstraints(XDocument cib) => CibTree.Section(cib, "constraints").Elements()
+        .Where(constraint => constraint.Id().StartsWith(ConstraintPrefix, StringComparison.Ordinal))
+        .Remove();
+
+    /// <summary>Whether a change has touched the record, the schedule or the temporary constraints.</summary>
+    public static bool AreTouched(XDocument before, XDocument after) =>
+        Property(before, RoutineStore.Property) != Property(after, RoutineStore.Property)
+        || Property(before, ScheduleProperty) != Property(after, ScheduleProperty)
+        || !ConstraintIds(before).SequenceEqual(ConstraintIds(after), StringComparer.Ordinal);
+
+    /// <summary>The attributes in which drills have recorded a fencing of some nodes.</summary>
+    public static IEnumerable<XElement> Proofs(IEnumerable<XElement> nodes) =>
+        nodes.Descendants("nvpair").Where(pair => pair.Text("name") == ProofAttribute);
+
+    private static IEnumerable<string> ConstraintIds(XDocument cib) =>
+        CibTree.Configuration(cib).Elements("constraints").Elements()
+            .Select(constraint => constraint.Id())
+            .Where(id => id.StartsWith(ConstraintPrefix, StringComparison.Ordinal));
+
+    // A routine must not raise the schema, and older schemas know only the older name.
+    private static string PromotedRole(XDocument cib)
+    {
+        var schema = Cib.CibSchema.Find(cib.Root!.Text("validate-with"));
+        return schema?.CompareTo(Cib.CibSchema.Find("pacemaker-3.7")!) < 0 ? "Master" : "Promoted";
+    }
+
+    // The pair is changed in whichever block it stands, so that no second value competes with it.
+    private static void Set(XDocument cib, XElement owner, string kind, string id, KeyValuePair<string, string> pair)
+    {
+        var present = owner.Elements(kind).Elements("nvpair").FirstOrDefault(entry => entry.Text("name") == pair.Key);
+        if (present is null)
+        {
+            NvSetEditor.Set(owner, kind, [pair], new IdPool(cib), id);
+        }
+        else if (pair.Value.Length > 0)
+        {
+            present.SetAttributeValue("value", pair.Value);
+        }
+        else
+        {
+            var block = present.Parent!;
+            present.Remove();
+            if (!block.HasElements && block.Id() == id) block.Remove();
+        }
+    }
+}
