@@ -53,6 +53,44 @@ public sealed class AdmissionTests
         Assert.Equal(200, _driver.Running.Count);
     }
 
+    [Theory]
+    [InlineData("stop")]
+    [InlineData("start")]
+    [InlineData("monitor")]
+    public void Actions_that_queue_for_one_lock_do_not_time_out(string name)
+    {
+        _areAgentsAsleep = true;
+        Submit(60, name);
+
+        for (var number = 0; number < 60; number++)
+        {
+            _driver.Advance(4);
+            _driver.Complete($"r{number}_{name}_0");
+        }
+
+        Assert.Equal(60, _driver.Results.Count(result => result.Status == ExecutionStatus.Done));
+    }
+
+    /// <summary>The first stop ends after 15 s, and another one hangs.</summary>
+    [Theory]
+    [InlineData(4, 3, null, 20)]
+    [InlineData(10, 1, null, 20)]
+    [InlineData(10, 2, null, 30)]
+    [InlineData(10, 8, null, 35)]
+    [InlineData(10, 8, 5000L, 25)]
+    public void A_hung_action_gets_more_time_only_in_a_crowd_and_within_its_allowed_wait(int count, int hung, long? limitMs, int seconds)
+    {
+        _areAgentsAsleep = true;
+        Submit(count, "stop", limitMs: limitMs);
+        _driver.Advance(15);
+        _driver.Complete("r0_stop_0");
+
+        _driver.Advance(seconds - 15 + 0.1);
+        _driver.Complete($"r{hung}_stop_0");
+
+        Assert.Equal(ExecutionStatus.Timeout, _driver.Results[^1].Status);
+    }
+
     [Fact]
     public void A_busy_host_begins_one_more_action_in_each_turn()
     {

@@ -31,10 +31,21 @@ internal sealed partial class ActionQueue
         return true;
     }
 
-    private void LeaveLine(QueueEntry entry)
+    private void LeaveLine(Moment now, QueueEntry entry)
     {
-        _actionLine.End(entry);
-        _probeLine.End(entry);
+        _actionLine.End(now.Elapsed, entry);
+        _probeLine.End(now.Elapsed, entry);
+    }
+
+    /// <summary>Returns whether a run at its timeout gets more time, because it may have spent some waiting for other actions.</summary>
+    private bool TryExtend(Moment now, QueueEntry entry)
+    {
+        if (entry.Kill != KillStage.None) return false;
+        var waitedUntil = _actionLine.WaitedUntil(entry) ?? _probeLine.WaitedUntil(entry);
+        var deadline = waitedUntil + EffectiveTimeout(entry.Action, entry.RunParameters);
+        if (deadline is null || deadline <= now.Elapsed) return false;
+        SetDeadline(entry, deadline);
+        return true;
     }
 
     private void BeginAdmitted(Moment now, List<QueueEffect> effects)

@@ -102,7 +102,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
         var action = entry.Action;
         var lane = LaneOf(action.ResourceId);
         lane.Running = null;
-        LeaveLine(entry);
+        LeaveLine(now, entry);
         if (entry.IsCancelled)
         {
             Retire(entry);
@@ -139,7 +139,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
                     Enqueue(now, LaneOf(entry.Action.ResourceId), entry);
                     break;
                 case EntryState.Running:
-                    Escalate(now, entry, effects);
+                    if (!TryExtend(now, entry)) Escalate(now, entry, effects);
                     break;
                 case EntryState.Retired:
                     break;

@@ -12,6 +12,9 @@ namespace Mainstay.Agents.Queueing;
 /// </remarks>
 internal sealed class AdmissionLine(HostLoad host)
 {
+    /// <summary>The coordinator allows no wait for this many actions at the head of the line.</summary>
+    private const int SlotsMin = 2;
+
     /// <summary>An agent needs a moment to show in the load, so slots are freed no more often than this.</summary>
     private static readonly TimeSpan SamplePeriod = TimeSpan.FromMilliseconds(100);
 
@@ -31,6 +34,9 @@ internal sealed class AdmissionLine(HostLoad host)
     private TimeSpan _lastAdmission;
     private TimeSpan _nextSample;
 
+    /// <summary>When an action last ended by itself while more were running than there are slots.</summary>
+    private TimeSpan _lastProgress;
+
     /// <summary>When <see cref="Take"/> may have an action although none has ended; null if none waits.</summary>
     public TimeSpan? NextDeadline => _waiting.Count > 0 ? _nextSample : null;
 
@@ -49,12 +55,27 @@ internal sealed class AdmissionLine(HostLoad host)
         }
 
         _waiting.Enqueue(entry, (entry.QueuedAt, entry.Action.CallId));
+        var turns = Math.Max(0, _waiting.Count + _running.Count - SlotsMin);
+        var waitMs = Math.Min((long)turns * entry.Action.TurnMs, entry.Action.WaitLimitMs ?? long.MaxValue);
+        entry.MayWaitUntil = entry.QueuedAt + TimeSpan.FromMilliseconds(waitMs);
     }
 
     /// <summary>A run has ended.</summary>
-    public void End(QueueEntry entry)
+    public void End(TimeSpan now, QueueEntry entry)
     {
-        if (_running.Remove(entry)) _slots.Remove(entry);
+        if (!_running.Remove(entry)) return;
+        _slots.Remove(entry);
+        if (_running.Count >= SlotCount && entry.Kill == KillStage.None) _lastProgress = now;
+    }
+
+    /// <summary>
+    /// Until when a running action may have waited for the others; null if it is not in this line. Agents that queue for one lock
+    /// or server sleep too, so all of them are begun. The last would time out if that wait counted.
+    /// </summary>
+    public TimeSpan? WaitedUntil(QueueEntry entry)
+    {
+        if (!_running.Contains(entry)) return null;
+        return _lastProgress < entry.MayWaitUntil ? _lastProgress : entry.MayWaitUntil;
     }
 
     /// <summary>The next action that may begin now, which the caller must begin; otherwise null.</summary>

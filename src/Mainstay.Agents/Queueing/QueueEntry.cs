@@ -45,6 +45,9 @@ internal sealed class QueueEntry(ResourceAction action)
     /// <summary>It has been put among those that wait for their turn.</summary>
     public bool IsPaced { get; set; }
 
+    /// <summary>Until when the coordinator allows it to wait for the actions ahead of it.</summary>
+    public TimeSpan MayWaitUntil { get; set; }
+
     public int RunId { get; set; }
 
     public Moment StartedAt { get; set; }
