@@ -170,10 +170,12 @@ public sealed class HasteTests
         Assert.Equal(0, _orders.Actions.First(action => action is { Name: "stop", ResourceId: "db" }).Patience.TurnMs);
     }
 
-    [Fact]
-    public void A_remote_node_gets_its_actions_in_portions()
+    [Theory]
+    [InlineData(2, 4)]
+    [InlineData(64, FiringPolicy.ActionsPerRemoteMax)]
+    public void A_remote_node_gets_its_actions_in_portions(int processors, int portion)
     {
-        var cluster = Start();
+        var cluster = Start(prepare: node => node.Processors = processors);
         var remote = cluster.AddRemote(id => new SimRemoteHost(cluster, id, "far"));
         remote.Agents.DurationMs = 4000;
         remote.PowerOn(managerStartMs: 0);
@@ -183,8 +185,37 @@ public sealed class HasteTests
         var machines = string.Concat(Enumerable.Range(0, 30).Select(number => $"<primitive id='vm{number}' {Dummy}/>"));
         const string Unordered = "<meta_attributes id='m'><nvpair id='o' name='ordered' value='false'/></meta_attributes>";
         Change(cluster, "create", "resources", $"<group id='vms'>{Unordered}{machines}</group>");
-        var most = 0;
 
+        Assert.Equal(portion, MostRemoteStarts(cluster));
+        Assert.All(Enumerable.Range(0, 30), number => Assert.True(remote.Agents.IsActive($"vm{number}")));
+    }
+
+    [Fact]
+    public void The_guests_of_one_member_share_a_portion()
+    {
+        var cluster = Start(prepare: node => node.Processors = 2);
+        Change(cluster, "create", "constraints", "<rsc_location id='l' rsc-pattern='^vm' node='node1' score='INFINITY'/>");
+        for (var number = 0; number < 6; number++)
+        {
+            var name = $"guest{number}";
+            var guest = cluster.AddRemote(id => new SimRemoteHost(cluster, id, name) { Machine = $"vm-{name}" });
+            guest.Agents.DurationMs = 4000;
+            cluster.Add(new GuestPower(guest));
+            var meta = $"<meta_attributes id='m-{name}'><nvpair id='n-{name}' name='remote-node' value='{name}'/></meta_attributes>";
+            Change(cluster, "create", "resources", $"<primitive id='vm-{name}' {Dummy}>{meta}</primitive>");
+        }
+
+        cluster.RunUntilIdle();
+        Change(cluster, "create", "resources", $"<clone id='caches'><primitive id='cache' {Dummy}/></clone>");
+
+        Assert.Equal(4, MostRemoteStarts(cluster));
+        Assert.All(Enumerable.Range(0, 6), number => Assert.True(cluster.FindHost($"guest{number}")!.Agents.IsActive("cache")));
+    }
+
+    /// <summary>Runs until the cluster is idle, and returns the most starts that remote nodes and guests had at one time.</summary>
+    private static int MostRemoteStarts(SimCluster cluster)
+    {
+        var most = 0;
         cluster.RunUntil(
             () =>
             {
@@ -192,9 +223,7 @@ public sealed class HasteTests
                 return cluster.IsIdle();
             },
             "idle");
-
-        Assert.Equal(FiringPolicy.ActionsPerRemoteMax, most);
-        Assert.All(Enumerable.Range(0, 30), number => Assert.True(remote.Agents.IsActive($"vm{number}")));
+        return most;
     }
 
     private static void RestartApart(SimCluster cluster, SimNode owner, bool isOwnerFirst)

@@ -34,7 +34,7 @@ internal sealed class FiringPolicy
     /// </summary>
     public const int ProbesPerNodeMax = 200;
 
-    /// <summary>Actions that a remote node gets at one time, unless a limit is configured. Its daemon begins all that it gets.</summary>
+    /// <summary>The most actions that a remote node gets at one time, unless a limit is configured.</summary>
     public const int ActionsPerRemoteMax = 16;
 
     private readonly int _batchLimit;
@@ -83,6 +83,15 @@ internal sealed class FiringPolicy
     /// <summary>See <see cref="TwoNodeDelay"/>.</summary>
     public int TwoNodeDelayMs { get; init; } = TwoNodeDelay.DelayMs;
 
+    /// <summary>The number of the coordinator's processors, if it is known.</summary>
+    public int? Processors { get; init; }
+
+    /// <summary>
+    /// A remote daemon begins all that it gets, and does not tell the size of its host. Timeouts that were enough under Pacemaker
+    /// allow for two actions for each processor of a member.
+    /// </summary>
+    private int ActionsPerRemote => Processors is { } count ? Math.Min(2 * count, ActionsPerRemoteMax) : ActionsPerRemoteMax;
+
     /// <summary>
     /// Whether a node may get leave to shut down now. The plan stops nothing that is unmanaged, so it does not wait for a
     /// start that began before the maintenance did. If the node left, the cluster would never learn that the service runs.
@@ -107,7 +116,7 @@ internal sealed class FiringPolicy
         if (AwaitsFencing(state, node, action) || (route.RouterId is { } router && AwaitsFencing(state, router, action))) return false;
         if (_isStartGrace && action.Task != "monitor" && UnseenManagers.AreAwaited(state, HasPromisedReset)) return false;
         CountInFlight(state);
-        if (IsRemoteFull(state, node) && !IsProbe(action.Task, action.IntervalMs)) return false;
+        if (IsRemoteFull(state, route) && !IsProbe(action.Task, action.IntervalMs)) return false;
         var remote = route.RouterId is null ? null : action.NodeName;
         var isConnectionChange = RunsRemotes && ChangesConnection(action);
         if (remote is not null && _changingConnections.Contains(remote)) return false;
@@ -121,7 +130,7 @@ internal sealed class FiringPolicy
         if (_batchLimit > 0 && _total >= _batchLimit) return false;
         if (_nodeActionLimit > 0 && _load.GetValueOrDefault(route.Member) >= _nodeActionLimit) return false;
         if (_migrationLimit > 0 && ends.Any(end => _migrations.GetValueOrDefault(end) >= _migrationLimit)) return false;
-        Count(route, resource, action.Task, action.IntervalMs, ends);
+        Count(state, route, resource, action.Task, action.IntervalMs, ends);
         if (remote is not null) _workingRemotes.Add(remote);
         if (isConnectionChange) _changingConnections.Add(resource);
         return true;
@@ -192,9 +201,16 @@ internal sealed class FiringPolicy
 
     private static bool IsProbe(string task, long intervalMs) => task == "monitor" && intervalMs == 0;
 
+    /// <summary>The host that does the work of an action. Guests and containers share the member that carries them.</summary>
+    private static uint HostOf(ReplicatedState state, ActionRoute route) =>
+        state.Data.Nodes.GetValueOrDefault(route.NodeId)?.Remote?.Facts?.Container is null ? route.NodeId : route.Member;
+
     /// <summary>Without quorum, the stops must not wait, because the member's watchdog may be running out.</summary>
-    private bool IsRemoteFull(ReplicatedState state, uint node) =>
-        _nodeActionLimit == 0 && state.Data.Quorum.IsQuorate && _remoteLoad.GetValueOrDefault(node) >= ActionsPerRemoteMax;
+    private bool IsRemoteFull(ReplicatedState state, ActionRoute route) =>
+        route.RouterId is not null
+        && _nodeActionLimit == 0
+        && state.Data.Quorum.IsQuorate
+        && _remoteLoad.GetValueOrDefault(HostOf(state, route)) >= ActionsPerRemote;
 
     private void CountInFlight(ReplicatedState state)
     {
@@ -203,18 +219,19 @@ internal sealed class FiringPolicy
         foreach (var action in state.Data.InFlight.Values)
         {
             var route = new ActionRoute(action.NodeId, action.RouterId);
-            Count(route, action.ResourceId, action.Task, action.IntervalMs, Ends(action.Task, action.Attribute));
+            Count(state, route, action.ResourceId, action.Task, action.IntervalMs, Ends(action.Task, action.Attribute));
             if (action.RouterId is not null) _workingRemotes.Add(action.RemoteName);
             if (action.IsConnection && IsConnectionChange(action.Task)) _changingConnections.Add(action.ResourceId);
         }
     }
 
-    private void Count(ActionRoute route, string resource, string task, long intervalMs, string[] ends)
+    private void Count(ReplicatedState state, ActionRoute route, string resource, string task, long intervalMs, string[] ends)
     {
         var node = route.NodeId;
+        var host = HostOf(state, route);
         _load[route.Member] = _load.GetValueOrDefault(route.Member) + 1;
         if (IsProbe(task, intervalMs)) _probes[node] = _probes.GetValueOrDefault(node) + 1;
-        else if (route.RouterId is not null) _remoteLoad[node] = _remoteLoad.GetValueOrDefault(node) + 1;
+        else if (route.RouterId is not null) _remoteLoad[host] = _remoteLoad.GetValueOrDefault(host) + 1;
         foreach (var end in ends) _migrations[end] = _migrations.GetValueOrDefault(end) + 1;
         _total++;
         if (IsExclusive(task, intervalMs)) _busy.Add((node, resource));

@@ -59,6 +59,7 @@ public sealed partial class ManagerCore
         {
             HasPromisedReset = _selfFencer.Promises.BindingMs > 0,
             RunsRemotes = RunsRemotes,
+            Processors = _identity.Processors,
             TwoNodeDelayMs = _selfFencer.Timings.TwoNodeDelayMs ?? TwoNodeDelay.DelayMs,
         };
     }

@@ -46,6 +46,9 @@ internal static class RingStart
             return null;
         }
 
-        return new ManagerIdentity(identity.LocalNodeId, name, Guid.NewGuid().ToString(), identity.ClusterName);
+        return new ManagerIdentity(identity.LocalNodeId, name, Guid.NewGuid().ToString(), identity.ClusterName)
+        {
+            Processors = Environment.ProcessorCount,
+        };
     }
 }

@@ -51,6 +51,9 @@ internal sealed partial class SimNode : SimHost
 
     public int Component { get; set; }
 
+    /// <summary>The number of processors that the next manager finds.</summary>
+    public int? Processors { get; set; }
+
     public List<uint> Group { get; set; } = [];
 
     /// <summary>What the ring has ordered and not yet handed to the manager.</summary>
@@ -175,7 +178,7 @@ internal sealed partial class SimNode : SimHost
         _outputsLeft = int.MaxValue;
         _cluster.Note($"START {Name}");
         var incarnation = string.Create(CultureInfo.InvariantCulture, $"00000000-0000-0000-{Id:0000}-{Run:000000000000}");
-        var identity = new ManagerIdentity(Id, Name, incarnation, "sim");
+        var identity = new ManagerIdentity(Id, Name, incarnation, "sim") { Processors = Processors };
         _core = new ManagerCore(identity, _cluster.Directory, Disk, _cluster.Planner) { Protocol = Protocol };
         if (_cluster.Recording is { } open)
         {
