@@ -84,6 +84,7 @@ live() {
     local failed=0
     local remote=(--only remote --only guest --only bundle)
     "${run[@]}" || failed=1
+    "${run[@]}" --only haste-unit --init systemd || failed=1
     "${run[@]}" "${remote[@]}" --remote pacemaker3 || failed=1
     "${run[@]}" "${remote[@]}" --remote mainstay || failed=1
 
