@@ -68,7 +68,7 @@ libraries() {
 }
 
 debian_13() {
-    dotnet build "$root/tests/Mainstay.Lab.Tests" -v quiet && "$root/eng/lab/debian-13.sh" "$MAINSTAY_PACKAGE"
+    dotnet build "$root/tests/Mainstay.Lab.Tests" -v quiet && "$root/lab/scenarios/debian-13.sh" "$MAINSTAY_PACKAGE"
 }
 
 routines() { LAB_DIR=$labs/routines "$root/lab/routines.py" --package "$MAINSTAY_PACKAGE" "$@"; }
@@ -180,14 +180,14 @@ run_part() {
     harmless-watchdogs) build_package && build_earlier_package 8adc3c2 && harmless --watchdogs --in-place ;;
     outages) build_package && MAINSTAY_LABS=1 host_script 'outage-*.long' ;;
     backup) build_package && host_script backup.long ;;
-    takeover) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
-    takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/eng/lab/$1.sh" "$MAINSTAY_PACKAGE" ;;
+    takeover) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
+    takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/$1.sh" "$MAINSTAY_PACKAGE" ;;
     remote-forms) build_package && remote_forms ;;
     takeover-remote) build_package && takeover_with_remote_node ;;
     booth | takeover-dnf | takeover-zypper) build_package && host_script "$1.long" ;;
     packages) all_packages ;;
     libraries-*) build_programs && libraries "$1" ;;
-    arm64) LAB_DIR=$labs/$1 "$root/eng/lab/arm64.sh" ;;
+    arm64) LAB_DIR=$labs/$1 "$root/lab/scenarios/arm64.sh" ;;
     debian-13) build_package && debian_13 ;;
     vm-tutorial-*) build_package && vm_tutorial "$1" ;;
     tutorials) build_package && tutorials ;;

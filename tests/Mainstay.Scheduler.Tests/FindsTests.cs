@@ -5,7 +5,7 @@ using Mainstay.Testing;
 namespace Mainstay.Scheduler.Tests;
 
 /// <summary>
-/// Inputs on which differential runs (<c>eng/fuzz/run.py</c>) found a wrong decision, made small. NAME.decisions lists what the reference
+/// Inputs on which differential runs (<c>lab/fuzz/run.py</c>) found a wrong decision, made small. NAME.decisions lists what the reference
 /// does with NAME.xml: real operations and the nodes they run on.
 /// </summary>
 public sealed class FindsTests

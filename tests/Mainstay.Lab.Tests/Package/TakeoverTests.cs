@@ -9,7 +9,7 @@ public sealed class TakeoverTests
 {
     private const string Takeover = "/var/lib/mainstay-takeover/bin/mainstay takeover";
 
-    private static readonly string Fixture = Path.Combine(Repository.Root, "eng", "lab", "takeover-host.sh");
+    private static readonly string Fixture = Path.Combine(Repository.Root, "lab", "scenarios", "takeover-host.sh");
     private static readonly string[] Nodes = ["n1", "n2"];
 
     private static readonly string SshServer =

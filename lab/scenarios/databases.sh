@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Replicated databases under Mainstay with Debian's unmodified agents, through lab/fixtures: power cut, network cut, kill of the
 # daemon and standby of the promoted node, each ROUNDS times. Prints what clients lost and waited for. Needs root and the fixtures' packages.
-# Usage: eng/lab/databases.sh pgsql|mariadb|redis [ROUNDS [FAULT...]]   (KEEP=1 leaves the lab up)
+# Usage: lab/scenarios/databases.sh pgsql|mariadb|redis [ROUNDS [FAULT...]]   (KEEP=1 leaves the lab up)
 set -eu
 root=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 fixtures=$root/lab/fixtures
@@ -14,21 +14,21 @@ bash "$root/eng/native.sh"
 
 export LAB_DIR=${LAB_DIR:-/srv/lab-$kind} PCS=pcs SETTLE=${SETTLE:-8} AFTER=${AFTER:-20}
 host_setup=true
-[ "$kind" != pgsql ] || host_setup="lab exec all sh -c 'mv /etc/lab/boot /etc/lab/boot.mainstay; cp $root/eng/lab/pgsql-boot.sh /etc/lab/boot'"
+[ "$kind" != pgsql ] || host_setup="lab exec all sh -c 'mv /etc/lab/boot /etc/lab/boot.mainstay; cp $root/lab/scenarios/pgsql-boot.sh /etc/lab/boot'"
 export STACK_START="lab exec all sh $root/eng/lab/install-host.sh $root/artifacts/bin 1000 3 && $host_setup \
     && lab exec all /etc/lab/boot start >/dev/null \
     && until_ok 60 'three nodes online' sh -c '$fixtures/../lab exec n1 crm_mon -1 | grep -q \"Online: \\[ n1 n2 n3 \\]\"'"
 case $kind in
-pgsql) PCS=$root/eng/lab/pgsql-pcs.sh ;;
+pgsql) PCS=$root/lab/scenarios/pgsql-pcs.sh ;;
 mariadb)
     request=$LAB_DIR.rejoin
-    PCS="env REJOIN_REQUEST=$request $root/eng/lab/mariadb-pcs.sh"
+    PCS="env REJOIN_REQUEST=$request $root/lab/scenarios/mariadb-pcs.sh"
     rm -f "$request"
     # What an operator does by hand on each host.
     while sleep 0.5; do
         [ -e "$request" ] || continue
         for host in n1 n2 n3; do
-            "$fixtures/../lab" exec "$host" timeout 120 "$root/eng/lab/mariadb-rejoin.sh" 10.77.0.100 || echo "FAIL $host could not be taken back"
+            "$fixtures/../lab" exec "$host" timeout 120 "$root/lab/scenarios/mariadb-rejoin.sh" 10.77.0.100 || echo "FAIL $host could not be taken back"
         done
         rm -f "$request"
     done >"$LAB_DIR.rejoin.log" 2>&1 &

@@ -2,7 +2,7 @@
 # Runs the arm64 programs under qemu-user.
 #   cases      The recorded cases of the scheduler and the tools must have the same results as on x86-64.
 #   cluster    An address fails over from an x86-64 node to an arm64 node, and back.
-# Usage: eng/lab/arm64.sh [cases] [cluster]   (needs root, qemu-user-static and gcc-aarch64-linux-gnu)
+# Usage: lab/scenarios/arm64.sh [cases] [cluster]   (needs root, qemu-user-static and gcc-aarch64-linux-gnu)
 set -eu -o pipefail
 checkout=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 cases=${MAINSTAY_SHARED:-$checkout/../shared}/cases

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs the interoperation matrix, rings of Mainstay beside real Corosync, and writes its table into docs/internals/conformance.md.
 
-  eng/interop-matrix.py [--only PATTERNS] [--jobs N] [--results FILE] [--write]
+  lab/scenarios/interop-matrix.py [--only PATTERNS] [--jobs N] [--results FILE] [--write]
 
 --only takes what MAINSTAY_MATRIX takes: patterns TRANSPORT/MIX/SCENARIO, separated by commas, with *; without it all cells of mixed
 rings run. --results FILE keeps one JSON object per cell; a later run with the same file replaces the cells that it repeats.
@@ -16,7 +16,7 @@ import subprocess
 import sys
 import tempfile
 
-ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.realpath(__file__)), ".."))
+ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.realpath(__file__)), "..", ".."))
 TESTS = os.path.join(ROOT, "artifacts/build/bin/Mainstay.Lab.Tests/debug/Mainstay.Lab.Tests")
 DOCUMENT = os.path.join(ROOT, "docs", "internals", "conformance.md")
 BEGIN, END = "<!-- interop:begin (generated) -->", "<!-- interop:end -->"

@@ -2,7 +2,7 @@
 # The paths and functions of the scripts that play faults during 'mainstay takeover'.
 root=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 lab=$root/lab/lab
-host=$root/eng/lab/takeover-host.sh
+host=$root/lab/scenarios/takeover-host.sh
 share=${LAB_DIR:?}/share
 takeover="$share/unpacked/usr/lib/mainstay/mainstay takeover"
 package="--package $share/mainstay.deb"

@@ -83,7 +83,7 @@ share() {
 older() {
     mkdir $work/mainstay
     rpm2cpio "$1/mainstay.rpm" | (cd $work/mainstay && cpio --extract --make-directories --quiet)
-    # shellcheck source=../package/rpm.sh
+    # shellcheck source=../../eng/package/rpm.sh
     . "$root/eng/package/rpm.sh"
     rpm_file_list $work/mainstay >$work/files
     rpmbuild -bb --quiet "${quick[@]}" --define "tree $work/mainstay" --define "file_list $work/files" \

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Unpacks the tools of Pacemaker 3 from a newer Debian into a folder, for comparisons on files. Nothing is installed.
-#   eng/fetch-pacemaker3.sh [DIR [SUITE]]     the tools are then in DIR/bin (default: artifacts/pacemaker3, sid)
+#   lab/fetch-pacemaker3.sh [DIR [SUITE]]     the tools are then in DIR/bin (default: artifacts/pacemaker3, sid)
 set -euo pipefail
 folder=$(realpath -m "${1:-$(dirname "$0")/../artifacts/pacemaker3}")
 # shellcheck disable=SC2016 # a field of apt, not a variable

@@ -2,9 +2,9 @@
 # Plays 'mainstay takeover' on two nodes with real Pacemaker. The node with the promoted instance dies for good.
 # Needs root and eng/install-lab-packages.sh.
 #
-# Usage: LAB_DIR=/srv/lab-takeover eng/lab/takeover-dead-node.sh PACKAGE
+# Usage: LAB_DIR=/srv/lab-takeover lab/scenarios/takeover-dead-node.sh PACKAGE
 set -eu -o pipefail
-# shellcheck source=eng/lab/takeover-common.sh
+# shellcheck source=lab/scenarios/takeover-common.sh
 . "$(dirname "$(readlink -f "$0")")/takeover-common.sh"
 
 "$lab" up 2 --init systemd

@@ -2,9 +2,9 @@
 # Plays 'mainstay takeover' on three nodes with real Pacemaker: obstacles for the check, a power cut of the node that
 # runs the command, and a reversal. Needs root and eng/install-lab-packages.sh.
 #
-# Usage: LAB_DIR=/srv/lab-takeover eng/lab/takeover-faults.sh PACKAGE
+# Usage: LAB_DIR=/srv/lab-takeover lab/scenarios/takeover-faults.sh PACKAGE
 set -eu -o pipefail
-# shellcheck source=eng/lab/takeover-common.sh
+# shellcheck source=lab/scenarios/takeover-common.sh
 . "$(dirname "$(readlink -f "$0")")/takeover-common.sh"
 
 "$lab" up 3 --init systemd

@@ -42,7 +42,7 @@ def main() -> int:
     parser.add_argument("inputs", choices=INPUTS)
     parser.add_argument("seeds", type=seeds_of, help="such as 1-500,731")
     parser.add_argument("--shrink", type=float, default=0, metavar="SECONDS", help="reduce each input that differs")
-    parser.add_argument("--reference", default=f"{ROOT}/artifacts/pacemaker3/bin/crm_simulate", help="see eng/fetch-pacemaker3.sh")
+    parser.add_argument("--reference", default=f"{ROOT}/artifacts/pacemaker3/bin/crm_simulate", help="see lab/fetch-pacemaker3.sh")
     parser.add_argument("--mainstay", default=f"{ROOT}/mainstay simulate")
     options = parser.parse_args()
     make = INPUTS[options.inputs]

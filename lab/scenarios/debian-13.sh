@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the tests of the Debian package on lab hosts whose files are those of Debian 13.
-# Usage: eng/lab/debian-13.sh PACKAGE   (needs root, mmdebstrap and a built tests/Mainstay.Lab.Tests)
-#        eng/lab/debian-13.sh --prepare   only builds the root, which is kept in artifacts/debian-13
+# Usage: lab/scenarios/debian-13.sh PACKAGE   (needs root, mmdebstrap and a built tests/Mainstay.Lab.Tests)
+#        lab/scenarios/debian-13.sh --prepare   only builds the root, which is kept in artifacts/debian-13
 set -eu
 checkout=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 root=$checkout/artifacts/debian-13
