@@ -21,7 +21,7 @@ labs=/srv/lab-acceptance-$$
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-remote takeover-dnf takeover-zypper
     remote-forms failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
-    harmless-device harmless-watchdogs outages
+    harmless-device harmless-watchdogs outages power-cut
     vm-watchdog vm-watchdog-drivers vm-memory vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
     nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
@@ -171,6 +171,7 @@ run_part() {
     live) build_programs && live ;;
     agents) build_programs && "$root/lab/agents/compare.py" --bin "$programs" ;;
     predictions) build_package && LAB_DIR=$labs/$1 "$root/lab/predictions.py" --package "$MAINSTAY_PACKAGE" ;;
+    power-cut) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/power_cut.py" --package "$MAINSTAY_PACKAGE" ;;
     failover-goal) build_package && host_script failover-two-nodes.long ;;
     failover-soak) build_programs && "$root/bench/cluster/soak.py" --labs "$labs/soak" ;;
     health) build_package && host_script health-faults.long ;;

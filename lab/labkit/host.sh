@@ -1,0 +1,109 @@
+#!/bin/sh
+# The steps that run inside a lab host. The Python driver, the C# tests and the shell scenarios all use this script.
+#
+#   host.sh await-systemd                         waits until systemd answers
+#   host.sh prepare                               also removes what the host has inherited from the machine
+#   host.sh remove-peer [PACKAGE...]              removes Corosync, Pacemaker, their tools, and these packages
+#   host.sh install-package FILE                  installs the Debian package in their place
+#   host.sh install-programs BIN [TOKEN_MS NODES] links loose programs; with the numbers, also writes a corosync.conf
+#   host.sh link-tools PROGRAM NAME...            makes PROGRAM available under these names
+#   host.sh write-boot-script RING MANAGER        lets /etc/lab/boot start these two command lines
+set -eu
+[ -e /run/lab/node ] || { echo "$0: this script runs only inside a lab host; use 'lab exec'" >&2; exit 1; }
+
+await_systemd() {
+    for _ in $(seq 2400); do
+        if busctl --system list >/dev/null 2>&1; then return; fi
+        sleep 0.05
+    done
+    echo "systemd does not answer on $(hostname); was the lab started with '--init systemd'?" >&2
+    exit 1
+}
+
+prepare() {
+    await_systemd
+    echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab
+    rm -rf /var/lib/mainstay /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf
+}
+
+remove_peer() {
+    dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs crmsh "$@"
+}
+
+install_package() {
+    remove_peer
+    dpkg --install "$1"
+}
+
+# Agents call the native tools by their full paths (spec/agents.md section 14).
+link_tools() {
+    target=$1
+    shift
+    for name in "$@"; do ln -sf "$target" "/usr/sbin/$name"; done
+}
+
+# The script does the work of a service manager. Tests find the daemons through its pid files.
+write_boot_script() {
+    mkdir -p /etc/lab
+    rm -f /etc/lab/boot
+    cat >/etc/lab/boot <<END
+#!/bin/sh
+start() {
+    setsid sh -c "echo \\\$\\\$ >/run/mainstay/\$1.pid; exec \$2" </dev/null >>"/var/log/mainstay/\$1.log" 2>&1 &
+}
+stop() {
+    pid=\$(cat "/run/mainstay/\$1.pid") && kill "\$pid" && while kill -0 "\$pid"; do sleep 0.05; done
+}
+case \${1:-} in
+start)
+    mkdir -p /run/mainstay /run/resource-agents /var/lib/mainstay /var/log/mainstay
+    start ring '$1'
+    start manager '$2'
+    ;;
+stop)
+    stop manager 2>/dev/null
+    stop ring 2>/dev/null
+    ;;
+esac
+exit 0
+END
+    chmod +x /etc/lab/boot
+}
+
+# Unlike the file of 'cluster setup', this one has numeric addresses, the transport udpu and no encryption.
+print_plain_conf() {
+    printf 'totem {\n    version: 2\n    cluster_name: lab\n    transport: udpu\n    token: %s\n}\n\n' "$1"
+    printf 'quorum {\n    provider: corosync_votequorum\n}\n\nnodelist {\n'
+    for id in $(seq "$2"); do
+        printf '    node {\n        name: n%s\n        nodeid: %s\n' "$id" "$id"
+        printf '        ring0_addr: 10.77.0.%s\n    }\n' "$id"
+    done
+    printf '}\n'
+}
+
+install_programs() {
+    bin=$1
+    [ -x "$bin/mainstay" ] || { echo "$(hostname) sees no $bin/mainstay; ./mainstay --version builds it" >&2; exit 1; }
+    mkdir -p /etc/corosync /etc/mainstay /var/lib/mainstay /var/log/mainstay
+    [ $# = 1 ] || print_plain_conf "$2" "$3" >/etc/corosync/corosync.conf
+    for tool in "$bin"/*; do
+        if [ -L "$tool" ]; then link_tools "$bin/mainstay" "${tool##*/}"; fi
+    done
+    for suffix in '' -ring -manager -remote -node -qdevice -qnetd; do
+        link_tools "$bin/mainstay$suffix" "mainstay$suffix"
+    done
+    write_boot_script 'mainstay-ring --foreground' 'mainstay-manager --foreground'
+}
+
+step=${1:-}
+[ $# = 0 ] || shift
+case $step in
+await-systemd) await_systemd ;;
+prepare) prepare ;;
+remove-peer) remove_peer "$@" ;;
+install-package) install_package "$@" ;;
+install-programs) install_programs "$@" ;;
+link-tools) link_tools "$@" ;;
+write-boot-script) write_boot_script "$@" ;;
+*) sed -n 's/^#   //p' "$0" >&2; exit 64 ;;
+esac
