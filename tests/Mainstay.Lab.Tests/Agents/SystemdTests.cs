@@ -87,8 +87,7 @@ public sealed class SystemdTests
     }
 
     /// <summary>A host is up for the lab before its systemd has begun to listen on the system bus.</summary>
-    private static void UntilBusAnswers(LabCluster lab) => lab.Shell(
-        "n1", "for i in $(seq 600); do busctl --system list >/dev/null 2>&1 && exit 0; sleep 0.05; done; echo no system bus >&2; exit 1");
+    private static void UntilBusAnswers(LabCluster lab) => lab.RunHostStep("n1", "await-systemd");
 
     private static string Run(LabCluster lab, string agent, string action, int exitCode, params string[] options)
     {

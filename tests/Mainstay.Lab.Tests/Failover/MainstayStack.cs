@@ -14,29 +14,11 @@ internal sealed class MainstayStack(bool runsOnCorosync = false) : IClusterStack
 
     public string[] NeededPrograms => runsOnCorosync ? ["curl", "corosync"] : ["curl"];
 
-    // The daemons are the service manager's children on a real host; here they get sessions of their own.
     private string RingCommand => runsOnCorosync ? "corosync -f" : $"{Programs.Ring} --foreground";
 
     private string RingKind => runsOnCorosync ? "corosync" : "mainstay";
 
-    private string Boot => $$"""
-        #!/bin/sh
-        stop() { p=$(cat /run/mainstay/$1.pid 2>/dev/null) && kill -TERM $p 2>/dev/null && while kill -0 $p 2>/dev/null; do sleep 0.05; done; }
-        case "$1" in
-        start)
-            mkdir -p /run/mainstay /run/resource-agents /var/lib/mainstay /var/log/mainstay
-            export MAINSTAY_COMMAND={{Programs.Cli}}
-            setsid sh -c 'echo $$ > /run/mainstay/ring.pid; exec {{RingCommand}}' </dev/null >>/var/log/mainstay/ring.log 2>&1 &
-            setsid sh -c 'echo $$ > /run/mainstay/manager.pid; exec {{Programs.Manager}} --foreground --ring {{RingKind}}' </dev/null >>/var/log/mainstay/manager.log 2>&1 &
-            ;;
-        stop)
-            stop manager
-            stop ring
-            ;;
-        esac
-        exit 0
-
-        """;
+    private string ManagerCommand => $"env MAINSTAY_COMMAND={Programs.Cli} {Programs.Manager} --foreground --ring {RingKind}";
 
     /// <summary>A killed manager keeps its lock for a moment, so the next one starts only when it is gone.</summary>
     public static void KillAndRestartManager(LabCluster lab, string node) => lab.Shell(node, $"""
@@ -53,9 +35,8 @@ internal sealed class MainstayStack(bool runsOnCorosync = false) : IClusterStack
             l => l.Length > 0 && !(runsOnCorosync && l.StartsWith("corosync-", StringComparison.Ordinal)));
         foreach (var node in ServiceCluster.Nodes)
         {
-            // Agents call the native tools by their place (spec/agents.md section 14).
-            lab.Shell(node, $"for t in {string.Join(' ', tools)} mainstay; do ln -sf {Programs.Cli} /usr/sbin/$t; done");
-            lab.Write(node, "/etc/lab/boot", Boot, isExecutable: true);
+            lab.RunHostStep(node, ["link-tools", Programs.Cli, "mainstay", .. tools]);
+            lab.RunHostStep(node, "write-boot-script", RingCommand, ManagerCommand);
         }
 
         foreach (var node in ServiceCluster.Nodes) lab.Exec(node, "/etc/lab/boot", "start");

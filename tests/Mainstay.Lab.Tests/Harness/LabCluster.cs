@@ -69,6 +69,29 @@ internal sealed partial class LabCluster : IDisposable
     /// <summary>Runs a shell script in a host.</summary>
     public string Shell(string node, string script) => Exec(node, "sh", "-c", script);
 
+    /// <summary>Runs a step of <c>lab/labkit/host.sh</c>, which installs Mainstay for the scenarios and benchmarks too.</summary>
+    public void RunHostStep(string nodes, params string[] step) =>
+        Exec(nodes, [Path.Combine(Repository.Root, "lab", "labkit", "host.sh"), .. step]);
+
+    /// <summary>Copies the logs and recordings of all hosts to <c>artifacts/lab-logs</c>, and returns the ends of the logs.</summary>
+    public string KeepLogs() => KeepLogs(_directory, Path.GetFileName(_directory));
+
+    /// <summary>Keeps the logs of a lab that another program has started, in a folder with this name.</summary>
+    public static string KeepLogs(string labDirectory, string name)
+    {
+        var folder = Path.Combine(Repository.Root, "artifacts", "lab-logs", name);
+        var info = new ProcessStartInfo(Path.Combine(Repository.Root, "lab", "cluster"), ["logs", folder])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            UseShellExecute = false,
+            Environment = { ["LAB_DIR"] = labDirectory },
+        };
+        using var process = new LabProcess(info, "cluster logs");
+        var result = process.WaitForEnd(TimeSpan.FromMinutes(4));
+        return result.Output + result.Error;
+    }
+
     /// <summary>Runs a command in a host and returns exit code, output and errors.</summary>
     public CommandResult Try(string node, params string[] command) => Run(["exec", node, .. command]);
 

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Mainstay.Lab.Tests.Harness;
 using Mainstay.Lab.Tests.Package;
 using Mainstay.Testing;
+using Xunit.Sdk;
 
 namespace Mainstay.Lab.Tests.Hosts;
 
@@ -42,9 +43,30 @@ internal sealed class HostScript : IDisposable
         await script.PlayFileAsync(name);
     }
 
-    public Task PlayFileAsync(string name) => PlayAsync(File.ReadAllText(Path.Combine(Folder, name)).Replace("\\\n", "").Split('\n'));
+    public Task PlayFileAsync(string name) => PlayAsync(ReadLines(name));
 
+    /// <summary>Plays the lines. After a failure, the logs of all hosts are kept, because the cause is often on another host.</summary>
     public async Task PlayAsync(params IEnumerable<string> lines)
+    {
+        try
+        {
+            await PlayLinesAsync(lines);
+        }
+        catch (XunitException failure) when (failure is not SkipException && _hosts is not null)
+        {
+            Assert.Fail($"{failure.Message}\n{_hosts.Lab.KeepLogs()}");
+        }
+    }
+
+    public void Dispose()
+    {
+        _hosts?.Dispose();
+        _share.Delete(recursive: true);
+    }
+
+    private static string[] ReadLines(string name) => File.ReadAllText(Path.Combine(Folder, name)).Replace("\\\n", "").Split('\n');
+
+    private async Task PlayLinesAsync(IEnumerable<string> lines)
     {
         foreach (var line in lines.Select(line => line.Trim()).Where(line => line is [not '#', ..]))
         {
@@ -55,11 +77,9 @@ internal sealed class HostScript : IDisposable
                 case ["needs", "sysroot"]: Sysroot.SkipUnlessUsed(); break;
                 case ["needs", .. var programs]: LabCluster.SkipWhereImpossible(programs); break;
                 case ["up", var count, .. var options]: _hosts = PackagedHosts.BeforeInstallation(int.Parse(count), options); break;
-                case ["install", var nodes]:
-                    _hosts!.Run($"{PackagedHosts.RemoveReference}; dpkg --install {PackagedHosts.Package}", nodes);
-                    break;
+                case ["install", var nodes]: _hosts!.Install(nodes); break;
                 case ["lab", .. var words]: _printed = _hosts!.Lab.Lab(words); break;
-                case ["play", var name]: await PlayFileAsync(name); break;
+                case ["play", var name]: await PlayLinesAsync(ReadLines(name)); break;
                 case [("~" or "!~") and var sign, ..]:
                     Assert.True(
                         Regex.IsMatch(_printed, line[(sign.Length + 1)..], RegexOptions.Multiline) == (sign == "~"), $"{line}\n{_printed}");
@@ -67,12 +87,6 @@ internal sealed class HostScript : IDisposable
                 default: await TypeAsync(line); break;
             }
         }
-    }
-
-    public void Dispose()
-    {
-        _hosts?.Dispose();
-        _share.Delete(recursive: true);
     }
 
     private async Task TypeAsync(string line)

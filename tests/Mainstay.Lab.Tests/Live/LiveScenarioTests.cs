@@ -48,7 +48,12 @@ public sealed class LiveScenarioTests
             // One scenario to a lab, which is kept: the judge would wipe the hosts' recordings for the next.
             string[] arguments = ["--stack", "mainstay", "--bin", bin, "--remote", daemon, "--verbose", "--keep", "--only", scenario];
             var result = Run(judge, arguments, TimeSpan.FromMinutes(5), work);
-            if (result.ExitCode != 0) Assert.Fail($"{result.Output}{result.Error}\nrecorded: mainstay replay {KeepRecordings(work, scenario)}");
+            if (result.ExitCode != 0)
+            {
+                var logs = LabCluster.KeepLogs(Path.Combine(work, "lab"), Path.GetFileName(work));
+                Assert.Fail($"{result.Output}{result.Error}\n{logs}");
+            }
+
             Assert.Contains($"pass {scenario}", result.Output, StringComparison.Ordinal);
         }
         finally
@@ -56,21 +61,6 @@ public sealed class LiveScenarioTests
             _ = Run(LabCluster.Tool, ["down"], TimeSpan.FromMinutes(1), work);
             Directory.Delete(work, recursive: true);
         }
-    }
-
-    /// <summary>Takes the flight recordings off the hosts' disks, also of those without power.</summary>
-    private static string KeepRecordings(string work, string scenario)
-    {
-        var kept = Path.Combine(Repository.Root, "artifacts", "recordings", scenario);
-        if (Directory.Exists(kept)) Directory.Delete(kept, recursive: true);
-        foreach (var host in new DirectoryInfo(Path.Combine(work, "lab")).EnumerateDirectories("n?"))
-        {
-            var flight = new DirectoryInfo(Path.Combine(host.FullName, "cow/var/lib/mainstay/flight"));
-            var folder = Directory.CreateDirectory(Path.Combine(kept, host.Name));
-            foreach (var file in flight.Exists ? flight.GetFiles() : []) file.CopyTo(Path.Combine(folder.FullName, file.Name));
-        }
-
-        return kept;
     }
 
     private static CommandResult Run(string program, string[] arguments, TimeSpan limit, string work)

@@ -5,15 +5,13 @@ namespace Mainstay.Lab.Tests.Package;
 /// <summary>Hosts with a real systemd on which the Debian package has taken the place of Corosync and Pacemaker.</summary>
 internal sealed class PackagedHosts : IDisposable
 {
-    public const string RemoveReference = "dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs";
-
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(180);
 
     /// <summary>Brings the hosts up and installs a package.</summary>
     /// <param name="count">How many.</param>
     /// <param name="package">Another one than that under test.</param>
     public PackagedHosts(int count, string? package = null)
-        : this(Up(count)) => Run($"{RemoveReference}; dpkg --install {package ?? Package}", "all");
+        : this(Up(count)) => Install("all", package);
 
     private PackagedHosts(LabCluster lab) => Lab = lab;
 
@@ -32,6 +30,9 @@ internal sealed class PackagedHosts : IDisposable
     public static void SkipWithout(string pattern) => Assert.SkipUnless(
         Folder is not null && Directory.EnumerateFiles(Folder, pattern).Any(),
         $"no {pattern} lies beside MAINSTAY_PACKAGE (eng/package.sh builds one)");
+
+    /// <summary>Replaces Corosync and Pacemaker with a package, by default the one under test.</summary>
+    public void Install(string nodes, string? package = null) => Lab.RunHostStep(nodes, "install-package", package ?? Package!);
 
     /// <summary>The output of commands that all have to succeed.</summary>
     public string Run(string script, string node = "n1") => Lab.Shell(node, "set -e; " + script).Trim();
@@ -53,11 +54,7 @@ internal sealed class PackagedHosts : IDisposable
         LabCluster.SkipWhereImpossible("systemctl", "dpkg", "nginx");
         Assert.SkipWhen(Package is null, "MAINSTAY_PACKAGE does not name a package (eng/package.sh builds one)");
         var lab = LabCluster.Up("package", count, ["--init", "systemd", .. options]);
-        lab.Shell("all", """
-            for i in $(seq 600); do busctl --system list >/dev/null 2>&1 && break; sleep 0.05; done
-            echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab
-            rm -rf /var/lib/mainstay /usr/sbin/policy-rc.d /var/lib/man-db/auto-update /etc/corosync/corosync.conf
-            """);
+        lab.RunHostStep("all", "prepare");
         return lab;
     }
 }

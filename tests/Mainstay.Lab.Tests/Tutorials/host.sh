@@ -6,6 +6,7 @@
 set -eu
 
 number=$(tr -d n </run/lab/node)
+labkit=${0%/*}/../../../lab/labkit/host.sh
 
 prepare() {
     local peer
@@ -17,7 +18,7 @@ prepare() {
     ln -s "$1" /var/tmp/mainstay.deb
 
     # A fresh host has neither these packages nor a certificate authority of Debian's arbiter.
-    dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs
+    "$labkit" remove-peer
     rm -rf /etc/corosync/qnetd
 
     install "$0" /usr/local/sbin/apt-get
@@ -27,7 +28,7 @@ prepare() {
 
 boot() {
     [ ! -e /run/tutorial-booted ] || return 0
-    until busctl --system list >/dev/null 2>&1; do sleep 0.05; done
+    "$labkit" await-systemd
     hostname "node$number"
     ip address add "192.168.1.1$number/24" dev eth0
     rm /dev/watchdog
