@@ -26,15 +26,15 @@ import_root_of() {
     echo "$folder"
 }
 
-# Scripts in different folders may have the same name, so mypy sees one import root at a time.
+# Scripts in different folders may have the same name, so mypy sees one import root at a time. All may use lab/labkit.
 check_types() {
     local -A files_by_root=()
     local file root files failed=0
     for file in "$@"; do files_by_root[$(import_root_of "$file")]+=$file$'\n'; done
     for root in "${!files_by_root[@]}"; do
         mapfile -t files < <(printf '%s' "${files_by_root[$root]}")
-        mypy --strict --scripts-are-modules --follow-imports=silent --no-error-summary --cache-dir=artifacts/mypy \
-            "${files[@]}" || failed=1
+        MYPYPATH=lab mypy --strict --scripts-are-modules --follow-imports=silent --no-error-summary \
+            --cache-dir=artifacts/mypy "${files[@]}" || failed=1
     done
     return "$failed"
 }

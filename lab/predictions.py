@@ -1,32 +1,32 @@
 #!/usr/bin/env python3
 """Asks a real cluster for a prediction, applies the fault or the change, and compares. LAB_DIR names the lab."""
-import argparse
 import json
-import sys
 import time
 from pathlib import Path
 
-from chaos.hosts import lab, shell
-from foresight.cases import CASES, Case
-from foresight.cluster import API, CaseFailure, Cluster, from_all_hosts, must, services
+from labkit import LabError, scenario
+from labkit.logs import keep_logs
+from labkit.packaged import USE_API
+from scenarios.predictions.cases import CASES, Case
+from scenarios.predictions.cluster import Cluster, from_all_hosts, lab, services
 
 # A service that has not returned by then counts as lost. The wait for a watchdog is the longest part.
 RECOVERY_SECONDS = 45
 
 
 def play_loss(case: Case) -> str:
-    answer = shell("n1", "mainstay check resilience --lose n2 --output-format json", 200)
+    answer = lab.try_run("n1", "mainstay check resilience --lose n2 --output-format json", 200)
     if not answer.output:
-        raise CaseFailure(f"the check gave no answer: {answer.errors}")
+        raise LabError(f"the check gave no answer: {answer.errors}")
     is_called_safe = json.loads(answer.output)["scenarios"][0]["safe"]
     before = services()
-    lab("poweroff", "n2")
+    lab.power_off("n2")
     deadline = time.monotonic() + RECOVERY_SECONDS
     while (lost := before - services()) and time.monotonic() < deadline:
         time.sleep(1)
     summary = f"predicted {'safe' if is_called_safe else 'not safe'}, lost {sorted(lost)}"
     if is_called_safe == bool(lost) or bool(lost) != case.ends_badly:
-        raise CaseFailure(f"{summary}\n{answer.output}")
+        raise LabError(f"{summary}\n{answer.output}")
     return summary
 
 
@@ -51,55 +51,50 @@ def comparable(calls: list[str]) -> list[str]:
 
 
 def play_change(case: Case) -> str:
-    predicted = comparable(agent_calls(must("n1", f"{API}mainstay api preview {case.command}")))
+    predicted = comparable(agent_calls(lab.run("n1", f"{USE_API}mainstay api preview {case.command}")))
     from_all_hosts("rm -f /run/witness.log")
-    task = shell("n1", f"{API}mainstay api run {case.command}", 200)
+    task = lab.try_run("n1", f"{USE_API}mainstay api run {case.command}", 200)
     if task.succeeded == case.ends_badly or (case.ends_badly and "the change is stored" not in task.errors):
-        raise CaseFailure(f"the task has the wrong result:\n{task.output}{task.errors}")
+        raise LabError(f"the task has the wrong result:\n{task.output}{task.errors}")
     if case.ends_badly:
         return task.errors.strip()
 
     # Nothing waits here, because a task ends only after its actions.
     happened = comparable(from_all_hosts("cat /run/witness.log"))
     if not happened or predicted != happened:
-        raise CaseFailure(f"predicted {predicted}, happened {happened}")
+        raise LabError(f"predicted {predicted}, happened {happened}")
     return f"all {len(happened)} actions as predicted"
 
 
 def play(cluster: Cluster, case: Case) -> bool:
     try:
         cluster.reset(case.has_arbiter)
-        must("n1", f"{case.prepare}\npcs status wait 120")
+        lab.run("n1", f"{case.prepare}\npcs status wait 120")
         hosts, script = case.defect
         for host in hosts.split():
-            must(host, script)
+            lab.run(host, script)
         summary = play_change(case) if case.command else play_loss(case)
-    except CaseFailure as failure:
-        print(f"FAILED {case.name}: {failure}", flush=True)
+    except LabError as failure:
+        logs = keep_logs(lab, Path(f"{lab.folder}-logs", case.name))
+        print(f"FAILED {case.name}: {failure}\n{logs}", flush=True)
         return False
     print(f"passed {case.name}: {summary}", flush=True)
     return True
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--package", type=Path, required=True, help="the Debian package")
+    parser = scenario.make_parser(__doc__)
+    scenario.add_package_argument(parser)
     parser.add_argument("--only", nargs="+", choices=[case.name for case in CASES], help="play only these cases")
     arguments = parser.parse_args()
-    booted = lab("up", "3", "--init", "systemd")
-    if not booted.succeeded:
-        sys.exit(f"the lab did not start: {booted.errors}")
-    try:
+    package = scenario.find_package(arguments.package)
+    with scenario.running(lab, keep=arguments.keep):
         cluster = Cluster()
-        cluster.set_up(arguments.package.resolve())
+        cluster.set_up(package)
         results = [play(cluster, case) for case in CASES if not arguments.only or case.name in arguments.only]
-    except CaseFailure as failure:
-        sys.exit(f"the cluster could not be set up: {failure}")
-    finally:
-        lab("down")
     print(f"{results.count(True)} of {len(results)} cases passed")
     return 0 if all(results) else 1
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    scenario.run(main)

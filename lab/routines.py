@@ -1,16 +1,12 @@
 #!/usr/bin/env python3
 """Plays rolling work and drills under faults, or a rolling upgrade under a client. LAB_DIR names the lab."""
-import argparse
-import sys
 import time
-from pathlib import Path
 from typing import Callable
 
-from chaos.hosts import lab, shell
-from foresight.cluster import CaseFailure
-from upkeep.cases import ON_THREE_NODES, WITH_ARBITER, forget_runs
-from upkeep.cluster import HOSTS, ROLLING, expect_whole, make_n3_the_arbiter, set_up
-from upkeep.upgrade import upgrade
+from labkit import Hardware, scenario
+from scenarios.maintenance.cases import ON_THREE_NODES, WITH_ARBITER, forget_runs
+from scenarios.maintenance.cluster import HOSTS, expect_whole, lab, make_n3_the_arbiter, set_up
+from scenarios.maintenance.upgrade import upgrade
 
 
 def play(cases: list[Callable[[], None]], nodes: list[str]) -> None:
@@ -31,44 +27,25 @@ def play_named(names: list[str]) -> None:
         play(with_arbiter, ["n1", "n2"])
 
 
-def print_evidence() -> None:
-    for host in HOSTS:
-        result = shell(host, f"{ROLLING} status 2>&1 | head; crm_mon -1; journalctl -n 30 -u 'mainstay-*'")
-        print(f"-- {host}\n{result.output}{result.errors}")
-    print(lab("events").output)
-
-
-def main() -> int:
+def main() -> None:
     names = [case.__name__ for case in ON_THREE_NODES + WITH_ARBITER]
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--package", type=Path, required=True, help="the Debian package")
+    parser = scenario.make_parser(__doc__)
+    scenario.add_package_argument(parser)
     choice = parser.add_mutually_exclusive_group()
-    choice.add_argument("--upgrade-from", type=Path, help="play the upgrade from this earlier package")
+    choice.add_argument("--upgrade-from", type=scenario.existing_path, help="play the upgrade from this package")
     choice.add_argument("--only", nargs="+", choices=names, help="play only these cases")
     arguments = parser.parse_args()
-    for package in (arguments.package, arguments.upgrade_from):
-        if package is not None and not package.is_file():
-            parser.error(f"the package {package} does not exist")
+    package = scenario.find_package(arguments.package)
 
     # A short watchdog would reset healthy hosts on a busy machine.
-    booted = lab("up", "3", "--init", "systemd", "--watchdog", "20")
-    if not booted.succeeded:
-        sys.exit(f"the lab did not start: {booted.errors}")
-    try:
-        set_up((arguments.upgrade_from or arguments.package).resolve())
+    with scenario.running(lab, Hardware(watchdog_seconds=20), arguments.keep):
+        set_up(arguments.upgrade_from or package)
         if arguments.upgrade_from:
-            print(f"passed upgrade: {upgrade(arguments.package.resolve())}")
+            print(f"passed upgrade: {upgrade(package)}")
         else:
+            # A failed case leaves the cluster in an unknown state, so no further case is played.
             play_named(arguments.only or names)
-    except CaseFailure as failure:
-        # A failed case leaves the cluster in an unknown state, so no further case is played.
-        print_evidence()
-        print(f"FAILED: {failure}")
-        return 1
-    finally:
-        lab("down")
-    return 0
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    scenario.run(main)

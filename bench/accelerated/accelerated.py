@@ -27,7 +27,7 @@ sys.path.insert(0, os.path.join(ROOT, "bench", "ring"))
 import document  # noqa: E402
 import ring as plain  # noqa: E402
 import stacks  # noqa: E402
-from stacks import bench  # noqa: E402
+from labkit import scenario  # noqa: E402
 
 BIN = stacks.Mainstay.BIN
 HERE = os.path.dirname(os.path.realpath(__file__))
@@ -37,19 +37,20 @@ TITLES = {"knet": "knet", "knet-crypto": "knet, aes256/sha256", "udpu": "udpu", 
 class Cables:
     """A cable with a rate and a delay between every host and the switch."""
 
-    def __init__(self, names):
-        self.names, self.running = names, []
-        self.program = os.path.join(bench.LAB_DIR, "link")
+    def __init__(self, lab):
+        self.lab = lab
+        self.names, self.running = lab.hosts, []
+        self.program = lab.folder / "link"
         subprocess.run(["cc", "-O2", "-Wall", "-o", self.program, os.path.join(HERE, "link.c")], check=True)
 
     def lay(self, rate, delay):
         self.cut()
         for name in self.names:
             port, inner, bridge = name + ".0", name + ".c", name + ".s"
-            bench.lab("exec", "sw", "sh", "-c",
-                      "ip link del %s 2>/dev/null; ip link set %s nomaster && ip link add %s type veth peer name %s &&"
-                      " ip link set %s master br0 up && ip link set %s up" % (inner, port, inner, bridge, bridge, inner))
-            self.running.append(bench.popen("sw", self.program, port, inner, rate, delay))
+            self.lab.command("exec", "sw", "sh", "-c",
+                             "ip link del %s 2>/dev/null; ip link set %s nomaster && ip link add %s type veth peer name %s &&"
+                             " ip link set %s master br0 up && ip link set %s up" % (inner, port, inner, bridge, bridge, inner))
+            self.running.append(self.lab.start("sw", self.program, port, inner, rate, delay))
         time.sleep(0.5)
         if any(process.poll() is not None for process in self.running):
             raise SystemExit("accelerated.py: a cable does not work")
@@ -66,14 +67,14 @@ class Ring(plain.Ring):
 
     def set_window(self, window):
         for name in self.names:
-            bench.on(name, "%s/corosync-cmapctl -s totem.accelerated_window u32 %d" % (BIN, window), check=True)
+            self.lab.run(name, "%s/corosync-cmapctl -s totem.accelerated_window u32 %d" % (BIN, window))
         time.sleep(0.3)
 
     def behind_token(self):
         return sum(counters["totem.messages_sent_behind_token"] for counters in self.own())
 
     def ring_ids(self):
-        return {json.loads(bench.on(name, "%s/mainstay ring status --output-format json" % BIN))["ring_id"] for name in self.names}
+        return {json.loads(self.lab.run(name, "%s/mainstay ring status --output-format json" % BIN))["ring_id"] for name in self.names}
 
     def flood(self, size, seconds):
         before = self.behind_token()
@@ -110,13 +111,12 @@ def measure(options, ring, windows, note):
 
 def run(options):
     rows, program = [], plain.build()["mainstay"]
-    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
     for transport in options.transports:
         for count in options.nodes:
             ring = cables = None
             try:
                 ring = Ring("mainstay", transport, count, program)
-                cables = Cables(ring.names)
+                cables = Cables(ring.lab)
                 for delay in options.delays:
                     def note(part, **figures):
                         row = dict(part=part, transport=transport, nodes=count, rate=options.rate, delay=delay,
@@ -199,4 +199,4 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

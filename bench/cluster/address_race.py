@@ -9,19 +9,22 @@ A row is one of these:
   pacemaker,MS                 the token timeout; the agent is IPaddr2
   mainstay,SETTING[,AGENT]     token=MS or goal=TIME; the default agent is ocf:mainstay:Address
 """
-import argparse
 import datetime
 import random
 import statistics
+import sys
 import threading
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-import settings
-from hosts import DEFAULT_PROGRAMS, Lab, absolute, spread, wait_for
-from settings import ADDRESS
+sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
+import settings  # noqa: E402
+from figures import ring_log, spread  # noqa: E402
+from labkit import Hardware, Lab, manual, scenario, wait_for  # noqa: E402
+from labkit.status import await_idle, await_online, holders_of  # noqa: E402
+from settings import ADDRESS  # noqa: E402
 
 IPADDR2 = "ocf:heartbeat:IPaddr2"
 DEFAULT_ROWS = [
@@ -63,7 +66,8 @@ class Client:
     def __init__(self, lab: Lab) -> None:
         self.gaps: list[Gap] = []
         self._is_answered = False
-        self._probe = lab.start("sw", "/usr/bin/python3", Path(__file__).with_name("probe.py").resolve(), ADDRESS)
+        script = Path(__file__).with_name("probe.py").resolve()
+        self._probe = lab.start("sw", "/usr/bin/python3", script, ADDRESS, capture=True)
         threading.Thread(target=self._read, daemon=True).start()
 
     def __enter__(self) -> "Client":
@@ -93,7 +97,7 @@ class Race:
         if self._stack == "keepalived":
             self._start_keepalived(int(words[0]))
         elif self._stack == "pacemaker":
-            self._lab.start_pacemaker(int(words[0]))
+            manual.start_pacemaker(self._lab, manual.RingConf(3, int(words[0]), "udpu"))
             settings.add_address(self._lab, IPADDR2)
         else:
             settings.start_mainstay(self._lab, programs, *words)
@@ -104,43 +108,37 @@ class Race:
         with Client(self._lab) as client:
             time.sleep(0.2)
             earlier = len(client.gaps)
-            self._lab.command("poweroff", holder)
+            self._lab.power_off(holder)
             wait_for("the address", _has_outage(client, earlier), limit=60)
             gap = max(client.gaps[earlier:], key=lambda gap: gap.length)
         parts = self._parts(holder, gap) if self._stack == "mainstay" else []
-        self._lab.command("poweron", holder, check=False)
+        self._lab.try_command("poweron", holder)
         return gap, parts
 
     def _start_keepalived(self, interval_ms: int) -> None:
-        for number, host in enumerate(self._lab.names):
+        for number, host in enumerate(self._lab.hosts):
             conf = KEEPALIVED_CONF.format(priority=150 - 50 * number, seconds=interval_ms / 1000, address=ADDRESS)
-            self._lab.run(host, f"""
-                mkdir -p /etc/lab
-                echo '{conf}' >/etc/keepalived.conf
-                printf '#!/bin/sh\\nkeepalived -f /etc/keepalived.conf\\n' >/etc/lab/boot
-                chmod +x /etc/lab/boot
-                /etc/lab/boot start >/dev/null 2>&1""")
+            self._lab.run(host, "cat >/etc/keepalived.conf", stdin=conf)
+            self._lab.set_boot_script(host, "keepalived -f /etc/keepalived.conf >/dev/null 2>&1")
+        manual.start_daemons(self._lab, self._lab.hosts)
 
     def _settle(self) -> str:
         """Waits until all hosts are back, and returns the one that has the address."""
         if self._stack == "keepalived":
             time.sleep(5)
         else:
-            self._lab.await_all_online()
-            self._lab.await_rest()
+            await_online(self._lab, self._lab.hosts)
+            await_idle(self._lab)
         self._lab.command("exec", "all", "sh", "-c", "pgrep -x nginx >/dev/null || nginx >/dev/null 2>&1")
 
         # The cut has to fall anywhere between two advertisements, or two visits of the token.
         time.sleep(3 + random.random())
-        wait_for("the address", lambda: len(self._holders()) == 1)
-        return self._holders()[0]
-
-    def _holders(self) -> list[str]:
-        return [host for host in self._lab.names if ADDRESS in self._lab.run(host, "ip -brief address")]
+        wait_for("the address", lambda: len(holders_of(self._lab, ADDRESS)) == 1)
+        return holders_of(self._lab, ADDRESS)[0]
 
     def _parts(self, lost: str, gap: Gap) -> list[float]:
-        survivor = next(host for host in self._lab.names if host != lost)
-        rings = [_time_of(line) for line in self._lab.log(survivor, "ring") if "A new membership" in line]
+        survivor = next(host for host in self._lab.hosts if host != lost)
+        rings = [_time_of(line) for line in ring_log(self._lab, survivor) if "A new membership" in line]
         fencing = [event.time for event in self._lab.events() if event.text.startswith(f"fence reboot {lost} ")]
         moments = [gap.began, min(time for time in rings if time > gap.began), *fencing[-2:], gap.ended]
         return [later - earlier for earlier, later in zip(moments, moments[1:])]
@@ -157,16 +155,16 @@ def _time_of(log_line: str) -> float:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--bin", type=absolute, default=DEFAULT_PROGRAMS, help="the result of eng/native.sh")
-    parser.add_argument("--lab", type=Path, default=Path("/srv/lab-race"), help="the lab's folder (%(default)s)")
+    parser = scenario.make_parser(__doc__, lab="/srv/lab-race")
+    scenario.add_programs_argument(parser)
     parser.add_argument("--rows", nargs="+", default=DEFAULT_ROWS, metavar="ROW")
     parser.add_argument("--repeat", type=int, default=7)
     options = parser.parse_args()
     table = [f"| row | no answer, s | {' | '.join(PARTS)} |", "|---" * (2 + len(PARTS)) + "|"]
     for row in options.rows:
         stack, *words = row.split(",")
-        with Lab(options.lab, 3, boot_delay=2) as lab:
+        hardware = Hardware(3, systemd=False, boot_seconds=2)
+        with scenario.running(options.lab, hardware, options.keep) as lab:
             race = Race(lab, stack)
             race.start(words, options.bin)
             runs = [race.cut_power() for _ in range(options.repeat)]
@@ -177,4 +175,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

@@ -16,7 +16,10 @@ import time
 import xml.etree.ElementTree as ElementTree
 from pathlib import Path
 
-from hosts import DEFAULT_PROGRAMS, DEFAULT_TOKEN_MS, ROOT, Lab, absolute, spread, wait_for
+sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
+from figures import daemon_memory_mib, spread  # noqa: E402
+from labkit import ROOT, Hardware, Lab, manual, scenario, wait_for  # noqa: E402
+from labkit.status import await_idle  # noqa: E402
 
 MEMBERS = ["n1", "n2", "n3"]
 CARRIER = "n4"
@@ -90,7 +93,6 @@ class Run:
         daemon = self._start_pacemaker() if stack == "pacemaker" else self._start_mainstay()
         script = START_DAEMONS % {"last": self._count - 1, "port": FIRST_PORT, "daemon": daemon}
         wait_for("the daemons to listen", lambda: int(self._lab.run(CARRIER, script)) >= self._count, 120, pause=1)
-        wait_for("the members to be online", lambda: len(self._online_nodes()) == len(MEMBERS), 300, pause=0.5)
 
     def measure(self) -> None:
         # Pacemaker would throttle itself by the load of the whole machine.
@@ -105,24 +107,20 @@ class Run:
         self._lab.command("exec", "all", "install", "-D", self._notes / name, path)
 
     def _start_mainstay(self) -> str:
-        installer = ROOT / "eng" / "lab" / "install-host.sh"
-        self._lab.command("exec", "all", "sh", installer, self._options.bin, DEFAULT_TOKEN_MS, len(MEMBERS))
-        self._lab.command("exec", ",".join(MEMBERS), "/etc/lab/boot", "start")
+        manual.install_programs(self._lab, self._lab.hosts, self._options.bin, manual.PlainConf(len(MEMBERS)))
+        manual.start_cluster(self._lab, MEMBERS)
         return "mainstay-remote"
 
     def _start_pacemaker(self) -> str:
-        unpacked: Path = self._options.packages / "pacemaker"
+        unpacked: Path = self._options.packages.resolve() / "pacemaker"
         if not unpacked.is_dir():
             subprocess.run([ROOT / "lab" / "live" / "hosts" / "packages", "pacemaker", unpacked], check=True)
         self._lab.run(CARRIER, f"install {unpacked}/usr/sbin/pacemaker-remoted /usr/sbin/")
-        self._lab.command("corosync", len(MEMBERS), "--token", DEFAULT_TOKEN_MS, "--quick", check=False)
+        manual.start_pacemaker(self._lab, manual.RingConf(len(MEMBERS)))
         return "pacemaker-remoted"
 
     def _status(self) -> ElementTree.Element:
         return ElementTree.fromstring(self._lab.run("n1", "crm_mon --output-as=xml", check=False) or "<none/>")
-
-    def _online_nodes(self) -> list[ElementTree.Element]:
-        return self._status().findall("nodes/node[@online='true']")
 
     def _configuration(self) -> tuple[str, str]:
         """Each resource may run on its own remote node and on the next one, and is probed only there."""
@@ -151,7 +149,7 @@ class Run:
         wait_for("all resources to start", lambda: self._count_notes(".runs") == self._count * RESOURCES_PER_NODE,
                  self._options.limit)
         self.results["all_started"] = time.monotonic() - began
-        self._lab.await_rest(self._options.limit)
+        await_idle(self._lab, self._options.limit)
         self.results["failures"] = self._lab.run("n1", "cibadmin -Q -o status").count('_last_failure_0"')
 
     def _measure_rest(self) -> None:
@@ -162,7 +160,7 @@ class Run:
         time.sleep(self._options.idle)
         for name, hosts in groups.items():
             self.results[name + "_idle"] = 100 * (self._processor_seconds(hosts) - before[name]) / self._options.idle
-            self.results[name + "_memory"] = sum(self._lab.daemon_memory_mib(host) for host in hosts)
+            self.results[name + "_memory"] = sum(daemon_memory_mib(self._lab, host) for host in hosts)
         status = self._lab.run(CARRIER, "grep VmRSS /proc/$(cat /var/tmp/pids/0)/status")
         self.results["daemon_rss"] = int(status.split()[1]) / 1024
 
@@ -181,13 +179,13 @@ class Run:
         for note in self._notes.glob("*.found"):
             note.unlink()
 
-        self._lab.command("poweroff", lost)
+        self._lab.power_off(lost)
         expected = len(connections) * RESOURCES_PER_NODE
         wait_for("the remote nodes to be probed", lambda: self._count_notes(".found") >= expected, self._options.limit)
         ended = time.time()
         fencings = [event.time for event in self._lab.events() if event.text == f"fence reboot {lost} done"]
         self.results["member_lost"] = ended - fencings[0]
-        self._lab.await_rest(self._options.limit)
+        await_idle(self._lab, self._options.limit)
 
     def _measure_lost_remote(self) -> None:
         """A killed daemon closes its connection, so no poke has to time out."""
@@ -226,7 +224,8 @@ def _connection(number: int) -> str:
 
 
 def measure(stack: str, options: argparse.Namespace) -> dict[str, float]:
-    with Lab(options.lab, len(MEMBERS) + 1, boot_delay=3600) as lab:
+    hardware = Hardware(len(MEMBERS) + 1, systemd=False, boot_seconds=3600)
+    with scenario.running(options.lab, hardware, options.keep) as lab:
         run = Run(lab, options)
         run.start(stack)
         run.measure()
@@ -247,10 +246,9 @@ def print_table(runs: dict[str, list[dict[str, float]]]) -> None:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--bin", type=absolute, default=DEFAULT_PROGRAMS, help="the result of eng/native.sh")
-    parser.add_argument("--lab", type=Path, default=Path("/srv/lab-remotes"), help="the lab's folder (%(default)s)")
-    parser.add_argument("--packages", type=absolute, default=ROOT / "artifacts" / "remote-daemons",
+    parser = scenario.make_parser(__doc__, lab="/srv/lab-remotes")
+    scenario.add_programs_argument(parser)
+    parser.add_argument("--packages", type=Path, default=ROOT / "artifacts" / "remote-daemons",
                         help="where Pacemaker's remote daemon is unpacked (%(default)s)")
     parser.add_argument("--remotes", type=int, default=100)
     parser.add_argument("--stacks", nargs="+", choices=["mainstay", "pacemaker"], default=["mainstay", "pacemaker"])
@@ -267,4 +265,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

@@ -10,11 +10,15 @@ import json
 import os
 import shutil
 import statistics
+import sys
 import time
 from collections.abc import Callable
 from pathlib import Path
 
-from hosts import DEFAULT_PROGRAMS, Lab, absolute, spread, wait_for
+sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
+from figures import daemon_memory_mib, processor_seconds, spread  # noqa: E402
+from labkit import Hardware, Lab, manual, scenario, wait_for  # noqa: E402
+from labkit.status import await_idle  # noqa: E402
 
 FEW_RESOURCES = 10
 COMMAND_REPEATS = 7
@@ -66,7 +70,7 @@ class Run:
 
     def measure_agents_alone(self) -> None:
         """Each host probes every resource, and starts and monitors its share of them, without a cluster."""
-        share = self._resources // len(self._lab.names)
+        share = self._resources // len(self._lab.hosts)
         call = f"OCF_RESOURCE_INSTANCE=alone$i {AGENT_PATH}"
         script = (f"for i in $(seq {self._resources}); do {call} monitor; done; "
                   f"for i in $(seq {share}); do {call} start; {call} monitor; done")
@@ -81,20 +85,20 @@ class Run:
         self._start_resources("few", FEW_RESOURCES)
         self._measure_commands("few_", "few7")
 
-        before = self._lab.processor_seconds()
+        before = processor_seconds(self._lab)
         self.results["all_started"] = self._start_resources("r", self._resources)
-        for part, seconds in self._lab.processor_seconds().items():
+        for part, seconds in processor_seconds(self._lab).items():
             self.results["cpu_" + part] = seconds - before[part]
-        memory = [self._lab.daemon_memory_mib(host) for host in self._lab.names]
+        memory = [daemon_memory_mib(self._lab, host) for host in self._lab.hosts]
         self.results["median_memory"] = statistics.median(memory)
         self.results["largest_memory"] = max(memory)
         self.results["failures"] = self._lab.run("n1", "cibadmin -Q -o status").count('_last_failure_0"')
         self._measure_commands("", "r7")
 
-        resting, lost = self._lab.names[-2:]
+        resting, lost = self._lab.hosts[-2:]
         standby = f"crm_attribute -N {resting} -l forever -n standby -v on"
         self.results["standby"] = self._time_move(resting, lambda: self._lab.run("n1", standby))
-        self.results["power_off"] = self._time_move(lost, lambda: self._lab.command("poweroff", lost))
+        self.results["power_off"] = self._time_move(lost, lambda: self._lab.power_off(lost))
 
     def _start_resources(self, prefix: str, count: int) -> float:
         primitives = "".join(
@@ -108,7 +112,7 @@ class Run:
         self._lab.run("n1", f"cibadmin -R -o resources -x {file}")
         wait_for("all resources to start", lambda: len(self._notes_of(prefix)) == count, self._limit)
         seconds = time.monotonic() - began
-        self._lab.await_rest(self._limit)
+        await_idle(self._lab, self._limit)
         time.sleep(3)
         return seconds
 
@@ -116,7 +120,7 @@ class Run:
         self.results[prefix + "status"] = self._time_command("crm_mon -1")
         self.results[prefix + "locate"] = self._time_command(f"crm_resource -r {resource} --locate")
         self.results[prefix + "write"] = self._time_command(f"crm_attribute -t rsc_defaults -n note -v {prefix}$i")
-        self._lab.await_rest(self._limit)
+        await_idle(self._lab, self._limit)
         self.results[prefix + "disable"] = statistics.median(self._time_disable(resource) for _ in range(3))
 
     def _time_command(self, command: str) -> float:
@@ -129,12 +133,12 @@ class Run:
     def _time_disable(self, resource: str) -> float:
         time.sleep(0.5)
         command = f"crm_resource -r {resource} --meta -p target-role -v Stopped >/dev/null"
-        shell = self._lab.start("n1", "bash", "-c", f"echo $EPOCHREALTIME; {command}")
+        shell = self._lab.start("n1", "bash", "-c", f"echo $EPOCHREALTIME; {command}", capture=True)
         wait_for(f"{resource} to stop", lambda: not (self._notes / resource).exists(), self._limit, pause=0.002)
         ended = time.time()
         began = float(shell.communicate()[0])
         self._lab.run("n1", f"crm_resource -r {resource} --meta -d target-role")
-        self._lab.await_rest(self._limit)
+        await_idle(self._lab, self._limit)
         return ended - began
 
     def _time_move(self, host: str, cause: Callable[[], object]) -> float:
@@ -144,7 +148,7 @@ class Run:
         wait_for(f"all resources to leave {host}", lambda: all(_read(note) not in ("", host) for note in leaving),
                  self._limit, pause=0.02)
         seconds = time.monotonic() - began
-        self._lab.await_rest(self._limit)
+        await_idle(self._lab, self._limit)
         return seconds
 
     def _notes_of(self, prefix: str) -> list[Path]:
@@ -159,14 +163,16 @@ def _read(note: Path) -> str:
 
 
 def measure(stack: str, options: argparse.Namespace) -> dict[str, float]:
-    with Lab(options.lab, options.hosts, boot_delay=60) as lab:
+    hardware = Hardware(options.hosts, systemd=False, boot_seconds=60)
+    with scenario.running(options.lab, hardware, options.keep) as lab:
         run = Run(lab, options.resources, options.limit)
         run.install_agent()
         run.measure_agents_alone()
         if stack == "pacemaker":
-            lab.start_pacemaker()
+            manual.start_pacemaker(lab, manual.RingConf(options.hosts, transport="udpu"))
         else:
-            lab.start_mainstay(options.bin)
+            manual.install_programs(lab, lab.hosts, options.bin, manual.PlainConf(options.hosts))
+            manual.start_cluster(lab, lab.hosts)
         run.measure_cluster()
         return run.results
 
@@ -185,9 +191,8 @@ def print_table(title: str, runs: list[dict[str, float]]) -> None:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--bin", type=absolute, default=DEFAULT_PROGRAMS, help="the result of eng/native.sh")
-    parser.add_argument("--lab", type=Path, default=Path("/srv/lab-scale"), help="the lab's folder (%(default)s)")
+    parser = scenario.make_parser(__doc__, lab="/srv/lab-scale")
+    scenario.add_programs_argument(parser)
     parser.add_argument("--hosts", type=int, default=16)
     parser.add_argument("--resources", type=int, default=500)
     parser.add_argument("--stacks", nargs="+", choices=["mainstay", "pacemaker"], default=["mainstay"])
@@ -203,4 +208,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

@@ -6,7 +6,6 @@ processor and a writer that syncs large blocks load the machine, and each link l
 direction. A client in each cluster changes the configuration every second. The script fails if a membership changes.
 It needs root.
 """
-import argparse
 import os
 import subprocess
 import sys
@@ -15,8 +14,10 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-import settings
-from hosts import DEFAULT_PROGRAMS, Lab, LabError, absolute
+sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
+import settings  # noqa: E402
+from figures import ring_log  # noqa: E402
+from labkit import Hardware, Lab, LabError, scenario  # noqa: E402
 
 LOSS_PERCENT = 1
 WRITER = """while :; do
@@ -47,12 +48,12 @@ def processor_ticks() -> tuple[int, int]:
 
 
 def memberships(lab: Lab) -> int:
-    return sum("A new membership" in line for host in lab.names for line in lab.log(host, "ring"))
+    return sum("A new membership" in line for host in lab.hosts for line in ring_log(lab, host))
 
 
 def longest_stall_ms(lab: Lab) -> float:
     script = "mainstay ring status | awk '/loop.(turn|wakeup_late)_max_us/ { print $NF }'"
-    return max(int(value) for host in lab.names for value in lab.run(host, script).split()) / 1000
+    return max(int(value) for host in lab.hosts for value in lab.run(host, script).split()) / 1000
 
 
 def write_until(deadline: float, labs: list[Lab]) -> int:
@@ -61,7 +62,7 @@ def write_until(deadline: float, labs: list[Lab]) -> int:
     while time.monotonic() < deadline:
         writes += 1
         for lab in labs:
-            host = lab.names[writes % len(lab.names)]
+            host = lab.hosts[writes % len(lab.hosts)]
             try:
                 lab.run(host, f"crm_attribute -t rsc_defaults -n note -v {writes}")
             except LabError as error:
@@ -71,8 +72,8 @@ def write_until(deadline: float, labs: list[Lab]) -> int:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--bin", type=absolute, default=DEFAULT_PROGRAMS, help="the result of eng/native.sh")
+    parser = scenario.make_parser(__doc__)
+    scenario.add_programs_argument(parser)
     parser.add_argument("--labs", default="/srv/lab-soak", help="the start of the labs' folder names (%(default)s)")
     parser.add_argument("--settings", nargs="+", default=["goal=1.5s", "token=300"], help="token=MS or goal=TIME")
     parser.add_argument("--transport", choices=["knet", "udpu"], default="knet")
@@ -86,9 +87,10 @@ def main() -> int:
     with ExitStack() as cleanup:
         labs = []
         for number, setting in enumerate(options.settings):
-            lab = cleanup.enter_context(Lab(Path(f"{options.labs}-{number}"), 3, transport=options.transport))
-            settings.start_mainstay(lab, options.bin, setting)
-            lab.command("loss", "all", LOSS_PERCENT)
+            lab = Lab(f"{options.labs}-{number}")
+            cleanup.enter_context(scenario.running(lab, Hardware(systemd=False, boot_seconds=3), options.keep))
+            settings.start_mainstay(lab, options.bin, setting, transport=options.transport)
+            lab.lose_packets("all", LOSS_PERCENT)
             labs.append(lab)
 
         before = [memberships(lab) for lab in labs]
@@ -108,4 +110,4 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    scenario.run(main)

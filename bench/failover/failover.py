@@ -22,7 +22,8 @@ import time
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.realpath(__file__)), ".."))
 import document  # noqa: E402
 import stacks  # noqa: E402
-from stacks import bench  # noqa: E402
+from labkit import processes, scenario, wait_for  # noqa: E402
+from stacks import bench, lab  # noqa: E402
 
 ROWS = {
     "poweroff-3000": ("power cut of the active node", "poweroff", stacks.DEFAULT_TOKEN_MS),
@@ -44,7 +45,7 @@ def say(text):
 
 
 def settled(stack, node="n1", limit=120):
-    bench.wait_for("%s: everything active" % stack.name, lambda: stack.settled(node), limit, 0.2)
+    wait_for("%s: everything active" % stack.name, lambda: stack.settled(node), limit, 0.2)
 
 
 def measure_outage(stack, fault, phase):
@@ -52,12 +53,12 @@ def measure_outage(stack, fault, phase):
     settled(stack)
     active = stack.active()
     others = [n for n in stack.nodes if n != active]
-    bench.wait_for("%s: idle" % stack.name, lambda: stack.idle(others[0]), 60, 0.2)
+    wait_for("%s: idle" % stack.name, lambda: stack.idle(others[0]), 60, 0.2)
     time.sleep(1)
     probe = bench.Probe()
     child = None
     try:
-        bench.wait_for("the service", lambda: probe.lines)
+        wait_for("the service", lambda: probe.lines)
         time.sleep(0.3)
         if fault in KILL_MONITORS_S:
             # The outage is mostly the wait for the next monitor: both stacks are measured at the same places of its interval.
@@ -65,9 +66,9 @@ def measure_outage(stack, fault, phase):
             time.sleep(phase * KILL_MONITORS_S[fault])
         begin = time.time()
         if fault == "poweroff":
-            bench.lab("poweroff", active)
+            lab.power_off(active)
         elif fault in KILL_MONITORS_S:
-            for pid, command in bench.procs_of(active).items():
+            for pid, command in processes.names(lab, active).items():
                 if command == "nginx":
                     os.kill(pid, signal.SIGKILL)
         elif fault == "standby":
@@ -102,7 +103,7 @@ def measure_cold_start(stack):
     try:
         begin = time.time()
         stack.start_all()
-        bench.wait_for("%s: the service after a cold start" % stack.name, lambda: [f for f in probe.lines if f[0] == "up"], 120, 0.02)
+        wait_for("%s: the service after a cold start" % stack.name, lambda: [f for f in probe.lines if f[0] == "up"], 120, 0.02)
         service = next(float(f[1]) for f in probe.lines if f[0] == "up") - begin
         settled(stack)
         return service, time.time() - begin
@@ -113,8 +114,7 @@ def measure_cold_start(stack):
 def run_stack(name, token, faults, repeat, record):
     stack = stacks.STACKS[name](token)
     say("%s, token %d: %s" % (name, token, ", ".join(faults)))
-    try:
-        stack.up()
+    with stack.cluster():
         for fault in faults:
             # How long a killed process goes unnoticed depends on where the monitor stands: runs are spread evenly over its interval.
             runs = repeat * KILL_RUNS if fault in KILL_MONITORS_S else repeat
@@ -127,8 +127,6 @@ def run_stack(name, token, faults, repeat, record):
                 else:
                     row = next(key for key, (_, f, t) in ROWS.items() if f == fault and t == token)
                     record(name, row, run, measure_outage(stack, fault, (run + 0.5) / runs))
-    finally:
-        stack.down()
 
 
 def table(results, chosen, names, repeat):
@@ -205,4 +203,4 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

@@ -15,7 +15,8 @@ import time
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.realpath(__file__)), ".."))
 import document  # noqa: E402
 import stacks  # noqa: E402
-from stacks import bench  # noqa: E402
+from labkit import processes, scenario, wait_for  # noqa: E402
+from stacks import lab  # noqa: E402
 
 TOOLS = ("crm_attribute -N n1 -l reboot -n x -G -d none", "cibadmin -Q", "crm_mon -1")
 IDLE_S, CALLS, ROUNDS = 20, 20, 5
@@ -31,19 +32,18 @@ def processor_ms(pids: list[int]) -> float:
 
 def pss_mib(pid: int) -> float:
     """The proportional set size, which divides each shared page among the processes that use it."""
-    return bench.memory(pid)["Pss"] / 1024
+    return processes.memory_kib(pid)["Pss"] / 1024
 
 
 def call_ms(command: str) -> float:
     loop = "set -e; t=$(date +%%s%%N); for i in $(seq %d); do %s >/dev/null; done; echo $(($(date +%%s%%N) - t))" % (CALLS, command)
-    return statistics.median(int(bench.on("n1", loop, check=True)) for _ in range(ROUNDS)) / CALLS / 1e6
+    return statistics.median(int(lab.run("n1", loop)) for _ in range(ROUNDS)) / CALLS / 1e6
 
 
 def measure(stack: stacks.Corosync) -> dict[str, float]:
-    try:
-        stack.up()
-        bench.wait_for("%s: everything active" % stack.name, stack.settled, 120, 0.5)
-        daemons = [pid for node in stack.nodes for pid, name in bench.procs_of(node).items()
+    with stack.cluster():
+        wait_for("%s: everything active" % stack.name, stack.settled, 120, 0.5)
+        daemons = [pid for node in stack.nodes for pid, name in processes.names(lab, node).items()
                    if name.startswith(("corosync", "pacemaker", "mainstay"))]
         before = processor_ms(daemons)
         time.sleep(IDLE_S)
@@ -52,8 +52,6 @@ def measure(stack: stacks.Corosync) -> dict[str, float]:
             "daemons' memory (PSS), MiB per node": sum(map(pss_mib, daemons)) / len(stack.nodes),
             **{"`%s`, ms" % tool: call_ms(tool) for tool in TOOLS},
         }
-    finally:
-        stack.down()
 
 
 def cell(values: list[float]) -> str:
@@ -85,4 +83,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

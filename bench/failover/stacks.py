@@ -1,27 +1,22 @@
 """The two cluster stacks of the failover benchmark, behind the same few verbs."""
-import importlib.util
 import json
 import os
 import subprocess
+import sys
 import time
+from contextlib import contextmanager
 from xml.etree import ElementTree
 
 ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.realpath(__file__)), "..", ".."))
 LAB = os.path.join(ROOT, "lab")
 os.environ.setdefault("LAB_DIR", "/srv/lab-bench")
+sys.path.append(LAB)
+import bench  # noqa: E402
+from labkit import Hardware, manual, processes, scenario  # noqa: E402
 
-
-def _load_bench():
-    path = os.path.join(LAB, "bench.py")
-    spec = importlib.util.spec_from_file_location("bench", path)
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
-
-
-bench = _load_bench()
+lab = bench.lab
 MONITOR_S = 2
-DEFAULT_TOKEN_MS = 3000
+DEFAULT_TOKEN_MS = manual.DEFAULT_TOKEN_MS
 
 
 def move_by_hand(source, target):
@@ -33,8 +28,8 @@ def move_by_hand(source, target):
     pipe = os.environ["LAB_DIR"] + ".pipe"
     os.mkfifo(pipe)
     try:
-        starting = bench.popen(target, "sh", "-c", "cat %s; %s start && %s start" % (pipe, vip, www))
-        bench.on(source, "%s stop && %s stop; : >%s" % (www, vip, pipe))
+        starting = lab.start(target, "sh", "-c", "cat %s; %s start && %s start" % (pipe, vip, www))
+        lab.run(source, "%s stop && %s stop; : >%s" % (www, vip, pipe), check=False)
         starting.wait()
     finally:
         os.unlink(pipe)
@@ -44,7 +39,7 @@ def wait_for_monitor(node):
     """Returns when a monitor of the web server, by its agent, has just ended on the node."""
     begun = False
     for _ in range(4000):
-        if any(b"heartbeat/nginx\0monitor" in _command_line(pid) for pid in bench.procs_of(node)):
+        if any(b"heartbeat/nginx\0monitor" in _command_line(pid) for pid in processes.names(lab, node)):
             begun = True
         elif begun:
             return
@@ -75,74 +70,58 @@ class Corosync(bench.Corosync):
         super().__init__(Options(token))
         self.nodes = ["n1", "n2", "n3"]
 
-    def up(self):
-        bench.lab("down", check=False)
-        bench.lab("up", len(self.nodes), "--boot-delay", "6")
-        self.start(len(self.nodes))
-        self.load({}, MONITOR_S)
+    @contextmanager
+    def cluster(self):
+        lab.down()
+        with scenario.running(lab, Hardware(len(self.nodes), systemd=False, boot_seconds=6)):
+            self.install()
+            manual.start_cluster(lab, self.nodes)
+            self.load({}, MONITOR_S)
+            yield
+
+    def install(self):
+        manual.install_pacemaker(lab, self.configure(len(self.nodes)))
 
     def set_monitor(self, seconds):
-        bench.on("n1", "cibadmin -M -X '<op id=\"www-m\" interval=\"%ds\"/>' && crm_resource --wait -T 60" % seconds, check=True)
+        lab.run("n1", "cibadmin -M -X '<op id=\"www-m\" interval=\"%ds\"/>' && crm_resource --wait -T 60" % seconds)
 
     def set_maintenance(self, value):
-        bench.on("n1", "crm_attribute -n maintenance-mode -v %s && crm_resource --wait -T 60" % value, check=True)
-
-    def down(self):
-        bench.lab("down", check=False)
+        lab.run("n1", "crm_attribute -n maintenance-mode -v %s && crm_resource --wait -T 60" % value)
 
     def settled(self, node="n1"):
         return super().settled(len(self.nodes), node)
 
     def idle(self, node="n1"):
-        return "S_IDLE" in bench.on(node, "crmadmin -qS %s 2>&1" % (self.dc(node) or node))
+        return "S_IDLE" in lab.run(node, "crmadmin -qS %s 2>&1" % (self.dc(node) or node), check=False)
 
     def cleanup(self):
-        bench.on("n1", "crm_resource -C; crm_resource --wait -T 60")
+        lab.run("n1", "crm_resource -C; crm_resource --wait -T 60", check=False)
 
     def unstandby(self, node):
-        bench.on(node, "crm_standby -D -N %s; crm_resource --wait -T 60" % node)
+        lab.run(node, "crm_standby -D -N %s; crm_resource --wait -T 60" % node, check=False)
 
     def stop_all(self):
-        bench.lab("corosync", "stop")
+        manual.stop_daemons(lab, self.nodes)
 
     def start_all(self):
-        for process in [bench.popen(n, "/usr/local/sbin/lab-ha", "start") for n in self.nodes]:
-            process.wait()
+        manual.start_daemons(lab, self.nodes)
 
 
 class Mainstay(Corosync):
-    """Mainstay from this checkout's artifacts/bin."""
+    """Mainstay from this checkout's artifacts/bin, or from MAINSTAY_PROGRAMS."""
     name, title = "mainstay", "Mainstay"
-    BIN = os.path.join(ROOT, "artifacts", "bin")
-
-    def __init__(self, token):
-        super().__init__(token)
-        self.token = token
-
-    def up(self):
-        subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
-        bench.lab("down", check=False)
-        bench.lab("up", len(self.nodes), "--boot-delay", "6")
-        self.install()
-        self.start_all()
-        bench.wait_for("mainstay: three nodes online", lambda: sorted(self.online()) == self.nodes, 60, 0.2)
-        self.load({}, MONITOR_S)
+    BIN = str(manual.PROGRAMS)
 
     def install(self):
         """Installs the programs, with the same corosync.conf that Corosync gets."""
-        bench.lab(*self.configure(len(self.nodes)), "--no-start", "--no-boot")
-        installer = os.path.join(ROOT, "eng", "lab", "install-host.sh")
-        conf = "/etc/corosync/corosync.conf"
-        for node in self.nodes:
-            # The installer writes a corosync.conf of its own.
-            bench.on(node, "cp %s %s.lab" % (conf, conf), check=True)
-            bench.lab("exec", node, "sh", installer, self.BIN, str(self.token), str(len(self.nodes)))
-            bench.on(node, "mv %s.lab %s" % (conf, conf), check=True)
+        manual.build_programs()
+        manual.write_conf(lab, self.configure(len(self.nodes)))
+        manual.install_programs(lab, self.nodes, manual.PROGRAMS)
 
     def api(self, node, path, body=None):
         """GET or POST on the manager's socket; None where it does not answer."""
         data = "" if body is None else " -H 'Content-Type: application/json' -d '%s'" % json.dumps(body)
-        text = bench.on(node, "curl -s -m 70 --unix-socket /run/mainstay/manager.sock%s 'http://localhost%s'" % (data, path))
+        text = lab.run(node, "curl -s -m 70 --unix-socket /run/mainstay/manager.sock%s 'http://localhost%s'" % (data, path), check=False)
         try:
             return json.loads(text)
         except ValueError:
@@ -154,7 +133,7 @@ class Mainstay(Corosync):
 
     def running(self, node="n1"):
         """Where each primitive runs, from the operation history: {resource: [node]}."""
-        text = bench.on(node, "curl -s -m 5 --unix-socket /run/mainstay/manager.sock 'http://localhost/v1/cib?scope=status'")
+        text = lab.run(node, "curl -s -m 5 --unix-socket /run/mainstay/manager.sock 'http://localhost/v1/cib?scope=status'", check=False)
         found = {}
         try:
             states = ElementTree.fromstring(text).iter("node_state")
@@ -188,15 +167,6 @@ class Mainstay(Corosync):
     def unstandby(self, node):
         self.api(node, "/v1/attributes", dict(name="standby", node=node, lifetime="Permanent"))
         self.api(node, "/v1/idle?timeout=60")
-
-    def stop_all(self):
-        # All at once, as `lab corosync stop` does it for Corosync.
-        for process in [bench.popen(n, "/etc/lab/boot", "stop") for n in self.nodes]:
-            process.wait()
-
-    def start_all(self):
-        for process in [bench.popen(n, "/etc/lab/boot", "start") for n in self.nodes]:
-            process.wait()
 
 
 STACKS = {stack.name: stack for stack in (Corosync, Mainstay)}

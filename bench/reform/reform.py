@@ -24,14 +24,14 @@ sys.path.insert(0, os.path.join(ROOT, "bench"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "failover"))
 import document  # noqa: E402
 import stacks  # noqa: E402
-from stacks import bench  # noqa: E402
+from labkit import Hardware, manual, processes, scenario, wait_for  # noqa: E402
+from stacks import bench, lab  # noqa: E402
 
 FAULTS = {"kill": "`kill -9` of the ring daemon", "poweroff": "power-off"}
-LOG = "%s/%s/cow/var/log/corosync/corosync.log"
+LOG = "/var/log/corosync/corosync.log"
 BOOT = {
-    "corosync": "#!/bin/sh\n[ \"$1\" = start ] && exec corosync\n",
-    "mainstay": "#!/bin/sh\n[ \"$1\" = start ] || exit 0\nmkdir -p /var/log/corosync\n"
-                "setsid %s/mainstay-ring </dev/null >/dev/null 2>&1 &\n" % stacks.Mainstay.BIN,
+    "corosync": "exec corosync",
+    "mainstay": "mkdir -p /var/log/corosync; setsid %s/mainstay-ring </dev/null >/dev/null 2>&1 &" % stacks.Mainstay.BIN,
 }
 PROCESS = {"corosync": "corosync", "mainstay": "mainstay-ring"}
 FORMED = {"corosync": r"QUORUM.*Members\[%d\]", "mainstay": r"A new membership .* Members:(?: \d+){%d}(?: joined|\s*$)"}
@@ -45,7 +45,7 @@ def lines(node, since):
     """(time, text) of the host's ring log from a moment on."""
     found = []
     try:
-        with open(LOG % (bench.LAB_DIR, node), errors="replace") as file:
+        with open(lab.path_on_disk(node, LOG), errors="replace") as file:
             for line in file:
                 stamp = bench.stamp(line)
                 if stamp and stamp >= since:
@@ -61,28 +61,20 @@ def formed(stack, nodes, count, since):
 
 
 def ring_process(stack, node):
-    return next((pid for pid, name in bench.procs_of(node).items() if name == PROCESS[stack]), None)
-
-
-def start(stack, node):
-    bench.on(node, "/etc/lab/boot start", check=True)
+    return next((pid for pid, name in processes.names(lab, node).items() if name == PROCESS[stack]), None)
 
 
 class Ring:
     def __init__(self, stack, count, options):
         self.stack, self.names = stack, ["n%d" % i for i in range(1, count + 1)]
-        bench.lab("down", check=False)
-        bench.lab("up", count)
-        bench.lab("corosync", count, "--only-corosync", "--no-start", "--no-boot", "--transport", options.transport, "--token", options.token)
+        lab.down()
+        lab.up(Hardware(count, systemd=False))
+        manual.write_conf(lab, manual.RingConf(count, options.token, options.transport))
         since = time.time()
         for name in self.names:
-            path = "/proc/%d/root/etc/lab/boot" % bench.hostpid(name)
-            with open(path, "w") as file:
-                file.write(BOOT[stack])
-            os.chmod(path, 0o755)
-        for name in self.names:
-            start(stack, name)
-        bench.wait_for("the first ring", lambda: formed(stack, self.names, count, since), 60, 0.1)
+            lab.set_boot_script(name, BOOT[stack])
+        manual.start_daemons(lab, self.names)
+        wait_for("the first ring", lambda: formed(stack, self.names, count, since), 60, 0.1)
 
     def measure(self, fault, victim):
         """Seconds from the fault to the new configuration on all others."""
@@ -93,17 +85,16 @@ class Ring:
         if fault == "kill":
             os.kill(pid, signal.SIGKILL)
         else:
-            bench.lab("poweroff", victim)
-        bench.wait_for("the new ring", lambda: formed(self.stack, others, len(others), began), 60, 0.05)
+            lab.power_off(victim)
+        wait_for("the new ring", lambda: formed(self.stack, others, len(others), began), 60, 0.05)
         time.sleep(0.2)
         news = [stamp for name in others for stamp, text in lines(name, began) if "A new membership (" in text]
         returned = time.time()
         if fault == "poweroff":
-            bench.lab("poweron", victim)
-            bench.on(victim, "true")
-        if ring_process(self.stack, victim) is None:
-            start(self.stack, victim)
-        bench.wait_for("all back", lambda: formed(self.stack, self.names, len(self.names), returned), 90, 0.1)
+            lab.power_on(victim)
+        else:
+            manual.start_daemons(lab, [victim])
+        wait_for("all back", lambda: formed(self.stack, self.names, len(self.names), returned), 90, 0.1)
         return max(news) - began
 
 
@@ -162,11 +153,11 @@ def main():
     parser.add_argument("--with", dest="earlier")
     parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
-    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
+    manual.build_programs()
     try:
         rows = run(options)
     finally:
-        bench.lab("down", check=False)
+        lab.down()
     if options.earlier:
         with open(options.earlier) as file:
             rows = [json.loads(line) for line in file] + rows
@@ -176,4 +167,4 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

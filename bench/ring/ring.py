@@ -35,6 +35,7 @@ sys.path.insert(0, os.path.join(ROOT, "bench"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "failover"))
 import document  # noqa: E402
 import stacks  # noqa: E402
+from labkit import Hardware, Lab, manual, processes, scenario, wait_for  # noqa: E402
 from stacks import bench  # noqa: E402
 
 STACKS = ("corosync", "mainstay")
@@ -44,7 +45,7 @@ START = {
     "mainstay": "mkdir -p /var/log/corosync; setsid %s/mainstay-ring </dev/null >/dev/null 2>&1 &" % stacks.Mainstay.BIN,
 }
 FORMED = {"corosync": r"QUORUM.*Members\[%d\]", "mainstay": r"A new membership .* Members:(?: \d+){%d}(?: joined|\s*$)"}
-LAB_DIRS = {stack: "%s-%s" % (bench.LAB_DIR, stack) for stack in STACKS}
+LAB_DIRS = {stack: "%s-%s" % (stacks.lab.folder, stack) for stack in STACKS}
 TITLES = {"knet": "knet, plain", "knet-crypto": "knet, aes256/sha256", "udpu": "udpu"}
 QUICK = dict(transports=["knet"], nodes=[3], sizes=[64, 1000, 100000], repeat=1)
 
@@ -55,7 +56,7 @@ def say(text):
 
 def build():
     """The programs as they ship, and the load generator for each ring."""
-    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
+    manual.build_programs()
     source = os.path.join(stacks.LAB, "cpgload.c")
     made = {}
     for stack in STACKS:
@@ -89,24 +90,20 @@ class Ring:
     def __init__(self, stack, transport, count, program):
         self.stack, self.program = stack, program
         self.names = ["n%d" % i for i in range(1, count + 1)]
-        self.select()
-        bench.lab("down", check=False)
-        bench.lab("up", count)
-        crypto = ["--crypto"] if transport == "knet-crypto" else []
-        bench.lab("corosync", count, "--only-corosync", "--no-start", "--no-boot", "--transport", transport.split("-")[0], *crypto)
+        self.lab = Lab(LAB_DIRS[stack])
+        self.lab.down()
+        self.lab.up(Hardware(count, systemd=False))
+        manual.write_conf(self.lab, manual.RingConf(count, transport=transport.split("-")[0], is_encrypted=transport == "knet-crypto"))
         for name in self.names:
-            bench.on(name, START[stack])
-        bench.wait_for("%s's ring of %d" % (stack, count), self.formed, 60, 0.1)
-        self.pids = [next(pid for pid, name in bench.procs_of(n).items() if name == PROCESS[stack]) for n in self.names]
-
-    def select(self):
-        os.environ["LAB_DIR"] = bench.LAB_DIR = LAB_DIRS[self.stack]
+            self.lab.run(name, START[stack], check=False)
+        wait_for("%s's ring of %d" % (stack, count), self.formed, 60, 0.1)
+        self.pids = [next(pid for pid, name in processes.names(self.lab, n).items() if name == PROCESS[stack]) for n in self.names]
 
     def formed(self):
         pattern = re.compile(FORMED[self.stack] % len(self.names))
         for name in self.names:
             try:
-                with open("%s/%s/cow/var/log/corosync/corosync.log" % (bench.LAB_DIR, name), errors="replace") as file:
+                with open(self.lab.path_on_disk(name, "/var/log/corosync/corosync.log"), errors="replace") as file:
                     if not pattern.search(file.read()):
                         return False
             except OSError:
@@ -123,7 +120,7 @@ class Ring:
 
     def run_load(self, modes):
         """Runs the generator with these arguments on the nodes; one dictionary of its figures per node."""
-        runs = [bench.popen(name, self.program, *arguments, prefix=bench.NICE, stdout=subprocess.PIPE)
+        runs = [self.lab.start(name, *bench.NICE, self.program, *arguments, capture=True)
                 for name, arguments in zip(self.names, modes)]
         return [bench.keyvals(run.communicate()[0]) for run in runs]
 
@@ -131,11 +128,10 @@ class Ring:
         """Mainstay's own counters, of the sender and of all together."""
         if self.stack != "mainstay":
             return {}
-        status = [json.loads(bench.on(name, "%s/mainstay ring status --output-format json" % stacks.Mainstay.BIN)) for name in self.names]
+        status = [json.loads(self.lab.run(name, "%s/mainstay ring status --output-format json" % manual.PROGRAMS)) for name in self.names]
         return [one["counters"] for one in status]
 
     def throughput(self, size, seconds):
-        self.select()
         count, before, own = len(self.names), self.cpu(), self.own()
         flood = ["flood", "-s", size, "-t", seconds, "-n", count]
         got = self.run_load([flood] + [["recv", "-t", seconds + 0.7]] * (count - 1))
@@ -156,7 +152,6 @@ class Ring:
         return row
 
     def latency(self, seconds):
-        self.select()
         count = len(self.names)
         ping = ["ping", "-s", 64, "-r", 100, "-t", seconds, "-n", count]
         got = self.run_load([["recv", "-t", seconds + 0.5]] * (count - 1) + [ping])
@@ -167,24 +162,21 @@ class Ring:
         return row
 
     def sent(self):
-        links = json.loads(bench.lab("exec", "sw", "ip", "-s", "-j", "link"))
+        links = json.loads(self.lab.command("exec", "sw", "ip", "-s", "-j", "link"))
         stats = {link["ifname"]: link["stats64"] for link in links}
         return sum(stats[name + ".0"]["rx"]["packets"] for name in self.names)
 
     def idle_begin(self):
-        self.select()
         self.idle_from = (time.time(), self.cpu(), self.sent())
 
     def idle_end(self):
-        self.select()
         seconds, count = time.time() - self.idle_from[0], len(self.names)
         return dict(cpu_percent=round(100 * (self.cpu() - self.idle_from[1]) / seconds / count, 3),
                     packets=round((self.sent() - self.idle_from[2]) / seconds / count, 2),
-                    rss_mib=round(statistics.mean(bench.memory(pid)["Rss"] for pid in self.pids) / 1024, 1))
+                    rss_mib=round(statistics.mean(processes.memory_kib(pid)["Rss"] for pid in self.pids) / 1024, 1))
 
     def stop(self):
-        self.select()
-        bench.lab("down", check=False)
+        self.lab.down()
 
 
 def measure(options, rings, transport, count, note):
@@ -345,4 +337,4 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

@@ -26,7 +26,7 @@ sys.path.insert(0, os.path.join(ROOT, "bench", "ring"))
 import document  # noqa: E402
 import ring as plain  # noqa: E402
 import stacks  # noqa: E402
-from stacks import bench  # noqa: E402
+from labkit import scenario  # noqa: E402
 
 BIN = stacks.Mainstay.BIN
 TURN_S = 10
@@ -49,11 +49,11 @@ def carry(ring, size, flooding):
 
 def clear(ring):
     for name in ring.names:
-        bench.on(name, "%s/corosync-cmapctl -s stats.clear.all u32 1" % BIN, check=True)
+        ring.lab.run(name, "%s/corosync-cmapctl -s stats.clear.all u32 1" % BIN)
 
 
 def rings(ring):
-    return [json.loads(bench.on(name, "%s/mainstay ring status --output-format json" % BIN))["ring_id"] for name in ring.names]
+    return [json.loads(ring.lab.run(name, "%s/mainstay ring status --output-format json" % BIN))["ring_id"] for name in ring.names]
 
 
 def run(options):
@@ -126,4 +126,4 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

@@ -1,51 +1,46 @@
 #!/usr/bin/python3
 """Takes Debian's real agents through their life on Pacemaker and on Mainstay, and compares the two. See README.md."""
-import argparse
 import os
 import sys
 import time
 from pathlib import Path
 
-import recording
-import report
-from differences import compare
-from hosts import REPOSITORY, Hosts
-from life import Life
-from reasons import reason_for
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import equipment  # noqa: E402
+import recording  # noqa: E402
+import report  # noqa: E402
+from differences import compare  # noqa: E402
+from labkit import ROOT, Hardware, Lab, scenario  # noqa: E402
+from life import Life  # noqa: E402
+from reasons import reason_for  # noqa: E402
 
 STACKS = ["pacemaker", "mainstay"]
 
 
 def record(stack: str, work: Path, programs: Path, keep: bool) -> None:
     """Runs one stack. Its recording is replaced only by that of a run that reaches its end."""
-    hosts = Hosts(work, stack)
+    lab = Lab(work / f"lab-{stack}", equipment.CLEAN_ENVIRONMENT)
     phases: list[recording.Phase] = []
     started = time.monotonic()
-    hosts.down()
-    try:
-        hosts.up()
-        if stack == "pacemaker":
-            hosts.start_pacemaker()
-        else:
-            hosts.start_mainstay(programs)
-        for phase in Life(hosts).phases():
+    unpacked = equipment.unpack_packages(work)
+    lab.down()
+    with scenario.running(lab, Hardware(systemd=False), keep):
+        equipment.equip(lab, work, unpacked)
+        equipment.start_stack(lab, stack, programs)
+        for phase in Life(lab).phases():
             print(f"{stack}: {phase.name}: {len(phase.calls)} calls, {time.monotonic() - started:.0f} s", flush=True)
             phases.append(phase)
             recording.save(phases, work / f"{stack}.unfinished.json")
         os.replace(work / f"{stack}.unfinished.json", work / f"{stack}.json")
-    finally:
-        if not keep:
-            hosts.down()
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = scenario.make_parser(__doc__)
     parser.add_argument("--work", type=Path, default=Path("/srv/lab-agents"),
                         help="folder for the labs, packages and recordings (default: %(default)s)")
-    parser.add_argument("--bin", type=Path, default=REPOSITORY / "artifacts/bin", help="folder of Mainstay's programs")
+    scenario.add_programs_argument(parser)
     parser.add_argument("--run", nargs="*", choices=STACKS, default=STACKS,
                         help="stacks to run (default: both); for the others, the last recording is used")
-    parser.add_argument("--keep", action="store_true", help="leave the labs up")
     parser.add_argument("--write", action="store_true", help="write the tables into docs/internals/conformance.md")
     options = parser.parse_args()
 
@@ -64,9 +59,9 @@ def main() -> int:
     print(tables)
     print(report.listing(unexplained))
     if options.write:
-        report.write(REPOSITORY / "docs/internals/conformance.md", tables)
+        report.write(ROOT / "docs/internals/conformance.md", tables)
     return 1 if unexplained else 0
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    scenario.run(main)

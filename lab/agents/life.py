@@ -6,7 +6,8 @@ from xml.etree.ElementTree import Element, fromstring, tostring
 
 import configuration
 from catalog import FENCE_AGENTS, RESOURCE_AGENTS, SUBJECTS, Shape, Subject
-from hosts import NODES, Hosts
+from equipment import NODES, control_devices
+from labkit import Lab, LabError, poll
 from recording import CLUSTER, Call, Phase, read_call, read_outcome
 
 LIMIT_SECONDS = 300
@@ -20,16 +21,15 @@ Awaited = Callable[[], list[str]]
 
 
 class Life:
-    def __init__(self, hosts: Hosts) -> None:
-        self.hosts = hosts
+    def __init__(self, lab: Lab) -> None:
+        self.lab = lab
         self.parameters = {subject.agent: subject.parameters for subject in SUBJECTS}
         self.calls: dict[Path, Call] = {}
         self.earlier: set[Path] = set()
-        self.power_events = len(hosts.power_events())
+        self.power_events = len(self.read_power_events())
 
     def phases(self) -> Iterator[Phase]:
-        self.wait(self.absent_nodes)
-        self.hosts.shell("n2", "cibadmin --upgrade --force")
+        self.lab.run("n2", "cibadmin --upgrade --force")
         self.modify(configuration.properties())
         self.modify(configuration.operation_defaults())
         self.create()
@@ -41,23 +41,23 @@ class Life:
         self.change(lambda subject: subject.fixed)
         yield self.finish("fixed", self.not_running_on("n1"))
 
-        self.hosts.shell("n1", "\n".join([CRASH, *(subject.fault for subject in RESOURCE_AGENTS)]))
-        self.hosts.devices("stop")
+        self.lab.run("n1", "\n".join([CRASH, *(subject.fault for subject in RESOURCE_AGENTS)]))
+        control_devices(self.lab, "stop")
         yield self.finish("fail", self.without_call(RESOURCE_AGENTS, lambda call: call.action == "start"),
                           self.not_recovered)
-        self.hosts.devices("start")
+        control_devices(self.lab, "start")
 
         self.replace(configuration.constraints(banned="n1"))
         yield self.finish("move", self.not_running_on("n2"))
-        self.hosts.shell("n2", "crm_resource --cleanup")
+        self.lab.run("n2", "crm_resource --cleanup")
         yield self.finish("clean up", self.not_running_on("n2"))
 
         yield from self.fence()
 
         self.replace(Element("constraints"))
-        self.hosts.shell("n2", "cibadmin --delete --xml-text '<fencing-topology/>'")
+        self.lab.run("n2", "cibadmin --delete --xml-text '<fencing-topology/>'")
         # With fencing enabled and no device left, the scheduler stops nothing, not even a deleted resource.
-        self.hosts.shell("n2", "crm_attribute --name stonith-enabled --update false")
+        self.lab.run("n2", "crm_attribute --name stonith-enabled --update false")
         self.replace(Element("resources"))
         yield self.finish("delete", self.without_call(RESOURCE_AGENTS, lambda call: call.action == "stop"))
 
@@ -76,26 +76,26 @@ class Life:
     def fence(self) -> Iterator[Phase]:
         # The cluster fences a lost node through two devices, as it does for a host with two power supplies.
         self.modify(configuration.topology(FENCE_AGENTS[1:3]))
-        self.hosts.lab("cut", "n1", "n2")
-        self.hosts.lab("freeze", "n1")
+        self.lab.cut("n1", "n2")
+        self.lab.freeze("n1")
         yield self.finish("lose a node", self.without_call(FENCE_AGENTS[1:3], lambda call: call.action == "on"))
         for device in FENCE_AGENTS:
             self.modify(configuration.topology([device]))
-            result = self.hosts.shell("n2", "stonith_admin --reboot n1 --timeout 180", check=False)
+            result = self.lab.try_run("n2", "stonith_admin --reboot n1 --timeout 180", limit=600)
             phase = self.finish(f"fence with {device.resource}")
-            phase.outcome[device.agent]["exit status of stonith_admin"] = str(result.returncode)
+            phase.outcome[device.agent]["exit status of stonith_admin"] = str(result.code)
             yield phase
 
     def replace(self, section: Element) -> None:
-        self.hosts.shell("n2", f"cibadmin --replace --scope {section.tag} --xml-pipe",
-                         text=tostring(section, encoding="unicode"))
+        self.lab.run("n2", f"cibadmin --replace --scope {section.tag} --xml-pipe",
+                     stdin=tostring(section, encoding="unicode"))
 
     def modify(self, section: Element) -> None:
-        self.hosts.shell("n2", "cibadmin --modify --allow-create --scope configuration --xml-pipe",
-                         text=tostring(section, encoding="unicode"))
+        self.lab.run("n2", "cibadmin --modify --allow-create --scope configuration --xml-pipe",
+                     stdin=tostring(section, encoding="unicode"))
 
     def query(self, command: str) -> Element:
-        return fromstring(self.hosts.shell("n2", command).stdout)
+        return fromstring(self.lab.run("n2", command))
 
     def outcome(self) -> dict[str, dict[str, str]]:
         return read_outcome(self.query("cibadmin --query"), self.query("crm_mon --output-as xml --inactive"))
@@ -103,18 +103,14 @@ class Life:
     def new_calls(self) -> list[Call]:
         """The calls that began in this phase, in the order of their beginning on each node."""
         for node in NODES:
-            for path in sorted(self.hosts.calls_directory(node).glob("*.process")):
+            for path in sorted(self.lab.path_on_disk(node, "/var/log/agent-calls").glob("*.process")):
                 known = self.calls.get(path)
                 if (known is None or known.status is None) and path.read_text().count("\n") == 6:
                     self.calls[path] = read_call(node, path)
         return [self.calls[path] for path in sorted(self.calls.keys() - self.earlier)]
 
-    def absent_nodes(self) -> list[str]:
-        result = self.hosts.shell("n2", "crm_mon --output-as xml", check=False)
-        if result.returncode != 0:
-            return NODES
-        status = fromstring(result.stdout)
-        return [node for node in NODES if status.find(f"nodes/node[@name='{node}'][@online='true']") is None]
+    def read_power_events(self) -> list[str]:
+        return [event.text for event in self.lab.events() if event.text.startswith("power")]
 
     def not_running_on(self, node: str, subjects: list[Subject] = SUBJECTS) -> Awaited:
         def awaited() -> list[str]:
@@ -136,11 +132,8 @@ class Life:
         return awaited
 
     def wait(self, awaited: Awaited) -> None:
-        deadline = time.monotonic() + LIMIT_SECONDS
-        while waiting := awaited():
-            if time.monotonic() > deadline:
-                raise TimeoutError(f"still waiting after {LIMIT_SECONDS} s for {', '.join(waiting)}")
-            time.sleep(QUIET_SECONDS)
+        if not poll(lambda: not awaited(), LIMIT_SECONDS, QUIET_SECONDS):
+            raise LabError(f"still waiting after {LIMIT_SECONDS} s for {', '.join(awaited())}")
 
     def settle(self) -> None:
         """Returns when the cluster has nothing left to do, and no agent has been called for a while."""
@@ -148,7 +141,7 @@ class Life:
             return [call for call in self.new_calls() if not call.is_recurring]
 
         def is_busy() -> list[str]:
-            self.hosts.shell("n2", f"crm_resource --wait --timeout {LIMIT_SECONDS}s")
+            self.lab.run("n2", f"crm_resource --wait --timeout {LIMIT_SECONDS}s")
             before = actions()
             time.sleep(QUIET_SECONDS)
             return [] if actions() == before else ["the cluster to settle"]
@@ -161,7 +154,7 @@ class Life:
                 self.wait(awaited)
                 self.settle()
         outcome = self.outcome()
-        events = self.hosts.power_events()
+        events = self.read_power_events()
         outcome[CLUSTER]["power"] = ", ".join(events[self.power_events:])
         self.power_events = len(events)
         calls = self.new_calls()

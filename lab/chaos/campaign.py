@@ -7,10 +7,11 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
+from labkit import Lab, LabError, Result
+
 from . import faults, reloads
-from .cluster import Cluster, SetupFailure
+from .cluster import Cluster
 from .counts import Counts
-from .hosts import EventLog, Result, lab, shell
 from .judge import Judge, Verdict, parse_reset
 
 WRITE_SECONDS = 2
@@ -31,8 +32,9 @@ class Plan:
 class Writer:
     """Changes the configuration through random nodes, and remembers what was acknowledged."""
 
-    def __init__(self, nodes: tuple[str, ...], seed: int) -> None:
+    def __init__(self, lab: Lab, nodes: tuple[str, ...], seed: int) -> None:
         self.acknowledged: list[str] = []
+        self._lab = lab
         self._nodes = nodes
         self._chance = random.Random(seed)
 
@@ -40,7 +42,7 @@ class Writer:
         for number in itertools.count():
             name = f"w{number}"
             command = f"timeout 8 crm_attribute -N n1 -l forever -n {name} -v 1"
-            if shell(self._chance.choice(self._nodes), command, 10).succeeded:
+            if self._lab.try_run(self._chance.choice(self._nodes), command, 10).succeeded:
                 self.acknowledged.append(name)
             time.sleep(WRITE_SECONDS)
 
@@ -49,12 +51,13 @@ class Campaign:
     def __init__(self, cluster: Cluster, plan: Plan) -> None:
         self.counts = Counts()
         self._cluster = cluster
+        self._lab = cluster.lab
         self._layout = cluster.layout
         self._plan = plan
         self._chance = random.Random(plan.seed)
         self._judge = Judge(self._layout)
-        self._events = EventLog()
-        self._writer = Writer(self._layout.nodes, plan.seed)
+        self._events_judged = 0
+        self._writer = Writer(self._lab, self._layout.nodes, plan.seed)
         token = plan.tokens[0]
         self._settings = reloads.Settings(reloads.Timeouts(token, token * 12 // 10), self._layout.has_watchdog)
         self._lost: set[str] = set()
@@ -63,8 +66,7 @@ class Campaign:
     def run(self) -> None:
         trouble = self._cluster.settle(self._plan.settle_seconds)
         if trouble:
-            self._cluster.keep_journals(0)
-            raise SetupFailure(f"the new cluster does not settle: {trouble}")
+            raise LabError(f"the new cluster does not settle: {trouble}")
         threading.Thread(target=self._writer.run, daemon=True).start()
         begin = time.monotonic()
         while time.monotonic() - begin < 60 * self._plan.minutes:
@@ -106,7 +108,7 @@ class Campaign:
         reload = reloads.choose(self._layout, self._settings, self._plan.tokens, self._chance)
         reform_seconds = max(reform_seconds, reload.outcome.timeouts.seconds_to_reform)
         with ThreadPoolExecutor() as pool:
-            pending = pool.submit(shell, self._chance.choice(self._layout.nodes), reload.command, 180)
+            pending = pool.submit(self._lab.try_run, self._chance.choice(self._layout.nodes), reload.command, 180)
             # Most faults follow the reload. Some hit the cluster while the reload is under way.
             if self._chance.random() < 0.75:
                 pending.result()
@@ -136,9 +138,9 @@ class Campaign:
         kind = self._chance.choice(self._plan.fault_kinds)
         fault = faults.candidates(self._layout, self._chance)[kind]
         self._judge.note(fault, time.time())
-        results = [lab(*command.split()) for command in fault.lab_commands]
+        results = [self._lab.try_command(*command.split()) for command in fault.lab_commands]
         if fault.script:
-            results.append(shell(fault.victims[0], fault.script, 15))
+            results.append(self._lab.try_run(fault.victims[0], fault.script, 15))
         step = f"{kind}({','.join(fault.victims)})"
         if all(result.succeeded for result in results):
             self.counts.add(f"faults/{kind}")
@@ -149,7 +151,7 @@ class Campaign:
 
     def _start_over(self, limit: float) -> bool:
         self._judge.note(faults.Fault(faults.Harm.FAILS, self._layout.hosts), time.time())
-        lab("reboot", "all")
+        self._lab.try_command("reboot", "all")
         trouble = self._cluster.settle(limit)
         self._judge_resets()
         self._judge.recovered(time.time())
@@ -161,7 +163,9 @@ class Campaign:
 
     def _judge_resets(self) -> list[str]:
         findings = []
-        for line in self._events.new_lines():
+        events = self._lab.events()[self._events_judged:]
+        self._events_judged += len(events)
+        for line in map(str, events):
             reset = parse_reset(line)
             if reset is None:
                 continue

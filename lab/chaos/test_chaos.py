@@ -1,4 +1,4 @@
-"""Tests of the nemesis's judgement. Run them with: python3 -m unittest discover -s lab/chaos -t lab"""
+"""Tests of the nemesis's judgement. Run them with: python3 -m unittest discover -s lab"""
 import tempfile
 import unittest
 from pathlib import Path

@@ -68,7 +68,7 @@ class Lab:
     """A lab, whether it is up or not. All its state is in its folder, which is LAB_DIR by default."""
 
     def __init__(self, folder: Path | str | None = None, environment: Mapping[str, str] = os.environ) -> None:
-        self.folder = Path(folder or os.environ.get("LAB_DIR", "/srv/lab")).absolute()
+        self.folder = Path(folder or os.environ.get("LAB_DIR") or "/srv/lab").absolute()
         self._environment = {**environment, "LAB_DIR": str(self.folder)}
 
     @property

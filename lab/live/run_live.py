@@ -1,15 +1,17 @@
 #!/usr/bin/env python3
 """Plays live scenarios on a cluster and compares what it did with what Pacemaker did. See README.md."""
-import argparse
 import glob
 import os
 import shutil
-import signal
 import sys
 import time
+from pathlib import Path
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from live.lab import HERE, Lab                      # noqa: E402
+sys.path.append(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
+from labkit import Hardware                         # noqa: E402
+from labkit.logs import keep_logs                   # noqa: E402
+from labkit.scenario import make_parser, run, running   # noqa: E402
+from live.lab import HERE, LiveLab                  # noqa: E402
 from live.outposts import DAEMONS, Outposts         # noqa: E402
 from live.player import Failed, Player              # noqa: E402
 from live.scenario import Scenario                  # noqa: E402
@@ -53,7 +55,7 @@ def equip(lab, scenarios, daemon):
 
 
 def main():
-    a = argparse.ArgumentParser(description=__doc__)
+    a = make_parser(__doc__)
     a.add_argument("--stack", choices=("corosync", "mainstay"), required=True)
     a.add_argument("--only", action="append", help="a scenario, or else the beginning of names; may be repeated")
     a.add_argument("--record", action="store_true", help="write down what this stack does; again: keep only what is the same")
@@ -63,7 +65,6 @@ def main():
     a.add_argument("--init", choices=("mini", "systemd"), default="mini", help="PID 1 of the hosts")
     a.add_argument("--skip", action="append", default=[], help="leave out names that begin so; may be repeated")
     a.add_argument("--verbose", action="store_true", help="all differences, not only the first")
-    a.add_argument("--keep", action="store_true", help="leave the lab up at the end, to look into it")
     a = a.parse_args()
     if "mainstay" in (a.stack, a.remote) and not a.bin:
         sys.exit("mainstay needs --bin")
@@ -86,11 +87,10 @@ def main():
         scenarios.remove(s)
     if not scenarios:
         sys.exit("no scenarios")
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended"))        # the lab goes down all the same
-    lab, clean, bad, begin = Lab(a.stack, a.bin), False, [], time.time()
+    lab, clean, bad, begin = LiveLab(a.stack, a.bin), False, [], time.time()
     lacking = equip(lab, scenarios, a.remote)
-    try:
-        lab.up(a.init)
+    with running(lab, Hardware(5 if lab.outposts else 3, systemd=a.init == "systemd"), a.keep):
+        lab.install()
         for s in scenarios:
             t = time.time()
             wrong, clean, notes = ([lacking[s.name]], clean, []) if s.name in lacking else play(lab, s, a.record, clean)
@@ -99,13 +99,14 @@ def main():
                 print("       " + line)
             sys.stdout.flush()
             bad += [s.name] if wrong else []
-    finally:
-        if not a.keep:
-            lab.down()
+            if wrong and s.name not in lacking:
+                logs = Path(lab.dir, s.name + "-logs")
+                shutil.rmtree(logs, ignore_errors=True)
+                keep_logs(lab, logs)
     n = len(scenarios)
     print("%d of %d pass on %s, %.0f s, %.0f s each" % (n - len(bad), n, a.stack, time.time() - begin, (time.time() - begin) / n))
     sys.exit(1 if bad else 0)
 
 
 if __name__ == "__main__":
-    main()
+    run(main)

@@ -83,8 +83,8 @@ fail_over() {
 play_cluster() {
     trap '"$lab" down' EXIT
     "$lab" up 3
-    "$lab" exec n1,n3 sh "$checkout/eng/lab/install-host.sh" "$native" 5000 3
-    "$lab" exec n2 sh "$checkout/eng/lab/install-host.sh" "$work/bin" 5000 3
+    "$lab" exec n1,n3 "$checkout/lab/labkit/host.sh" install-programs "$native" 5000 3
+    "$lab" exec n2 "$checkout/lab/labkit/host.sh" install-programs "$work/bin" 5000 3
     # The lab leaves commands in a folder outside the host's root. Under qemu's own root, glibc cannot name that folder.
     "$lab" exec all sh -c 'cd / && /etc/lab/boot start'
     await n1 "crm_mon -1 | grep 'Online: . n1 n2 n3'"

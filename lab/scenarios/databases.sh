@@ -15,7 +15,7 @@ bash "$root/eng/native.sh"
 export LAB_DIR=${LAB_DIR:-/srv/lab-$kind} PCS=pcs SETTLE=${SETTLE:-8} AFTER=${AFTER:-20}
 host_setup=true
 [ "$kind" != pgsql ] || host_setup="lab exec all sh -c 'mv /etc/lab/boot /etc/lab/boot.mainstay; cp $root/lab/scenarios/pgsql-boot.sh /etc/lab/boot'"
-export STACK_START="lab exec all sh $root/eng/lab/install-host.sh $root/artifacts/bin 1000 3 && $host_setup \
+export STACK_START="lab exec all $root/lab/labkit/host.sh install-programs $root/artifacts/bin 1000 3 && $host_setup \
     && lab exec all /etc/lab/boot start >/dev/null \
     && until_ok 60 'three nodes online' sh -c '$fixtures/../lab exec n1 crm_mon -1 | grep -q \"Online: \\[ n1 n2 n3 \\]\"'"
 case $kind in
@@ -32,7 +32,8 @@ mariadb)
         done
         rm -f "$request"
     done >"$LAB_DIR.rejoin.log" 2>&1 &
-    trap "kill $!" EXIT
+    operator=$!
+    trap 'kill $operator' EXIT
     ;;
 esac
 FAULTS=

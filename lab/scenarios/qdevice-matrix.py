@@ -7,17 +7,16 @@ Needs root, the lab and artifacts/bin (or MAINSTAY_PROGRAMS). Exit code 1: a pai
 """
 import argparse
 import itertools
-import os
 import re
-import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-LAB = ROOT / "lab" / "lab"
-BIN = os.environ.get("MAINSTAY_PROGRAMS", f"{ROOT}/artifacts/bin")
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from labkit import Hardware, Lab, manual, scenario  # noqa: E402
+
+BIN = manual.PROGRAMS
 STEPS = ["whole", "split", "healed", "arbiter lost", "back", "half lost", "arbiter too", "back"]
 PAIRINGS = list(itertools.product(["real", "ours"], repeat=2))
 TIMEOUT_MS = 3000
@@ -33,15 +32,10 @@ class Cell:
         self.name = f"{algorithm}-{size}-{client}-{arbiter}"
         self.nodes = [f"n{number + 1}" for number in range(size)]
         self.third = f"n{size + 1}"
-
-    def lab(self, *words: str) -> str:
-        done = subprocess.run([LAB, *words], env={**os.environ, "LAB_DIR": f"/srv/lab-q-{self.name}"}, capture_output=True, text=True)
-        if done.returncode:
-            raise RuntimeError(f"{self.name}: {words}: {done.stdout}{done.stderr}")
-        return done.stdout
+        self.lab = Lab(f"/srv/lab-q-{self.name}")
 
     def shell(self, hosts: str, script: str) -> str:
-        return self.lab("exec", hosts, "sh", "-ec", script)
+        return self.lab.command("exec", hosts, "sh", "-ec", script)
 
     def carry(self, source: str, path: str, targets: str) -> None:
         self.shell(targets, f"echo {self.shell(source, f'base64 -w0 {path}').strip()} | base64 -d >/tmp/carried")
@@ -65,21 +59,20 @@ class Cell:
         self.shell(hosts, f"mkdir -p /run/corosync-qnetd /run/corosync-qdevice; setsid {command} >>/var/log/matrix.log 2>&1 </dev/null &")
 
     def start_arbiter(self) -> None:
-        self.lab("poweron", self.third)
+        self.lab.power_on(self.third)
         self.spawn(self.third, f"{BIN}/mainstay-qnetd" if self.arbiter == "ours" else "corosync-qnetd -f -d")
 
     def start(self) -> None:
         nodes, votes = ",".join(self.nodes), self.size - 1 if self.algorithm == "lms" else 1
-        self.lab("up", str(self.size + 1))
         if self.client == "ours":
-            self.shell(nodes, f"sh {ROOT}/eng/lab/install-host.sh {BIN} 2000 {self.size}")
+            manual.install_programs(self.lab, self.nodes, BIN, manual.PlainConf(self.size, 2000))
         else:
-            self.lab("corosync", str(self.size), "--token", "2000", "--quick", "--no-start")
+            manual.install_pacemaker(self.lab, manual.RingConf(self.size, 2000))
         device = f"device {{;model: net;votes: {votes};timeout: {TIMEOUT_MS};net {{;host: {self.third};algorithm: {self.algorithm};}};}}"
         self.shell(nodes, "sed -i -e /two_node/d -e '/provider:/a " + device.replace(";", "\\n") + "' /etc/corosync/corosync.conf")
         self.certify()
         self.start_arbiter()
-        self.shell(nodes, "/etc/lab/boot start; timeout 90 sh -c 'until crm_mon -1 | grep with.quorum; do sleep 1; done'")
+        manual.start_cluster(self.lab, self.nodes)
         self.spawn(nodes, f"{'mainstay' if self.client == 'ours' else 'corosync'}-qdevice -f -S net_test_algorithm_enabled=on")
         self.shell("n1", f"""
             cibadmin -C -o resources -X '<primitive id="s" class="ocf" provider="heartbeat" type="Dummy"><instance_attributes id="a">
@@ -105,7 +98,7 @@ class Cell:
         return "never steady"
 
     def lose_arbiter(self, hosts: list[str]) -> list[str]:
-        self.lab("poweroff", self.third)
+        self.lab.power_off(self.third)
         without = self.look(hosts, len(hosts))
         self.start_arbiter()
         self.shell(",".join(hosts), "ip neighbour flush all")  # a host of the lab comes back with another hardware address
@@ -113,20 +106,18 @@ class Cell:
 
     def play(self) -> list[str]:
         lower, upper = self.nodes[:self.size // 2], self.nodes[self.size // 2:]
-        try:
+        with scenario.running(self.lab, Hardware(self.size + 1, systemd=False)):
             self.start()
             seen = [self.look(self.nodes, self.size)]
             with ThreadPoolExecutor() as pool:  # at once: a ring that is cut in part is another experiment
-                list(pool.map(lambda pair: self.lab("cut", *pair), itertools.product(lower, upper)))
+                list(pool.map(lambda pair: self.lab.cut(*pair), itertools.product(lower, upper)))
             seen.append(self.look(self.nodes, len(lower)))
-            self.lab("heal")
+            self.lab.heal()
             seen += [self.look(self.nodes, self.size), *self.lose_arbiter(self.nodes)]
-            self.lab("poweroff", ",".join(upper))
+            self.lab.power_off(",".join(upper))
             seen += [self.look(lower, len(lower)), *self.lose_arbiter(lower)]
             print(self.name, *seen, sep=" | ", file=sys.stderr)
             return seen
-        finally:
-            self.lab("down")
 
 
 def main() -> int:
@@ -147,4 +138,4 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    scenario.run(main)

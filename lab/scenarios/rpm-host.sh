@@ -95,8 +95,7 @@ older() {
 
 host() {
     local tool=${2:-dnf} packages=(base pacemaker pcs resource-agents-paf SAPHanaSR-angi)
-    dpkg --force-depends --remove pacemaker pacemaker-cli-utils pacemaker-resource-agents corosync corosync-qdevice \
-        pcs >/dev/null 2>&1
+    "$root/lab/labkit/host.sh" remove-peer pacemaker-resource-agents >/dev/null 2>&1
     rm -f /etc/pam.d/pcsd /etc/logrotate.d/corosync /etc/default/pacemaker /etc/init.d/{corosync,pacemaker,pcsd}
     systemctl unmask corosync corosync-qdevice pacemaker pcsd
     mkdir -p /etc/corosync /var/lib/{corosync,pcsd}

@@ -7,6 +7,12 @@ share=${LAB_DIR:?}/share
 takeover="$share/unpacked/usr/lib/mainstay/mainstay takeover"
 package="--package $share/mainstay.deb"
 
+hosts_up() {
+    "$lab" up "$1" --init systemd
+    trap '[ $? = 0 ] || "$root/lab/cluster" logs "$LAB_DIR-logs" || true; "$lab" down; rm -rf "$share"' EXIT
+    "$lab" exec all "$root/lab/labkit/host.sh" prepare
+}
+
 on() { "$lab" exec "$1" bash -ec "$2"; }
 
 wait_for() { on "$1" "until { $2; } >/dev/null 2>&1; do [ \$SECONDS -lt 900 ]; sleep 0.5; done"; }

@@ -7,8 +7,7 @@ set -eu -o pipefail
 # shellcheck source=lab/scenarios/takeover-common.sh
 . "$(dirname "$(readlink -f "$0")")/takeover-common.sh"
 
-"$lab" up 2 --init systemd
-trap '"$lab" down; rm -rf "$share"' EXIT
+hosts_up 2
 on n1 "MAINSTAY_SSHD=${MAINSTAY_SSHD:-} $host share $share $(realpath "$1")" >/dev/null
 on all "$host node $share 2"
 wait_for n1 "crm_mon -1 | grep 'Online: . n1 n2'"

@@ -7,8 +7,7 @@ set -eu -o pipefail
 # shellcheck source=lab/scenarios/takeover-common.sh
 . "$(dirname "$(readlink -f "$0")")/takeover-common.sh"
 
-"$lab" up 3 --init systemd
-trap '"$lab" down; rm -rf "$share"' EXIT
+hosts_up 3
 on n1 "MAINSTAY_SSHD=${MAINSTAY_SSHD:-} $host share $share $(realpath "$1") pcs" >/dev/null
 on all "$host node $share 3"
 wait_for n1 "crm_mon -1 | grep 'Online: . n1 n2 n3'"

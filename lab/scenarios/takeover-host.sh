@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the Pacemaker cluster that the tests of 'mainstay takeover' begin with. It runs inside lab hosts that have
-# systemd, in this order. SHARE is a new folder that all hosts see.
+# passed 'labkit/host.sh prepare', in this order. SHARE is a new folder that all hosts see.
 #
 #   takeover-host.sh share SHARE PACKAGE [TOOL...]   on one host: ssh key, certificates, and an archive for apt
 #   takeover-host.sh arbiter                         on the same host, if the cluster has a quorum device
@@ -89,8 +89,7 @@ print_conf() {
 
 node() {
     set_up_ssh "$1"
-    rm -rf /etc/apt/sources.list.d/* /var/lib/apt/lists/* /usr/sbin/policy-rc.d /var/lib/man-db/auto-update
-    echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab
+    rm -rf /etc/apt/sources.list.d/* /var/lib/apt/lists/*
     echo "deb [trusted=yes] file:$1/archive ./" >/etc/apt/sources.list
     apt-get -qq update
     grep -qx 'Package: pcs' "$1/archive/Packages" || dpkg --purge pcs

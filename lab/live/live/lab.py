@@ -1,14 +1,11 @@
 """The hosts: a lab of three (five with remote hosts or guests), reused for all scenarios. Every cluster command runs inside them."""
-import importlib.machinery
-import importlib.util
 import os
 import subprocess
-import time
+
+from labkit import Lab, manual
 
 HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-LAB_TOOL = os.path.join(os.path.dirname(HERE), "lab")
 NODES = ("n1", "n2", "n3")
-MEMBERS = ",".join(NODES)
 TOKEN = 2000
 FIRST_CIB = """<cib crm_feature_set="3.0" validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0">
 <configuration><crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="q" name="dc-deadtime" value="2s"/>
@@ -16,44 +13,31 @@ FIRST_CIB = """<cib crm_feature_set="3.0" validate-with="pacemaker-3.9" admin_ep
 """
 
 
-class Lab:
+class LiveLab(Lab):
+    """The recordings were made with this token timeout and these boot scripts, so both stacks keep them."""
+
     def __init__(self, stack, binaries):
-        self.tool, self.stack, self.bin = LAB_TOOL, stack, os.path.abspath(binaries or ".")
-        loader = importlib.machinery.SourceFileLoader("labtool", self.tool)
-        self.module = importlib.util.module_from_spec(importlib.util.spec_from_loader("labtool", loader))
-        loader.exec_module(self.module)             # saves a start of Python for every command in a host
+        super().__init__()
+        self.stack, self.bin = stack, os.path.abspath(binaries or ".")
         self.dir = os.environ.get("JUDGE_WORK", HERE + "/work")         # shared by all hosts
         self.outposts = None
         for d in ("ctl", "fresh"):
             os.makedirs("%s/%s" % (self.dir, d), exist_ok=True)
 
-    def lab(self, *args, check=True, limit=60):
-        r = subprocess.run([self.tool, *args], text=True, capture_output=True, stdin=subprocess.DEVNULL, timeout=limit)
-        if check and r.returncode:
-            raise RuntimeError("lab %s: %s" % (" ".join(args), (r.stderr or r.stdout).strip()))
-        return r
-
     def sh(self, node, script, check=False, limit=60):
         """A shell script inside a host -> (exit code, output)."""
-        try:
-            r = subprocess.run(self.module.enter(node) + ["sh", "-c", script], text=True, capture_output=True,
-                               stdin=subprocess.DEVNULL, timeout=limit)
-        except subprocess.TimeoutExpired:
-            return 124, "no end within %d s" % limit
-        except SystemExit as e:                     # the host is off
-            return 125, str(e)
-        if check and r.returncode:
-            raise RuntimeError("%s: %s: %s" % (node, script[:80], (r.stderr + r.stdout).strip()[:500]))
-        return r.returncode, (r.stdout + r.stderr).strip()
+        result = self.execute(node, "sh", "-c", script, limit=limit)
+        if check:
+            result.require("on %s, '%s'" % (node, script[:80]))
+        return result.code, result.text
 
-    def up(self, init):
-        self.lab("up", "5" if self.outposts else "3", "--init", init)
+    def install(self):
         self.write("first.xml", FIRST_CIB)
         if self.stack == "corosync":
-            self.lab("corosync", "3", "--no-start", "--no-boot", "--token", str(TOKEN))
+            manual.write_conf(self, manual.RingConf(len(NODES), TOKEN))
         else:
-            self.install_mainstay(MEMBERS)
-        self.lab("exec", "all", "sh", "-c", """set -e; cd %s; mkdir -p /etc/lab /usr/lib/ocf/resource.d/judge /usr/local/sbin
+            self.install_mainstay(NODES)
+        self.command("exec", "all", "sh", "-c", """set -e; cd %s; mkdir -p /etc/lab /usr/lib/ocf/resource.d/judge /usr/local/sbin
             printf 'JUDGE=%s BOOT=4\\n' >/etc/judge.conf
             cp agents/Thing agents/Machine /usr/lib/ocf/resource.d/judge/; cp agents/judge_alert agents/judge_power /usr/local/sbin/
             cp agents/Thing /usr/lib/ocf/resource.d/judge/OldThing
@@ -64,17 +48,14 @@ class Lab:
             self.outposts.install(NODES)
 
     def install_mainstay(self, hosts):
-        self.lab("exec", hosts, "sh", os.path.join(self.bin, "../../eng/lab/install-host.sh"), self.bin, str(TOKEN), "3")
+        manual.install_programs(self, hosts, self.bin, manual.PlainConf(len(NODES), TOKEN))
 
     def power(self, action, host):
         """The switch that the agents use where there are remote hosts, guests or bundles."""
         subprocess.run([HERE + "/agents/judge_power", action, host], check=True,
-                       env={**os.environ, "JUDGE": self.dir, "LAB_CONTROL": self.module.CTL})
+                       env={**os.environ, "JUDGE": self.dir, "LAB_CONTROL": str(self.folder / "ctl.sock")})
         if action == "on":
-            self.module.wait_booted(host)
-
-    def down(self):
-        self.lab("down", check=False)
+            self.power_on(host)                     # waits until the host has booted
 
     def write(self, name, text):
         with open("%s/%s" % (self.dir, name), "w") as f:
@@ -89,29 +70,15 @@ class Lab:
 
     def reboot_all(self, remote_hosts=(), members=NODES, settings=""):
         """All hosts off, and the members and these on again, with no memory of a cluster."""
-        self.lab("thaw", "all", check=False)
-        self.lab("heal")
-        self.lab("poweroff", "all")
+        self.try_command("thaw", "all")
+        self.heal()
+        self.power_off("all")
         self.clear()
         hosts = members + tuple(remote_hosts)
         for n in hosts:
             self.write("fresh/" + n, settings)
-        self.lab("poweron", ",".join(hosts))
+        self.power_on(",".join(hosts))
 
     def power_events(self):
         """[(time, host)] of all power cuts."""
-        out = self.lab("events", check=False).stdout
-        words = [l.split() for l in out.replace('"', " ").replace(",", " ").splitlines()]
-        return [(float(w[0]), w[2]) for w in words if len(w) == 3 and w[1] == "poweroff"]
-
-
-def until(limit, test, step=0.2):
-    """Waits for a true value and returns it; None when the time is over."""
-    end = time.time() + limit
-    while True:
-        value = test()
-        if value:
-            return value
-        if time.time() > end:
-            return None
-        time.sleep(step)
+        return [(event.time, event.text.split()[1]) for event in self.events() if event.text.startswith("poweroff ")]

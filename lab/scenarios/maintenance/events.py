@@ -4,11 +4,10 @@ import subprocess
 import time
 from pathlib import Path
 
-from chaos.hosts import LAB_DIR
-from foresight.cluster import must
+from labkit import expect, expect_text, packaged
 
-from .cluster import HOSTS, expect, expect_text, wait_for, wait_for_agent
-from .tutorial import HOME, SPARE, introduce, requested_fencings
+from .cluster import HOSTS, lab, wait_for_agent
+from .tutorial import HOME, SPARE, requested_fencings
 
 AGENT = Path(__file__).with_name("Noted")
 MANAGER = "$(systemctl show -P MainPID mainstay-manager)"
@@ -19,20 +18,20 @@ NEEDRESTART = [
 
 
 def _wait_for_nodes(*nodes: str) -> None:
-    wait_for(HOME, f"crm_mon -1 | grep -F 'Online: [ {' '.join(nodes)} ]'")
+    lab.until(HOME, f"crm_mon -1 | grep -F 'Online: [ {' '.join(nodes)} ]'")
 
 
 def _install_agent() -> None:
     for host in HOSTS:
-        must(host, f"install -D {AGENT} /usr/lib/ocf/resource.d/lab/Noted")
+        lab.run(host, f"install -D {AGENT} /usr/lib/ocf/resource.d/lab/Noted")
 
 
 def _keep_membership_during(host: str, script: str) -> None:
     query = "corosync-quorumtool -s | grep 'Ring ID'"
-    before = must(HOME, query)
-    must(host, script)
+    before = lab.run(HOME, query)
+    lab.run(host, script)
     time.sleep(4)
-    expect(must(HOME, query) == before, f"the ring has formed again after: {script}")
+    expect(lab.run(HOME, query) == before, f"the ring has formed again after: {script}")
 
 
 def _drop_carrier(*hosts: str) -> None:
@@ -45,30 +44,30 @@ def _drop_carrier(*hosts: str) -> None:
 
 def _create_primary(name: str, host: str) -> None:
     _install_agent()
-    must(HOME, f"""crm configure <<END
+    lab.run(HOME, f"""crm configure <<END
         primitive {name} ocf:lab:Noted op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted
         clone {name}-clone {name} meta promotable=true
         location {name}-prefers {name}-clone role=Promoted 1000: {host}
         commit\nEND""")
-    wait_for(host, f"grep promoted /run/noted-{name}")
+    lab.until(host, f"grep promoted /run/noted-{name}")
 
 
 def install_everywhere(package: Path) -> None:
     for host in HOSTS:
-        expect_text("the new manager takes over", must(host, f"dpkg --install {shlex.quote(str(package))}"))
+        expect_text("the new manager takes over", lab.run(host, f"dpkg --install {shlex.quote(str(package))}"))
 
 
 def needrestart_runs() -> None:
-    folder = LAB_DIR / "needrestart"
+    folder = lab.folder / "needrestart"
     folder.mkdir(exist_ok=True)
     subprocess.run(["apt-get", "download", "-qq", *NEEDRESTART], cwd=folder, check=True, capture_output=True)
-    must(HOME, f"dpkg --install {folder}/*.deb")
-    must(HOME, "readlink /proc/$(systemctl show -P MainPID mainstay-ring)/exe | grep deleted")
+    lab.run(HOME, f"dpkg --install {folder}/*.deb")
+    lab.run(HOME, "readlink /proc/$(systemctl show -P MainPID mainstay-ring)/exe | grep deleted")
     _keep_membership_during(HOME, "needrestart -l -r a 2>&1 | grep mainstay-ring")
 
 
 def manager_crashes() -> None:
-    must(HOME, f"kill -KILL {MANAGER}")
+    lab.run(HOME, f"kill -KILL {MANAGER}")
 
 
 def carrier_is_away() -> None:
@@ -84,7 +83,7 @@ def address_is_away() -> None:
 
 def standby_with_200_slow_stops() -> None:
     _install_agent()
-    must("n3", """
+    lab.run("n3", """
         {
             seq -f 'primitive slow%g ocf:lab:Noted params stop_seconds=10 op stop timeout=120s' 200
             echo 'location crowd /^slow/ resource-discovery=exclusive 100: n3'
@@ -100,7 +99,7 @@ def standby_with_200_slow_stops() -> None:
 def processes_are_lacking() -> None:
     # The lack lasts longer than a monitor's interval, so that it hits one.
     calls = "clone3,clone,vfork"
-    must(HOME, f"""
+    lab.run(HOME, f"""
         before={MANAGER}
         timeout 11 strace -f -o /run/trace -e trace={calls} -e inject={calls}:error=EAGAIN -p $before || true
         grep INJECTED /run/trace
@@ -109,7 +108,7 @@ def processes_are_lacking() -> None:
 
 def primary_is_reloaded() -> None:
     _create_primary("reloaded", HOME)
-    calls = must(HOME, """
+    calls = lab.run(HOME, """
         pcs constraint order promote reloaded-clone then web >/dev/null
         crm_resource --wait
         : >/run/calls-reloaded
@@ -120,7 +119,7 @@ def primary_is_reloaded() -> None:
 
 def node_is_fenced_once() -> None:
     # The node that gets the request cannot use the device, so it must choose between a peer and the target.
-    must("n1", """
+    lab.run("n1", """
         pcs stonith level add 1 n3 power
         pcs resource ban power n1 --wait=60
         pcs resource clear power
@@ -130,14 +129,14 @@ def node_is_fenced_once() -> None:
         pcs stonith level clear""")
     requested_fencings.append("n3")
     wait_for_agent("n3")
-    must("n3", "mainstay cluster start")
+    lab.run("n3", "mainstay cluster start")
     _wait_for_nodes(*HOSTS)
 
 
 def journal_and_dbus_stall() -> None:
     for host in HOSTS:
-        must(host, "printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/shop.service")
-    must(HOME, """
+        lab.run(host, "printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/shop.service")
+    lab.run(HOME, """
         pcs resource create shop systemd:shop op monitor interval=2s timeout=10s --group web --wait=60
         stalled=$(systemctl show -P MainPID systemd-journald dbus)
         kill -STOP $stalled
@@ -145,11 +144,11 @@ def journal_and_dbus_stall() -> None:
         value=$(printf %012000d 0)
         for number in $(seq 100); do timeout 20 attrd_updater -n chatter -U $value$number; done
         sleep 15""")
-    must(HOME, "pcs resource delete shop; attrd_updater -n chatter -D")
+    lab.run(HOME, "pcs resource delete shop; attrd_updater -n chatter -D")
 
 
 def one_of_several_addresses_stops() -> None:
-    addresses = must(HOME, """
+    addresses = lab.run(HOME, """
         for number in 11 12 13; do
             pcs resource create a$number ocf:mainstay:Address ip=192.0.2.$number nic=eth1 cidr_netmask=24 --disabled
             pcs constraint colocation add a$number with web
@@ -163,7 +162,7 @@ def one_of_several_addresses_stops() -> None:
 
 
 def ipv6_address_starts() -> None:
-    route = must(HOME, """
+    route = lab.run(HOME, """
         sysctl -qw net.ipv6.conf.eth0.disable_ipv6=0
         ip address add fd77::2/64 dev eth0 nodad
         pcs resource create six ocf:mainstay:Address ip=fd77::100 --group web --wait=60
@@ -173,23 +172,23 @@ def ipv6_address_starts() -> None:
 
 
 def link_is_added() -> None:
-    must("n1", "mainstay cluster link add n1=10.78.0.1 n2=10.78.0.2 n3=10.78.0.3")
+    lab.run("n1", "mainstay cluster link add n1=10.78.0.1 n2=10.78.0.2 n3=10.78.0.3")
 
 
 def link_is_deleted() -> None:
-    must("n1", "mainstay cluster link delete 1")
+    lab.run("n1", "mainstay cluster link delete 1")
 
 
 def node_is_added() -> None:
-    must(SPARE, f"install -D {AGENT} /usr/lib/ocf/resource.d/lab/Noted")
-    introduce(SPARE)
-    must("n1", f"mainstay cluster node add {SPARE} --start --wait")
+    lab.run(SPARE, f"install -D {AGENT} /usr/lib/ocf/resource.d/lab/Noted")
+    packaged.invite(lab, [SPARE])
+    lab.run("n1", f"mainstay cluster node add {SPARE} --start --wait")
     _wait_for_nodes(*HOSTS, SPARE)
-    must("n1", f"mainstay cluster node remove {SPARE}")
+    lab.run("n1", f"mainstay cluster node remove {SPARE}")
 
 
 def carrier_is_away_on_one_of_two_nodes() -> None:
-    must("n1", "mainstay cluster node remove n3")
+    lab.run("n1", "mainstay cluster node remove n3")
     _wait_for_nodes("n1", HOME)
     _drop_carrier("n1")
     _drop_carrier(HOME)
@@ -197,11 +196,11 @@ def carrier_is_away_on_one_of_two_nodes() -> None:
 
 def manager_stops_on_one_of_two_nodes() -> None:
     _create_primary("database", "n1")
-    must("n1", "systemctl stop pacemaker")
-    wait_for(HOME, "grep promoted /run/noted-database")
-    must(HOME, "pcs node attribute n2 changed=alone")
-    must("n1", "systemctl start pacemaker")
-    expect_text("alone", must("n1", "crm_attribute --node n2 --name changed --query"))
+    lab.run("n1", "systemctl stop pacemaker")
+    lab.until(HOME, "grep promoted /run/noted-database")
+    lab.run(HOME, "pcs node attribute n2 changed=alone")
+    lab.run("n1", "systemctl start pacemaker")
+    expect_text("alone", lab.run("n1", "crm_attribute --node n2 --name changed --query"))
 
 
 ALL = [

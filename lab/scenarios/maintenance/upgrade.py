@@ -2,10 +2,9 @@
 import shlex
 from pathlib import Path
 
-from chaos.hosts import TOOL
-from foresight.cluster import must
+from labkit import ROOT, expect
 
-from .cluster import ADDRESS, HOSTS, ROLLING, Command, boot_of, expect, expect_whole, fencing_events, web_hosts
+from .cluster import ADDRESS, HOSTS, ROLLING, Command, boot_of, expect_whole, fencing_events, lab, web_hosts
 
 # The service leaves its node once, and returns once.
 MOVES = 2
@@ -13,12 +12,12 @@ MOVES = 2
 
 def upgrade(package: Path) -> str:
     install = f"dpkg --force-unsafe-io --install {shlex.quote(str(package))}"
-    before = must("n1", "sha256sum </proc/$(systemctl show --property=MainPID --value mainstay-ring)/exe")
+    before = lab.run("n1", "sha256sum </proc/$(systemctl show --property=MainPID --value mainstay-ring)/exe")
     boots = [boot_of(host) for host in HOSTS]
     home = web_hosts()
 
     # A short timeout would count the slow answers of a busy machine as outages.
-    client = Command("sw", f"{TOOL.parent}/vipprobe.py {ADDRESS} --timeout 500")
+    client = Command("sw", f"{ROOT}/lab/vipprobe.py {ADDRESS} --timeout 500")
     try:
         Command("n1", install).expect(0)
         Command("n1", f"{ROLLING} run {shlex.quote(install)} --return").expect(0, "has finished on n2, n3 and n1")
@@ -28,8 +27,8 @@ def upgrade(package: Path) -> str:
         seen = client.expect(0, "up ")
 
     for host in HOSTS:
-        expect(must(host, "sha256sum </usr/sbin/mainstay-ring") != before, f"{host} still has the old release")
-        must(host, """for daemon in mainstay-ring mainstay-manager mainstay-node; do
+        expect(lab.run(host, "sha256sum </usr/sbin/mainstay-ring") != before, f"{host} still has the old release")
+        lab.run(host, """for daemon in mainstay-ring mainstay-manager mainstay-node; do
             cmp /usr/sbin/$daemon /proc/$(systemctl show --property=MainPID --value $daemon)/exe
         done""")
     Command("n2", "mainstay health").expect(0)

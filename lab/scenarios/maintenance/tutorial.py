@@ -1,14 +1,12 @@
 """The cluster of the first tutorial with ocf:mainstay:Address, and the proof that its service was not interrupted."""
 import time
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Iterator
 
-from chaos.hosts import TOOL
-from foresight.cluster import must
+from labkit import ROOT, expect, packaged
 
-from .cluster import ADDRESS, HOSTS, Command, expect, expect_whole, fencing_events, install, web_hosts
+from .cluster import ADDRESS, HOSTS, Command, expect_whole, fencing_events, install, lab, web_hosts
 
 HOME = "n2"
 SPARE = "n4"
@@ -23,14 +21,12 @@ requested_fencings: list[str] = []
 
 
 def set_up_tutorial(package: Path, package_of_spare: Path, has_watchdogs: bool) -> None:
-    with ThreadPoolExecutor() as pool:
-        list(pool.map(install, [*HOSTS, SPARE], [package] * len(HOSTS) + [package_of_spare]))
-    for host in HOSTS[1:]:
-        introduce(host)
-    watchdog = "" if has_watchdogs else "--without-watchdog"
-    must("n1", f"""
-        mainstay cluster setup my_cluster n1 n2 n3 --start --enable --wait {watchdog}
-        mainstay stonith create power fence_lab
+    install(HOSTS, package)
+    install([SPARE], package_of_spare)
+    packaged.invite(lab, HOSTS[1:])
+    packaged.set_up(lab, HOSTS, "--enable" if has_watchdogs else "--enable --without-watchdog")
+    packaged.add_fence_device(lab)
+    lab.run("n1", f"""
         mainstay resource defaults update resource-stickiness=100
         mainstay resource create WebVIP ocf:mainstay:Address ip={ADDRESS} cidr_netmask=24 \\
             op monitor interval=10s --group web
@@ -41,14 +37,8 @@ def set_up_tutorial(package: Path, package_of_spare: Path, has_watchdogs: bool) 
     expect_whole(HOSTS)
 
 
-def introduce(host: str) -> None:
-    must(host, "until ss -ltn | grep -q :2224; do sleep 0.2; done")
-    invitation = must(host, "mainstay host invite").splitlines()[-1]
-    must("n1", invitation)
-
-
 def _apache_process() -> str:
-    return must(HOME, "pgrep --oldest apache2").strip()
+    return lab.run(HOME, "pgrep --oldest apache2").strip()
 
 
 @contextmanager
@@ -56,15 +46,15 @@ def uninterrupted(name: str, cuts_client: bool = False) -> Iterator[None]:
     """Fails if the service is restarted, moved or unreachable during the block, or if a node is fenced unasked."""
     print(f"\n-- {name}", flush=True)
     process = _apache_process()
-    client = Command("sw", f"{TOOL.parent}/vipprobe.py {ADDRESS} --every 50 --timeout 2000")
+    client = Command("sw", f"{ROOT}/lab/vipprobe.py {ADDRESS} --every 50 --timeout 2000")
     try:
-        must("sw", "until pgrep -f 'python3 .*[v]ipprobe'; do sleep 0.1; done; sleep 1")
+        lab.run("sw", "until pgrep -f 'python3 .*[v]ipprobe'; do sleep 0.1; done; sleep 1")
         yield
         time.sleep(AFTERMATH_SECONDS)
-        must(HOME, "crm_resource --wait")
+        lab.run(HOME, "crm_resource --wait")
 
         # The client reports a gap only when that has ended.
-        must("sw", f"curl --noproxy '*' -sSfm 5 -o /dev/null {ADDRESS}; sleep 0.2")
+        lab.run("sw", f"curl --noproxy '*' -sSfm 5 -o /dev/null {ADDRESS}; sleep 0.2")
     finally:
         client.signal("TERM")
         seen = client.expect(0, "up ")
@@ -73,7 +63,7 @@ def uninterrupted(name: str, cuts_client: bool = False) -> Iterator[None]:
     expect(web_hosts() == [HOME], f"the address is on {web_hosts()}")
     resets = [line for line in fencing_events() if not line.endswith(" done")]
     expect(len(resets) == len(requested_fencings), f"the lab saw these resets: {resets}")
-    expect("fail-count-" not in must(HOME, "cibadmin --query --scope status"), "a resource has failed")
+    expect("fail-count-" not in lab.run(HOME, "cibadmin --query --scope status"), "a resource has failed")
     gaps = [float(line.split()[2]) for line in seen.splitlines() if line.startswith("down ")]
     allowed = TOLERATED_PAUSE_SECONDS if cuts_client else 0
     expect(all(gap < allowed for gap in gaps), f"the client saw gaps of {gaps} s")
