@@ -34,28 +34,17 @@ internal sealed class ParameterStore
 
     public ParameterMemory Memory { get; } = new();
 
-    /// <summary>Writes the file if anything changed since the last time: temporary file, then rename.</summary>
+    /// <summary>Writes the file if anything changed since the last time.</summary>
     public void SaveIfChanged()
     {
         if (_file is null || Memory.Revision == _savedRevision) return;
         _savedRevision = Memory.Revision;
         try
         {
-            var temporary = _file + ".new";
             if (Path.GetDirectoryName(_file) is { Length: > 0 } folder) Directory.CreateDirectory(folder);
             var all = Memory.Resources.ToDictionary(r => r.Key, r => r.Value.ToDictionary(StringComparer.Ordinal), StringComparer.Ordinal);
-            var options = new FileStreamOptions
-            {
-                Mode = FileMode.Create,
-                Access = FileAccess.Write,
-                UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-            };
-            using (var stream = new FileStream(temporary, options))
-            {
-                JsonSerializer.Serialize(stream, all, ParameterStoreJson.Default.DictionaryStringDictionaryStringString);
-            }
-
-            File.Move(temporary, _file, overwrite: true);
+            var content = JsonSerializer.SerializeToUtf8Bytes(all, ParameterStoreJson.Default.DictionaryStringDictionaryStringString);
+            DurableFile.Write(_file, content, FileWriteOptions.Unflushed with { Mode = FileWriteOptions.OwnerOnly });
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -93,9 +93,9 @@ public sealed class SecretFiles(string directory)
         DurableFile.CreateDirectory(directory, OwnerFolder);
         DurableFile.CreateDirectory(folder, OwnerFolder);
         var path = Path.Combine(folder, parameter);
-        Replace(path, value.TrimEnd(), time);
-        Replace(path + SignatureSuffix, Hash(value), time);
-        DurableFile.FlushDirectory(folder);
+        var options = new FileWriteOptions { Mode = OwnerFile, Modified = DateTimeOffset.FromUnixTimeSeconds(time) };
+        DurableFile.Write(path, Encoding.UTF8.GetBytes(value.TrimEnd()), options);
+        DurableFile.Write(path + SignatureSuffix, Encoding.UTF8.GetBytes(Hash(value)), options);
     }
 
     /// <summary>Deletes a secret, and its resource's folder with the last one.</summary>
@@ -155,21 +155,6 @@ public sealed class SecretFiles(string directory)
 
         resolved = result;
         return true;
-    }
-
-    private static void Replace(string path, string content, long time)
-    {
-        var temporary = path + TemporarySuffix;
-        File.Delete(temporary);
-        using (var file = new FileStream(
-            temporary, new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = OwnerFile }))
-        {
-            file.Write(Encoding.UTF8.GetBytes(content));
-            DurableFile.Flush(file);
-        }
-
-        File.SetLastWriteTimeUtc(temporary, DateTimeOffset.FromUnixTimeSeconds(time).UtcDateTime);
-        File.Move(temporary, path, overwrite: true);
     }
 }
 

@@ -35,15 +35,7 @@ public static class HostFile
         var target = Path.GetFullPath(path);
         if (File.Exists(target)) target = File.ResolveLinkTarget(target, returnFinalTarget: true)?.FullName ?? target;
         DurableFile.CreateDirectory(Path.GetDirectoryName(target)!);
-        try
-        {
-            DurableFile.Write(target, content, mode);
-        }
-        finally
-        {
-            File.Delete(target + ".tmp");
-        }
-
+        DurableFile.Write(path, content, mode);
         return true;
     });
 
@@ -73,7 +65,7 @@ public static class HostFile
 
     /// <summary>Puts on disk that a name was made, replaced or removed.</summary>
     /// <exception cref="IOException">It may not be on disk.</exception>
-    public static void FlushName(string path) =>
+    private static void FlushName(string path) =>
         DurableFile.FlushDirectory(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)))!);
 
     /// <summary>Changes a JSON file that the tool and the agent may both be at.</summary>

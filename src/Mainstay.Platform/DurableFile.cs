@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Text;
 using Microsoft.Win32.SafeHandles;
 
 namespace Mainstay.Platform;
@@ -20,26 +21,17 @@ public static partial class DurableFile
 
     /// <summary>Replaces the content. The file is for its owner alone unless a mode is given.</summary>
     /// <exception cref="IOException">The content may not be on disk; the old file is untouched.</exception>
-    public static void Write(string path, byte[] content, UnixFileMode? mode = null)
-    {
-        var temporary = path + ".tmp";
-        using (var file = new FileStream(
-            temporary,
-            new FileStreamOptions
-            {
-                Mode = FileMode.Create,
-                Access = FileAccess.Write,
-                UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-            }))
-        {
-            file.Write(content);
-            if (mode is { } given) File.SetUnixFileMode(file.SafeFileHandle, given);
-            Flush(file);
-        }
+    public static void Write(string path, byte[] content, UnixFileMode mode = FileWriteOptions.OwnerOnly) =>
+        Write(path, content, new FileWriteOptions { Mode = mode });
 
-        File.Move(temporary, path, overwrite: true);
-        FlushDirectory(Path.GetDirectoryName(path) ?? "/");
-    }
+    /// <summary>Replaces the content. The file keeps its owner and group, and a link stays a link.</summary>
+    /// <exception cref="IOException">The content may not be on disk.</exception>
+    public static void Write(string path, byte[] content, FileWriteOptions options) => FileReplacement.Run(path, content, options);
+
+    /// <summary>Replaces the text of a file that a user has named. It keeps its mode too.</summary>
+    /// <exception cref="IOException">The text may not be on disk.</exception>
+    public static void WriteUserFile(string path, string text) =>
+        Write(path, Encoding.UTF8.GetBytes(text), new FileWriteOptions { IsUserPath = true });
 
     /// <summary>Puts on disk what was written to a file. The flushes of .NET do not report a failure.</summary>
     /// <exception cref="IOException">The content may be lost. A second flush can succeed without it, so write it again.</exception>

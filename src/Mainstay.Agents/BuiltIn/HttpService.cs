@@ -42,9 +42,7 @@ public static class HttpService
         }
 
         var self = ProcessTable.Identify(Environment.ProcessId)?.ToString() ?? string.Empty;
-        var temporary = $"{options.StateFile}.{Environment.ProcessId}";
-        await File.WriteAllTextAsync(temporary, self + "\n", cancellationToken);
-        File.Move(temporary, options.StateFile, overwrite: true);
+        DurableFile.Write(options.StateFile, Encoding.UTF8.GetBytes(self + "\n"), FileWriteOptions.Unflushed);
         try
         {
             await AcceptAsync(listener, options, cancellationToken);

@@ -51,9 +51,8 @@ public sealed class FenceTimes(string stateDirectory)
                 ? [last.DurationMs, .. last.EarlierMs ?? []]
                 : [];
             runs[device] = run with { EarlierMs = [.. earlierMs.Take(EarlierRunsKept)] };
-            var temporary = _file + ".new";
-            File.WriteAllBytes(temporary, JsonSerializer.SerializeToUtf8Bytes(runs, FenceTimesJson.Default.DictionaryStringFenceRun));
-            File.Move(temporary, _file, overwrite: true);
+            var content = JsonSerializer.SerializeToUtf8Bytes(runs, FenceTimesJson.Default.DictionaryStringFenceRun);
+            DurableFile.Write(_file, content, FileWriteOptions.Unflushed);
         }
     }
 }

@@ -71,17 +71,7 @@ internal sealed class IncidentWriter(string stateDirectory, string incarnation)
         var entries = book.Entries.Concat(book.Entries.Where(entry => entry.Coverage is not null));
         var ownerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
         DurableFile.CreateDirectory(Path.GetDirectoryName(_path)!, ownerOnly);
-        try
-        {
-            DurableFile.Write(_path, IncidentFile.Encode(entries));
-        }
-        catch (IOException)
-        {
-            // Half a copy must not keep the last free blocks from the configuration.
-            File.Delete(_path + ".tmp");
-            throw;
-        }
-
+        DurableFile.Write(_path, IncidentFile.Encode(entries));
         _unwritten = null;
     }
 }

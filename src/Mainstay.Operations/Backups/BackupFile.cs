@@ -58,21 +58,21 @@ public sealed class BackupFile
     {
         RequireReplaceable(path);
         var file = Encrypted(path, backup, passphrase);
-        var partial = $"{path}.partial-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
+        var options = new FileWriteOptions
+        {
+            Mode = HostFile.Private,
+            Overwrites = overwrites,
+            IsUserPath = true,
+            Verify = written => Read(written).Open(passphrase),
+        };
         try
         {
-            HostFile.Write(partial, file._bytes);
-            Read(partial).Open(passphrase);
-            File.Move(partial, path, overwrites);
-            HostFile.FlushName(path);
+            DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+            DurableFile.Write(path, file._bytes, options);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             throw CommandFailure.Of("backup-not-written", $"cannot write '{path:file}': {error.Message:reason}");
-        }
-        finally
-        {
-            HostFile.Delete(partial);
         }
     }
 
@@ -132,7 +132,7 @@ public sealed class BackupFile
     private static void RequireReplaceable(string path)
     {
         if (!Path.Exists(path)) return;
-        if (new FileInfo(path).LinkTarget is null && HostProgram.Run("test", ["-f", path]).Code == 0) return;
+        if (new FileInfo(path).LinkTarget is null && FileStatus.Find(path) is { IsRegular: true }) return;
         throw CommandFailure.Of("backup-target-special", $"'{path:file}' is not a regular file: choose another name");
     }
 

@@ -37,7 +37,7 @@ public sealed class CibFileSource(OperationContext context, string file) : CibSo
         CibXml.BumpVersion(original, changed);
         try
         {
-            WholeFile.Write(file, CibXml.Print(changed));
+            DurableFile.WriteUserFile(file, CibXml.Print(changed));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -73,7 +73,7 @@ public sealed class CibFileSource(OperationContext context, string file) : CibSo
     {
         try
         {
-            WholeFile.Write(file, document.ToXml());
+            DurableFile.WriteUserFile(file, document.ToXml());
             return null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -150,7 +150,7 @@ public sealed class ShadowCopy
         try
         {
             Directory.CreateDirectory(ShadowCopies.Folder(_context));
-            File.WriteAllText(FilePath, document.ToXml());
+            DurableFile.WriteUserFile(FilePath, document.ToXml());
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

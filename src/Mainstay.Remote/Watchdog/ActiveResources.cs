@@ -1,3 +1,4 @@
+using System.Text;
 using Mainstay.Agents;
 
 namespace Mainstay.Remote.Watchdog;
@@ -45,7 +46,7 @@ internal sealed class ActiveResources(string file)
 
     private void Save()
     {
-        File.WriteAllLines(file + ".new", _active);
-        File.Move(file + ".new", file, overwrite: true);
+        var lines = string.Concat(_active.Select(resource => resource + "\n"));
+        DurableFile.Write(file, Encoding.UTF8.GetBytes(lines), FileWriteOptions.Unflushed);
     }
 }

@@ -42,7 +42,7 @@ internal static class TextCommands
         var text = TextEncoding.Of(shell.Context).MarkIfAmbiguous(Whole(shell, isXml, objects));
         if (args[^1] == InputFile.StandardInput) shell.Context.Out.Write(text);
         else if (File.Exists(args[^1]) && args[^1].StartsWith("/dev/", StringComparison.Ordinal)) File.WriteAllText(args[^1], text);
-        else WholeFile.Write(args[^1], text);
+        else DurableFile.WriteUserFile(args[^1], text);
     }
 
     /// <summary><c>load [xml] replace|update|push FILE|URL|-</c>.</summary>

@@ -77,7 +77,7 @@ internal sealed class StatusSimulation
             CrmEffect.Reads, Example: "show changed", Show, 0, 1),
         new("save", "FILE", "Write the configuration and the simulation's status to a CIB file",
             CrmEffect.Reads, Example: "save pretended.xml",
-            (shell, args) => WholeFile.Write(args[0], CibXml.Print(CibAfterEvents(shell))), 1, 1),
+            (shell, args) => DurableFile.WriteUserFile(args[0], CibXml.Print(CibAfterEvents(shell))), 1, 1),
         new("run", "[scores] [utilization]",
             "Show what the cluster would do after the simulated events"
             + "\n'scores' adds the placement scores, and 'utilization' adds the capacities of the nodes.",
