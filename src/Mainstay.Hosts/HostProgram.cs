@@ -9,6 +9,9 @@ namespace Mainstay.Hosts;
 /// <param name="Error">Standard error.</param>
 public sealed record HostProgram(int Code, string Output, string Error)
 {
+    // The usual program needs a second. The limit leaves room for a host that is badly overloaded.
+    private static readonly TimeSpan s_usualLimit = TimeSpan.FromMinutes(10);
+
     /// <summary>A program beside this one or in the search path; null where there is none.</summary>
     public static string? Find(string name) =>
         $"{AppContext.BaseDirectory}:{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin:/usr/bin:/bin"
@@ -30,19 +33,31 @@ public sealed record HostProgram(int Code, string Output, string Error)
         return start;
     }
 
-    /// <summary>Runs a program to its end.</summary>
+    /// <summary>Runs a program to its end. It is killed after ten minutes, unless the caller gives another limit.</summary>
+    /// <exception cref="HostException">It did not start or end. An exit code for that could be mistaken for its answer.</exception>
     public static HostProgram Run(
-        string name, IEnumerable<string> arguments, HostPaths? paths = null, string input = "", string? cibUser = null)
+        string name,
+        IEnumerable<string> arguments,
+        HostPaths? paths = null,
+        string input = "",
+        string? cibUser = null,
+        TimeSpan? limit = null,
+        CancellationToken? cancellation = null)
     {
+        var timeout = limit ?? s_usualLimit;
         try
         {
             var start = Prepare(name, arguments, paths);
             if (cibUser is not null) start.Environment["CIB_user"] = cibUser;
-            using var process = ChildLimits.Start(start);
-            var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-            using (process.StandardInput) process.StandardInput.Write(input);
-            process.WaitForExit();
-            return new HostProgram(process.ExitCode, output.Result, error.Result);
+            var exit = new ProcessRunner(start, timeout) { Input = input }.Run(cancellation ?? CancellationToken.None);
+            return new HostProgram(exit.ExitCode, exit.Output, exit.Error);
+        }
+        catch (TimeoutException)
+        {
+            throw new HostException(Message.Of(
+                "program-timed-out",
+                $"'{name:program}' was killed because it had not ended after {timeout.TotalSeconds:seconds} s: "
+                + $"check the load and the disks of this host"));
         }
         catch (Exception error) when (error is Win32Exception or IOException)
         {
@@ -52,8 +67,11 @@ public sealed record HostProgram(int Code, string Output, string Error)
     }
 
     /// <summary>The output of a program that has to succeed.</summary>
-    public static string Require(string name, params string[] arguments) =>
-        Run(name, arguments).OrFail($"'{name} {string.Join(' ', arguments)}'");
+    public static string Require(string name, params string[] arguments) => Require(s_usualLimit, name, arguments);
+
+    /// <summary>The same for a program that needs another time limit.</summary>
+    public static string Require(TimeSpan limit, string name, params string[] arguments) =>
+        Run(name, arguments, limit: limit).OrFail($"'{name} {string.Join(' ', arguments)}'");
 
     /// <summary>The output, or a failure in the program's words.</summary>
     public string OrFail(string what) => Code == 0 ? Output : throw new HostException(Message.Of(

@@ -70,7 +70,7 @@ public sealed partial class HostService(HostPaths paths, string name)
                 "service-not-installed", $"{name:service} is not installed as a service of this host"));
         }
 
-        if (IsUnit) HostProgram.Require("systemctl", "start", name);
+        if (IsUnit) RunJob("start");
         else Detach();
         if (!IsOwn || (Waiting.Until(s_startLimit, () => Listener() is not null || !IsRunning) && IsRunning)) return;
         var state = IsRunning
@@ -90,7 +90,7 @@ public sealed partial class HostService(HostPaths paths, string name)
     /// <summary>Ends it in order, and waits for that.</summary>
     public void Stop()
     {
-        if (IsUnit) HostProgram.Require("systemctl", "stop", name);
+        if (IsUnit) RunJob("stop");
         End(SigTerm);
     }
 
@@ -118,6 +118,9 @@ public sealed partial class HostService(HostPaths paths, string name)
     public string Log(int lines) => IsUnit
         ? HostProgram.Run("journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name]).Output
         : string.Join('\n', File.Exists(LogFile) ? File.ReadLines(LogFile).TakeLast(lines) : []);
+
+    // systemd applies the limits of the unit. A stop lasts as long as that of all resources, and a start may wait behind it.
+    private void RunJob(string verb) => HostProgram.Require(ProcessRunner.NoLimit, "systemctl", verb, name);
 
     // systemctl enables Debian's unit of booth, and then fails because of that unit's alias.
     private void SwitchUnit(bool isEnabled)

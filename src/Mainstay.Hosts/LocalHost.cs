@@ -140,12 +140,11 @@ public sealed class LocalHost(HostPaths paths)
     /// <summary>Runs one of Mainstay's tools on this host.</summary>
     public HostProgram Tool(params string[] words) => HostProgram.Run("mainstay", words, paths);
 
-    /// <summary>Runs a tool, and kills it after a time. A call that is repeated would otherwise pile up.</summary>
-    public HostProgram ToolWithin(TimeSpan timeout, params string[] words)
-    {
-        var tool = HostProgram.Find("mainstay") ?? "mainstay";
-        return HostProgram.Run("timeout", ["--verbose", "--signal=KILL", $"{timeout.TotalSeconds}", tool, .. words], paths);
-    }
+    /// <summary>Runs a tool that needs another time limit than the usual one.</summary>
+    public HostProgram ToolWithin(TimeSpan timeout, params string[] words) => HostProgram.Run("mainstay", words, paths, limit: timeout);
+
+    /// <summary>Runs a command on behalf of a user. It may take as long as it would in that user's shell.</summary>
+    public HostProgram ToolWithoutLimit(params string[] words) => ToolWithin(ProcessRunner.NoLimit, words);
 
     /// <summary>
     /// Runs a tool that reads or changes the CIB as the caller, so that the manager applies the ACLs. It must start no

@@ -94,7 +94,7 @@ internal sealed class WebProcess : IDisposable
 
         try
         {
-            _process = Process.Start(start)!;
+            _process = ProcessRunner.StartWithoutLimit(start, isPartOfDaemon: true);
             _ready = _process.StandardOutput.ReadLineAsync();
         }
         catch (Win32Exception error)

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Runtime.InteropServices;
 
 namespace Mainstay.Platform;
@@ -23,10 +22,6 @@ public static partial class ChildLimits
     private static readonly Lock s_gate = new();
     private static byte[]? s_ownScore;
     private static int s_scoreFile = -1;
-
-    /// <summary>Starts a program with the limit that this process was started with.</summary>
-    public static Process Start(ProcessStartInfo start) =>
-        Spawn(DescriptorLimit.Inherited ?? long.MaxValue, () => Process.Start(start)!, process => process.Id);
 
     /// <summary>Starts a program in the caller's way.</summary>
     /// <param name="openFiles">The child's soft limit of open files.</param>

@@ -25,7 +25,8 @@ internal static class HeuristicsRun
         {
             try
             {
-                return ChildLimits.Start(start);
+                // The caller applies the limit of the round, and still counts a program that has ended just then.
+                return ProcessRunner.StartWithoutLimit(start);
             }
             catch (Win32Exception error) when (error.NativeErrorCode is NoProcess or NoMemory or NoFileInSystem or NoFile)
             {

@@ -14,7 +14,7 @@ internal sealed class AdministrationCalls(LocalHost host)
     [
         Changing("mainstay_run", Full, call =>
         {
-            var result = HostProgram.Run("sh", ["-c", call.Required("command")], host.Paths);
+            var result = HostProgram.Run("sh", ["-c", call.Required("command")], host.Paths, limit: ProcessRunner.NoLimit);
             return new JsonObject { ["stdout"] = result.Output, ["stderr"] = result.Error, ["code"] = result.Code };
         }),
         Changing("mainstay_put_path", Full, CallTable.Doing(call => HostFile.Write(
@@ -25,7 +25,7 @@ internal sealed class AdministrationCalls(LocalHost host)
         Reading("mainstay_get_path", Full, call =>
             Convert.ToBase64String(HostFile.Read(PathOf(call)) ?? throw new HostException(Message.Of(
                 "host-file-absent", $"there is no {PathOf(call):file}")))),
-        Reading("mainstay_get_report", Full, call => host.Tool(
+        Reading("mainstay_get_report", Full, call => host.ToolWithoutLimit(
         [
             "report", "--local", "--from=" + call.Required("from"), "--to=" + call.Required("to"),
             .. call["secrets"] is null ? [] : new[] { "--show-secrets" }, "-",

@@ -62,7 +62,7 @@ public static class RelayedCommands
         }
 
         call.Demand(needed);
-        var result = host.Tool(["pcs", .. options, "--", .. words]);
+        var result = host.ToolWithoutLimit(["pcs", .. options, "--", .. words]);
         var data = new JsonObject { ["stdout"] = result.Output, ["stderr"] = result.Error, ["code"] = result.Code };
         return new JsonObject { ["status"] = "ok", ["data"] = data };
     }

@@ -41,7 +41,7 @@ internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
 
         JsonNode Serve(HostCall call)
         {
-            if (call["all"] == "1") host.Tool("cluster", verb, "--all", "--yes").OrFail($"cluster {verb} --all");
+            if (call["all"] == "1") host.ToolWithoutLimit("cluster", verb, "--all", "--yes").OrFail($"cluster {verb} --all");
             else here(call);
             return answer(call);
         }

@@ -16,6 +16,9 @@ internal sealed class TrialWatch(ManagerLoop loop, string socketPath, ILogger lo
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_pauseAfterFailure = TimeSpan.FromSeconds(30);
 
+    // The rollback of each trial may wait half an hour for its resources to stop.
+    private static readonly TimeSpan s_rollbackLimit = TimeSpan.FromHours(2);
+
     /// <summary>Watches until the manager ends.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -48,12 +51,17 @@ internal sealed class TrialWatch(ManagerLoop loop, string socketPath, ILogger lo
         foreach (var name in new[] { "CIB_file", "CIB_shadow", "CIB_user" }) start.Environment.Remove(name);
         try
         {
-            using var process = ChildLimits.Start(start);
-            var reports = await process.StandardError.ReadToEndAsync(stopping).ConfigureAwait(false);
-            await process.WaitForExitAsync(stopping).ConfigureAwait(false);
-            if (process.ExitCode != 0) logger.Broken("trial", reports.Trim());
-            else if (reports.Length > 0) logger.Degraded("trial", reports.Trim());
-            return process.ExitCode == 0;
+            // A rollback that has begun is not killed when the manager ends.
+            var rollback = new ProcessRunner(start, s_rollbackLimit).RunAsync(CancellationToken.None);
+            var exit = await rollback.WaitAsync(stopping).ConfigureAwait(false);
+            if (exit.ExitCode != 0) logger.Broken("trial", exit.Error.Trim());
+            else if (exit.Error.Length > 0) logger.Degraded("trial", exit.Error.Trim());
+            return exit.ExitCode == 0;
+        }
+        catch (TimeoutException)
+        {
+            logger.Broken("trial", $"the rollback was killed after {s_rollbackLimit.TotalMinutes} minutes, and will be repeated");
+            return false;
         }
         catch (Exception error) when (error is Win32Exception or IOException)
         {

@@ -49,7 +49,8 @@ internal sealed class LinuxWatchdogHost(WatchdogFiles files) : IWatchdogHost
         string[] folders = ["--run-dir", files.RunDirectory, "--state-dir", files.StateDirectory];
         try
         {
-            using var shell = Process.Start("/bin/sh", ["-c", Script, "sh", program, .. folders, .. options]);
+            var start = new ProcessStartInfo("/bin/sh", ["-c", Script, "sh", program, .. folders, .. options]);
+            using var shell = ProcessRunner.StartWithoutLimit(start, isPartOfDaemon: true);
         }
         catch (Win32Exception exception)
         {

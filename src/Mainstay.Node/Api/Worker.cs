@@ -14,7 +14,7 @@ internal sealed class Worker : IDisposable
     public Worker(ProcessStartInfo start, WorkOrder order)
     {
         start.RedirectStandardError = false;
-        _process = ChildLimits.Start(start);
+        _process = ProcessRunner.StartWithoutLimit(start);
         Send(ContractJson.Write(order));
     }
 

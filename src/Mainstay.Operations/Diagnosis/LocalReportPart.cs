@@ -114,7 +114,7 @@ internal sealed class LocalReportPart(HostSession session, ReportScope scope)
     {
         var from = MomentText.Print(scope.From);
         var to = MomentText.Print(scope.To);
-        var replay = _host.Tool("replay", Path.GetFullPath(RecordingFolder), "--json", "--from", from, "--to", to);
+        var replay = _host.ToolWithoutLimit("replay", Path.GetFullPath(RecordingFolder), "--json", "--from", from, "--to", to);
         _texts.Add((ReportArchive.Steps, replay.Output));
     }
 }

@@ -7,6 +7,9 @@ public static class SbdProgram
     public static readonly string[] Timeouts =
         ["watchdog-timeout", "allocate-timeout", "loop-timeout", "msgwait-timeout"];
 
+    // sbd waits for the msgwait timeout of the disk, which is several minutes with multipath storage.
+    private static readonly TimeSpan s_messageLimit = TimeSpan.FromHours(1);
+
     /// <summary>Formats shared disks, which destroys their content.</summary>
     public static string Format(IEnumerable<string> disks, IEnumerable<KeyValuePair<string, string>> timeouts)
     {
@@ -18,7 +21,7 @@ public static class SbdProgram
 
     /// <summary>Writes a message into a node's slot on a disk.</summary>
     public static string SendMessage(string disk, string node, string message) =>
-        Run("-d", disk, "message", node, message);
+        HostProgram.Require(s_messageLimit, "sbd", "-d", disk, "message", node, message);
 
     /// <summary>Lists the slots of a disk with their messages.</summary>
     public static string ListMessages(string disk) => Run("-d", disk, "list");

@@ -29,7 +29,9 @@ internal sealed class NodeShell(TakeoverRequest request, CancellationToken cance
         string[] arguments = node == Environment.MachineName
             ? ["-c", line]
             : ["-c", $"exec {request.RemoteShell ?? Ssh} \"$@\"", "sh", node, line];
-        return Process.Start(HostProgram.Prepare("sh", arguments, paths: null))!;
+
+        // Await ends only the shell at the limit. The runner would kill its descendants too, such as the package manager.
+        return ProcessRunner.StartWithoutLimit(HostProgram.Prepare("sh", arguments, paths: null));
     }
 
     /// <summary>Runs a script that changes nothing, and returns its output.</summary>

@@ -12,11 +12,11 @@ internal static class OutsidePrograms
     {
         using var folder = new ScratchFolder();
         var file = folder.Write("edit." + extension, text);
-        using var editor = Process.Start("/bin/sh", ["-c", shell.Settings["editor"] + " \"$1\"", "sh", file]);
-        editor.WaitForExit();
-        return editor.ExitCode == 0 ? InputFile.Read(file) : throw CommandFailure.Of(
+        var editor = new ProcessStartInfo("/bin/sh", ["-c", shell.Settings["editor"] + " \"$1\"", "sh", file]);
+        var status = ProcessRunner.RunInteractive(editor);
+        return status == 0 ? InputFile.Read(file) : throw CommandFailure.Of(
             "crm-editor-failed",
-            $"the editor '{shell.Settings["editor"]:editor}' has ended with {editor.ExitCode:status}, and nothing "
+            $"the editor '{shell.Settings["editor"]:editor}' has ended with {status:status}, and nothing "
             + $"is changed; 'options editor' names another");
     }
 
@@ -28,7 +28,7 @@ internal static class OutsidePrograms
 
         // The output goes through a file, because a pipe's reader would replace bytes that are not UTF-8.
         var output = folder.Write("output", []);
-        HostProgram.Run("sh", ["-c", $"exec <\"$1\" >\"$2\"; {command}", "sh", input, output])
+        HostProgram.Run("sh", ["-c", $"exec <\"$1\" >\"$2\"; {command}", "sh", input, output], limit: ProcessRunner.NoLimit)
             .OrFail($"the filter '{command}'");
         return InputFile.Read(output);
     }
@@ -39,8 +39,7 @@ internal static class OutsidePrograms
         if (pager.Split(' ')[0] is not [_, ..] program || !(File.Exists(program) || HostProgram.Find(program) is not null)) return false;
         using var folder = new ScratchFolder();
         var file = folder.Write("text", Encoding.UTF8.GetBytes(text));
-        using var process = Process.Start("/bin/sh", ["-c", $"LESS=${{LESS-FRX}} {pager} <\"$1\"", "sh", file]);
-        process.WaitForExit();
+        ProcessRunner.RunInteractive(new ProcessStartInfo("/bin/sh", ["-c", $"LESS=${{LESS-FRX}} {pager} <\"$1\"", "sh", file]));
         return true;
     }
 }

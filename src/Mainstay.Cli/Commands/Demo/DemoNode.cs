@@ -93,7 +93,7 @@ internal sealed class DemoNode(DemoLayout layout, DemoNodePlace place, string pr
         (start.Environment["PCSD_BIND_ADDR"], start.Environment["PCSD_PORT"]) = (Place.Address, $"{layout.AgentPort}");
         start.Environment["MAINSTAY_DEMO_NODE"] = Place.Folder;
         start.Environment["MAINSTAY_COMMAND"] = Path.Combine(programs, "mainstay");
-        _children.Add(Process.Start(start)!);
+        _children.Add(ProcessRunner.StartWithoutLimit(start));
     }
 
     private static void Delete(string entry)

@@ -14,7 +14,7 @@ public sealed record SbdInspectionResult(
 /// <summary>Inspects what sbd and DLM need on this host.</summary>
 internal static class SharedStorageInspector
 {
-    private const string DiskLimitSeconds = "5";
+    private const int DiskLimitSeconds = 5;
 
     /// <summary>Returns null if the cluster does not fence through sbd's disks.</summary>
     public static SbdInspectionResult? InspectSbd(LocalHost host, ClusterFacts cluster)
@@ -41,6 +41,15 @@ internal static class SharedStorageInspector
         return !HostProgram.Require("ldconfig", "--print-cache").Contains("libstonithd.so.", StringComparison.Ordinal);
     }
 
-    private static bool IsReadable(string disk) =>
-        HostProgram.Run("timeout", ["--signal=KILL", DiskLimitSeconds, HostProgram.Find("sbd") ?? "sbd", "-d", disk, "dump"]).Code == 0;
+    private static bool IsReadable(string disk)
+    {
+        try
+        {
+            return HostProgram.Run("sbd", ["-d", disk, "dump"], limit: TimeSpan.FromSeconds(DiskLimitSeconds)).Code == 0;
+        }
+        catch (HostException)
+        {
+            return false;
+        }
+    }
 }

@@ -152,9 +152,7 @@ internal sealed class ShadowCommand(ToolContext context, GivenOptions options, N
         {
             var start = new ProcessStartInfo(program, arguments) { UseShellExecute = false };
             start.Environment["CIB_shadow"] = shadowName;
-            using var process = Process.Start(start);
-            process?.WaitForExit();
-            return process?.ExitCode ?? NativeExit.Error;
+            return ProcessRunner.RunInteractive(start);
         }
         catch (Win32Exception error)
         {

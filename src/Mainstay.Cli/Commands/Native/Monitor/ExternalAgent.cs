@@ -155,8 +155,9 @@ internal sealed class ExternalAgent
         foreach (var (name, value) in variables) start.Environment["CRM_notify_" + name] = value;
         try
         {
-            using var process = Process.Start(start);
-            if (process is not null) await process.WaitForExitAsync(_context.Cancellation);
+            // The program is the user's own, and may finish its work after crm_mon has ended.
+            using var process = ProcessRunner.StartWithoutLimit(start);
+            await process.WaitForExitAsync(_context.Cancellation);
         }
         catch (Win32Exception exception)
         {

@@ -89,9 +89,9 @@ internal static class MonitorDaemon
             UseShellExecute = false,
         };
         start.Environment[BackgroundVariable] = "1";
-        using var shell = Process.Start(start);
-        var answer = shell?.StandardOutput.ReadLine();
-        shell?.WaitForExit();
+        using var shell = ProcessRunner.StartWithoutLimit(start);
+        var answer = shell.StandardOutput.ReadLine();
+        shell.WaitForExit();
         return int.TryParse(answer, CultureInfo.InvariantCulture, out var pid)
             ? pid
             : throw CommandFailure.Of(

@@ -106,7 +106,7 @@ internal static class ClusterCib
         var file = Path.GetTempFileName();
         Get(session, [file, .. args]);
         var before = InputFile.Read(file);
-        using (var process = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", editor + " \"$1\"", "sh", file]))!) process.WaitForExit();
+        ProcessRunner.RunInteractive(new ProcessStartInfo("/bin/sh", ["-c", editor + " \"$1\"", "sh", file]));
         try
         {
             if (InputFile.Read(file).AsSpan().SequenceEqual(before))

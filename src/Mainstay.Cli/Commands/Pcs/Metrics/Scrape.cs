@@ -20,7 +20,12 @@ internal sealed class Scrape(PcsSession session)
     /// <summary>Prints the values; the reasons of failures go to standard error.</summary>
     public int Run()
     {
-        var readings = Task.WhenAll(Sources().Select(source => ReadAsync(source.Name, source.Collect))).GetAwaiter().GetResult();
+        using var end = new CancellationTokenSource();
+        var reading = Sources(end.Token).Select(source => ReadAsync(source.Name, source.Collect));
+        var readings = Task.WhenAll(reading).GetAwaiter().GetResult();
+
+        // Otherwise every scrape would leave one more program that hangs.
+        end.Cancel();
         var own = new MetricSet();
         own.Family(MetricCatalog.BuildInfo)
             .Add(1, session.Paths.Name, ProductVersion.Text);
@@ -40,11 +45,10 @@ internal sealed class Scrape(PcsSession session)
         return 0;
     }
 
-    // Or every scrape would leave one more that hangs.
-    private static HostProgram Limited(string program, params string[] words) =>
-        HostProgram.Run("timeout", ["--signal=KILL", $"{s_limit.TotalSeconds + 1}", HostProgram.Find(program) ?? program, .. words]);
+    private static HostProgram Limited(string program, string[] words, CancellationToken end) =>
+        HostProgram.Run(program, words, limit: s_limit, cancellation: end);
 
-    private IEnumerable<(string Name, Action<MetricSet> Collect)> Sources()
+    private IEnumerable<(string Name, Action<MetricSet> Collect)> Sources(CancellationToken end)
     {
         yield return ("pacemaker", set =>
             ResourceMetrics.Collect(set, SnapshotSource.Read(_context, session.Options.CibFile, _context.Now, withConstraints: false),
@@ -54,8 +58,8 @@ internal sealed class Scrape(PcsSession session)
         yield return ("health", set => HealthMetrics.Collect(set, ClusterHealth.Read(_context)));
         yield return ("corosync", set =>
             RingMetrics.CollectAsync(set, LocalRing.SocketPath(_context, null), _context.Cancellation).GetAwaiter().GetResult());
-        if (File.Exists(session.Paths.SbdConf) && HostProgram.Find("sbd") is not null) yield return ("sbd", AddSbd);
-        if (HostProgram.Find("drbdsetup") is not null) yield return ("drbd", AddDrbd);
+        if (File.Exists(session.Paths.SbdConf) && HostProgram.Find("sbd") is not null) yield return ("sbd", set => AddSbd(set, end));
+        if (HostProgram.Find("drbdsetup") is not null) yield return ("drbd", set => AddDrbd(set, end));
     }
 
     private async Task<(string Name, MetricSet Values, string? Problem, TimeSpan Took)> ReadAsync(string name, Action<MetricSet> collect)
@@ -85,7 +89,7 @@ internal sealed class Scrape(PcsSession session)
         set.Family(MetricCatalog.PendingActions).Add(status.Transition.PendingActions.Count);
     }
 
-    private void AddSbd(MetricSet set)
+    private void AddSbd(MetricSet set, CancellationToken end)
     {
         var disks = AgentSettings.Assignments(HostFile.ReadText(session.Paths.SbdConf) ?? "")
             .LastOrDefault(pair => pair.Key == "SBD_DEVICE").Value ?? "";
@@ -93,14 +97,14 @@ internal sealed class Scrape(PcsSession session)
         // At once: a dead disk takes its time.
         StorageMetrics.AddSbd(set, Peers.All(
             disks.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
-            disk => (disk, Limited("sbd", "-d", disk, "dump"))));
+            disk => (disk, Limited("sbd", ["-d", disk, "dump"], end))));
     }
 
-    private static void AddDrbd(MetricSet set)
+    private static void AddDrbd(MetricSet set, CancellationToken end)
     {
         var marks = new DirectoryInfo("/var/run/drbd/splitbrain");
         StorageMetrics.AddDrbd(
-            set, JsonReading.Parse(Limited("drbdsetup", "status", "--json").OrFail("drbdsetup"), "the status of DRBD"),
+            set, JsonReading.Parse(Limited("drbdsetup", ["status", "--json"], end).OrFail("drbdsetup"), "the status of DRBD"),
             marks.Exists ? marks.GetFiles().Select(file => file.Name).Order(StringComparer.Ordinal) : []);
     }
 }

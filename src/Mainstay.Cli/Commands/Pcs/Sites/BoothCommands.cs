@@ -129,7 +129,8 @@ internal static class BoothCommands
             [_, var named] => named,
             _ => throw new UsageFailure(),
         };
-        HostProgram.Require("booth", session.Options.Words[2], "-c", BoothFiles.Chosen(session).Conf, "-s", site
+        // booth may wait until the ticket has expired at a site that it cannot reach.
+        HostProgram.Require(ProcessRunner.NoLimit, "booth", session.Options.Words[2], "-c", BoothFiles.Chosen(session).Conf, "-s", site
             ?? throw new UsageFailure(Message.Of("booth-site-missing", "name the site")), args[0]);
         return 0;
     }
