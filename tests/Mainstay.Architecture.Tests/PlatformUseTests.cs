@@ -1,0 +1,27 @@
+using System.Text.RegularExpressions;
+
+namespace Mainstay.Architecture.Tests;
+
+/// <summary>docs/internals/architecture.md, "Files, processes and waits".</summary>
+public sealed class PlatformUseTests
+{
+    [Fact]
+    public void Programs_are_started_by_ProcessRunner() =>
+        Assert.Equal(["ProcessRunner"], FilesWith(@"\bProcess\.Start\b|\bStartInfo\b|(Run|Require)\(""timeout"""));
+
+    /// <summary>The other three files set a file aside under another name.</summary>
+    [Fact]
+    public void Files_are_replaced_by_DurableFile() =>
+        Assert.Equal(["ConfigurationStore", "FileReplacement", "ForkBook", "HostFile"], FilesWith(@"\bFile\.(Move|Replace)\(|Point = ""rename"));
+
+    /// <summary>The watchdog's pauses must depend on nothing else, and ThreadReserve only starts the timer's thread.</summary>
+    [Fact]
+    public void Threads_wait_through_Waiter() => Assert.Equal(
+        ["HostReset", "LinuxWatchdogHost", "ThreadReserve", "Waiter"],
+        FilesWith(@"Thread\.Sleep\(|WaitHandle\.WaitOne\(|SpinUntil\(|Task\.Delay\([^;]*\.(Wait|GetResult)\("));
+
+    private static IEnumerable<string> FilesWith(string pattern) => SourceTree.Sources("src")
+        .Where(file => Regex.IsMatch(string.Join('\n', SourceTree.Lines(file)), pattern))
+        .Select(file => Path.GetFileNameWithoutExtension(file))
+        .Order(StringComparer.Ordinal);
+}
