@@ -84,7 +84,7 @@ public static class HostFile
     public static IDisposable Lock(string path, TimeSpan? timeout = null)
     {
         IDisposable? held = null;
-        Waiting.Until(timeout ?? s_lockLimit, () => (held = TryLock(path)) is not null);
+        Waiter.Uninterrupted.Until(timeout ?? s_lockLimit, () => (held = TryLock(path)) is not null);
         return held ?? throw new HostException(Message.Of(
             "host-file-locked", $"'{path:file}' is being changed by another process: try again"));
     }

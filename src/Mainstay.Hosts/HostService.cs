@@ -72,7 +72,7 @@ public sealed partial class HostService(HostPaths paths, string name)
 
         if (IsUnit) RunJob("start");
         else Detach();
-        if (!IsOwn || (Waiting.Until(s_startLimit, () => Listener() is not null || !IsRunning) && IsRunning)) return;
+        if (!IsOwn || (Waiter.Uninterrupted.Until(s_startLimit, () => Listener() is not null || !IsRunning) && IsRunning)) return;
         var state = IsRunning
             ? Message.Of("service-state-silent", "does not answer")
             : Message.Of("service-state-ended", "has ended");
@@ -84,7 +84,7 @@ public sealed partial class HostService(HostPaths paths, string name)
     /// <summary>Waits a while for a daemon that systemd is starting again after a crash.</summary>
     public void AwaitRestart()
     {
-        if (IsUnit) Waiting.Until(s_restartLimit, () => IsAnswering || IsUnitDown());
+        if (IsUnit) Waiter.Uninterrupted.Until(s_restartLimit, () => IsAnswering || IsUnitDown());
     }
 
     /// <summary>Ends it in order, and waits for that.</summary>
@@ -163,7 +163,7 @@ public sealed partial class HostService(HostPaths paths, string name)
                 "service-stop-denied", $"{name:service} (pid {pid:pid}) cannot be stopped by this user"));
         }
 
-        if (!Waiting.Until(s_stopLimit, () => !IsDaemon(pid)))
+        if (!Waiter.Uninterrupted.Until(s_stopLimit, () => !IsDaemon(pid)))
         {
             throw new HostException(Message.Of(
                 "service-stop-timed-out",

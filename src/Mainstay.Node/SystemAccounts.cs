@@ -96,7 +96,7 @@ internal sealed unsafe partial class SystemAccounts : IAccounts
             return new AccountVerdict(AccountState.Unknown, error.Detail);
         }
 
-        Thread.Sleep(delay);
+        Waiter.Uninterrupted.Pause(delay);
         return verdict;
     }
 

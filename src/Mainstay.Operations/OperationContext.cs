@@ -42,6 +42,9 @@ public abstract class OperationContext
     /// <summary>The time by <see cref="Clock"/>, in the local zone.</summary>
     public DateTimeOffset Now => Clock.GetLocalNow();
 
+    /// <summary>Waits by <see cref="Clock"/> until the caller gives up.</summary>
+    public Waiter Waiter => new(Clock, Cancellation);
+
     /// <summary>Passes a report to the caller.</summary>
     public abstract void Emit(Report report);
 

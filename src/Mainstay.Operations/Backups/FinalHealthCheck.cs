@@ -38,7 +38,7 @@ internal static class FinalHealthCheck
     private static HealthReport AwaitSettled(OperationContext context, TimeSpan grace, TimeSpan limit)
     {
         HealthReport? health = null;
-        Waiting.Until(grace, () =>
+        Waiter.Uninterrupted.Until(grace, () =>
         {
             ClusterSettling.Wait(context, limit);
             health = ClusterHealth.Check(context);

@@ -150,7 +150,7 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         peers.Tell([node], HostCall.Of("mainstay_start_ring"));
         var patience = 3 * ClusterJoin.MergeTime(ring);
         var timeout = limit < patience ? limit : patience;
-        Waiting.Until(timeout, () => IsInRing() || session.Context.Cancellation.IsCancellationRequested);
+        session.Context.Waiter.Until(timeout, IsInRing);
         if (IsInRing()) return;
 
         // A manager that ran before this command may have services, so it is left alone.

@@ -38,7 +38,7 @@ internal sealed class NodeSteps(ApiSession session, IReadOnlyList<CheckedStep> s
                 $"this node had no quorum, and the task has not started {Message.Join(ListStyle.And, absent):nodes}");
         }
 
-        Waiting.Until(s_joinLimit, () =>
+        Waiter.Uninterrupted.Until(s_joinLimit, () =>
         {
             var state = TryReadState();
             late.RemoveAll(node => HasJoined(state, node));

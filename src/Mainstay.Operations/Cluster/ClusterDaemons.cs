@@ -42,7 +42,7 @@ public sealed class ClusterDaemons(HostSession session)
         if (wait is { } limit) AwaitMembership(Succeeded(answers), limit);
 
         // A missing login is no failure if the node turns out to run already.
-        Waiting.Until(s_joinLimit, () =>
+        Waiter.Uninterrupted.Until(s_joinLimit, () =>
         {
             var lacksLogin = answers.Exists(answer => answer.Failure?.Layer == HostLayer.Login);
             var status = lacksLogin ? session.Peers.Local.Status() : null;
@@ -201,10 +201,10 @@ public sealed class ClusterDaemons(HostSession session)
             "waiting-for-nodes", $"Waiting for node(s) to start: {OptionNames.Quoted(nodes):nodes}..."));
         var clock = Stopwatch.StartNew();
         var late = nodes;
-        Waiting.Until(limit, () =>
+        session.Context.Waiter.Until(limit, () =>
         {
             late = FindLate(nodes);
-            return late.Count == 0 || session.Context.Cancellation.IsCancellationRequested;
+            return late.Count == 0;
         });
         if (late.Count > 0)
         {
@@ -220,7 +220,7 @@ public sealed class ClusterDaemons(HostSession session)
         }
 
         // The next command may name a new node. Where its entry cannot be written, the node has started all the same.
-        Waiting.Until(s_joinLimit, () => !AskStates(nodes).Exists(state => state.Value.IsTrueAt("awaits_entry")));
+        Waiter.Uninterrupted.Until(s_joinLimit, () => !AskStates(nodes).Exists(state => state.Value.IsTrueAt("awaits_entry")));
         foreach (var name in nodes) session.Emit(Report.Info("node-started", $"{name:node}: Cluster started"));
     }
 

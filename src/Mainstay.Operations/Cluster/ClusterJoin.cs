@@ -31,9 +31,9 @@ public sealed class ClusterJoin(HostSession session, CorosyncConf conf, List<str
 
         // A host that is off would hold the command up for the whole time of a connection attempt.
         var asking = unseen.ConvertAll(AskLater);
-        Waiting.Until(shortWait, () => asking.TrueForAll(HasAnswered) || (SeesMajority() && HasQuorum()));
+        Waiter.Uninterrupted.Until(shortWait, () => asking.TrueForAll(HasAnswered) || (SeesMajority() && HasQuorum()));
         AwaitRunning(Online(asking.Where(HasAnswered).Select(task => task.Result)), limit);
-        if (SeesMajority()) Waiting.Until(shortWait, HasQuorum);
+        if (SeesMajority()) Waiter.Uninterrupted.Until(shortWait, HasQuorum);
         if (!HasQuorum())
         {
             session.Emit(Report.Warning(
@@ -49,11 +49,11 @@ public sealed class ClusterJoin(HostSession session, CorosyncConf conf, List<str
 
     private void AwaitRunning(List<string> running, TimeSpan limit)
     {
-        Waiting.Until(limit, () =>
+        session.Context.Waiter.Until(limit, () =>
         {
             // A member that stops meanwhile is not waited for.
             running = Online(Peers.Each(running.Intersect(Unseen(), StringComparer.Ordinal), Ask));
-            return running.Count == 0 || session.Context.Cancellation.IsCancellationRequested;
+            return running.Count == 0;
         });
         if (running.Count == 0) return;
         throw CommandFailure.Of(

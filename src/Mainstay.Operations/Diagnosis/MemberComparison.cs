@@ -52,11 +52,11 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
     private List<PeerAnswer<QuorumReport?>> AwaitOneRing()
     {
         List<PeerAnswer<QuorumReport?>> rings = [];
-        Waiting.Until(ClusterJoin.MergeTime(conf), () =>
+        session.Context.Waiter.Until(ClusterJoin.MergeTime(conf), () =>
         {
             rings = Peers.Each(_running, name => QuorumReport.Ask(session.Peers, name));
             var isWhole = rings.TrueForAll(ring => MissingFrom(ring.Value).Count == 0 && !LacksDeviceVote(ring.Value));
-            return isWhole || session.Context.Cancellation.IsCancellationRequested;
+            return isWhole;
         });
         return rings;
     }

@@ -159,7 +159,7 @@ public sealed class FailoverGoal(OperationContext context, HostSession session)
     private FailoverEstimate AwaitReload(long goalMs, long pauseMs)
     {
         HostSurvey survey = null!;
-        var isInForce = Waiting.Until(s_reloadLimit, () =>
+        var isInForce = Waiter.Uninterrupted.Until(s_reloadLimit, () =>
         {
             survey = Survey(DeviceCheckScope.None);
             return survey.Timings.TrueForAll(host => host.GoalMs == goalMs && host.Timers.PauseMs == pauseMs);

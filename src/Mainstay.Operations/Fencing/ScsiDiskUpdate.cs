@@ -103,7 +103,7 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
     /// <summary>Returns why the nodes were not unfenced with these disks, or null.</summary>
     private Message? SwitchTo(IReadOnlyList<string> disks, bool isRollback)
     {
-        var cancellation = isRollback ? CancellationToken.None : context.Cancellation;
+        var waiter = isRollback ? _context.Waiter : context.Waiter;
         var earlierFailures = UnfencingFailures().ConvertAll(entry => entry.Id);
         Edit(cib =>
         {
@@ -113,7 +113,7 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
         ProbeDevice();
 
         var began = _context.Clock.GetTimestamp();
-        while (!cancellation.IsCancellationRequested)
+        while (!waiter.Cancellation.IsCancellationRequested)
         {
             var isSettled = ClusterSettling.TryWait(_context, s_lookPeriod);
             var obstacle = isSettled ? FindPlannedActions() : Busy();
@@ -127,7 +127,7 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
             if (_context.Clock.GetElapsedTime(began) >= s_unfencingLimit) return failure ?? obstacle;
             if (!isSettled) continue;
             ProbeDevice();
-            cancellation.WaitHandle.WaitOne(s_lookPeriod);
+            waiter.Pause(s_lookPeriod);
         }
 
         return Message.Of("command-interrupted", "interrupted");

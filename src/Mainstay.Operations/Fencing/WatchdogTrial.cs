@@ -100,7 +100,7 @@ public sealed class WatchdogTrial(HostSession session, string node)
     {
         var began = session.Context.Clock.GetTimestamp();
         var hasReportedSilence = false;
-        while (session.Context.Clock.GetElapsedTime(began) < limit && !session.Context.Cancellation.WaitHandle.WaitOne(s_pollPeriod))
+        while (session.Context.Clock.GetElapsedTime(began) < limit && session.Context.Waiter.Pause(s_pollPeriod))
         {
             var answer = Peers.Try(node, host => HostWatchdogs.Ask(session, host));
             var test = answer.Value?.LastTest;

@@ -56,7 +56,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
         change.Commit();
         CallAll(change, "qdevice_client_enable", "qdevice_client_start");
         if (!answers) return;
-        if (!Waiting.Until(s_voteLimit, () => VotesOnAll(change.Members)))
+        if (!Waiter.Uninterrupted.Until(s_voteLimit, () => VotesOnAll(change.Members)))
         {
             session.Emit(Report.Warning(
                 "quorum-device-not-voting",

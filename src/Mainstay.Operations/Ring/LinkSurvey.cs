@@ -15,7 +15,7 @@ public static class LinkSurvey
     public static List<PeerAnswer<List<string>>> ReachedOnlyBy(Peers peers, RingChange change, IReadOnlyList<int> links)
     {
         List<PeerAnswer<List<string>>> answers = [];
-        Waiting.Until(ClusterJoin.MergeTime(change.Conf), () =>
+        Waiter.Uninterrupted.Until(ClusterJoin.MergeTime(change.Conf), () =>
         {
             answers = Peers.Each(change.Members, name => ReachedOnlyBy(AskRingStatus(peers, name), links).ToList());
             return answers.TrueForAll(answer => answer.Value is []);

@@ -68,7 +68,8 @@ internal sealed class ConnectionProbe : IDisposable
     {
         var meter = new GapMeter();
         var began = clock.GetTimestamp();
-        while (!_end.Token.WaitHandle.WaitOne(s_interval))
+        var waiter = new Waiter(clock, _end.Token);
+        while (waiter.Pause(s_interval))
         {
             var mayEnd = _isRecovered;
             var hasConnected = Connects(endpoint, s_attemptLimit);

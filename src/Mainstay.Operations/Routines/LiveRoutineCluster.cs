@@ -48,7 +48,7 @@ internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineClu
             "drill-no-device", $"{node:node} counts as fenced, but by no device: see 'mainstay stonith history'");
     }
 
-    public void Pause(TimeSpan time) => context.Cancellation.WaitHandle.WaitOne(time);
+    public void Pause(TimeSpan time) => context.Waiter.Pause(time);
 
     private static string OutermostId(CibDocument cib, string id) =>
         CibTree.FindResource(cib.Xml, ResourceStatus.BaseId(id)) is { } resource

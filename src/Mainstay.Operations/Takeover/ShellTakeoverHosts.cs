@@ -55,7 +55,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     public void ConfirmOff(string node) => _shell.Change(Nodes[0], $"stonith_admin --confirm={Quote(node)}");
 
     /// <inheritdoc/>
-    public void Pause() => _context.Cancellation.WaitHandle.WaitOne(TimeSpan.FromSeconds(1));
+    public void Pause() => _context.Waiter.Pause(TimeSpan.FromSeconds(1));
 
     /// <inheritdoc/>
     public IDisposable Claim()

@@ -43,7 +43,7 @@ internal sealed class DemoNode(DemoLayout layout, DemoNodePlace place, string pr
         }
 
         Start("mainstay-node");
-        Waiting.Until(s_patience, () => host.Agent.IsRunning || _children[^1].HasExited);
+        Waiter.Uninterrupted.Until(s_patience, () => host.Agent.IsRunning || _children[^1].HasExited);
         using var agent = new AgentClient(new KnownHosts(host.Paths.AgentDir).Find(Name)!);
         try
         {

@@ -52,7 +52,7 @@ internal static class LiveView
                 ListingWriter.Write(context, listings(snapshot, now));
             }
         }
-        while (!context.Cancellation.WaitHandle.WaitOne(interval));
+        while (context.Waiter.Pause(interval));
         return 0;
     }
 }

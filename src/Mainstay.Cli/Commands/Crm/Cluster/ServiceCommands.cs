@@ -84,7 +84,7 @@ internal static class ServiceCommands
         var limitMs = DurationText.Milliseconds(args.FirstOrDefault("10"))
             ?? throw new UsageMistake(Message.Of("crm-time-invalid", $"'{args[0]:value}' is not a valid time"));
         var host = new LocalHost(shell.Paths);
-        if (Waiting.Until(TimeSpan.FromMilliseconds(limitMs), () => host.Status()?.Coordinator is not null)) return;
+        if (Waiter.Uninterrupted.Until(TimeSpan.FromMilliseconds(limitMs), () => host.Status()?.Coordinator is not null)) return;
         throw CommandFailure.Of(
             "crm-startup-timed-out", "Timed out waiting for the cluster: 'mainstay doctor' looks for the reason");
     }

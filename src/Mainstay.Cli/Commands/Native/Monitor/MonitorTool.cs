@@ -140,7 +140,7 @@ internal sealed class MonitorTool : ClusterTool
                 output.Finish(failure.ExitCode);
             }
         }
-        while (!context.Cancellation.WaitHandle.WaitOne(Interval(options["interval"])));
+        while (context.Waiter.Pause(Interval(options["interval"])));
         return 0;
     }
 
