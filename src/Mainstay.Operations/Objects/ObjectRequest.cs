@@ -1,5 +1,4 @@
 using Mainstay.Api;
-using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Sessions;
 using Mainstay.Operations.Views;
 

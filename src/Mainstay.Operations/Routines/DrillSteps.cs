@@ -1,4 +1,3 @@
-using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Records;
 

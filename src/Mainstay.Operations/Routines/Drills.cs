@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Xml.Linq;
-using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Records;

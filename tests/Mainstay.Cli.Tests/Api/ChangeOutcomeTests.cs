@@ -1,6 +1,5 @@
 using System.Text;
 using Mainstay.Api;
-using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Tests.Api;
 

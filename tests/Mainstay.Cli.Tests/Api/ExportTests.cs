@@ -1,5 +1,4 @@
 using System.Text;
-using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Tests.Api;
 

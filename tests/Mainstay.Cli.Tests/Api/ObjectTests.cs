@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Tests.Api;
 

@@ -1,5 +1,4 @@
 using Mainstay.Api;
-using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Cli.Tests.Api;
 

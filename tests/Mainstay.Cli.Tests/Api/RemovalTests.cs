@@ -3,7 +3,6 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cli.Tools;
 using Mainstay.Operations.Changes;
-using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Cli.Tests.Api;

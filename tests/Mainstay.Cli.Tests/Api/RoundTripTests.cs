@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Mainstay.Api;
-using Mainstay.Operations.Hosts;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Api;

@@ -7,7 +7,6 @@ using Mainstay.Cli.Tools;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Hosts;
-using Mainstay.Operations.Local;
 using Mainstay.Operations.Logins;
 using Mainstay.Operations.Ring;
 using Mainstay.Operations.Sites;

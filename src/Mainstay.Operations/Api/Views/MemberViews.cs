@@ -1,7 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
-using Mainstay.Operations.Local;
 using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Operations.Api.Views;

@@ -3,7 +3,6 @@ using Mainstay.Operations.Backups;
 using Mainstay.Operations.Diagnosis;
 using Mainstay.Operations.History;
 using Mainstay.Operations.Hosts;
-using Mainstay.Operations.Local;
 using Mainstay.Operations.Objects;
 using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;

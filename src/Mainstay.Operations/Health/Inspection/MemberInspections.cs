@@ -1,7 +1,6 @@
 using Mainstay.Agents;
 using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
-using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Health.Inspection;
 

@@ -4,7 +4,6 @@ using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Hosts;
-using Mainstay.Operations.Local;
 using Mainstay.Operations.Logins;
 
 namespace Mainstay.Cli.Commands.Crm.Cluster;
