@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Text;
 
 namespace Mainstay.Hosts;
 
@@ -8,22 +9,25 @@ namespace Mainstay.Hosts;
 /// </summary>
 public static class ArbiterLink
 {
+    /// <summary>The request that the device's control socket answers with a truth value.</summary>
+    public const string ConnectedRequest = "connected";
+
+    /// <summary>The request that the arbiter's control socket answers with one percent-encoded cluster name on each line.</summary>
+    public const string ClustersRequest = "clusters";
+
     private const int TimeoutMs = 2000;
 
-    /// <summary>Asks the device as <c>corosync-qdevice-tool -s</c> does; null where it cannot be asked.</summary>
+    /// <summary>Asks the device; null where it cannot be asked.</summary>
     public static bool? IsConnected(HostPaths paths)
     {
         try
         {
-            using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-            socket.ReceiveTimeout = TimeoutMs;
-            socket.Connect(new UnixDomainSocketEndPoint(new LocalHost(paths).Qdevice.SocketPath));
-            socket.Send("status\n"u8);
-            using var reader = new StreamReader(new NetworkStream(socket));
-            while (reader.ReadLine() is { } line)
+            if (Ask(paths, ConnectedRequest) is ["OK", var value] && bool.TryParse(value, out var isConnected)) return isConnected;
+
+            // After an upgrade, the device of an earlier release may still run. It has only the text for people.
+            foreach (var line in Ask(paths, "status"))
             {
-                var field = line.Split(':', 2, StringSplitOptions.TrimEntries);
-                if (field is ["State", var state]) return state == "Connected";
+                if (line.Split(':', 2, StringSplitOptions.TrimEntries) is ["State", var state]) return state == "Connected";
             }
 
             return null;
@@ -37,5 +41,15 @@ public static class ArbiterLink
         {
             return null;
         }
+    }
+
+    private static string[] Ask(HostPaths paths, string request)
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        socket.ReceiveTimeout = TimeoutMs;
+        socket.Connect(new UnixDomainSocketEndPoint(new LocalHost(paths).Qdevice.SocketPath));
+        socket.Send(Encoding.UTF8.GetBytes(request + "\n"));
+        using var reader = new StreamReader(new NetworkStream(socket));
+        return reader.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
 }

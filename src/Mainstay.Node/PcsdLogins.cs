@@ -1,6 +1,7 @@
 using System.Net;
 using Mainstay.Api;
 using Mainstay.Hosts;
+using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
 using Mainstay.Node.Api;
 
@@ -17,7 +18,7 @@ internal sealed class PcsdLogins(
     public static IReadOnlyList<NodeRoute> Routes { get; } =
     [
         new(ByPassword, RoutePermission.Anybody, RouteEffect.Changes),
-        new("mainstay_join", RoutePermission.Anybody, RouteEffect.Changes),
+        new(OwnCalls.Join.Name, RoutePermission.Anybody, RouteEffect.Changes),
     ];
 
     /// <summary>Answers with the token. A refusal is an empty answer, as pcs expects it.</summary>
@@ -56,8 +57,8 @@ internal sealed class PcsdLogins(
 
     private string? Join(string name, HostCall call, IPAddress source)
     {
-        var guest = KnownHost.Of(name, call.Data);
-        if (!_tokens.Redeem(call.Required("invitation")))
+        var (invitation, guest) = OwnCalls.Join.RequestOf(call);
+        if (!_tokens.Redeem(invitation))
         {
             auditor.Add("", $"{source}", $"{call.Name} {name}", ApiCodes.NotSignedIn);
             return null;

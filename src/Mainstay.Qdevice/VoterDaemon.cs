@@ -85,7 +85,15 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
 
     private string? Answer(List<string> words)
     {
-        lock (_gate) return words is ["status", ..] ? _text.Status(words.Contains("verbose"), Now) : null;
+        lock (_gate)
+        {
+            return words switch
+            {
+                ["status", ..] => _text.Status(words.Contains("verbose"), Now),
+                [ArbiterLink.ConnectedRequest] => core.IsConnected ? "true\n" : "false\n",
+                _ => null,
+            };
+        }
     }
 
     private async Task VoteAsync(RingMapTrack changes, CancellationToken ending)

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Mainstay.Api;
 using Mainstay.Hosts.Trust;
 using static Mainstay.Hosts.Calls.CallKind;
 using static Mainstay.Hosts.Trust.RoutePermission;
@@ -26,18 +25,18 @@ public sealed class CallTable
             RelayedCommands.Kind(host),
             LogCall.Kind(host, clock),
             NeedsCall.Kind(host.Paths),
-            Changing("mainstay_set_metrics", Full, call =>
+            Changing(OwnCalls.SetMetricsToken, Full, token =>
             {
-                new IssuedTokens(host.Paths, clock).SetForMetrics(call["token"]);
+                new IssuedTokens(host.Paths, clock).SetForMetrics(token.Length > 0 ? token : null);
                 using var certificate = new HostCertificate(host.Paths).Load();
                 return certificate.ExportCertificatePem() + "\n";
             }),
-            Coordinating(AccessBook.Call, Full, call => new AccessBook(host.Paths, clock).Exchange(call.Data))
+            Coordinating(OwnCalls.Access, Full, offer => new AccessBook(host.Paths, clock).Exchange(offer))
                 with { HeedsClaim = false },
-            Reading(AuditLog.Call, Full, _ => ContractJson.Write(new AuditLog(host.Paths, clock).Own())),
-            Coordinating("mainstay_claim", Full,
-                Doing(call => _claim.Take(call.Origin ?? "", call.Required("purpose")))),
-            Coordinating("mainstay_release", Full, Doing(call => _claim.Release(call.Origin ?? ""))),
+            Reading(OwnCalls.Audit, Full, _ => new AuditLog(host.Paths, clock).Own()),
+            Coordinating(OwnCalls.Claim.Name, Full,
+                Doing(call => _claim.Take(call.Origin ?? "", OwnCalls.Claim.RequestOf(call)))),
+            Coordinating(OwnCalls.Release.Name, Full, Doing(call => _claim.Release(call.Origin ?? ""))),
         ];
         _kinds = all.ToDictionary(kind => kind.Route.Name, StringComparer.Ordinal);
     }

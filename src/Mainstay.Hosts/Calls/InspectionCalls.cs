@@ -26,11 +26,11 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         + "corosync.config.set corosync.quorum.device.client corosync.quorum.status node.start-stop-enable-disable pcs.auth.server "
         + "pcs.automatic-pcs-configs-sync pcs.daemon-ssl-cert.set pcs.permissions sbd-node status.pcmk.local-node";
 
-    /// <summary>The call by which a member has this host inspected for its health check.</summary>
-    public const string HealthCall = "mainstay_get_health";
+    /// <summary>The answer to <c>get_quorum_info</c> by which clients know a stopped ring.</summary>
+    public const string RingIsDown = "Cannot initialize CMAP service";
 
-    /// <summary>The call that returns the JSON of <c>mainstay ring status</c>. The object is empty if no ring runs.</summary>
-    public const string RingStatusCall = "mainstay_get_ring";
+    // A ring daemon that hangs must not hold up the command that is to stop it.
+    private static readonly TimeSpan s_ringTimeout = TimeSpan.FromSeconds(30);
 
     internal static JsonObject State(HostService service) =>
         new() { ["installed"] = service.IsInstalled, ["enabled"] = service.IsEnabled, ["running"] = service.IsRunning };
@@ -48,17 +48,16 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
                 : throw new HostException(Message.Of(
                     "status-version-unsupported", "Unsupported version of status requested"))),
         Reading("pacemaker_node_status", Read, call => NodeState(call.Caller)),
-
-        // Clients know a stopped ring by these words.
         Reading("get_quorum_info", Read,
-            _ => host.Ring.IsRunning ? host.Tool("corosync-quorumtool", "-p", "-s").Output : "Cannot initialize CMAP service"),
+            _ => host.Ring.IsRunning ? host.Tool("corosync-quorumtool", "-p", "-s").Output : RingIsDown),
         Reading("cluster_status_plaintext", Read, call => PlainStatus(call.Caller, call.Data)),
-        Reading("mainstay_get_facts", Full, call => Facts(call.Data.TextsAt("names"))),
-        Reading(HealthCall, Full, call => Inspect(call["devices"] ?? "none", call["agents"] ?? "")),
-        Reading(RingStatusCall, Full, _ => RingStatus()),
-        Coordinating("mainstay_probe", Full, call =>
-            LinkProbe.Unheard(call.Data.TextAt("own") ?? "", call.Data.TextsAt("peers")).ToJson()),
+        Reading(OwnCalls.Facts, Full, Facts),
+        Forwarding(OwnCalls.Health, Full, Inspect),
+        Forwarding(OwnCalls.Ring, Full, _ => RingStatus()),
+        Coordinating(OwnCalls.Probe, Full, request => [.. LinkProbe.Unheard(request.Own, request.Peers)]),
     ];
+
+    private static string? FirstAddress(string name) => HostAddresses.Resolve(name) is [var first, ..] ? first.ToString() : null;
 
     private static string? WriteProblem(string folder)
     {
@@ -77,16 +76,15 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
     }
 
     // The tool does the work, so that the node agent stays small and knows no scheduler.
-    private string Inspect(string devices, string agents)
+    private string Inspect(InspectionRequest request)
     {
-        var timeout = TimeSpan.FromMinutes(devices == "none" ? 1 : 10);
-        var names = agents.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        return host.ToolWithin(timeout, ["health", "inspect", "--", devices, .. names])
+        var timeout = TimeSpan.FromMinutes(request.Devices == "none" ? 1 : 10);
+        return host.ToolWithin(timeout, ["health", "inspect", "--", request.Devices, .. request.Agents])
             .OrFail("'mainstay health inspect'");
     }
 
     private string RingStatus() => host.Ring.IsRunning
-        ? host.Tool("ring", "status", "--output-format", "json").OrFail("'mainstay ring status'")
+        ? host.ToolWithin(s_ringTimeout, "ring", "status", "--output-format", "json").OrFail("'mainstay ring status'")
         : "{}";
 
     private bool IsConfigured()
@@ -182,17 +180,17 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         };
     }
 
-    private JsonObject Facts(IReadOnlyList<string> names) => new()
+    private HostDescription Facts(IReadOnlyList<string> names) => new()
     {
-        ["version"] = typeof(InspectionCalls).Assembly.GetName().Version!.ToString(3),
-        ["addresses"] = HostAddresses.Own().Select(address => address.ToString()).ToJson(),
-        ["resolved"] = names.ToJson(name => name, name => HostAddresses.Resolve(name) is [var first, ..] ? first.ToString() : null),
-        ["has_cib"] = host.HasCib,
-        ["arbiter_lost"] = ArbiterLink.IsConnected(host.Paths) == false,
-        ["has_watchdog"] = File.Exists("/dev/watchdog"),
-        ["key"] = HostFile.Read(host.Paths.RingKey) is { } key ? Convert.ToHexStringLower(SHA256.HashData(key)) : null,
-        ["disk"] = WriteProblem(host.Paths.BesideConf("")) ?? WriteProblem(host.Paths.StateDir) ?? WriteProblem(host.Paths.AgentDir),
-        ["certificate"] = new HostCertificate(host.Paths).Problem(clock.GetUtcNow())?.Text,
-        ["time"] = clock.GetUtcNow().ToUnixTimeSeconds(),
+        Version = typeof(InspectionCalls).Assembly.GetName().Version!.ToString(3),
+        Addresses = [.. HostAddresses.Own().Select(address => address.ToString())],
+        Resolved = names.Distinct(StringComparer.Ordinal).ToDictionary(name => name, FirstAddress, StringComparer.Ordinal),
+        HasCib = host.HasCib,
+        ArbiterLost = ArbiterLink.IsConnected(host.Paths) == false,
+        HasWatchdog = File.Exists("/dev/watchdog"),
+        Key = HostFile.Read(host.Paths.RingKey) is { } key ? Convert.ToHexStringLower(SHA256.HashData(key)) : null,
+        Disk = WriteProblem(host.Paths.BesideConf("")) ?? WriteProblem(host.Paths.StateDir) ?? WriteProblem(host.Paths.AgentDir),
+        Certificate = new HostCertificate(host.Paths).Problem(clock.GetUtcNow())?.Text,
+        Time = clock.GetUtcNow().ToUnixTimeSeconds(),
     };
 }

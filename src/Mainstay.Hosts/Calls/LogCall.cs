@@ -8,9 +8,6 @@ namespace Mainstay.Hosts.Calls;
 /// <summary>The call that searches the logs of this host's daemons.</summary>
 public static partial class LogCall
 {
-    /// <summary>Its name.</summary>
-    public const string Name = "mainstay_get_log";
-
     /// <summary>The most lines in an answer of the API. A host sends one more, which shows that there are more.</summary>
     public const int LinesMax = 1000;
 
@@ -18,7 +15,7 @@ public static partial class LogCall
     private const int LineLengthMax = 2000;
 
     internal static CallKind Kind(LocalHost host, TimeProvider clock) =>
-        CallKind.Reading(Name, RoutePermission.Full, call => ContractJson.Write(Search(host, call["search"] ?? "", clock.GetLocalNow())));
+        CallKind.Reading(OwnCalls.Log, RoutePermission.Full, words => Search(host, words, clock.GetLocalNow()));
 
     /// <summary>The lines of a log, the oldest first. A line without a time has that of the line before it.</summary>
     public static IEnumerable<LogEntry> Parse(string log, string node, string daemon, DateTimeOffset now)

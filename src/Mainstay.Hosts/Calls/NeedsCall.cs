@@ -8,16 +8,10 @@ namespace Mainstay.Hosts.Calls;
 /// <summary>The call that checks whether this host has what a planned service needs. It changes nothing.</summary>
 public static class NeedsCall
 {
-    /// <summary>Its name.</summary>
-    public const string Name = "mainstay_check_needs";
-
     private static readonly string[] s_programFolders = ["/usr/sbin", "/usr/bin", "/usr/libexec", "/usr/local/sbin", "/usr/local/bin"];
 
-    internal static CallKind Kind(HostPaths paths) => CallKind.Reading(Name, RoutePermission.Full, call =>
-    {
-        var request = ContractJson.Read<HostCheckRequest>(call.Required("request"));
-        return ContractJson.Write<IReadOnlyList<HostCheckResult>>([.. request.Needs.Select(need => Check(paths, need))]);
-    });
+    internal static CallKind Kind(HostPaths paths) =>
+        CallKind.Reading(OwnCalls.Needs, RoutePermission.Full, request => [.. request.Needs.Select(need => Check(paths, need))]);
 
     /// <summary>Checks one need on this host.</summary>
     public static HostCheckResult Check(HostPaths paths, HostNeed need)

@@ -16,7 +16,7 @@ internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
         HereOrEverywhere("disable", Services, _ => host.SetEnabled(isEnabled: false), _ => "Cluster Disabled"),
 
         // Whatever else is under way, a node can be stopped.
-        HereOrEverywhere("stop", Operate, Stop, StopAnswer) with { HeedsClaim = false },
+        HereOrEverywhere("stop", Operate, Stop, AnswerStop) with { HeedsClaim = false },
         HereOrEverywhere(
             "destroy", Full, call => host.Destroy(keepsCopy: call["keep"] is not null),
             _ => "Successfully destroyed cluster"),
@@ -32,7 +32,7 @@ internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
     ];
 
     private CallKind HereOrEverywhere(
-        string verb, RoutePermission needs, Action<HostCall> here, Func<HostCall, string> answer)
+        string verb, RoutePermission needs, Action<HostCall> here, Func<HostCall, JsonNode> answer)
     {
         return Changing("cluster_" + verb, needs, Serve) with
         {
@@ -71,11 +71,10 @@ internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
         if (wasRunning) new StopNote(host.Paths).Write(new OrderlyStop(user, clock.GetUtcNow().ToUnixTimeMilliseconds()));
     }
 
-    // pcs prints the answer as it is, so only a caller that asks for them gets the unmanaged resources, one on each further line.
-    private string StopAnswer(HostCall call)
+    private JsonNode AnswerStop(HostCall call)
     {
-        var left = call["list_left"] == "1" ? host.LeftServices?.Resources : null;
-        return $"Stopping Cluster ({call["component"] ?? "corosync"})...\n" + string.Concat(left?.Select(id => $"left {id}\n") ?? []);
+        if (call[StopAnswer.Parameter] == "1") return new StopAnswer(host.LeftServices?.Resources ?? []).ToJson();
+        return $"Stopping Cluster ({call["component"] ?? "corosync"})...\n";
     }
 
     private string Reload()

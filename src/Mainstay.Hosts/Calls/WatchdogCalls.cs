@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using static Mainstay.Hosts.Calls.CallKind;
 using static Mainstay.Hosts.Trust.RoutePermission;
 
@@ -11,15 +10,15 @@ internal sealed class WatchdogCalls(LocalHost host)
 {
     public CallKind[] All() =>
     [
-        Reading("mainstay_get_watchdog", Read, _ => Run("status")),
+        Reading(OwnCalls.Watchdog, Read, _ => Run("status")),
 
         // A wrong word lets a resource run twice, and a test resets the host.
-        Changing("mainstay_trust_watchdog", Full, _ => Run("trust")),
-        Changing("mainstay_forget_watchdog", Full, _ => Run("forget")),
-        Changing("mainstay_test_watchdog", Full, _ => Run("test")),
+        Changing(OwnCalls.TrustWatchdog, Full, _ => Run("trust")),
+        Changing(OwnCalls.ForgetWatchdog, Full, _ => Run("forget")),
+        Changing(OwnCalls.TestWatchdog, Full, _ => Run("test")),
     ];
 
-    private JsonNode Run(string task)
+    private string Run(string task)
     {
         var paths = host.Paths;
         string[] options = ["--watchdog-task", task, "--run-dir", paths.RunDir, "--state-dir", paths.StateDir];

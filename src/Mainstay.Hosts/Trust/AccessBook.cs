@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Mainstay.Api;
+using Mainstay.Hosts.Calls;
 
 namespace Mainstay.Hosts.Trust;
 
@@ -9,9 +10,6 @@ namespace Mainstay.Hosts.Trust;
 /// </summary>
 public sealed class AccessBook(HostPaths paths, TimeProvider clock)
 {
-    /// <summary>The call by which two members bring their books up to date.</summary>
-    public const string Call = "mainstay_access";
-
     private readonly string _file = paths.AccessBook;
 
     // What a full disk did not take. The run folder is in memory, and is seen by the agent and the tools alike.
@@ -39,9 +37,9 @@ public sealed class AccessBook(HostPaths paths, TimeProvider clock)
     public IReadOnlyList<ApiReport> Share()
     {
         var reports = new List<ApiReport>();
-        foreach (var (node, answer, failure) in MemberCalls.Ask(paths, () => HostCall.Of(Call, Offer())))
+        foreach (var (node, answer, failure) in MemberCalls.Ask(paths, () => OwnCalls.Access.With(Offer())))
         {
-            if (failure is null) Take(answer);
+            if (failure is null) Take(answer!);
             else reports.Add(ApiReport.Of("warning", "node-not-told", Message.Of(
                 "node-not-told", $"{node:node} will receive the change when it answers again: {failure:reason}")));
         }
@@ -50,7 +48,7 @@ public sealed class AccessBook(HostPaths paths, TimeProvider clock)
     }
 
     /// <summary>Takes what is later in another member's book, and answers with this one.</summary>
-    public JsonObject Exchange(JsonNode? offer)
+    public AccessOffer Exchange(AccessOffer offer)
     {
         Take(offer);
         return Offer();
@@ -71,14 +69,14 @@ public sealed class AccessBook(HostPaths paths, TimeProvider clock)
     /// <summary>Adds the entries of a backup. A token that this host knows as withdrawn stays withdrawn.</summary>
     internal void Import(JsonObject entries) => Change(entries, mayStayUnsaved: false);
 
-    private JsonObject Offer() => new() { ["cluster"] = paths.ReadConf()?.ClusterName, ["book"] = Read() };
+    private AccessOffer Offer() => new(paths.ReadConf()?.ClusterName, Read());
 
-    private void Take(JsonNode? offer)
+    private void Take(AccessOffer offer)
     {
-        if (paths.ReadConf()?.ClusterName is not { } own || offer.TextAt("cluster") != own || offer.At("book") is null) return;
+        if (paths.ReadConf()?.ClusterName is not { } own || offer.Cluster != own || offer.Book is null) return;
 
         // The member that offers it has it on its disk, and offers it again after this host's next boot.
-        Change(offer.MembersAt("book"), mayStayUnsaved: true);
+        Change(offer.Book, mayStayUnsaved: true);
     }
 
     private static void Merge(JsonObject book, JsonObject entries)

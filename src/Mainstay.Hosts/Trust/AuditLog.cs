@@ -1,15 +1,13 @@
 using System.Text;
 using Mainstay.Api;
 using Mainstay.Client;
+using Mainstay.Hosts.Calls;
 
 namespace Mainstay.Hosts.Trust;
 
 /// <summary>Who has asked this host's agent for which change, and how it ended: a line of JSON each.</summary>
 public sealed class AuditLog(HostPaths paths, TimeProvider clock)
 {
-    /// <summary>The call by which a member reads another's entries.</summary>
-    public const string Call = "mainstay_get_audit";
-
     private const string Written = "written";
     private const int SizeMax = 8 << 20;
     private const int ShownMax = 1000;
@@ -48,8 +46,8 @@ public sealed class AuditLog(HostPaths paths, TimeProvider clock)
     /// </summary>
     public IReadOnlyList<AuditEntry> OfCluster()
     {
-        var others = MemberCalls.Ask(paths, () => HostCall.Of(Call)).SelectMany(one => one.Failure is null
-            ? ContractJson.Read<IReadOnlyList<AuditEntry>>(one.Answer?.ToJsonString() ?? "[]")
+        var others = MemberCalls.Ask(paths, () => OwnCalls.Audit.With(NoData.Value)).SelectMany(one => one.Failure is null
+            ? one.Answer!
             : [new AuditEntry(clock.GetUtcNow().ToUnixTimeMilliseconds(), one.Node, "", "", one.Failure, ApiCodes.Unreachable)]);
         return [.. Writes().Concat(others).Concat(Own()).Reverse().OrderByDescending(entry => entry.Time).Take(ShownMax)];
     }

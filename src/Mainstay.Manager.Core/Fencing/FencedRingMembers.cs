@@ -22,7 +22,7 @@ internal sealed class FencedRingMembers
 
     public void End(FencingEntry entry)
     {
-        var isConfirmation = entry.Delegate == FencingEventText.Human.Text;
+        var isConfirmation = entry.Delegate == FencingEventText.HumanDelegate;
         var counts = _begun.Remove(entry.Id) || isConfirmation;
         if (!counts || entry.State != "success") return;
 

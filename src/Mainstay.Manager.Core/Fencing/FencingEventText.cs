@@ -8,6 +8,9 @@ internal static class FencingEventText
     /// <summary>The delegate of a fencing that an administrator has confirmed.</summary>
     public static Message Human { get; } = Message.Of("event-fencing-by-human", "a human");
 
+    /// <summary>The delegate of a fencing that a person has confirmed. Members compare this value, so it must never be reworded.</summary>
+    public const string HumanDelegate = "a human";
+
     public static Message Requested(FencingOperation operation)
     {
         var request = Message.Of(

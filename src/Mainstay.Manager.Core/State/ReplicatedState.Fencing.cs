@@ -287,7 +287,7 @@ internal sealed partial class ReplicatedState
             Origin = command.Origin,
             Client = command.Client,
             State = "success",
-            Delegate = FencingEventText.Human.Text,
+            Delegate = FencingEventText.HumanDelegate,
             Requested = command.Seconds,
             Completed = command.Seconds,
         };

@@ -125,7 +125,7 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
         }
         catch (Exception error) when (error is ApiException or IOException or InvalidOperationException)
         {
-            cause = error as ApiException ?? cause;
+            cause = Worker.FailureOf(error);
         }
 
         lock (_gate) Close(user, feed, cause);

@@ -115,12 +115,15 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
         }
         catch (Exception error)
         {
-            var reports = ((error as ApiException) ?? Worker.Ended()).Problem.Reports;
-            if (entry is null)
+            // A task exists only from its first state on. Until then, the request that began it still waits.
+            if (entry is null || !accepted.Task.IsCompleted)
             {
                 accepted.SetException(error);
                 return;
             }
+
+            if (error is not ApiException) auditor.Log($"task {id}: {error}");
+            var reports = Worker.FailureOf(error).Problem.Reports;
 
             // The progress is all that says how far a dead worker has come.
             var last = ViewOf(entry);

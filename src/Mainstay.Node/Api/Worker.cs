@@ -33,6 +33,15 @@ internal sealed class Worker : IDisposable
     public static ApiException Ended() => new(ApiCodes.Internal, Message.Of(
         "api-worker-ended", "the command has ended without an answer: the node agent's log may say why"));
 
+    /// <summary>The error for a caller whose worker could not be followed. It keeps the cause.</summary>
+    public static ApiException FailureOf(Exception error) => error switch
+    {
+        ApiException refusal => refusal,
+        HostException failure => new(ApiCodes.Internal, failure.Detail),
+        _ => new(ApiCodes.Internal, Message.Of(
+            "api-worker-lost", $"the node agent could not follow the command ({error.Message:cause}): check the state of the cluster")),
+    };
+
     /// <summary>Its next line; null at its end.</summary>
     /// <exception cref="ApiException">It has refused.</exception>
     public async Task<(string Word, string Json)?> ReadAsync(CancellationToken cancellation)

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Xml.Linq;
 using Mainstay.Hosts.Backups;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Operations.Backups;
@@ -14,9 +15,8 @@ internal sealed class HostImages(HostSession session)
     {
         var paths = included.Select(CheckIncluded).ToList();
         var programs = NeededPrograms.Of(cib, session.ReadRing());
-        var request = Json.Object(("programs", programs.ToJson()), ("included", paths.ToJson()));
-        var call = HostCall.Of("mainstay_get_image", request);
-        var images = Peers.All(nodes, node => HostImage.Parse(Call(node, call)) with { Node = node });
+        var call = OwnCalls.Image.With(new ImageRequest([.. programs], paths));
+        var images = Peers.All(nodes, node => Call(node, call) with { Node = node });
         var saved = images.SelectMany(image => image.Files.Append(image.RingConfiguration)).Select(file => file.Path);
         if (paths.Except(saved, StringComparer.Ordinal).FirstOrDefault() is { } missing)
         {
@@ -30,17 +30,16 @@ internal sealed class HostImages(HostSession session)
     /// <summary>Notes what the hosts lack for their images.</summary>
     public void Check(IReadOnlyList<HostImage> images, Checkup checkup)
     {
-        var answers = Send(images, image => HostCall.Of("mainstay_check_image", ("image", image.ToJson())));
-        foreach (var (image, answer) in images.Zip(answers))
+        var answers = Send(images, OwnCalls.CheckImage.With);
+        foreach (var (image, missing) in images.Zip(answers))
         {
-            var missing = JsonReading.Parse(answer, "response");
-            foreach (var package in missing.TextsAt("packages"))
+            foreach (var package in missing.Packages)
             {
                 checkup.Add(image.Node, "package", Message.Of(
                     "restore-package-missing", $"the cluster needs {package:package}: install it there"));
             }
 
-            foreach (var owner in missing.TextsAt("owners"))
+            foreach (var owner in missing.Owners)
             {
                 checkup.Add(image.Node, "user", Message.Of(
                     "restore-owner-missing", $"some files belong to {owner:owner}: create that user and group there"));
@@ -54,14 +53,13 @@ internal sealed class HostImages(HostSession session)
         var nodes = Message.Join(ListStyle.And, images.Select(image => image.Node));
         steps.Take(
             Message.Of("restore-step-clear", $"Setting aside earlier cluster files on {nodes:nodes}"),
-            () => Send(images, _ => HostCall.Of("mainstay_restore_clear")));
+            () => Send(images, _ => OwnCalls.RestoreClear.With(NoData.Value)));
         steps.Take(
             Message.Of("restore-step-files", $"Writing keys, secrets, settings and agents on {nodes:nodes}"),
-            () => Send(images, image =>
-                HostCall.Of("mainstay_restore_files", ("image", image.ToJson()), ("cib", cib ?? ""))));
+            () => Send(images, image => OwnCalls.RestoreFiles.With(new RestoredFiles(image, cib))));
         steps.Take(
             Message.Of("restore-step-ring", $"Writing corosync.conf on {nodes:nodes}"),
-            () => Send(images, image => HostCall.Of("mainstay_restore_ring", ("image", image.ToJson()))));
+            () => Send(images, OwnCalls.RestoreRing.With));
         foreach (var image in images.Where(HasAgentSettings))
         {
             session.Emit(Report.Info(
@@ -73,8 +71,7 @@ internal sealed class HostImages(HostSession session)
     /// <summary>Enables the units of the images.</summary>
     public void Enable(IReadOnlyList<HostImage> images, RepeatableSteps steps) => steps.Take(
         Message.Of("restore-step-boot", "Setting what starts at boot"),
-        () => Send(images, image =>
-            HostCall.Of("mainstay_restore_boot", Json.Object(("units", image.Enabled.ToJson())))));
+        () => Send(images, image => OwnCalls.RestoreBoot.With(image.Enabled)));
 
     private static bool Overlap(string one, string other) =>
         (one.TrimEnd('/') + "/").StartsWith(other.TrimEnd('/') + "/", StringComparison.Ordinal)
@@ -103,13 +100,15 @@ internal sealed class HostImages(HostSession session)
             $"'{path:path}' cannot be included: give an absolute path outside {OptionNames.Quoted(own):folders}");
     }
 
-    private List<string> Send(IReadOnlyList<HostImage> images, Func<HostImage, HostCall> makeCall)
+    private List<T> Send<T>(IReadOnlyList<HostImage> images, Func<HostImage, PreparedCall<T>> makeCall)
+        where T : class
     {
         var calls = images.ToDictionary(image => image.Node, makeCall, StringComparer.Ordinal);
         return Peers.All(images.Select(image => image.Node), node => Call(node, calls[node]));
     }
 
-    private string Call(string node, HostCall call) =>
-        session.Peers.CallIfKnown(node, call) ?? throw new HostException(Message.Of(
+    private T Call<T>(string node, PreparedCall<T> call)
+        where T : class =>
+        session.Peers.AskIfKnown(node, call) ?? throw new HostException(Message.Of(
             "backup-agent-too-old", "its node agent is too old for this command: install this release there"));
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Client;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Health.Rules;
@@ -147,7 +148,7 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
     private void JoinRing(CorosyncConf ring, TimeSpan limit)
     {
         var peers = session.Peers;
-        peers.Tell([node], HostCall.Of("mainstay_start_ring"));
+        peers.Tell([node], OwnCalls.StartRing.With(NoData.Value).Call);
         var patience = 3 * ClusterJoin.MergeTime(ring);
         var timeout = limit < patience ? limit : patience;
         session.Context.Waiter.Until(timeout, IsInRing);

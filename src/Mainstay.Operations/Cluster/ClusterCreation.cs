@@ -103,7 +103,7 @@ public sealed class ClusterCreation(HostSession session, SetupChoices choices)
         var same = checkup.Reports.FindAll(
             host => host.Conf is { } text && !session.IsForced && WithoutIdentity(text) == WithoutIdentity(plan.ToConf(null).Print()));
         var fileCount = same.DistinctBy(host => host.Conf, StringComparer.Ordinal).Count();
-        var keys = same.Where(host => host.RunsMainstay).Select(host => host.Facts.TextAt("key"));
+        var keys = same.Where(host => host.RunsMainstay).Select(host => host.Facts?.Key);
         var areEqual = fileCount == 1 && keys.Distinct(StringComparer.Ordinal).Count() <= 1;
         var hasRunHere = same.Exists(host => host.HasState && session.Peers.IsLocal(host.Name));
         var isKept = areEqual && (same.Count == checkup.Reports.Count || hasRunHere);
@@ -151,7 +151,7 @@ public sealed class ClusterCreation(HostSession session, SetupChoices choices)
         var hosts = reports.ConvertAll(host => host.Name);
         new ClusterDaemons(session).StopRegardless([.. reports.Where(host => host.IsRunning).Select(host => host.Name)]);
         Peers.All(reports.Where(host => !host.IsFree).Select(host => host.Name), name => Clear(session, name));
-        foreach (var host in reports.Where(host => host.Facts.IsTrueAt("has_cib")))
+        foreach (var host in reports.Where(host => host.Facts is { HasCib: true }))
         {
             session.Emit(Report.Info(
                 "earlier-configuration-kept",

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Quorum;
@@ -157,8 +158,7 @@ public sealed class ClusterDaemons(HostSession session)
 
     private void WarnOfUnmanaged(PeerAnswer<string> answer)
     {
-        var lines = (answer.Value ?? "").Split('\n').Select(line => line.Split(' '));
-        var left = lines.Where(words => words is ["left", _]).Select(words => words[1]).ToList();
+        var left = StopAnswer.Read(answer.Value ?? "").Left;
         if (left.Count == 0) return;
         session.Emit(Report.Warning(
             "stop-leaves-unmanaged",
@@ -173,7 +173,7 @@ public sealed class ClusterDaemons(HostSession session)
 
     private List<PeerAnswer<string>> StopPart(IReadOnlyList<string> nodes, string part) => Do(
         nodes,
-        HostCall.Of("cluster_stop", ("component", part), ("force", "1"), ("for", StoppingUser), ("list_left", "1")),
+        HostCall.Of("cluster_stop", ("component", part), ("force", "1"), ("for", StoppingUser), (StopAnswer.Parameter, "1")),
         host => Report.Info("hosts-stopping", $"{host:host}: Stopping Cluster ({part:part})..."));
 
     private List<PeerAnswer<string>> Do(IReadOnlyList<string> nodes, HostCall call, Func<string, Report> done)

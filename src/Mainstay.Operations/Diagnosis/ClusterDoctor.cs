@@ -72,7 +72,7 @@ public sealed class ClusterDoctor(HostSession session)
         checkup.CheckLinks();
         foreach (var host in checkup.Reports)
         {
-            if (host.Facts.TextAt("certificate") is not { } problem) continue;
+            if (host.Facts?.Certificate is not { } problem) continue;
             checkup.Add(host.Name, "certificate", Message.Verbatim(problem));
         }
 

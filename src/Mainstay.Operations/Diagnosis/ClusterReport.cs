@@ -1,4 +1,5 @@
 using System.Text;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using ArchiveFile = System.Collections.Generic.KeyValuePair<string, byte[]>;
@@ -89,14 +90,10 @@ public sealed class ClusterReport(HostSession session)
 
     private List<ArchiveFile> FetchPart(string host, ReportScope scope)
     {
-        var call = HostCall.Of(
-            "mainstay_get_report",
-            ("from", MomentText.Print(scope.From)),
-            ("to", MomentText.Print(scope.To)),
-            ("secrets", scope.KeepsSecrets ? "1" : ""));
-        var packed = session.Peers.CallIfKnown(host, call);
+        var request = new ReportPartRequest(MomentText.Print(scope.From), MomentText.Print(scope.To), scope.KeepsSecrets);
+        var packed = session.Peers.AskIfKnown(host, OwnCalls.ReportPart.With(request));
         if (packed is null) return FetchPartOfPcsd(host);
-        return ReportArchive.Unpack(HostCall.Decode(packed, "the answer"), host);
+        return ReportArchive.Unpack(packed, host);
     }
 
     private List<ArchiveFile> FetchPartOfPcsd(string host)

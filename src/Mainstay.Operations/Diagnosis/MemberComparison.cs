@@ -40,7 +40,7 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
                     $"its corosync.conf is missing or differs from this host's: {remedy:remedy}"));
             }
 
-            if (host.RunsMainstay && host.Facts.TextAt("key") != keyDigest)
+            if (host.RunsMainstay && host.Facts?.Key != keyDigest)
             {
                 checkup.Add(host.Name, "key", Message.Of(
                     "checkup-key-differs", $"its key differs from this host's: {remedy:remedy}"));
@@ -88,5 +88,5 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
 
     // With the algorithm lms, the vote still counts after the arbiter is lost. It ends with the next loss of a node.
     private bool HasLostArbiter(string name) => conf.Device is not null
-        && checkup.Reports.Exists(host => host.Name == name && host.Facts.IsTrueAt("arbiter_lost"));
+        && checkup.Reports.Exists(host => host.Name == name && host.Facts is { ArbiterLost: true });
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
 using Mainstay.Platform.Watchdog;
 
@@ -12,9 +13,10 @@ public static class HostWatchdogs
 
     /// <summary>Makes one of the watchdog calls.</summary>
     /// <exception cref="HostException">The host does not answer, or refuses.</exception>
-    public static WatchdogReport Ask(HostSession session, string host, string call = "mainstay_get_watchdog")
+    public static WatchdogReport Ask(HostSession session, string host, OwnCall<NoData, string>? call = null)
     {
-        var answer = session.Peers.CallIfKnown(host, HostCall.Of(call)) ?? throw new HostException(Message.Of(
+        call ??= OwnCalls.Watchdog;
+        var answer = session.Peers.AskIfKnown(host, call.With(NoData.Value)) ?? throw new HostException(Message.Of(
             "watchdog-report-unsupported",
             "it cannot report on its watchdog, because it does not run Mainstay 0.3.0 or later"), HostLayer.Version);
         try
@@ -35,11 +37,11 @@ public static class HostWatchdogs
 
     /// <summary>Records the administrator's word that the watchdogs of hosts reset them.</summary>
     public static List<PeerAnswer<WatchdogReport>> Trust(HostSession session, IEnumerable<string> hosts) =>
-        Peers.Each(hosts, host => Ask(session, host, "mainstay_trust_watchdog"));
+        Peers.Each(hosts, host => Ask(session, host, OwnCalls.TrustWatchdog));
 
     /// <summary>Has hosts drop what they know about their watchdogs.</summary>
     public static List<PeerAnswer<WatchdogReport>> Forget(HostSession session, IEnumerable<string> hosts) =>
-        Peers.Each(hosts, host => Ask(session, host, "mainstay_forget_watchdog"));
+        Peers.Each(hosts, host => Ask(session, host, OwnCalls.ForgetWatchdog));
 
     /// <summary>Formats a time of a watchdog, such as <c>2.5 s</c>.</summary>
     public static string Seconds(long milliseconds) =>

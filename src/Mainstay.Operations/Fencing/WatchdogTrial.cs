@@ -1,3 +1,4 @@
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Quorum;
@@ -92,7 +93,7 @@ public sealed class WatchdogTrial(HostSession session, string node)
         }
 
         // A host with a short timeout may be reset before its answer arrives.
-        var answer = Peers.Try(node, host => HostWatchdogs.Ask(session, host, "mainstay_test_watchdog"));
+        var answer = Peers.Try(node, host => HostWatchdogs.Ask(session, host, OwnCalls.TestWatchdog));
         if (answer.Failure is { Layer: not HostLayer.Route }) throw new CommandFailure(answer.Error!);
     }
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Ring;
 using Mainstay.Ring.Core.Configuration;
 
@@ -92,7 +93,7 @@ public sealed class Checkup
     }
 
     private static IPAddress? Resolved(HostReport host, string? name) =>
-        IPAddress.TryParse(host.Facts.TextAt("resolved", name ?? ""), out var found) ? found : null;
+        IPAddress.TryParse(host.Facts?.Resolved.GetValueOrDefault(name ?? ""), out var found) ? found : null;
 
     private static string NameOf(HostLayer layer) => layer == HostLayer.Tls ? "TLS" : $"{layer}".ToLowerInvariant();
 
@@ -100,14 +101,13 @@ public sealed class Checkup
     {
         var peers = _session.Peers;
         var check = peers.Ask(name, HostCall.Of("check_host"));
-        var addresses = _conf.Nodes.SelectMany(node => node.Addresses).Select(link => link.Address).ToJson();
+        var addresses = _conf.Nodes.SelectMany(node => node.Addresses).Select(link => link.Address).ToList();
         var asked = _session.Context.Now.ToUnixTimeSeconds();
-        var answer = peers.CallIfKnown(name, HostCall.Of("mainstay_get_facts", Json.Object(("names", addresses))));
+        var facts = peers.AskIfKnown(name, OwnCalls.Facts.With(addresses));
         var answered = _session.Context.Now.ToUnixTimeSeconds();
-        var facts = JsonReading.Parse(answer ?? "null", "response");
 
         // The host has read its clock at some moment between the question and the answer.
-        var skew = facts is null ? 0 : Math.Max(asked - facts.NumberAt("time"), facts.NumberAt("time") - answered);
+        var skew = facts is null ? 0 : Math.Max(asked - facts.Time, facts.Time - answered);
         var conf = check.IsTrueAt("cluster_configuration_exists")
             ? Peers.Try(name, host => CorosyncConf.Parse(peers.Call(host, "get_corosync_conf")).Print())
             : null;
@@ -147,7 +147,7 @@ public sealed class Checkup
                     + $"run chrony or systemd-timesyncd on all hosts"));
         }
 
-        if (host.Facts.TextAt("disk") is { } problem)
+        if (host.Facts?.Disk is { } problem)
         {
             var text = Message.Of("checkup-disk-full", $"{problem:problem}; free some disk space there");
             Add(host.Name, "disk", text, isOverridable: false);
@@ -158,7 +158,7 @@ public sealed class Checkup
     private IPAddress? CheckNames(HostReport host, int link)
     {
         var key = $"ring{link}_addr";
-        var held = host.Facts.TextsAt("addresses").Select(IPAddress.Parse).ToList();
+        var held = host.Facts!.Addresses.Select(IPAddress.Parse).ToList();
         var onLink = _conf.Nodes.Select(node => Resolved(host, node[key])).OfType<IPAddress>().ToList();
         IPAddress? own = null;
         foreach (var node in _conf.Nodes.Where(node => node[key] is not null))
@@ -205,9 +205,8 @@ public sealed class Checkup
     {
         var answers = Peers.Each(ends.Keys, name =>
         {
-            var others = ends.Values.Where(end => end != ends[name]).ToJson();
-            var call = HostCall.Of("mainstay_probe", Json.Object(("own", ends[name]), ("peers", others)));
-            return _session.Peers.Ask(name, call).TextsAt();
+            var others = ends.Values.Where(end => end != ends[name]).ToList();
+            return _session.Peers.Ask(name, OwnCalls.Probe.With(new ProbeRequest(ends[name], others)));
         });
         var senders = answers.Where(answer => answer.Failure is null).Select(answer => answer.Name).ToList();
         foreach (var answer in answers)

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Operations.Hosts;
@@ -33,9 +34,8 @@ public sealed class HostLinks(HostPaths paths, bool isIpv6)
     /// <summary>Returns a host's address on the network of one of ours, or its name if it has none there.</summary>
     public string AddressOfHostNear(string host, string ownAddress)
     {
-        var facts = JsonReading.Parse(Call(host, HostCall.Of("mainstay_get_facts", Json.Object())), "response");
+        var addresses = Ask(host, OwnCalls.Facts.With([])).Addresses;
         var interfaces = OwnInterfaces().FindAll(own => own.Address.ToString() == ownAddress);
-        var addresses = facts.TextsAt("addresses");
         return addresses.FirstOrDefault(address => interfaces.Exists(own => own.Reaches(address))) ?? host;
     }
 
@@ -58,8 +58,7 @@ public sealed class HostLinks(HostPaths paths, bool isIpv6)
             "mainstay qdevice setup model net; mainstay qdevice enable net && mainstay qdevice start net";
         try
         {
-            var answer = Call(host, HostCall.Of("mainstay_run", ("command", Script)));
-            var result = HostShell.ReadResult(JsonReading.Parse(answer, "response"));
+            var result = Ask(host, OwnCalls.Run.With(Script));
             if (result.Code == 0) return true;
             throw CommandFailure.Of("crm-arbiter-start-failed", $"{host:host}: {result.Error.Trim():output}");
         }
@@ -79,6 +78,8 @@ public sealed class HostLinks(HostPaths paths, bool isIpv6)
            let network = IPNetwork.Parse($"{unicast.Address}/{unicast.PrefixLength}")
            select new OwnInterface(card.Name, unicast.Address, network),
     ];
+
+    private T Ask<T>(string host, PreparedCall<T> call) => call.ReadAnswer(Call(host, call.Call));
 
     // The caller has logged in at the host before.
     private string Call(string host, HostCall call)

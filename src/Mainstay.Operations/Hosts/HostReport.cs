@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Mainstay.Hosts.Calls;
 
 namespace Mainstay.Operations.Hosts;
 
@@ -8,7 +9,7 @@ namespace Mainstay.Operations.Hosts;
 /// <param name="Facts">What only Mainstay's agent tells; null from a pcsd.</param>
 /// <param name="Conf">Its corosync.conf without comments and layout, or null.</param>
 /// <param name="Skew">Seconds by which its clock differs from ours at least.</param>
-public sealed record HostReport(string Name, JsonNode? Check, JsonNode? Facts, string? Conf, long Skew)
+public sealed record HostReport(string Name, JsonNode? Check, HostDescription? Facts, string? Conf, long Skew)
 {
     /// <summary>Whether the host runs Mainstay's node agent instead of pcsd.</summary>
     public bool RunsMainstay => Facts is not null;
@@ -20,11 +21,11 @@ public sealed record HostReport(string Name, JsonNode? Check, JsonNode? Facts, s
     public bool IsFree => !IsRunning && !Check.IsTrueAt("cluster_configuration_exists");
 
     /// <summary>Whether the host has ever run in a cluster, as far as can be known.</summary>
-    public bool HasState => IsRunning || (RunsMainstay ? Facts.IsTrueAt("has_cib") : !IsFree);
+    public bool HasState => IsRunning || (Facts?.HasCib ?? !IsFree);
 
     /// <summary>The host's cluster stack with its version.</summary>
     public string Version => RunsMainstay
-        ? "Mainstay " + Facts.TextAt("version")
+        ? "Mainstay " + Facts?.Version
         : $"{VersionOf("pacemaker")}, {VersionOf("corosync")}, {VersionOf("pcsd")}";
 
     /// <summary>Whether a service runs there, by the name that pcsd has for it.</summary>

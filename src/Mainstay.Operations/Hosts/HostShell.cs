@@ -1,4 +1,5 @@
-using System.Text.Json.Nodes;
+using System.Text;
+using Mainstay.Hosts.Calls;
 
 namespace Mainstay.Operations.Hosts;
 
@@ -16,8 +17,8 @@ public sealed class HostShell(HostSession session)
     public List<PeerAnswer<HostProgram>> Run(string command, IReadOnlyList<string> hosts)
     {
         var peers = session.Peers;
-        var call = HostCall.Of("mainstay_run", ("command", command));
-        var answers = Peers.Each(peers.OrMembers(hosts), host => ReadResult(peers.Ask(host, call)));
+        var call = OwnCalls.Run.With(command);
+        var answers = Peers.Each(peers.OrMembers(hosts), host => peers.Ask(host, call));
         return answers.ConvertAll(FailByExitCode);
     }
 
@@ -31,11 +32,7 @@ public sealed class HostShell(HostSession session)
                 "copied-file-too-large", $"'{path:file}' has to be a file of at most {FileSizeMax >> 20:limit} MiB");
         }
 
-        var call = HostCall.Of(
-            "mainstay_put_path",
-            ("path", file.FullName),
-            ("mode", $"{(int)file.UnixFileMode}"),
-            ("data", Convert.ToBase64String(HostFile.Read(file.FullName)!)));
+        var call = OwnCalls.WriteFile.With(new FileUpload(file.FullName, file.UnixFileMode, HostFile.Read(file.FullName)!)).Call;
         var peers = session.Peers;
         var others = peers.OrMembers(hosts).Where(host => !peers.IsLocal(host));
         return Peers.Each(others, host => peers.Call(host, call));
@@ -47,16 +44,27 @@ public sealed class HostShell(HostSession session)
     public List<HostFileContent> ReadForComparison(string path, IReadOnlyList<string> hosts)
     {
         var peers = session.Peers;
-        var call = HostCall.Of("mainstay_get_path", ("path", Path.GetFullPath(path)));
+        var call = OwnCalls.ReadFile.With(Path.GetFullPath(path));
         var compared = hosts.Count == 1
             ? hosts.Prepend(session.Paths.Name)
             : peers.OrMembers(hosts).OrderByDescending(peers.IsLocal);
-        return Peers.All(compared, host => new HostFileContent(host, Convert.FromBase64String(peers.Call(host, call))));
+        return Peers.All(compared, host => new HostFileContent(host, peers.Ask(host, call)));
     }
 
-    /// <summary>Reads what a node agent answers about a program that it has run.</summary>
-    internal static HostProgram ReadResult(JsonNode? answer) =>
-        new((int)answer.NumberAt("code"), answer.TextAt("stdout") ?? "", answer.TextAt("stderr") ?? "");
+    /// <summary>Reads a text file of a host. The result is null if there is no such file.</summary>
+    /// <exception cref="HostException">The host does not answer.</exception>
+    internal string? ReadText(string host, string path)
+    {
+        try
+        {
+            return Encoding.UTF8.GetString(session.Peers.Ask(host, OwnCalls.ReadFile.With(path)));
+        }
+        catch (HostException failure) when (failure.Layer == HostLayer.Request)
+        {
+            // Old agents have no code for a missing file.
+            return null;
+        }
+    }
 
     private static PeerAnswer<HostProgram> FailByExitCode(PeerAnswer<HostProgram> answer)
     {

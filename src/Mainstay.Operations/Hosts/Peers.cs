@@ -118,12 +118,16 @@ public sealed class Peers : IDisposable
     /// <summary>A call that is answered in JSON.</summary>
     public JsonNode? Ask(string name, HostCall call) => JsonReading.Parse(Call(name, call), "response");
 
-    /// <summary>Makes a call that only Mainstay's agent knows. The result is null if the host runs pcsd.</summary>
-    public string? CallIfKnown(string name, HostCall call)
+    /// <summary>Makes one of Mainstay's own calls.</summary>
+    public T Ask<T>(string name, PreparedCall<T> call) => call.ReadAnswer(Call(name, call.Call));
+
+    /// <summary>Makes one of Mainstay's own calls. The result is null if the host runs pcsd, or a release without that call.</summary>
+    public T? AskIfKnown<T>(string name, PreparedCall<T> call)
+        where T : class
     {
         try
         {
-            return Call(name, call);
+            return Ask(name, call);
         }
         catch (HostException failure) when (failure.Layer == HostLayer.Version)
         {
@@ -155,7 +159,7 @@ public sealed class Peers : IDisposable
     /// <summary>How long a call may take. A call that stops resources waits as long as the manager does.</summary>
     public TimeSpan LimitOf(HostCall call)
     {
-        var isLong = call.Name is "cluster_stop" or "cluster_destroy" or "mainstay_run" or RelayedCommands.Route;
+        var isLong = call.Name is "cluster_stop" or "cluster_destroy" or RelayedCommands.Route || call.Name == OwnCalls.Run.Name;
         return _session.Options.RequestTimeout ?? TimeSpan.FromMinutes(isLong ? 31 : 1);
     }
 
@@ -193,14 +197,14 @@ public sealed class Peers : IDisposable
             ?? throw CommandFailure.Of(
                 "host-busy-here",
                 "this host is busy with another command that changes the cluster: try again when that has ended");
-        var call = HostCall.Of("mainstay_claim", ("purpose", _session.Options.Purpose));
+        var call = OwnCalls.Claim.With(_session.Options.Purpose);
         var unclaimed = names.Except(_claims.Select(claim => claim.Name), StringComparer.Ordinal);
         foreach (var name in unclaimed.Order(StringComparer.Ordinal).ToList())
         {
             // pcsd knows no claims.
-            if (One(name, host => CallIfKnown(host, call)) is null) continue;
+            if (One(name, host => AskIfKnown(host, call)) is null) continue;
             var period = HostClaim.Lease / 3;
-            var renewal = _session.Context.Clock.CreateTimer(_ => Try(name, host => Call(host, call)), null, period, period);
+            var renewal = _session.Context.Clock.CreateTimer(_ => Try(name, host => Ask(host, call)), null, period, period);
             _claims.Add((name, renewal));
         }
     }
@@ -235,7 +239,7 @@ public sealed class Peers : IDisposable
     public void Dispose()
     {
         foreach (var (_, renewal) in _claims) renewal.DisposeAsync().AsTask().Wait();
-        Each(_claims.Select(claim => claim.Name), name => Call(name, "mainstay_release"));
+        Each(_claims.Select(claim => claim.Name), name => Ask(name, OwnCalls.Release.With(NoData.Value)));
         foreach (var client in _clients.Values) client.Dispose();
         _alone?.Dispose();
     }

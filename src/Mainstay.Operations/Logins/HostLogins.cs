@@ -1,4 +1,5 @@
 using System.Globalization;
+using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Hosts;
 
@@ -120,11 +121,7 @@ public sealed class HostLogins(HostSession session)
     public void Join(KnownHost host, string secret)
     {
         var own = session.Peers.StartAgent(session.Paths.Name);
-        var call = HostCall.Of(
-            "mainstay_join",
-            ("invitation", secret),
-            ("name", own.Name),
-            ("data_json", own.ToEntry(withFingerprint: true).ToJsonString()));
+        var call = OwnCalls.Join.With(new JoinRequest(secret, own)).Call;
         Remember(Peers.All([host.Name], _ => Exchange(host, call)));
     }
 

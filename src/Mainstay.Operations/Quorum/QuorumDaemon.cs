@@ -39,6 +39,31 @@ public sealed record QuorumDaemon(string SocketPath)
         return Ask($"{request} cluster \"{escaped}\"");
     }
 
+    /// <summary>Asks an arbiter for the names of the clusters that use it.</summary>
+    /// <exception cref="HostException">The arbiter does not answer.</exception>
+    public List<string> ListClusters()
+    {
+        try
+        {
+            if (Ask(ArbiterLink.ClustersRequest) is { IsAccepted: true } names)
+            {
+                return [.. names.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(name => Uri.UnescapeDataString(name))];
+            }
+
+            // Corosync's arbiter and those of earlier releases have only the list for people.
+            var list = ListClients(isVerbose: false, cluster: null);
+            if (!list.IsAccepted) throw new IOException(list.Text.Trim());
+            var lines = list.Text.Split('\n').Select(line => line.Split('"'));
+            return [.. lines.Where(parts => parts is ["Cluster ", _, ..]).Select(parts => parts[1])];
+        }
+        catch (Exception error) when (error is SocketException or IOException)
+        {
+            throw new HostException(Message.Of(
+                "arbiter-use-unknown",
+                $"the arbiter does not say whether clusters use it ({error.Message:reason}): use --force to stop it anyway"));
+        }
+    }
+
     /// <summary>Asks the daemon to end.</summary>
     public QuorumDaemonAnswer ShutDown() => Ask("shutdown");
 

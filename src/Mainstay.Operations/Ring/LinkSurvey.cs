@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Hosts;
@@ -17,21 +16,18 @@ public static class LinkSurvey
         List<PeerAnswer<List<string>>> answers = [];
         Waiter.Uninterrupted.Until(ClusterJoin.MergeTime(change.Conf), () =>
         {
-            answers = Peers.Each(change.Members, name => ReachedOnlyBy(AskRingStatus(peers, name), links).ToList());
+            answers = Peers.Each(change.Members, name => ReachedOnlyBy(AskLinks(peers, name), links).ToList());
             return answers.TrueForAll(answer => answer.Value is []);
         });
         return answers;
     }
 
-    private static JsonNode? AskRingStatus(Peers peers, string name)
-    {
-        var answer = peers.CallIfKnown(name, HostCall.Of(InspectionCalls.RingStatusCall));
-        return answer is null ? null : JsonReading.Parse(answer, "the answer");
-    }
+    private static IReadOnlyList<RingSummaryLink> AskLinks(Peers peers, string name) =>
+        peers.AskIfKnown(name, OwnCalls.Ring.With(NoData.Value))?.Links ?? [];
 
-    private static IEnumerable<string> ReachedOnlyBy(JsonNode? status, IReadOnlyList<int> links) => status.ItemsAt("links")
-        .Where(link => link.IsTrueAt("connected"))
-        .GroupBy(link => link.TextAt("node") ?? "", StringComparer.Ordinal)
-        .Where(node => node.All(link => links.Contains((int)link.NumberAt("link"))))
+    private static IEnumerable<string> ReachedOnlyBy(IReadOnlyList<RingSummaryLink> present, IReadOnlyList<int> links) => present
+        .Where(link => link.Connected)
+        .GroupBy(link => link.Node, StringComparer.Ordinal)
+        .Where(node => node.All(link => links.Contains(link.Link)))
         .Select(node => node.Key);
 }

@@ -1,5 +1,5 @@
 using System.Globalization;
-using System.Text;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Records;
@@ -58,11 +58,8 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
         Shell(node, "systemd-run --quiet --collect sh -c 'sleep 1; systemctl reboot'").OrFail("systemd-run");
 
     // A shell command would show the key in the list of processes.
-    public void StoreKey(string node, Guid routine, byte[] key) => session.Peers.Call(node, HostCall.Of(
-        "mainstay_put_path",
-        ("path", KeyFileOf(routine)),
-        ("mode", $"{(int)HostFile.Private}"),
-        ("data", Convert.ToBase64String(key))));
+    public void StoreKey(string node, Guid routine, byte[] key) =>
+        session.Peers.Ask(node, OwnCalls.WriteFile.With(new FileUpload(KeyFileOf(routine), HostFile.Private, key)));
 
     public byte[]? ReadKey(Guid routine) => Peers.Try(KeyFileOf(routine), HostFile.Read).Value;
 
@@ -93,22 +90,9 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
     }
 
     /// <summary>Runs a short shell command on a host.</summary>
-    public HostProgram Shell(string node, string command) =>
-        HostShell.ReadResult(session.Peers.Ask(node, HostCall.Of("mainstay_run", ("command", command))));
+    public HostProgram Shell(string node, string command) => session.Peers.Ask(node, OwnCalls.Run.With(command));
 
     private string? BirthOf(string node, int process) => ProcessBirth.Of(process, path => ReadFile(node, path));
 
-    private string? ReadFile(string node, string path)
-    {
-        try
-        {
-            var content = session.Peers.Call(node, HostCall.Of("mainstay_get_path", ("path", path)));
-            return Encoding.UTF8.GetString(Convert.FromBase64String(content));
-        }
-        catch (HostException failure) when (failure.Layer == HostLayer.Request)
-        {
-            // Old agents have no code for a missing file.
-            return null;
-        }
-    }
+    private string? ReadFile(string node, string path) => new HostShell(session).ReadText(node, path);
 }

@@ -25,7 +25,7 @@ internal static class MemberViews
             throw new ApiException(ApiCodes.NotFound, Message.Of("api-node-not-found", $"there is no node '{node:id}'"));
         }
 
-        var answers = Peers.Each(nodes, name => Ask<LogEntry>(hosts, name, HostCall.Of(LogCall.Name, ("search", search ?? ""))));
+        var answers = Peers.Each(nodes, name => Ask(hosts, name, OwnCalls.Log.With(search ?? "")));
 
         // The log of the node agent repeats the audit log.
         var seesAudit = session.Scopes.Contains(ApiScopes.Access, StringComparer.Ordinal);
@@ -50,9 +50,9 @@ internal static class MemberViews
         }
 
         using var hosts = new HostSession(session.Context, s_options);
-        var call = HostCall.Of(NeedsCall.Name, ("request", ContractJson.Write(request)));
+        var call = OwnCalls.Needs.With(request);
         var results = new List<HostCheckResult>();
-        foreach (var answer in Peers.Each(NodesOf(session), name => Ask<HostCheckResult>(hosts, name, call)))
+        foreach (var answer in Peers.Each(NodesOf(session), name => Ask(hosts, name, call)))
         {
             if (answer.Problem is { } problem) results.Add(new HostCheckResult(answer.Name, IsMet: null, problem));
             else results.AddRange(answer.Value!.Select(result => result with { Node = answer.Name }));
@@ -63,8 +63,7 @@ internal static class MemberViews
 
     private static List<string> NodesOf(ApiSession session) => [.. session.Paths.ReadConf()?.NodeNames ?? [session.Paths.Name]];
 
-    private static IReadOnlyList<T> Ask<T>(HostSession hosts, string node, HostCall call) =>
-        hosts.Peers.CallIfKnown(node, call) is { } answer
-            ? ContractJson.Read<IReadOnlyList<T>>(answer)
-            : throw new HostException(Message.Of("agent-lacks-call", "its node agent runs an earlier release: upgrade it"));
+    private static IReadOnlyList<T> Ask<T>(HostSession hosts, string node, PreparedCall<IReadOnlyList<T>> call) =>
+        hosts.Peers.AskIfKnown(node, call)
+            ?? throw new HostException(Message.Of("agent-lacks-call", "its node agent runs an earlier release: upgrade it"));
 }

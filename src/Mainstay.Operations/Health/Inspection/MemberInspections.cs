@@ -62,11 +62,9 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
     {
         var timeout = devices == DeviceCheckScope.None ? s_timeout : s_deviceTimeout;
         using var session = new HostSession(context, new HostOptions { RequestTimeout = timeout });
-        var call = HostCall.Of(
-            InspectionCalls.HealthCall,
-            ("devices", devices.ToString().ToLowerInvariant()),
-            ("agents", string.Join('\n', FurtherAgents)));
-        return HealthJson.TryRead<HostInspection>(session.Peers.CallIfKnown(node, call))
+        var agents = FurtherAgents.Select(agent => agent.ToString()).ToList();
+        var call = OwnCalls.Health.With(new InspectionRequest(devices.ToString().ToLowerInvariant(), agents));
+        return HealthJson.TryRead<HostInspection>(session.Peers.AskIfKnown(node, call))
             ?? throw new HostException(Message.Of(
                 "health-agent-too-old", "its node agent runs a different release, and cannot inspect the host"));
     }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using Mainstay.Hosts;
+using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Hosts;
 
@@ -31,8 +32,8 @@ internal static class MetricsCommands
         }
 
         HostFile.Write(tokenFile, token + "\n");
-        var call = HostCall.Of("mainstay_set_metrics", ("token", token));
-        var certificates = Peers.All(members, name => peers.CallIfKnown(name, call)
+        var call = OwnCalls.SetMetricsToken.With(token);
+        var certificates = Peers.All(members, name => peers.AskIfKnown(name, call)
             ?? throw new HostException(Message.Of("metrics-need-mainstay", "it runs pcsd, which has no metrics")));
         HostFile.Write(
             Path.Combine(folder, "certificates.pem"), string.Concat(certificates.Distinct(StringComparer.Ordinal)), HostFile.Open);
@@ -50,7 +51,7 @@ internal static class MetricsCommands
     public static int Disable(PcsSession session, IReadOnlyList<string> args)
     {
         if (args.Count > 0) throw new UsageFailure();
-        Peers.All(session.Peers.Members, name => session.Peers.CallIfKnown(name, HostCall.Of("mainstay_set_metrics")));
+        Peers.All(session.Peers.Members, name => session.Peers.AskIfKnown(name, OwnCalls.SetMetricsToken.With("")));
         return 0;
     }
 

@@ -43,14 +43,13 @@ internal static class ArbiterCommands
         var daemon = session.Peers.Local.Qnetd;
         if (verb is "stop" or "destroy" && daemon.IsRunning && !session.Options.Force)
         {
-            var clusters = Ask(session, "-l").Split('\n').Select(line => line.Split('"')).Where(parts => parts is ["Cluster ", _, ..])
-                .ToList();
+            var clusters = QuorumDaemon.Find(session.Paths, "qnetd").ListClusters();
             if (clusters.Count > 0)
             {
                 session.Overridable(Report.Error(
                     "arbiter-in-use",
                     $"Quorum device is currently being used by "
-                    + $"{OptionNames.Quoted(clusters.Select(parts => parts[1])):clusters}"));
+                    + $"{OptionNames.Quoted(clusters):clusters}"));
             }
         }
 

@@ -1,0 +1,44 @@
+using System.Text.Json.Nodes;
+using Mainstay.Hosts.Backups;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Hosts.Calls;
+
+/// <summary>The ends of a link, each as an address with a port.</summary>
+/// <param name="Own">The end on the host that is asked.</param>
+/// <param name="Peers">The ends on the other hosts.</param>
+public sealed record ProbeRequest(string Own, IReadOnlyList<string> Peers);
+
+/// <summary>What an inspection covers.</summary>
+/// <param name="Devices">Which fence devices are checked: <c>none</c>, <c>due</c> or <c>all</c>.</param>
+/// <param name="Agents">Agents to look for besides those of the configuration.</param>
+public sealed record InspectionRequest(string Devices, IReadOnlyList<string> Agents);
+
+/// <summary>What a report covers.</summary>
+/// <param name="From">The beginning, as <c>mainstay report --from</c> takes it.</param>
+/// <param name="To">The end, in the same form.</param>
+/// <param name="KeepsSecrets">Whether passwords stay in the report.</param>
+public sealed record ReportPartRequest(string From, string To, bool KeepsSecrets);
+
+/// <summary>A file to write at an absolute path.</summary>
+public sealed record FileUpload(string Path, UnixFileMode Mode, byte[] Content);
+
+/// <summary>The acceptance of an invitation.</summary>
+/// <param name="Invitation">The secret of the invitation.</param>
+/// <param name="Guest">How the inviting host reaches the one that accepts.</param>
+public sealed record JoinRequest(string Invitation, KnownHost Guest);
+
+/// <summary>The access book of a member.</summary>
+/// <param name="Cluster">The name of its cluster. A host ignores the book of another cluster.</param>
+/// <param name="Book">The entries. They stay JSON, because a host also passes on those of a later release.</param>
+public sealed record AccessOffer(string? Cluster = null, JsonObject? Book = null);
+
+/// <summary>What an image holds besides the cluster's own files.</summary>
+/// <param name="Programs">The agents and scripts that the cluster needs.</param>
+/// <param name="Included">The files and folders that the administrator has named.</param>
+public sealed record ImageRequest(IReadOnlyList<string> Programs, IReadOnlyList<string> Included);
+
+/// <summary>What a restore writes.</summary>
+/// <param name="Image">The files.</param>
+/// <param name="Cib">The configuration, or null for a host that gets it from the running members.</param>
+public sealed record RestoredFiles(HostImage Image, string? Cib);
