@@ -56,12 +56,12 @@ public sealed class ClusterDaemons(HostSession session)
     /// <summary>Stops the cluster on some nodes, unless the others would lose the quorum.</summary>
     public void Stop(IReadOnlyList<string> nodes)
     {
-        if (!session.IsForced && QuorumReport.IsLostWithout(session.Peers, nodes))
+        var loss = Report.Error("stop-loses-quorum", "Stopping the node(s) will cause a loss of the quorum");
+        if (!session.IsForced && QuorumGuard.CheckLeaving(session.Peers, nodes, loss) is { } risk)
         {
             // A host's own shutdown scripts must get through.
-            var loss = Report.Error("stop-loses-quorum", "Stopping the node(s) will cause a loss of the quorum");
-            if (nodes.All(session.Peers.IsLocal)) session.Emit(loss.AsWarning());
-            else session.Overridable(loss);
+            if (nodes.All(session.Peers.IsLocal)) session.Emit(risk.AsWarning());
+            else session.Overridable(risk);
         }
 
         StopRegardless(nodes);

@@ -19,13 +19,11 @@ public sealed class ClusterMembers(HostSession session)
 
         // A step towards a larger cluster is never refused.
         if (change.FencingLoss() is { } loss) session.Emit(loss.AsWarning());
-        if (QuorumReport.IsLostUnder(session.Peers, change.Members, change.Conf))
-        {
-            session.Overridable(Report.Error(
-                "node-addition-loses-quorum",
-                $"Until {node.Name:node} has joined, the nodes that run would be too few for the quorum, and stop "
-                + $"their services: start or remove the nodes that are off first"));
-        }
+        var quorumLoss = Report.Error(
+            "node-addition-loses-quorum",
+            $"Until {node.Name:node} has joined, the nodes that run would be too few for the quorum, and stop "
+            + $"their services: start or remove the nodes that are off first");
+        if (QuorumGuard.CheckGrowth(session.Peers, change.Members, change.Conf, quorumLoss) is { } risk) session.Overridable(risk);
 
         Equip([node.Name], () =>
         {
@@ -172,11 +170,9 @@ public sealed class ClusterMembers(HostSession session)
         if (!isReplaced) change.GuardFencing();
         var leaving = change.Members.FindAll(names.Contains);
         RequireSafelyDown(names.Except(leaving, StringComparer.Ordinal));
-        if (QuorumReport.IsLostWithout(peers, leaving))
-        {
-            session.Overridable(Report.Error(
-                "node-removal-loses-quorum", "Removing the node(s) will cause a loss of the quorum"));
-        }
+        var quorumLoss = Report.Error(
+            "node-removal-loses-quorum", "Removing the node(s) will cause a loss of the quorum");
+        if (QuorumGuard.CheckLeaving(session.Peers, leaving, quorumLoss) is { } risk) session.Overridable(risk);
 
         // Until the others have the new list, a leaving node is only stopped: the command can be repeated, or the node started again.
         new ClusterDaemons(session).StopRegardless(leaving);

@@ -49,12 +49,10 @@ public sealed class WatchdogTrial(HostSession session, string node)
         var check = Peers.One(node, host => session.Peers.Ask(host, HostCall.Of("check_host")));
         var isRunning =
             check.IsTrueAt("services", "corosync", "running") || check.IsTrueAt("services", "pacemaker", "running");
-        if (isRunning && QuorumReport.IsLostWithout(session.Peers, [node]))
-        {
-            session.Overridable(Report.Error(
-                "watchdog-test-loses-quorum",
-                $"The test stops the cluster on {node:node}, which will cause a loss of the quorum"));
-        }
+        var quorumLoss = Report.Error(
+            "watchdog-test-loses-quorum",
+            $"The test stops the cluster on {node:node}, which will cause a loss of the quorum");
+        if (isRunning && QuorumGuard.CheckLeaving(session.Peers, [node], quorumLoss) is { } risk) session.Overridable(risk);
 
         if (!check.IsTrueAt("services", "pcsd", "enabled"))
         {

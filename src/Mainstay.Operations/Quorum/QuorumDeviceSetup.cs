@@ -169,13 +169,10 @@ public sealed class QuorumDeviceSetup(HostSession session)
     private void RequireDispensable(RingChange change)
     {
         Device(change);
-        if (Peers.Each(change.Members, name => QuorumReport.Ask(session.Peers, name))
-            .Exists(answer => answer.Value is { Spare: >= 0 } seen && seen.DeviceVotes > seen.Spare))
-        {
-            session.Overridable(Report.Error(
-                "quorum-rests-on-device",
-                "the quorum now depends on the device, which this change has to stop: start the missing nodes first"));
-        }
+        var quorumLoss = Report.Error(
+            "quorum-rests-on-device",
+            "the quorum now depends on the device, which this change has to stop: start the missing nodes first");
+        if (QuorumGuard.CheckDeviceStop(session.Peers, change.Members, quorumLoss) is { } risk) session.Overridable(risk);
     }
 
     private bool CheckArbiter(CorosyncConf conf)

@@ -1,73 +1,80 @@
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Operations.Quorum;
 
-/// <summary>
-/// The votes as a host tells them, in the text of the quorum tool (spec/pcsd-protocol.md section 3.3).
-/// </summary>
+/// <summary>The votes of the ring that a host is in.</summary>
+/// <param name="Node">The name that the host has in <paramref name="Votes"/>. A command may call it by another one.</param>
 /// <param name="Spare">By how many votes the quorum is exceeded; negative without quorum.</param>
-/// <param name="Votes">Of the members of its ring, by name.</param>
+/// <param name="Votes">The votes of the ring's members, by name.</param>
 /// <param name="DeviceVotes">What a quorum device adds now.</param>
-public sealed record QuorumReport(int Spare, Dictionary<string, int> Votes, int DeviceVotes)
+public sealed record QuorumReport(string Node, int Spare, Dictionary<string, int> Votes, int DeviceVotes)
 {
-    /// <summary>Asks a host; null where its ring does not run.</summary>
+    /// <summary>Whether the ring has quorum.</summary>
+    public bool IsQuorate => Spare >= 0;
+
+    /// <summary>Asks a host. The result is null if the host says that its ring does not run, or counts no votes.</summary>
+    /// <exception cref="HostException">The host does not answer, or its answer is unreadable.</exception>
     public static QuorumReport? Ask(Peers peers, string host)
     {
-        var total = 0;
-        var needed = 0;
-        var isQuorate = false;
+        try
+        {
+            return Of(host, peers.Ask(host, OwnCalls.Ring.With(NoData.Value)));
+        }
+        catch (HostException failure) when (failure.Layer is HostLayer.Version or HostLayer.Permission)
+        {
+            // pcsd and releases before 0.3.0 have only the text. So has a login without the permission 'full'.
+            return ParseToolText(host, peers.Call(host, "get_quorum_info"));
+        }
+    }
+
+    private static QuorumReport? Of(string host, RingSummary ring)
+    {
+        if (ring.Quorum is not { Quorum: > 0 } totals) return null;
         var votes = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach (var line in peers.Call(host, "get_quorum_info").Split('\n'))
+        foreach (var node in ring.Nodes.Where(node => node.Online)) votes[node.Name] = node.Votes;
+        return Of(ring.Nodes.FirstOrDefault(node => node.Id == ring.LocalNodeId)?.Name ?? host, totals, votes);
+    }
+
+    private static QuorumReport Of(string node, RingSummaryVotes totals, Dictionary<string, int> votes)
+    {
+        var spare = totals.Quorate ? Math.Max(0, totals.Votes - totals.Quorum) : -1;
+        return new QuorumReport(node, spare, votes, DeviceVotes: totals.Votes - votes.Values.Sum());
+    }
+
+    /// <summary>Reads the text of the quorum tool (spec/pcsd-protocol.md section 3.3).</summary>
+    private static QuorumReport? ParseToolText(string host, string text)
+    {
+        if (text.Trim() == InspectionCalls.RingIsDown) return null;
+
+        bool? isQuorate = null;
+        int? members = null;
+        int? total = null;
+        int? needed = null;
+        var own = host;
+        var votes = new Dictionary<string, int>(StringComparer.Ordinal);
+        foreach (var line in text.Split('\n'))
         {
             switch (line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             {
-                case ["Quorate:", "Yes"]: isQuorate = true; break;
-                case ["Total", "votes:", var text] when int.TryParse(text, out var number): total = number; break;
-                case ["Quorum:", var text, ..] when int.TryParse(text, out var number): needed = number; break;
-                case [[>= '1' and <= '9', ..], var text, _, var name, ..] when int.TryParse(text, out var number):
+                case ["Quorum", "provider:"]: return null;
+                case ["Quorate:", ("Yes" or "No") and var word]: isQuorate = word == "Yes"; break;
+                case ["Nodes:", var word] when int.TryParse(word, out var number): members = number; break;
+                case ["Total", "votes:", var word] when int.TryParse(word, out var number): total = number; break;
+                case ["Quorum:", var word, ..] when int.TryParse(word, out var number): needed = number; break;
+                case [[>= '1' and <= '9', ..], var word, _, var name, .. var marks] when int.TryParse(word, out var number):
                     votes[name] = number;
+                    if (marks is ["(local)"]) own = name;
                     break;
             }
         }
 
-        if (votes.Count == 0) return null;
-        var spare = isQuorate ? Math.Max(0, total - needed) : -1;
-        return new QuorumReport(spare, votes, DeviceVotes: total - votes.Values.Sum());
-    }
-
-    /// <summary>Whether nodes that stay would lose the quorum that they have.</summary>
-    public static bool IsLostWithout(Peers peers, IReadOnlyList<string> leaving) =>
-        AskQuorate(peers, leaving).Any(ring => ring.NeedsVotesOf(leaving));
-
-    /// <summary>Whether members would lose their quorum as soon as a longer list of nodes is in force.</summary>
-    public static bool IsLostUnder(Peers peers, IReadOnlyList<string> members, CorosyncConf conf)
-    {
-        var needed = VotesNeeded(conf);
-        return AskQuorate(peers, members).Any(ring => ring.Votes.Values.Sum() + ring.DeviceVotes < needed);
-    }
-
-    private static IEnumerable<QuorumReport> AskQuorate(Peers peers, IReadOnlyList<string> hosts) =>
-        Peers.Each(hosts, host => Ask(peers, host))
-            .Select(answer => answer.Value)
-            .OfType<QuorumReport>()
-            .Where(ring => ring.Spare >= 0);
-
-    private static int VotesNeeded(CorosyncConf conf)
-    {
-        if (conf.Find("quorum")?["two_node"] == "1") return 1;
-        var total = conf.Nodes.Sum(node => int.TryParse(node["quorum_votes"], out var votes) ? votes : 1);
-        if (conf.Device is { } device)
+        if (isQuorate is null || total is null || needed is null || votes.Count != members)
         {
-            total += int.TryParse(device["votes"], out var given) ? given : conf.Nodes.Count - 1;
+            throw new HostException(Message.Of(
+                "quorum-answer-unreadable", "its answer about the votes is unreadable: run 'corosync-quorumtool -s' there"));
         }
 
-        return (total / 2) + 1;
-    }
-
-    private bool NeedsVotesOf(IReadOnlyList<string> leaving)
-    {
-        // If the whole ring leaves, no node stays that could lose the quorum.
-        if (Votes.Keys.All(leaving.Contains)) return false;
-        return Votes.Where(node => leaving.Contains(node.Key, StringComparer.Ordinal)).Sum(node => node.Value) > Spare;
+        return Of(own, new RingSummaryVotes(isQuorate.Value, total.Value, needed.Value), votes);
     }
 }

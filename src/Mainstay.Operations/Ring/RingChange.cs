@@ -237,9 +237,9 @@ public sealed class RingChange
 
         // A skipped node that runs would drop out of the ring with other keys or links, and be fenced.
         var skipped = read.NodeNames.Except(members, StringComparer.Ordinal).ToList();
-        var inRing = skipped.Count == 0
-            ? []
-            : Peers.Each(members, name => QuorumReport.Ask(peers, name)).SelectMany(answer => answer.Value?.Votes ?? []);
+        var rings = skipped.Count == 0 ? [] : Peers.Each(members, name => QuorumReport.Ask(peers, name));
+        if (QuorumGuard.FindUnknown(rings) is { } doubt) _session.Overridable(doubt);
+        var inRing = rings.SelectMany(answer => answer.Value?.Votes ?? []);
         foreach (var name in inRing.Select(node => node.Key).Intersect(skipped, StringComparer.Ordinal))
         {
             _session.Overridable(Report.Error(
