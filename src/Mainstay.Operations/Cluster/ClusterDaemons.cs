@@ -56,6 +56,7 @@ public sealed class ClusterDaemons(HostSession session)
     /// <summary>Stops the cluster on some nodes, unless the others would lose the quorum.</summary>
     public void Stop(IReadOnlyList<string> nodes)
     {
+        session.RefuseDuringRoutine();
         var loss = Report.Error("stop-loses-quorum", "Stopping the node(s) will cause a loss of the quorum");
         if (!session.IsForced && QuorumGuard.CheckLeaving(session.Peers, nodes, loss) is { } risk)
         {
@@ -68,7 +69,11 @@ public sealed class ClusterDaemons(HostSession session)
     }
 
     /// <summary>Stops the cluster on nodes, whatever becomes of the quorum.</summary>
-    public void StopRegardless(IReadOnlyList<string> nodes) => Peers.Require(StopInOrder(nodes));
+    public void StopRegardless(IReadOnlyList<string> nodes)
+    {
+        session.RefuseDuringRoutine();
+        Peers.Require(StopInOrder(nodes));
+    }
 
     /// <summary>Stops the cluster on nodes and starts it again. Nothing is stopped unless all hosts answer.</summary>
     /// <param name="nodes">The hosts.</param>
@@ -76,6 +81,7 @@ public sealed class ClusterDaemons(HostSession session)
     /// <param name="onStopped">Called when all have stopped.</param>
     public void Restart(IReadOnlyList<string> nodes, TimeSpan? wait, Action? onStopped = null)
     {
+        session.RefuseDuringRoutine();
         var reached = session.Peers.Reach(nodes);
         if (reached.Count == 0)
         {
@@ -110,6 +116,7 @@ public sealed class ClusterDaemons(HostSession session)
     /// <summary>Makes the cluster start at boot.</summary>
     public void Enable(IReadOnlyList<string> nodes)
     {
+        session.RefuseDuringRoutine();
         if (nodes.Any(session.Peers.IsLocal) && !session.Peers.Local.Ring.IsUnit)
         {
             session.Emit(Report.Warning(
@@ -123,16 +130,25 @@ public sealed class ClusterDaemons(HostSession session)
     }
 
     /// <summary>Keeps the cluster from starting at boot.</summary>
-    public void Disable(IReadOnlyList<string> nodes) => Peers.Require(Do(
-        nodes, HostCall.Of("cluster_disable"), host => Report.Info("hosts-disabled", $"{host:host}: Cluster Disabled")));
+    public void Disable(IReadOnlyList<string> nodes)
+    {
+        session.RefuseDuringRoutine();
+        Peers.Require(Do(
+            nodes, HostCall.Of("cluster_disable"), host => Report.Info("hosts-disabled", $"{host:host}: Cluster Disabled")));
+    }
 
     /// <summary>Ends the daemons of this host at once.</summary>
-    public void Kill() => session.Peers.Local.Kill();
+    public void Kill()
+    {
+        session.RefuseDuringRoutine();
+        session.Peers.Local.Kill();
+    }
 
     /// <summary>Stops the cluster and removes its configuration and state.</summary>
     /// <returns>The nodes, without those that were skipped as offline.</returns>
     public IReadOnlyList<string> Destroy(IReadOnlyList<string> nodes)
     {
+        session.RefuseDuringRoutine();
         if (!session.Peers.AreStrangers(nodes))
         {
             nodes = session.Peers.Reach(nodes);

@@ -36,12 +36,18 @@ public static class HostWatchdogs
         Peers.Each(hosts, host => Ask(session, host));
 
     /// <summary>Records the administrator's word that the watchdogs of hosts reset them.</summary>
-    public static List<PeerAnswer<WatchdogReport>> Trust(HostSession session, IEnumerable<string> hosts) =>
-        Peers.Each(hosts, host => Ask(session, host, OwnCalls.TrustWatchdog));
+    public static List<PeerAnswer<WatchdogReport>> Trust(HostSession session, IEnumerable<string> hosts)
+    {
+        session.RefuseDuringRoutine();
+        return Peers.Each(hosts, host => Ask(session, host, OwnCalls.TrustWatchdog));
+    }
 
     /// <summary>Has hosts drop what they know about their watchdogs.</summary>
-    public static List<PeerAnswer<WatchdogReport>> Forget(HostSession session, IEnumerable<string> hosts) =>
-        Peers.Each(hosts, host => Ask(session, host, OwnCalls.ForgetWatchdog));
+    public static List<PeerAnswer<WatchdogReport>> Forget(HostSession session, IEnumerable<string> hosts)
+    {
+        session.RefuseDuringRoutine();
+        return Peers.Each(hosts, host => Ask(session, host, OwnCalls.ForgetWatchdog));
+    }
 
     /// <summary>Formats a time of a watchdog, such as <c>2.5 s</c>.</summary>
     public static string Seconds(long milliseconds) =>

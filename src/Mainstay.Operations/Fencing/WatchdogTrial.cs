@@ -25,6 +25,7 @@ public sealed class WatchdogTrial(HostSession session, string node)
     /// <param name="confirm">Shows the user what will happen, and throws if the user does not agree.</param>
     public WatchdogTrialResult Run(TimeSpan limit, Action<Message> confirm)
     {
+        session.RefuseDuringRoutine();
         var before = Peers.One(node, host => HostWatchdogs.Ask(session, host));
         if (before.Standing == WatchdogStanding.Unusable)
         {

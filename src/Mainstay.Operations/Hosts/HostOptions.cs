@@ -6,6 +6,9 @@ public sealed record HostOptions
     /// <summary>Errors that can be overridden become warnings.</summary>
     public bool Force { get; init; }
 
+    /// <summary>Running rolling work or a drill causes only a warning. Unlike <see cref="Force"/>, this overrides nothing else.</summary>
+    public bool OverridesRoutine { get; init; }
+
     /// <summary>Hosts that do not answer are left out.</summary>
     public bool SkipOffline { get; init; }
 

@@ -12,6 +12,7 @@ public sealed class HostSession(OperationContext context, HostOptions options) :
     private const int RingFileSizeMax = 16 << 20;
 
     private Peers? _peers;
+    private RunningRoutineGuard? _routineGuard;
 
     /// <summary>The caller's environment, clock and cancellation.</summary>
     public OperationContext Context => context;
@@ -45,6 +46,13 @@ public sealed class HostSession(OperationContext context, HostOptions options) :
     {
         if (!IsForced) throw new CommandFailure(error.AsForceable());
         Emit(error.AsWarning());
+    }
+
+    /// <summary>Ends the operation while rolling work or a drill runs, unless it is forced. Claiming hosts includes this check.</summary>
+    public void RefuseDuringRoutine()
+    {
+        _routineGuard ??= new RunningRoutineGuard(this);
+        _routineGuard.Check();
     }
 
     /// <summary>Reads <see cref="RingFile"/>.</summary>

@@ -193,6 +193,8 @@ public sealed class Peers : IDisposable
     /// </summary>
     public void Claim(IEnumerable<string> names)
     {
+        // Even a short claim would make a step of the routine fail.
+        _session.RefuseDuringRoutine();
         _alone ??= HostFile.TryLock(Path.Combine(Local.Paths.RunDir, "command"))
             ?? throw CommandFailure.Of(
                 "host-busy-here",
@@ -207,6 +209,9 @@ public sealed class Peers : IDisposable
             var renewal = _session.Context.Clock.CreateTimer(_ => Try(name, host => Ask(host, call)), null, period, period);
             _claims.Add((name, renewal));
         }
+
+        // A routine stores its record and then looks for claims. Of two that begin together, at least one thus sees the other.
+        _session.RefuseDuringRoutine();
     }
 
     /// <summary>Does something on several hosts; if it fails anywhere, it is rolled back on all.</summary>

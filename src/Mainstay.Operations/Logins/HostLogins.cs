@@ -89,6 +89,7 @@ public sealed class HostLogins(HostSession session)
     /// <summary>Drops the tokens for hosts, here and on the other members. An empty list means all hosts.</summary>
     public void Forget(IReadOnlyList<string> names)
     {
+        session.RefuseDuringRoutine();
         var known = session.Peers.Known.All().Select(host => host.Name).ToList();
         foreach (var name in names.Except(known, StringComparer.Ordinal))
         {

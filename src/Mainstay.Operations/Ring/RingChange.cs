@@ -136,6 +136,7 @@ public sealed class RingChange
     {
         if (IsOneFile)
         {
+            if (!_session.UsesRingFile) _session.RefuseDuringRoutine();
             WriteFile(_session.RingFile, Conf);
             if (!_session.UsesRingFile)
             {
@@ -230,6 +231,8 @@ public sealed class RingChange
 
     private List<string> Gather()
     {
+        // This comes first, because a host that the routine reboots would otherwise be reported as unreachable.
+        _session.RefuseDuringRoutine();
         var peers = _session.Peers;
         var read = CorosyncConf.Parse(_before);
         var members = peers.Reach(read.NodeNames);

@@ -107,6 +107,7 @@ public sealed class RingMaintenance(HostSession session)
     /// <summary>Gives all members this host's corosync.conf, with the keys that belong to it.</summary>
     public void Sync()
     {
+        session.RefuseDuringRoutine();
         var members = session.Peers.Reach(session.Peers.Members);
         session.Peers.Claim(members);
 
@@ -121,6 +122,7 @@ public sealed class RingMaintenance(HostSession session)
     /// <summary>Makes all running nodes read their files again.</summary>
     public void Reload()
     {
+        session.RefuseDuringRoutine();
         if (!RingChange.Reload(session.Peers, [session.Paths.Name]))
         {
             throw CommandFailure.Of("cluster-not-running-here", "the cluster is not running on this node");

@@ -43,6 +43,9 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
         }
     }
 
+    // A routine has no claim to give up, so this call changes nothing. Agents of all releases refuse it under another's claim.
+    public void CheckUnclaimed(string node) => session.Peers.Ask(node, OwnCalls.Release.With(NoData.Value));
+
     public bool CanDrive(string node) => Shell(node, "mainstay cluster rolling status").Code == 0;
 
     // A container keeps the kernel's boot id, but gets a new first process.
@@ -76,10 +79,10 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
     public void StartJob(string node, Guid job) => Shell(node, $"""
         set -e
         cd {FolderOf(job)}
-        if systemctl --quiet is-active mainstay-job-{job:N} || grep -qsx 0 exit; then exit 0; fi
+        if systemctl --quiet is-active {UnitOf(job)} || grep -qsx 0 exit; then exit 0; fi
         rm -f exit output
         echo '(cd /; sh {FolderOf(job)}/command) >output 2>&1; echo $? >exit; sync exit' >wrapper
-        systemd-run --quiet --collect --unit=mainstay-job-{job:N} --same-dir --uid=root -p KillMode=process sh wrapper
+        systemd-run --quiet --collect --unit={UnitOf(job)} --same-dir --uid=root -p KillMode=process sh wrapper
         """).OrFail($"starting {FolderOf(job)}/command");
 
     public (int? ExitCode, string Output) ReadJob(string node, Guid job)
@@ -91,6 +94,8 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
 
     /// <summary>Runs a short shell command on a host.</summary>
     public HostProgram Shell(string node, string command) => session.Peers.Ask(node, OwnCalls.Run.With(command));
+
+    private static string UnitOf(Guid job) => RunningRoutineGuard.UnitOf(job);
 
     private string? BirthOf(string node, int process) => ProcessBirth.Of(process, path => ReadFile(node, path));
 

@@ -14,6 +14,8 @@ public sealed class RoutineControl(OperationContext context, HostSession session
 
     private RoutineStore Store => field ??= new RoutineStore(CibSource.Of(context), _hosts.ReadKey);
 
+    private RoutineGuards Guards => new(_cluster);
+
     private RoutineKeys Keys => new(context, _cluster, _hosts);
 
     /// <summary>The latest routine, or null.</summary>
@@ -172,6 +174,8 @@ public sealed class RoutineControl(OperationContext context, HostSession session
     {
         RefuseOpen(Latest());
         NonMembers.Refuse(NodeSection.Remotes(CibSource.Of(context).Read()), request.Nodes, MemberWork.Restart);
+        Guards.RefuseClaimedHosts(_hosts);
+        Guards.RefuseStoppingNodes();
         var named = request.Nodes.Count > 0 ? request.Nodes : _cluster.View().Nodes.Select(node => node.Name);
 
         // This node comes last, so that the routine changes its driver only once.
@@ -204,7 +208,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
 
     private List<string> Accept(RoutineRequest request, List<string> nodes)
     {
-        List<Surprise> found = [.. nodes.SelectMany(new RoutineGuards(_cluster).BeforeTurn), .. _cluster.Health()];
+        List<Surprise> found = [.. nodes.SelectMany(Guards.BeforeTurn), .. _cluster.Health()];
         var errors = new List<Report>();
         foreach (var surprise in found)
         {

@@ -5,6 +5,29 @@ namespace Mainstay.Operations.Routines;
 /// <summary>Finds the reasons why a routine must not take its next step.</summary>
 internal sealed class RoutineGuards(IRoutineCluster cluster)
 {
+    /// <summary>Refuses to begin or resume while another command changes hosts.</summary>
+    /// <exception cref="CommandFailure">A member is claimed.</exception>
+    public void RefuseClaimedHosts(IRoutineHosts hosts)
+    {
+        var online = cluster.View().Nodes.Where(node => node.IsOnline).Select(node => node.Name);
+        var answers = Peers.Each(online, node =>
+        {
+            hosts.CheckUnclaimed(node);
+            return true;
+        });
+
+        // No other command can work on a host whose agent does not answer.
+        if (answers.Find(answer => answer.Failure is { Layer: HostLayer.Request }) is { } busy) throw new CommandFailure(busy.Error!);
+    }
+
+    /// <summary>Refuses to begin during <c>cluster stop</c>, which claims no host.</summary>
+    /// <exception cref="CommandFailure">A member is stopping.</exception>
+    public void RefuseStoppingNodes()
+    {
+        if (cluster.View().Nodes.FirstOrDefault(node => node.IsStopping) is not { } stopping) return;
+        throw CommandFailure.Of("routine-node-stopping", $"{stopping.Name:node} is being stopped: try again when that has ended");
+    }
+
     /// <summary>What speaks against taking a node out.</summary>
     public IEnumerable<Surprise> BeforeTurn(string node)
     {

@@ -20,6 +20,8 @@ internal sealed class RoutineRun(RoutineSession session)
         string? successor = null;
         try
         {
+            // A command may have claimed the hosts before it could see the record.
+            session.Guards.RefuseClaimedHosts(session.Hosts);
             while (Record.IsOpen && Record.Node != session.Hosts.Self.Node) TakeStep();
             if (Record.IsOpen) successor = handover.Prepare();
         }

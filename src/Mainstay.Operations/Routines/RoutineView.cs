@@ -13,6 +13,9 @@ public sealed record RoutineNode(string Name, bool IsOnline, bool IsStandby, IRe
 {
     /// <summary>The active resources that the cluster will not move.</summary>
     public IReadOnlyList<string> Unmanaged { get; init; } = [];
+
+    /// <summary>Whether it is online, and has been asked to stop.</summary>
+    public bool IsStopping { get; init; }
 }
 
 /// <summary>The cluster at one moment, as a routine sees it.</summary>
@@ -45,6 +48,7 @@ public sealed record RoutineView(IReadOnlyList<RoutineNode> Nodes, IReadOnlyList
         var unmanaged = node.ActiveResources.Where(resource => !resource.IsManaged || node.Maintenance);
         return new RoutineNode(node.Name, isOnline, node.Standby, [.. node.ActiveResources.Select(ResourceStatus.Name)])
         {
+            IsStopping = isOnline && node.ShuttingDown,
             Unmanaged = [.. unmanaged.Select(ResourceStatus.Name)],
         };
     }

@@ -38,6 +38,10 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public Action? BeforeHandover { get; set; }
 
+    public Func<string, bool> IsClaimed { get; set; } = _ => false;
+
+    public string? Stopping { get; set; }
+
     public string? CommandFailsOn { get; set; }
 
     /// <summary>What was done to the hosts.</summary>
@@ -138,5 +142,5 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
         Constraints.FirstOrDefault(rule => rule.Text("node") == node)?.Text("score");
 
     private RoutineNode NodeOf(string node) =>
-        new(node, Online.Contains(node), Attribute(node, "standby") == "on", node == Web ? ["web"] : []);
+        new(node, Online.Contains(node), Attribute(node, "standby") == "on", node == Web ? ["web"] : []) { IsStopping = node == Stopping };
 }

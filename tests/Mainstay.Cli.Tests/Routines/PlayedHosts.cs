@@ -1,3 +1,4 @@
+using Mainstay.Hosts;
 using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;
 
@@ -15,6 +16,12 @@ internal sealed class PlayedHosts(PlayedCluster cluster, RoutineDriver self) : I
     }
 
     public void CheckReady(string node, bool willReboot) => cluster.Reach(node);
+
+    public void CheckUnclaimed(string node)
+    {
+        cluster.Reach(node);
+        if (cluster.IsClaimed(node)) throw new HostException("busy with 'cluster sync'");
+    }
 
     public bool CanDrive(string node) => !cluster.Unreachable.Contains(node);
 

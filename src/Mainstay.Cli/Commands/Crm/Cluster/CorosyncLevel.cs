@@ -27,8 +27,7 @@ internal static class CorosyncLevel
         new("edit", "",
             "Open this host's corosync.conf in an editor"
             + "\nRun 'corosync push' and 'corosync reload' afterwards, so that all nodes use the file.",
-            CrmEffect.ChangesHosts, Example: "edit",
-            (shell, _) => Write(shell, OutsidePrograms.Edit(shell, Content(shell), "conf")), 0, 0),
+            CrmEffect.ChangesHosts, Example: "edit", Edit, 0, 0),
         new("diff", "[--checksum] [NODE...]", "Compare corosync.conf between the nodes",
             CrmEffect.Reads, Example: "diff",
             (shell, args) => FileCommands.Compare(shell, [shell.Paths.CorosyncConf, .. args])),
@@ -39,8 +38,7 @@ internal static class CorosyncLevel
         new("pull", "NODE", "Overwrite this host's corosync.conf with that of another node",
             CrmEffect.ChangesHosts, Example: "pull node1", Pull, 1, 1),
         new("reload", "", "Make all nodes read their corosync.conf again",
-            CrmEffect.ActsOnCluster, Example: "reload",
-            (shell, _) => CrmShell.Require(RingToolOutput.Reload(shell.Context) == 0), 0, 0),
+            CrmEffect.ActsOnCluster, Example: "reload", Reload, 0, 0),
         new("status", "[ring|quorum|qdevice|qnetd|cpg]",
             "Show the state of the links, the quorum, the quorum device or the process groups",
             CrmEffect.Reads, Example: "status quorum", Status, 0, 1),
@@ -70,11 +68,25 @@ internal static class CorosyncLevel
     private static void Push(CrmShell shell, string[] args)
     {
         var arguments = new HostArguments(args);
+        shell.RefuseDuringRoutine(arguments.ToHostOptions());
         FileCommands.Copy(shell, shell.Paths.CorosyncConf, arguments.Given.Rest, arguments.ToHostOptions());
+    }
+
+    private static void Reload(CrmShell shell, string[] args)
+    {
+        shell.RefuseDuringRoutine();
+        CrmShell.Require(RingToolOutput.Reload(shell.Context) == 0);
+    }
+
+    private static void Edit(CrmShell shell, string[] args)
+    {
+        shell.RefuseDuringRoutine();
+        Write(shell, OutsidePrograms.Edit(shell, Content(shell), "conf"));
     }
 
     private static void Pull(CrmShell shell, string[] args)
     {
+        shell.RefuseDuringRoutine();
         var text = "";
         shell.OnHosts("cluster corosync", hosts => text = FetchFile(shell, hosts, args[0]));
         Write(shell, Encoding.UTF8.GetBytes(text));
@@ -113,6 +125,7 @@ internal static class CorosyncLevel
 
     private static void Set(CrmShell shell, string[] args)
     {
+        shell.RefuseDuringRoutine();
         var conf = Read(shell);
         var sections = args[0].Contains('.') ? Sections(conf, args[0], makes: true) : throw new UsageMistake(
             Message.Of("crm-expected-corosync-key", "Expected SECTION.KEY"));

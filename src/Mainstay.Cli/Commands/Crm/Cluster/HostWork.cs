@@ -19,7 +19,7 @@ internal static class HostWork
     /// <param name="purpose">What other administrators are told meanwhile.</param>
     /// <param name="isForced">Whether errors that can be overridden are.</param>
     public static HostSession OpenHosts(this CrmShell shell, string purpose, bool isForced = false) =>
-        new HostSession(shell.Context, new HostOptions { Purpose = purpose, Force = isForced });
+        new HostSession(shell.Context, new HostOptions { Purpose = purpose, Force = isForced, OverridesRoutine = shell.IsForced });
 
     /// <summary>
     /// Runs an operation that pcs has too. A failure is printed as pcs prints it, and ends the command.
@@ -37,7 +37,7 @@ internal static class HostWork
     {
         try
         {
-            using var hosts = new HostSession(shell.Context, options);
+            using var hosts = new HostSession(shell.Context, options with { OverridesRoutine = shell.IsForced });
             operation(hosts);
             return true;
         }
@@ -56,6 +56,10 @@ internal static class HostWork
 
         return false;
     }
+
+    /// <summary>Ends the command while rolling work or a drill runs, unless it is forced.</summary>
+    public static void RefuseDuringRoutine(this CrmShell shell, HostOptions? options = null) =>
+        shell.OnHosts(options ?? new HostOptions(), hosts => hosts.RefuseDuringRoutine());
 
     /// <summary>Runs an operation that needs root. The node agent runs it for a user who has logged in there.</summary>
     public static void OnHostsOrThroughAgent(

@@ -35,6 +35,7 @@ internal static class SbdLevel
                 questions.Text("Path to storage device (e.g. /dev/disk/by-id/...), or \"none\" for diskless sbd", null, "-s DEVICE or -S"));
         }
 
+        shell.RefuseDuringRoutine();
         var disks = typed.Where(word => word != "none").SelectMany(word => word.Split(';', StringSplitOptions.RemoveEmptyEntries)).ToList();
         if (disks.Count > 0)
         {

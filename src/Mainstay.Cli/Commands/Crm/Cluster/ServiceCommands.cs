@@ -28,7 +28,13 @@ internal static class ServiceCommands
     public static void Stop(CrmShell shell, string[] args)
     {
         var arguments = new HostArguments(args, s_all, s_wait);
-        if (!arguments.Given.Has("force")) arguments.Given.Add(Option.Flag("force"), "");
+        if (!arguments.Given.Has("force") && AgentRelay.FindLogin(shell.Context) is not null)
+        {
+            // The node agent runs the command of pcs, which needs --force to ignore the quorum. That would override a routine too.
+            shell.RefuseDuringRoutine();
+            arguments.Given.Add(Option.Flag("force"), "");
+        }
+
         Run(shell, "stop", MemberWork.Stop, arguments, (daemons, nodes) => daemons.StopRegardless(nodes));
         shell.Reporter.Info(s_stopped);
     }
@@ -42,6 +48,7 @@ internal static class ServiceCommands
         TimeSpan? wait = given["wait"] is { } limit ? LimitWords.WaitForHosts(limit) : null;
         if (AgentRelay.FindLogin(shell.Context) is not null)
         {
+            shell.RefuseDuringRoutine(arguments.ToHostOptions());
             RestartThroughAgent(shell, args);
             return;
         }

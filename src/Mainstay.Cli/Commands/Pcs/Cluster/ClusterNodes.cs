@@ -80,6 +80,7 @@ internal static class ClusterNodes
     {
         if (args is not [var name]) throw new UsageFailure();
         session.RequireLive();
+        session.Hosts.RefuseDuringRoutine();
         if (session.Peers.Members.Contains(name, StringComparer.Ordinal))
         {
             session.Overridable(Report.Error(

@@ -93,6 +93,7 @@ internal static class RingSettings
         }
 
         if (args is not ["add" or "delete" or "remove", _, ..]) throw new UsageFailure();
+        session.Hosts.RefuseDuringRoutine();
         var conf = CorosyncConf.CreateEmpty();
         var options = PcsArguments.Pairs(args.Skip(1));
         PcsArguments.CheckNames(options.Keys, ["gid", "uid"], "");

@@ -30,6 +30,7 @@ internal static class NodeAgentCommands
     /// <summary><c>pcsd certkey</c>.</summary>
     public static int ReplaceCertificate(PcsSession session, IReadOnlyList<string> args)
     {
+        session.Hosts.RefuseDuringRoutine();
         if (args is not [var certificate, var key]) throw new UsageFailure();
         new NodeAgents(session.Hosts).ReplaceCertificate(certificate, key);
         return 0;
@@ -38,6 +39,7 @@ internal static class NodeAgentCommands
     /// <summary><c>pcsd sync-certificates</c>.</summary>
     public static int ShareCertificate(PcsSession session, IReadOnlyList<string> args)
     {
+        session.Hosts.RefuseDuringRoutine();
         new NodeAgents(session.Hosts).ShareCertificate();
         return 0;
     }
@@ -45,6 +47,7 @@ internal static class NodeAgentCommands
     /// <summary><c>pcsd deauth</c>.</summary>
     public static int Revoke(PcsSession session, IReadOnlyList<string> tokens)
     {
+        session.Hosts.RefuseDuringRoutine();
         new NodeAgents(session.Hosts).RevokeTokens(tokens);
         return 0;
     }

@@ -69,6 +69,7 @@ internal static class ArbiterCommands
     /// <summary>What automation does by itself to give a node its certificate; the data comes in base64 on standard input.</summary>
     public static int Client(PcsSession session, IReadOnlyList<string> args)
     {
+        session.Hosts.RefuseDuringRoutine();
         var database = NssDatabase.OfClient(session.Paths);
         switch (session.Options.Words[2])
         {

@@ -51,6 +51,7 @@ internal static class QuorumStatus
             throw new UsageFailure(Message.Of("expected-votes-invalid", "a positive number of votes is expected"));
         }
 
+        session.Hosts.RefuseDuringRoutine();
         var before = Ask(session, async ring =>
         {
             var facts = await QuorumFacts.ReadAsync(ring, CancellationToken.None);

@@ -65,6 +65,7 @@ internal static class SbdCommands
     /// <summary><c>stonith sbd device setup</c>.</summary>
     public static int Format(PcsSession session, IReadOnlyList<string> args)
     {
+        session.Hosts.RefuseDuringRoutine();
         var disks = PcsArguments.PairList(args).Where(pair => pair.Key == "device").Select(pair => pair.Value).ToList();
         if (disks.Count == 0) throw new UsageFailure(Message.Of("sbd-device-missing", "No device defined"));
 
@@ -81,6 +82,7 @@ internal static class SbdCommands
     /// <summary><c>stonith sbd watchdog test</c>.</summary>
     public static int TestWatchdog(PcsSession session, IReadOnlyList<string> args)
     {
+        session.Hosts.RefuseDuringRoutine();
         if (args.Count > 1) throw new UsageFailure();
         Confirmation.Require(session, Message.Of(
             "sbd-reset-confirmation", "This host will be reset at once, without stopping anything"));
