@@ -1,5 +1,7 @@
+using Mainstay.Api;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 
@@ -33,16 +35,21 @@ public sealed class ClusterDoctor(HostSession session)
     public DoctorFindings ExamineMembers(IReadOnlyList<string> nodes)
     {
         var conf = _own ?? throw new InvalidOperationException("This host is not a member of any cluster.");
-        var checkup = CheckHosts(conf, nodes.Count > 0 ? nodes : conf.NodeNames);
-        new MemberComparison(session, checkup, conf).Run();
+        var checkup = Checkup.OfMembers(session, conf, nodes.Count > 0 ? nodes : conf.NodeNames);
+        checkup.CheckLinks();
+        var ofMembers = new MemberComparison(session, checkup, conf).Run();
 
         var watchdogs = session.Cluster.Promises()
             .Where(watchdog => nodes.Count == 0 || nodes.Contains(watchdog.Node, StringComparer.Ordinal))
             .ToList();
         var health = new LocalHost(session.Paths).Manager.IsAnswering ? ClusterHealth.Check(session.Context) : null;
-        var findings = (health?.Findings ?? [])
-            .Where(finding => nodes.Count == 0 || finding.Node is null || nodes.Contains(finding.Node, StringComparer.Ordinal));
-        checkup.Problems.AddRange(HealthProblems.Of(findings, checkup.Problems));
+
+        // Health has judged the running members by the same rules, so a finding with the same code is the same defect.
+        var ofCluster = (health?.Findings ?? [])
+            .Where(finding => nodes.Count == 0 || finding.Node is null || nodes.Contains(finding.Node, StringComparer.Ordinal))
+            .Where(finding => ConcernsHosts(finding, checkup))
+            .Where(finding => !ofMembers.Exists(known => known.Code == finding.Code && (finding.Node ?? known.Node) == known.Node));
+        checkup.Problems.AddRange(ofMembers.Concat(ofCluster).Select(ToProblem));
         return Conclude(checkup, watchdogs) with { Health = health };
     }
 
@@ -50,7 +57,10 @@ public sealed class ClusterDoctor(HostSession session)
     public DoctorFindings ExaminePlan(SetupPlan plan)
     {
         var conf = plan.ToConf(uuid: null);
-        var checkup = CheckHosts(conf, conf.NodeNames);
+        var checkup = new Checkup(session, conf, conf.NodeNames);
+        checkup.CheckLinks();
+        var certificates = checkup.Reports.SelectMany(host => MemberRules.OfCertificate(host.Name, host.CertificateProblem));
+        checkup.Problems.AddRange(certificates.Select(ToProblem));
         foreach (var host in checkup.Reports.Where(host => !host.IsFree && host.Conf != _own?.Print()))
         {
             checkup.AddLeftOver(host);
@@ -66,16 +76,36 @@ public sealed class ClusterDoctor(HostSession session)
         return new DoctorFindings(sound, watchdogs, problems);
     }
 
-    private Checkup CheckHosts(CorosyncConf conf, IEnumerable<string> hosts)
+    private static bool ConcernsHosts(HealthFinding finding, Checkup checkup) => finding switch
     {
-        var checkup = new Checkup(session, conf, hosts);
-        checkup.CheckLinks();
-        foreach (var host in checkup.Reports)
-        {
-            if (host.Facts?.Certificate is not { } problem) continue;
-            checkup.Add(host.Name, "certificate", Message.Verbatim(problem));
-        }
+        { Severity: HealthSeverity.Notice } => false,
+        { Area: HealthArea.Cluster or HealthArea.Node or HealthArea.Service or HealthArea.Resilience } => false,
 
-        return checkup;
+        // For a host that does not answer at all, the checkup has already named the cause.
+        { Area: HealthArea.Inspection, Node: { } node } => checkup.Reports.Exists(host => host.Name == node),
+        _ => true,
+    };
+
+    private static HostProblem ToProblem(HealthFinding finding) =>
+        new(finding.Node ?? "all", LayerOf(finding), Describe(finding), IsOverridable: true) { Code = finding.Code };
+
+    private static string LayerOf(HealthFinding finding) => finding switch
+    {
+        { Area: HealthArea.Configuration, Subject: MemberComparison.KeySubject } => "key",
+        { Area: HealthArea.QuorumDevice } => "quorum device",
+        _ => finding.Area.ToString().ToLowerInvariant(),
+    };
+
+    private static Message Describe(HealthFinding finding)
+    {
+        // The line begins with the host anyway, and such a problem names its own remedy.
+        if (finding.Summary is { Code: "host-problem", Arguments: [_, { Message: { } problem }] }) return problem;
+
+        var evidence = Message.Join(ListStyle.Clauses, finding.Evidence);
+        var text = finding.Evidence.Count == 0
+            ? finding.Summary
+            : Message.Of("health-finding-with-evidence", $"{finding.Summary:summary} ({evidence:evidence})");
+        var lacksRemedy = finding.Area is HealthArea.Clock or HealthArea.Disk or HealthArea.Version;
+        return lacksRemedy ? Message.Of("doctor-finding-with-command", $"{text:finding} Run '{finding.Command:command}'.") : text;
     }
 }

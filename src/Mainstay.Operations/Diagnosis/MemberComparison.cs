@@ -1,21 +1,45 @@
 using System.Security.Cryptography;
+using Mainstay.Api;
 using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Quorum;
 
 namespace Mainstay.Operations.Diagnosis;
 
-/// <summary>Checks that members have this host's corosync.conf and key, and that their rings are one.</summary>
+/// <summary>
+/// Applies the health rules to all members that answer, whether they run or not, and checks that their rings are one.
+/// </summary>
 internal sealed class MemberComparison(HostSession session, Checkup checkup, CorosyncConf conf)
 {
+    /// <summary>The subject of a finding about the key of the ring.</summary>
+    public const string KeySubject = "key";
+
+    private readonly List<HealthFinding> _findings = [];
     private readonly List<string> _running =
         [.. checkup.Reports.Where(host => host.Runs("corosync")).Select(host => host.Name)];
 
-    /// <summary>Adds what differs to the problems of the checkup.</summary>
-    public void Run()
+    /// <summary>Returns the findings. Defects for which health has no rule go to the problems of the checkup.</summary>
+    public List<HealthFinding> Run()
     {
+        JudgeHosts();
         CompareFiles();
         foreach (var ring in AwaitOneRing()) CheckRing(ring);
+        return _findings;
+    }
+
+    private void JudgeHosts()
+    {
+        foreach (var host in checkup.Reports)
+        {
+            _findings.AddRange(MemberRules.OfClock(host.Name, host.Skew * 1000));
+            _findings.AddRange(MemberRules.OfStorage(host.Name, host.Facts?.Disk, Checkup.TriedFolders));
+            _findings.AddRange(MemberRules.OfCertificate(host.Name, host.CertificateProblem));
+        }
+
+        var own = checkup.Reports.Where(host => host.RunsMainstay);
+        var versions = own.GroupBy(host => host.Facts?.Version, host => host.Name, StringComparer.Ordinal);
+        _findings.AddRange(MemberRules.OfVersions([.. versions]));
     }
 
     private void CompareFiles()
@@ -35,15 +59,15 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
 
             if (host.Conf != conf.Print())
             {
-                checkup.Add(host.Name, "configuration", Message.Of(
-                    "checkup-configuration-differs",
-                    $"its corosync.conf is missing or differs from this host's: {remedy:remedy}"));
+                var summary = Message.Of(
+                    "checkup-configuration-differs", $"its corosync.conf is missing or differs from this host's: {remedy:remedy}");
+                _findings.Add(MemberRules.RingFilesDiffer(summary) with { Node = host.Name });
             }
 
             if (host.RunsMainstay && host.Facts?.Key != keyDigest)
             {
-                checkup.Add(host.Name, "key", Message.Of(
-                    "checkup-key-differs", $"its key differs from this host's: {remedy:remedy}"));
+                var summary = Message.Of("checkup-key-differs", $"its key differs from this host's: {remedy:remedy}");
+                _findings.Add(MemberRules.RingFilesDiffer(summary) with { Node = host.Name, Subject = KeySubject });
             }
         }
     }
@@ -63,6 +87,7 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
 
     private void CheckRing(PeerAnswer<QuorumReport?> ring)
     {
+        if (ring.Failure is { } failure) _findings.Add(MemberRules.RingUnknown(failure.Detail) with { Node = ring.Name });
         if (ring.Value is not { } votes) return;
         if (MissingFrom(votes) is { Count: > 0 } missing)
         {
@@ -74,10 +99,7 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
 
         if (LacksDeviceVote(votes) || HasLostArbiter(ring.Name))
         {
-            checkup.Add(ring.Name, "quorum device", Message.Of(
-                "checkup-device-vote-missing",
-                "the vote of the quorum device is missing, so the loss of a node can stop all services: "
-                + "'mainstay quorum device status' there says why"));
+            _findings.Add(MemberRules.DeviceVoteMissing([ring.Name]) with { Node = ring.Name });
         }
     }
 

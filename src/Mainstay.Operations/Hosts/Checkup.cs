@@ -13,12 +13,20 @@ public sealed class Checkup
     /// <summary>By how much the clocks of two hosts may differ.</summary>
     internal const int SkewMaxSeconds = 5;
 
+    /// <summary>The folders in which a host tries a write.</summary>
+    internal const string TriedFolders = "/etc/corosync /var/lib/mainstay /var/lib/pcsd";
+
     private const int RingPort = 5405;
     private readonly HostSession _session;
     private readonly CorosyncConf _conf;
 
     /// <summary>Asks hosts about themselves and about the nodes of a configuration.</summary>
     public Checkup(HostSession session, CorosyncConf conf, IEnumerable<string> hosts)
+        : this(session, conf, hosts, areMembers: false)
+    {
+    }
+
+    private Checkup(HostSession session, CorosyncConf conf, IEnumerable<string> hosts, bool areMembers)
     {
         _session = session;
         _conf = conf;
@@ -28,8 +36,14 @@ public sealed class Checkup
             else Add(answer.Name, NameOf(failure.Layer), failure.Detail, isOverridable: false);
         }
 
-        Reports.ForEach(CheckHost);
-        CheckVersions();
+        foreach (var host in Reports)
+        {
+            CheckServices(host);
+            if (!areMembers) CheckClockAndDisk(host);
+        }
+
+        // The health rules know only the versions of Mainstay.
+        if (!areMembers || Reports.Exists(host => !host.RunsMainstay)) CheckVersions();
     }
 
     /// <summary>The reports of the hosts that have answered.</summary>
@@ -37,6 +51,10 @@ public sealed class Checkup
 
     /// <summary>All that is wrong.</summary>
     public List<HostProblem> Problems { get; } = [];
+
+    /// <summary>Asks members of the cluster. It leaves their clocks, disks and versions to the health rules.</summary>
+    public static Checkup OfMembers(HostSession session, CorosyncConf conf, IEnumerable<string> members) =>
+        new(session, conf, members, areMembers: true);
 
     /// <summary>Notes a problem.</summary>
     public void Add(string host, string layer, Message text, bool isOverridable = true) =>
@@ -129,7 +147,7 @@ public sealed class Checkup
         Add("all", "version", problem);
     }
 
-    private void CheckHost(HostReport host)
+    private void CheckServices(HostReport host)
     {
         string[] needed = host.RunsMainstay ? [] : ["corosync", "pacemaker"];
         foreach (var service in needed.Where(name => !host.Check.IsTrueAt("services", name, "installed")))
@@ -137,7 +155,10 @@ public sealed class Checkup
             Add(host.Name, "version", Message.Of(
                 "checkup-service-missing", $"{service:service} is not installed: install the package there"));
         }
+    }
 
+    private void CheckClockAndDisk(HostReport host)
+    {
         if (host.Skew > SkewMaxSeconds)
         {
             Add(host.Name, "clock",
@@ -149,7 +170,10 @@ public sealed class Checkup
 
         if (host.Facts?.Disk is { } problem)
         {
-            var text = Message.Of("checkup-disk-full", $"{problem:problem}; free some disk space there");
+            var command = DiskFailure.CommandFor(problem, TriedFolders);
+            var text = DiskFailure.IsLackOfSpace(problem)
+                ? Message.Of("checkup-disk-full", $"{problem:problem}; free some disk space there")
+                : Message.Of("checkup-disk-failing", $"{problem:problem}; look for the cause with '{command:command}' there");
             Add(host.Name, "disk", text, isOverridable: false);
         }
     }

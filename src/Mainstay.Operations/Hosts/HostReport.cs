@@ -28,6 +28,9 @@ public sealed record HostReport(string Name, JsonNode? Check, HostDescription? F
         ? "Mainstay " + Facts?.Version
         : $"{VersionOf("pacemaker")}, {VersionOf("corosync")}, {VersionOf("pcsd")}";
 
+    /// <summary>What is wrong with the certificate of its node agent, or null.</summary>
+    public Message? CertificateProblem => Facts?.Certificate is { } text ? Message.Verbatim(text) : null;
+
     /// <summary>Whether a service runs there, by the name that pcsd has for it.</summary>
     public bool Runs(string service) => Check.IsTrueAt("services", service, "running");
 

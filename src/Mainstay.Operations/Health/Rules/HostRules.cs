@@ -1,6 +1,5 @@
 using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
-using Mainstay.Operations.Hosts;
 using static Mainstay.Api.HealthSeverity;
 
 namespace Mainstay.Operations.Health.Rules;
@@ -16,7 +15,8 @@ internal static class HostRules
         .. OfStorage(cluster, hosts),
         .. hosts.SelectMany(OfHost),
         .. OfBoot(hosts),
-        .. OfDifferences(hosts),
+        .. MemberRules.OfVersions([.. GroupBy(hosts, inspection => inspection.Version)]),
+        .. OfRingFiles(hosts),
     ];
 
     /// <summary>Groups the hosts by a digest, and names the hosts of each group. The digests are not shown.</summary>
@@ -34,20 +34,11 @@ internal static class HostRules
 
     private static IEnumerable<HealthFinding> OfStorage(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
     {
-        if (cluster.Status is not { } status) yield break;
+        if (cluster.Status is not { } status) return [];
         var others = hosts.Where(host => host.Node != status.Node);
         var errors = others.Select(host => (host.Node, host.Inspection?.StorageError));
-        foreach (var (node, error) in errors.Prepend((status.Node, status.StorageError)))
-        {
-            if (error is null) continue;
-            var summary = Message.Of(
-                "health-storage-fails", $"{node:node} cannot store the configuration: {error:reason}");
-            yield return new HealthFinding("storage-fails", Critical, HealthArea.Disk, summary)
-            {
-                Node = node,
-                Command = "df -h /var/lib/mainstay",
-            };
-        }
+        return errors.Prepend((status.Node, status.StorageError))
+            .SelectMany(host => MemberRules.OfStorage(host.Node, host.StorageError, "/var/lib/mainstay"));
     }
 
     private static IEnumerable<HealthFinding> OfHost(InspectedHost host)
@@ -56,7 +47,7 @@ internal static class HostRules
         if (host.Inspection is not { } inspection)
         {
             var summary = Message.Of("health-host-unchecked", $"{node:node} could not be inspected.");
-            var finding = Finding("host-unchecked", HealthArea.Inspection, summary, "mainstay doctor");
+            var finding = Finding("host-unchecked", HealthArea.Inspection, summary, MemberRules.Doctor);
             yield return finding with { Severity = Unknown, Evidence = [host.Problem!] };
             yield break;
         }
@@ -79,20 +70,8 @@ internal static class HostRules
             yield return finding with { Subject = folder };
         }
 
-        if (host.SkewMs > Checkup.SkewMaxSeconds * 1000)
-        {
-            var summary = Message.Of(
-                "health-clock-differs",
-                $"The clock of {node:node} differs from this node's by {host.SkewMs / 1000:seconds} s.");
-            yield return Finding("clock-differs", HealthArea.Clock, summary, "timedatectl set-ntp true");
-        }
-
-        if (inspection.CertificateProblem is { } problem)
-        {
-            var summary = Message.Of("host-problem", $"{node:host}: {problem:problem}");
-            yield return Finding(
-                "certificate-problem", HealthArea.Certificate, summary, "mainstay pcsd certkey CERTIFICATE KEY --force");
-        }
+        foreach (var finding in MemberRules.OfClock(node, host.SkewMs)) yield return finding;
+        foreach (var finding in MemberRules.OfCertificate(node, inspection.CertificateProblem)) yield return finding;
 
         HealthFinding Finding(string code, HealthArea area, Message summary, string command) =>
             new(code, Warning, area, summary) { Node = node, Command = command };
@@ -135,30 +114,14 @@ internal static class HostRules
         }
     }
 
-    private static IEnumerable<HealthFinding> OfDifferences(IReadOnlyList<InspectedHost> hosts)
+    private static IEnumerable<HealthFinding> OfRingFiles(IReadOnlyList<InspectedHost> hosts)
     {
-        var versions = GroupBy(hosts, inspection => inspection.Version).ToList();
-        if (versions.Count > 1)
-        {
-            var summary = Message.Of("health-version-differs", "The nodes have different versions of Mainstay.");
-            yield return new HealthFinding("version-differs", Warning, HealthArea.Version, summary)
-            {
-                Evidence = versions.ConvertAll(nodes => Message.Of(
-                    "health-version", $"Version {nodes.Key:version} is on {Message.Join(ListStyle.And, nodes):nodes}.")),
-                Command = "mainstay cluster rolling run COMMAND",
-            };
-        }
-
         var files = Variants(hosts, inspection => inspection.RingDigest);
         if (files.Count > 1)
         {
             var summary = Message.Of(
                 "health-ring-files-differ", "The nodes differ in corosync.conf or in the key of the ring.");
-            yield return new HealthFinding("ring-files-differ", Warning, HealthArea.Configuration, summary)
-            {
-                Evidence = files,
-                Command = "mainstay doctor",
-            };
+            yield return MemberRules.RingFilesDiffer(summary) with { Evidence = files };
         }
     }
 }

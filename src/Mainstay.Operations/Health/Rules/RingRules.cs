@@ -1,6 +1,5 @@
 using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
-using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
@@ -26,25 +25,12 @@ internal static class RingRules
 
     private static IEnumerable<HealthFinding> OfVotes(ClusterFacts cluster, PresentVotes? votes)
     {
-        if ((cluster.Ring.Problem ?? votes?.DeviceDoubt) is { } problem)
-        {
-            var summary = Message.Of("health-ring-unknown", "The votes and the links could not be checked.");
-            yield return new HealthFinding("ring-unknown", Unknown, HealthArea.Link, summary)
-            {
-                Evidence = [problem],
-                Command = "mainstay ring status",
-            };
-        }
+        if ((cluster.Ring.Problem ?? votes?.DeviceDoubt) is { } problem) yield return MemberRules.RingUnknown(problem);
 
         if (votes is null || !cluster.HasQuorumDevice) yield break;
         var withoutVote = votes.Members.Keys.Except(votes.DeviceVotesFor, StringComparer.Ordinal).ToList();
         if (withoutVote.Count == 0) yield break;
-        var missing = ProblemMessages.DescribeMissingVote(withoutVote);
-        yield return new HealthFinding("device-vote-missing", Warning, HealthArea.QuorumDevice, missing)
-        {
-            Evidence = Describe(votes),
-            Command = "mainstay quorum device status",
-        };
+        yield return MemberRules.DeviceVoteMissing(withoutVote) with { Evidence = Describe(votes) };
     }
 
     private static IEnumerable<HealthFinding> OfLinks(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)

@@ -29,7 +29,7 @@ internal static class Doctor
     private static JsonObject ToJson(DoctorFindings findings)
     {
         var problems = findings.Problems.Select(problem =>
-            Json.Object(("host", problem.Host), ("layer", problem.Layer), ("text", problem.Text.Text)));
+            Json.Object(("host", problem.Host), ("layer", problem.Layer), ("text", problem.Text.Text), ("code", problem.Code)));
         return Json.Object(
             ("watchdogs", StatusJson.Watchdogs(findings.Watchdogs)),
             ("problems", Json.Array(problems)),
