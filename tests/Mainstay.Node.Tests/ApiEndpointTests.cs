@@ -16,6 +16,7 @@ public sealed class ApiEndpointTests : IAsyncLifetime
         read -r order
         case $order in
           *'"operation":"preview"'*) read -r never ;;
+          *garbled*) echo 'task [' ;;
           *'"operation":"start"'*)
             echo 'task {"state":"running"}'
             echo 'task {"state":"failed","reports":[{"severity":"error","code":"not-found","message":"gone","parameters":{}}]}' ;;
@@ -91,6 +92,14 @@ public sealed class ApiEndpointTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.NotFound, answer.Status);
         Assert.Equal("gone", ContractJson.Read<ApiProblem>(answer.Body).Message);
         Assert.Equal(TaskStates.Failed, ContractJson.Read<TaskView>(answer.Body).State);
+    }
+
+    [Fact]
+    public async Task A_task_that_cannot_be_followed_names_the_cause()
+    {
+        var answer = await _node.SendAsync("POST", "/api/v1/tasks", """{"version":"garbled"}""", Bearer);
+        Assert.Contains("TaskView", ContractJson.Read<ApiProblem>(answer.Body).Message);
+        Assert.Contains("Broken pipe", Worker.FailureOf(new IOException("Broken pipe")).Problem.Message);
     }
 
     [Fact]

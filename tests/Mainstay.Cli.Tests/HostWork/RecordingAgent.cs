@@ -11,7 +11,7 @@ using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Cli.Tests.HostWork;
 
-/// <summary>Stands in for a node agent on the loopback interface. It records calls and gives one answer.</summary>
+/// <summary>Stands in for a node agent on the loopback interface. It records calls and gives prepared answers.</summary>
 internal sealed class RecordingAgent : IDisposable
 {
     private const string LengthHeader = "Content-Length:";
@@ -30,6 +30,9 @@ internal sealed class RecordingAgent : IDisposable
     }
 
     public string Answer { get; set; } = "{}";
+
+    /// <summary>The answers to the calls that contain a text. Null stands for a call that the host does not know.</summary>
+    public Dictionary<string, string?> Answers { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Each call as its path, followed by its decoded form.</summary>
     public ConcurrentQueue<string> Calls { get; } = new();
@@ -52,8 +55,12 @@ internal sealed class RecordingAgent : IDisposable
             using var client = await _listener.AcceptTcpClientAsync(token);
             await using var tls = new SslStream(client.GetStream());
             await tls.AuthenticateAsServerAsync(_certificate);
-            Calls.Enqueue(await ReadCallAsync(tls, token));
-            var response = $"HTTP/1.1 200 OK\r\nConnection: close\r\n{LengthHeader} {Answer.Length}\r\n\r\n{Answer}";
+            var call = await ReadCallAsync(tls, token);
+            Calls.Enqueue(call);
+            var matching = Answers.Where(entry => call.Contains(entry.Key, StringComparison.Ordinal));
+            var body = matching.Select(entry => entry.Value).FirstOrDefault(Answer);
+            var status = body is null ? "404 Not Found" : "200 OK";
+            var response = $"HTTP/1.1 {status}\r\nConnection: close\r\n{LengthHeader} {body?.Length ?? 0}\r\n\r\n{body}";
             await tls.WriteAsync(Encoding.ASCII.GetBytes(response), token);
         }
     }

@@ -1,0 +1,45 @@
+using Mainstay.Cli.Tools;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+
+namespace Mainstay.Cli.Tests.HostWork;
+
+/// <summary>The nodes n1 to n3, for which one recording agent answers. The host that asks is none of them, so nothing stops it.</summary>
+internal sealed class AskedHosts : IDisposable
+{
+    private readonly ScratchFolder _folder = new();
+
+    public AskedHosts()
+    {
+        Paths = new HostPaths(Path.Combine(_folder.Path, "corosync.conf"), Path.Combine(_folder.Path, "state"), _folder.Path, "desk");
+        var nodes = Enumerable.Range(1, 3).Select(id => $"node {{\n ring0_addr: 127.0.0.{id}\n name: n{id}\n nodeid: {id}\n}}\n");
+        var conf = $"totem {{\n cluster_name: c\n transport: knet\n}}\nnodelist {{\n{string.Concat(nodes)}}}\n";
+        File.WriteAllText(Paths.CorosyncConf, conf);
+        Agent.Answers["get_corosync_conf"] = conf;
+        new KnownHosts(Paths.AgentDir).Change([Agent.As("n1"), Agent.As("n2"), Agent.As("n3")]);
+    }
+
+    public RecordingAgent Agent { get; } = new();
+
+    public HostPaths Paths { get; }
+
+    public bool HasStopped => Agent.Calls.Any(call => call.StartsWith("/remote/cluster_stop", StringComparison.Ordinal));
+
+    public string Run(string line, int exitCode)
+    {
+        var environment = Paths.Variables.ToDictionary(pair => pair.Name, pair => pair.Value, StringComparer.Ordinal);
+        environment["HOME"] = _folder.Path;
+        var words = line.Split(' ');
+        using var text = new StringWriter();
+        var context = new ToolContext(words[0], text, text, TextReader.Null, environment.GetValueOrDefault, TerminalFacts.Plain);
+        var code = ToolRegistry.Run(context, words[1..]);
+        Assert.True(code == exitCode, $"{line}: exit code {code}: {text}");
+        return text.ToString();
+    }
+
+    public void Dispose()
+    {
+        Agent.Dispose();
+        _folder.Dispose();
+    }
+}
