@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cib;
 using Mainstay.Hosts.Backups;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
@@ -62,14 +61,7 @@ public sealed class BackupCreation(OperationContext context, HostSession session
 
     private static void RemoveRunTimeState(XDocument cib)
     {
-        if (RoutineStore.Read(cib) is { IsOpen: true } routine) RoutineEdits.EndStandby(routine, cib);
-        RoutineEdits.RemoveConstraints(cib);
-        if (RoutineEdits.Property(cib, RoutineStore.Property) is not null)
-        {
-            RoutineEdits.SetProperty(cib, RoutineStore.Property, "");
-        }
-
-        RoutineEdits.Proofs(CibTree.Nodes(cib)).Remove();
+        ReservedRecords.RemoveForBackup(cib);
         cib.Root!.Element("status")?.RemoveAll();
         cib.Root.SetAttributeValue("dc-uuid", null);
         cib.Root.SetAttributeValue("have-quorum", null);
@@ -81,7 +73,7 @@ public sealed class BackupCreation(OperationContext context, HostSession session
             "backup-without-cib", "this node has no readable configuration: start the cluster, or use another node");
 
         // Without its record, the unconfirmed change would become permanent at a restore.
-        if (TrialRecord.All(present.Root!).Any())
+        if (ReservedRecords.Trials(present).Any())
         {
             throw CommandFailure.Of(
                 "backup-during-trial",

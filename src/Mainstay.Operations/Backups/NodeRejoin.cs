@@ -4,7 +4,6 @@ using Mainstay.Client;
 using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Fencing;
-using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Quorum;
@@ -191,9 +190,9 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
     {
         var before = _cluster.Read();
         var after = new XDocument(before);
-        RoutineEdits.Proofs(CibTree.Nodes(after).Where(entry => entry.Text("uname") == node)).Remove();
+        ReservedRecords.Proofs(CibTree.Nodes(after).Where(entry => entry.Text("uname") == node)).Remove();
         var now = session.Context.Clock.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
-        RoutineEdits.SetAttribute(after, node, FencingRules.ReinstalledAttribute, now);
+        RoutineEdits.SetAttribute(after, node, ReservedRecords.ReinstalledAttribute, now);
         _cluster.Write(before, after);
         return after;
     });

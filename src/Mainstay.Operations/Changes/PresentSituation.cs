@@ -20,7 +20,7 @@ internal static class PresentSituation
         ["maintenance-mode", "stop-all-resources", "stonith-watchdog-timeout", "fencing-watchdog-timeout"];
 
     private static readonly string[] s_constraintPrefixes =
-        ["cli-ban-", "cli-prefer-", DrbdFence, RoutineEdits.ConstraintPrefix];
+        ["cli-ban-", "cli-prefer-", DrbdFence, ReservedRecords.ConstraintPrefix];
 
     /// <summary>Whether an object is the constraint of a move, a ban or DRBD's fence handler.</summary>
     public static bool IsConstraint(XElement element) => element.Attribute("rsc") is not null
@@ -30,9 +30,13 @@ internal static class PresentSituation
     /// <summary>Whether a property is one that an operator switches on for the moment.</summary>
     public static bool IsSwitch(XElement pair) => s_switches.Contains(PairSets.NameOf(pair), StringComparer.Ordinal);
 
-    /// <summary>Whether a property is an agent's. Agents such as mysql keep their state in sets of their own.</summary>
-    public static bool IsOfAgent(XElement pair) => CibTree.Id(pair.Parent!) != PropertyEdits.SetId
-        && pair.Text("name") is { } name && ClusterOptions.Find(name) is null;
+    /// <summary>Whether a property is a record of Mainstay or of an agent. Agents such as mysql use sets of their own.</summary>
+    public static bool IsRecord(XElement pair)
+    {
+        if (pair.Text("name") is not { } name) return false;
+        var isOfAgent = CibTree.Id(pair.Parent!) != PropertyEdits.SetId && ClusterOptions.Find(name) is null;
+        return isOfAgent || ReservedRecords.IsProperty(name);
+    }
 
     /// <summary>Removes these settings from a CIB, and the properties that the cluster sets itself.</summary>
     /// <returns>The kind and the name of each setting, except those of the cluster itself.</returns>
@@ -45,7 +49,7 @@ internal static class PresentSituation
 
         // Nothing tells an administrator's node attribute from one in which an agent says who has the newest data.
         var attributeSets = CibTree.Nodes(cib).Elements(PairSyntax.Parameters).ToList();
-        var pairs = properties.Where(pair => IsSwitch(pair) || IsOfAgent(pair)).ToList();
+        var pairs = properties.Where(pair => IsSwitch(pair) || IsRecord(pair)).ToList();
         var constraints = configuration.Elements("constraints").Elements().Where(IsConstraint).ToList();
         List<string> names =
         [

@@ -168,7 +168,7 @@ internal sealed class Pruning(IEnumerable<XElement> named, bool isForced)
 
         // An export leaves out a switch that is off too, because it would end a later maintenance.
         if (PresentSituation.IsSwitch(pair) && isOff) return false;
-        if (PresentSituation.IsSwitch(pair) || PresentSituation.IsOfAgent(pair))
+        if (PresentSituation.IsSwitch(pair) || PresentSituation.IsRecord(pair))
         {
             _kept.Add(name);
             return false;

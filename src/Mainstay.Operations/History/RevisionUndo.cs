@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Api;
-using Mainstay.Cib;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Records;
@@ -32,7 +31,7 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
     // An undo neither ends a trial nor begins one again.
     private static XDocument WithoutTrials(XDocument cib)
     {
-        TrialRecord.All(cib.Root!).Select(record => record.FindIn(cib.Root!)).Remove();
+        ReservedRecords.Trials(cib).Remove();
         return cib;
     }
 
@@ -44,7 +43,7 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         .Select(CibTree.Id);
 
     private static IEnumerable<(string Id, string? Time)> Proofs(XDocument cib) =>
-        RoutineEdits.Proofs(CibTree.Nodes(cib)).Select(pair => (CibTree.Id(pair), pair.Text("value")));
+        ReservedRecords.Proofs(CibTree.Nodes(cib)).Select(pair => (CibTree.Id(pair), pair.Text("value")));
 
     private (XDocument Before, XDocument After) ReadChange()
     {
@@ -110,7 +109,7 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
     // These settings describe what has happened on the hosts, which an undo does not take back.
     private IEnumerable<Report> CheckRoutines(XDocument before, XDocument after)
     {
-        if (!RoutineEdits.AreTouched(before, after)) yield break;
+        if (!ReservedRecords.AreRoutinesTouched(before, after)) yield break;
         var problem = Message.Of(
             "undo-changes-routine",
             $"revision {name:revision} changed the state of rolling work or drills: use 'mainstay cluster rolling' or "

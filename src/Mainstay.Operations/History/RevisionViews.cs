@@ -92,7 +92,7 @@ public static class RevisionViews
 
     private static XAttribute? Progress(XElement configuration) => configuration.Elements("crm_config")
         .Descendants("nvpair")
-        .FirstOrDefault(pair => pair.Text("name") == RoutineStore.Property)
+        .FirstOrDefault(pair => pair.Text("name") == ReservedRecords.RoutineProperty)
         ?.Attribute("value");
 
     private static int ParseLimit(string? limit)
@@ -137,8 +137,8 @@ public static class RevisionViews
     private static ChangedObject Changed(string action, XElement element, IReadOnlyList<string> settings)
     {
         var id = element.Text("uname") ?? CrmObject.Name(element);
-        return id.StartsWith(TrialRecord.Prefix, StringComparison.Ordinal)
-            ? new ChangedObject(action, ChangedObject.TrialKind, id[TrialRecord.Prefix.Length..], [])
+        return id.StartsWith(ReservedRecords.TrialPrefix, StringComparison.Ordinal)
+            ? new ChangedObject(action, ChangedObject.TrialKind, id[ReservedRecords.TrialPrefix.Length..], [])
             : new ChangedObject(action, CrmObject.Word(element), id, settings);
     }
 

@@ -5,15 +5,6 @@ namespace Mainstay.Operations.Records;
 /// <summary>What routines change in the configuration.</summary>
 internal static class RoutineEdits
 {
-    /// <summary>How the ids of a routine's temporary constraints begin.</summary>
-    public const string ConstraintPrefix = "mainstay-routine-";
-
-    /// <summary>The cluster property that holds the schedule of drills.</summary>
-    public const string ScheduleProperty = "mainstay-drill-schedule";
-
-    /// <summary>The node attribute in which a drill records its success, in seconds since 1970.</summary>
-    public const string ProofAttribute = "mainstay-fence-proven";
-
     private const string PropertySet = "cluster_property_set";
     private const string AttributeSet = "instance_attributes";
 
@@ -57,31 +48,14 @@ internal static class RoutineEdits
     public static void Constrain(XDocument cib, ServicePlace place, string score) =>
         CibTree.Section(cib, "constraints").Add(new XElement(
             "rsc_location",
-            new XAttribute("id", new IdPool(cib).Take(ConstraintPrefix + place.Id)),
+            new XAttribute("id", new IdPool(cib).Take(ReservedRecords.ConstraintPrefix + place.Id)),
             new XAttribute("rsc", place.Id),
             place.Promoted.Count > 0 ? new XAttribute("role", PromotedRole(cib)) : null,
             new XAttribute("node", place.Home!),
             new XAttribute("score", score)));
 
     /// <summary>Removes all that <see cref="Constrain"/> has added.</summary>
-    public static void RemoveConstraints(XDocument cib) => CibTree.Section(cib, "constraints").Elements()
-        .Where(constraint => constraint.Id().StartsWith(ConstraintPrefix, StringComparison.Ordinal))
-        .Remove();
-
-    /// <summary>Whether a change has touched the record, the schedule or the temporary constraints.</summary>
-    public static bool AreTouched(XDocument before, XDocument after) =>
-        Property(before, RoutineStore.Property) != Property(after, RoutineStore.Property)
-        || Property(before, ScheduleProperty) != Property(after, ScheduleProperty)
-        || !ConstraintIds(before).SequenceEqual(ConstraintIds(after), StringComparer.Ordinal);
-
-    /// <summary>The attributes in which drills have recorded a fencing of some nodes.</summary>
-    public static IEnumerable<XElement> Proofs(IEnumerable<XElement> nodes) =>
-        nodes.Descendants("nvpair").Where(pair => pair.Text("name") == ProofAttribute);
-
-    private static IEnumerable<string> ConstraintIds(XDocument cib) =>
-        CibTree.Configuration(cib).Elements("constraints").Elements()
-            .Select(constraint => constraint.Id())
-            .Where(id => id.StartsWith(ConstraintPrefix, StringComparison.Ordinal));
+    public static void RemoveConstraints(XDocument cib) => ReservedRecords.Constraints(cib).Remove();
 
     // A routine must not raise the schema, and older schemas know only the older name.
     private static string PromotedRole(XDocument cib)

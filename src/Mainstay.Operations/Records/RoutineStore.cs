@@ -12,8 +12,7 @@ namespace Mainstay.Operations.Records;
 /// <param name="readKey">Reads the key that seals a routine. It returns null if this host has none.</param>
 public sealed class RoutineStore(CibSource source, Func<Guid, byte[]?> readKey)
 {
-    /// <summary>The name of the property.</summary>
-    public const string Property = "mainstay-routine";
+    private const string Property = ReservedRecords.RoutineProperty;
 
     /// <summary>The latest routine in a CIB, or null. Its seal is not checked.</summary>
     /// <exception cref="CommandFailure">The record is damaged, or has a later format.</exception>

@@ -18,7 +18,7 @@ public sealed class DrillSchedule(OperationContext context, HostSession session)
     private readonly CibSource _source = CibSource.Of(context);
 
     /// <summary>The calendar expression in force, or null.</summary>
-    public string? Calendar => RoutineEdits.Property(_source.Read(), RoutineEdits.ScheduleProperty);
+    public string? Calendar => RoutineEdits.Property(_source.Read(), ReservedRecords.ScheduleProperty);
 
     /// <summary>Installs the timer on all nodes, and then puts the schedule into force.</summary>
     public void Set(string calendar)
@@ -133,7 +133,7 @@ public sealed class DrillSchedule(OperationContext context, HostSession session)
     {
         var before = _source.Read();
         var after = new XDocument(before);
-        RoutineEdits.SetProperty(after, RoutineEdits.ScheduleProperty, calendar);
+        RoutineEdits.SetProperty(after, ReservedRecords.ScheduleProperty, calendar);
         _source.Write(before, after);
         return after;
     });

@@ -194,7 +194,7 @@ internal sealed class DrillSteps(RoutineSession session)
     }
 
     private void SetProof(string time) =>
-        session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, RoutineEdits.ProofAttribute, time));
+        session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, ReservedRecords.ProofAttribute, time));
 
     private void Keep(DrillResult result)
     {

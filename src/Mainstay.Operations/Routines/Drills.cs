@@ -51,7 +51,7 @@ public sealed class Drills(OperationContext context)
     private long ProvenAt(string node)
     {
         var entry = CibTree.Nodes(_cib).FirstOrDefault(element => element.Text("uname") == node);
-        var text = entry is null ? null : NvSetEditor.Value(entry, "instance_attributes", RoutineEdits.ProofAttribute);
+        var text = entry is null ? null : NvSetEditor.Value(entry, "instance_attributes", ReservedRecords.ProofAttribute);
         return long.TryParse(text, CultureInfo.InvariantCulture, out var seconds) ? seconds : 0;
     }
 }

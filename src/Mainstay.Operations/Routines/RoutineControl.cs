@@ -156,7 +156,7 @@ public sealed class RoutineControl(OperationContext context, HostSession session
         {
             throw CommandFailure.Of(
                 "routine-record-doubtful",
-                $"the cluster property {RoutineStore.Property:name} was edited, or {_hosts.Self.Node:node} lacks the "
+                $"the cluster property {ReservedRecords.RoutineProperty:name} was edited, or {_hosts.Self.Node:node} lacks the "
                 + $"key of this work: resume on a node that was online when the work began, or run "
                 + $"'mainstay cluster rolling abort' and begin again");
         }

@@ -193,7 +193,7 @@ internal static class TakeoverCibRules
                 "takeover-routine", "rolling work or a drill is unfinished: see 'mainstay cluster rolling status'"));
         }
 
-        if (cib.PropertiesNamed(RoutineEdits.ScheduleProperty).Any())
+        if (cib.PropertiesNamed(ReservedRecords.ScheduleProperty).Any())
         {
             yield return Problem(Message.Of(
                 "takeover-drills", "drills are scheduled: run 'mainstay drill schedule delete'"));

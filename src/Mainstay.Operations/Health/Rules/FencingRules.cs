@@ -10,9 +10,6 @@ namespace Mainstay.Operations.Health.Rules;
 /// <summary>Finds out for each node whether it can be fenced now, by what, and when that was last proven.</summary>
 internal sealed class FencingRules
 {
-    /// <summary>The node attribute that says when a reinstalled host came back, in seconds since 1970.</summary>
-    public const string ReinstalledAttribute = "mainstay-reinstalled";
-
     /// <summary>The client of a drill in the fencing history.</summary>
     public const string DrillClient = "mainstay-drill";
 
@@ -74,7 +71,7 @@ internal sealed class FencingRules
     private long? ProofOf(ClusterNode node)
     {
         // A fence device may still point at the machine that the node ran on before it was reinstalled.
-        long reinstalled = TimeOf(node, ReinstalledAttribute) ?? -1;
+        long reinstalled = TimeOf(node, ReservedRecords.ReinstalledAttribute) ?? -1;
 
         // Neither a person's confirmation nor the wait for a watchdog shows that anything has reset the node.
         // A drill sets the attribute only after it has seen the reset, so its entry in the history does not count.
@@ -82,7 +79,7 @@ internal sealed class FencingRules
             .Where(entry => entry is { State: "success", Action: not "on", Device: not (null or FencingMeans.Watchdog) })
             .Where(entry => entry.Target == node.Name && entry.Client != DrillClient)
             .Select(entry => (long?)entry.Completed)
-            .Append(TimeOf(node, RoutineEdits.ProofAttribute));
+            .Append(TimeOf(node, ReservedRecords.ProofAttribute));
         return times.Where(time => time > reinstalled).Max();
     }
 
