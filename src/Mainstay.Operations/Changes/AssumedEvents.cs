@@ -14,7 +14,7 @@ internal static class AssumedEvents
     {
         var nodes = new List<ScenarioNode>();
         var tickets = new List<ScenarioTicket>();
-        var operations = new List<string>();
+        var operations = new List<OperationSpec>();
         foreach (var (kind, subject) in assumptions)
         {
             switch (kind)
@@ -40,7 +40,7 @@ internal static class AssumedEvents
             }
         }
 
-        return new SimulationScenario { Nodes = nodes, Tickets = tickets, Operations = operations };
+        return new SimulationScenario { Nodes = nodes, Tickets = tickets, Results = operations };
     }
 
     /// <summary>The CIB in which the events of a scenario have happened.</summary>
@@ -68,13 +68,13 @@ internal static class AssumedEvents
         return node.Online == (change == NodeEvent.Up) ? [] : [new ScenarioNode(change, node.Name)];
     }
 
-    private static string FailedMonitor(ClusterState state, string id)
+    private static OperationSpec FailedMonitor(ClusterState state, string id)
     {
         var running =
             ResourceStatus.Find(state, id).SelectMany(ResourceStatus.Primitives).Where(ResourceStatus.IsActive);
         var active = running.MaxBy(instance => instance.CurrentRole) ?? throw new ApiException(
             ApiCodes.NotFound, Message.Of(
                 "assumption-resource-not-running", $"there is no running resource '{id:id}'"));
-        return $"{ResourceStatus.Name(active)}_monitor_1@{active.ActiveNodes[0].Name}=1";
+        return new OperationSpec(ResourceStatus.Name(active), "monitor", IntervalMs: 1, active.ActiveNodes[0].Name, Result: 1);
     }
 }

@@ -5,11 +5,11 @@ internal sealed class HostDefects(LiveFacts live)
 {
     private const int NotInstalled = 5;
 
-    /// <summary>The starts and probes that would fail, in the form of <see cref="OperationSpec"/>.</summary>
-    public List<string> Failures(IEnumerable<GraphAction> actions) =>
+    /// <summary>The starts and probes that would fail.</summary>
+    public List<OperationSpec> Failures(IEnumerable<GraphAction> actions) =>
     [
         .. actions.Where(action => (IsStart(action) || IsProbe(action)) && DefectOf(action) is not null)
-            .Select(action => $"{action.Resource!.Id}_{action.Task}_0@{action.NodeName}={NotInstalled}"),
+            .Select(action => new OperationSpec(action.Resource!.Id, action.Task, IntervalMs: 0, action.NodeName!, NotInstalled)),
     ];
 
     /// <summary>Why some of the actions, which were taken to succeed, may fail.</summary>

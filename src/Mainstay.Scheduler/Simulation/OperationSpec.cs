@@ -3,11 +3,14 @@ using Mainstay.Cib;
 
 namespace Mainstay.Scheduler;
 
-/// <summary>An operation and its result as users write it: <c>RSC_TASK_INTERVALMS@NODE=RC</c>.</summary>
-internal sealed record OperationSpec(string Resource, string Task, long IntervalMs, string Node, int Result)
+/// <summary>An operation and its result. Users write it as <c>RSC_TASK_INTERVALMS@NODE=RC</c>.</summary>
+public sealed record OperationSpec(string Resource, string Task, long IntervalMs, string Node, int Result)
 {
     // Tasks whose names contain the separator.
     private static readonly string[] s_longTasks = ["migrate_to", "migrate_from"];
+
+    /// <summary>The form that users write.</summary>
+    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Resource}_{Task}_{IntervalMs}@{Node}={Result}");
 
     /// <summary>Reads one.</summary>
     /// <param name="text">The text.</param>

@@ -32,7 +32,8 @@ internal sealed class ScenarioInjection(CibDocument cib, ClusterState state, lon
         }
 
         foreach (var (what, ticket) in scenario.Tickets) Change(what, ticket);
-        foreach (string spec in scenario.Operations) Inject(spec);
+        foreach (var spec in scenario.Results) Inject(spec, spec.ToString());
+        foreach (string text in scenario.Operations) Inject(text);
         return _events;
     }
 
@@ -100,13 +101,19 @@ internal sealed class ScenarioInjection(CibDocument cib, ClusterState state, lon
 
     private void Inject(string text)
     {
-        _events.Add(new SimulationEvent.OperationInjected(text));
-        if (OperationSpec.Parse(text, out string problem) is not { } spec)
+        if (OperationSpec.Parse(text, out string problem) is { } spec)
         {
-            _events.Add(new SimulationEvent.Refused(problem));
+            Inject(spec, text);
             return;
         }
 
+        _events.Add(new SimulationEvent.OperationInjected(text));
+        _events.Add(new SimulationEvent.Refused(problem));
+    }
+
+    private void Inject(OperationSpec spec, string text)
+    {
+        _events.Add(new SimulationEvent.OperationInjected(text));
         if (state.FindNode(spec.Node) is not { } node)
         {
             _events.Add(new SimulationEvent.Refused($"Invalid operation spec: {text}.  Node '{spec.Node}' is not in the configuration"));

@@ -27,14 +27,9 @@ internal sealed class SimulatedExecution(CibDocument cib, ClusterState state, lo
     /// <param name="graph">The transition.</param>
     /// <param name="failures">Operations that are to fail.</param>
     /// <returns>False if synapses are left over that wait for something that is not in the graph.</returns>
-    public bool Run(TransitionGraph graph, IReadOnlyList<string> failures)
+    public bool Run(TransitionGraph graph, IReadOnlyList<OperationSpec> failures)
     {
-        foreach (string text in failures)
-        {
-            if (OperationSpec.Parse(text, out string problem) is { } spec) _failures.Add(spec);
-            else _events.Add(new SimulationEvent.Refused(problem));
-        }
-
+        _failures.AddRange(failures);
         var queue = new SynapseQueue(graph.Synapses, state.Work);
         while (queue.Next() is { } synapse)
         {

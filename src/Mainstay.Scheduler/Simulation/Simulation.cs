@@ -92,11 +92,25 @@ public static class Simulation
         if (!options.Execute) return result;
         result.Output = Editable(result.Input);
         var execution = new SimulatedExecution(result.Output, result.Plan.State, options.Planning.Now);
-        result.IsComplete = execution.Run(result.Plan.Graph, options.Scenario.Failures);
+        var (failures, refusals) = ParseFailures(options.Scenario.Failures);
+        result.IsComplete = execution.Run(result.Plan.Graph, failures);
         result.Unfinished = [.. execution.Unfinished.Select(a => a.NodeName is { } node ? $"{a.Key} on {node}" : a.Key)];
-        result.Execution = execution.Events;
+        result.Execution = [.. refusals, .. execution.Events];
         result.After = Planner.ReadState(result.Output, options.Planning);
         return result;
+    }
+
+    private static (List<OperationSpec> Failures, List<SimulationEvent> Refusals) ParseFailures(IReadOnlyList<string> texts)
+    {
+        var failures = new List<OperationSpec>();
+        var refusals = new List<SimulationEvent>();
+        foreach (string text in texts)
+        {
+            if (OperationSpec.Parse(text, out string problem) is { } spec) failures.Add(spec);
+            else refusals.Add(new SimulationEvent.Refused(problem));
+        }
+
+        return (failures, refusals);
     }
 
     private static CibDocument Editable(CibDocument cib)

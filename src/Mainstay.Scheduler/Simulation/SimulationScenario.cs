@@ -56,12 +56,15 @@ public sealed record SimulationScenario
     /// <summary>Events of tickets, by id.</summary>
     public IReadOnlyList<ScenarioTicket> Tickets { get; init; } = [];
 
-    /// <summary>Results of operations to be recorded, <c>RSC_TASK_INTERVALMS@NODE=RC</c>.</summary>
+    /// <summary>Results of operations to be recorded.</summary>
+    public IReadOnlyList<OperationSpec> Results { get; init; } = [];
+
+    /// <summary>Further results as a user has typed them. The output quotes each text, and reports a malformed one in its place.</summary>
     public IReadOnlyList<string> Operations { get; init; } = [];
 
     /// <summary>Operations that fail if the transition contains them, in the same form.</summary>
     public IReadOnlyList<string> Failures { get; init; } = [];
 
     /// <summary>Whether anything is changed before planning.</summary>
-    public bool IsModifying => Watchdog is not null || Nodes.Count > 0 || Tickets.Count > 0 || Operations.Count > 0;
+    public bool IsModifying => Watchdog is not null || Nodes.Count > 0 || Tickets.Count > 0 || Results.Count > 0 || Operations.Count > 0;
 }

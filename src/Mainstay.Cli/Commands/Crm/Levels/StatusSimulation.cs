@@ -183,16 +183,16 @@ internal sealed class StatusSimulation
         var node = args.Skip(3).LastOrDefault(word => NodeSection.Find(shell.Draft.Cib, word) is not null)
             ?? ActiveNode(shell, id);
         var task = name == "probe" ? "monitor" : name;
-        var operation = $"{id}_{task}_{Cib.Interval.Parse(interval)}@{node}={result}";
+        var operation = new OperationSpec(id, task, Cib.Interval.Parse(interval), node, result);
         var scenario = shell.Simulation._scenario;
-        Pretend(shell, scenario with { Operations = [.. scenario.Operations, operation] }, $"op-inject={operation}");
+        Pretend(shell, scenario with { Results = [.. scenario.Results, operation] }, $"op-inject={operation}");
     }
 
     private static int ParseResult(string word)
     {
         var isNumber = int.TryParse(word, CultureInfo.InvariantCulture, out var number);
         var result = isNumber ? number : Array.IndexOf(s_resultNames, word);
-        if (result >= 0) return result;
+        if (result is >= 0 and <= byte.MaxValue) return result;
         throw new UsageMistake(Message.Of(
             "crm-result-code-unknown",
             $"Unknown code {word:word}: use a number or {string.Join(", ", s_resultNames):allowed}"));
