@@ -50,6 +50,7 @@ public sealed class PredictionJudgeTests
             .ToList();
 
         Assert.DoesNotContain(PredictionVerdict.FalseSafe, verdicts);
+        Assert.DoesNotContain(PredictionVerdict.IncompleteAlarm, verdicts);
         Assert.True(verdicts.Count(verdict => verdict == PredictionVerdict.NeedlessDoubt) < verdicts.Count / 5);
     }
 

@@ -74,12 +74,14 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
         if (!Work(graph).Any()) return options.AssumesPromotion ? _promotions.Apply(cib, plan.State) : null;
         var next = cib.Clone();
         if (next.Status is null) next.Root.Add(new XElement("status"));
+        var status = new SimulatedStatus(next, options.Planning.Now, plan.State.Work);
+        var bookkeeping = new ManagerBookkeeping(status);
+        bookkeeping.NoteDigests(Work(graph));
         var execution = new SimulatedExecution(next, plan.State, options.Planning.Now);
         execution.Run(graph, _defects.Failures(Work(graph)));
         var done = execution.Results.Where(result => result.IsSuccess).Select(result => result.Action).ToList();
         _hasIdled = execution.Results.All(result => result.Action.Kind == GraphActionKind.PseudoEvent);
-        var status = new SimulatedStatus(next, options.Planning.Now, plan.State.Work);
-        new ManagerBookkeeping(status).Apply(done);
+        bookkeeping.Apply(done);
         if (interruptions is not null) PromotionAssumption.DeleteScoresOfStopped(status, done);
         _doubts.AddRange(_promotions.Note(done));
         _doubts.AddRange(UnfencingDoubts(plan.State, done));

@@ -9,6 +9,22 @@ namespace Mainstay.Scheduler;
 /// </summary>
 internal sealed class ManagerBookkeeping(SimulatedStatus status)
 {
+    private readonly Dictionary<int, string> _digestsBeforeDemotion = [];
+
+    /// <summary>Remembers the parameters with which instances run, before their demotions overwrite them in the history.</summary>
+    public void NoteDigests(IEnumerable<GraphAction> planned)
+    {
+        foreach (var action in planned.Where(action => action is { Task: "demote", Resource: not null }))
+        {
+            var entries = status.FindNodeState(action.NodeName, action.NodeId)?.Descendants("lrm_rsc_op");
+            var last = entries?.FirstOrDefault(entry => entry.Id() == $"{action.Resource!.Id}_last_0");
+            if (last?.Value("operation") is "start" or "promote" or "monitor" && last.Value("op-digest") is { } digest)
+            {
+                _digestsBeforeDemotion[action.Id] = digest;
+            }
+        }
+    }
+
     /// <summary>Takes the actions that have succeeded, in their order.</summary>
     public void Apply(IEnumerable<GraphAction> actions)
     {
@@ -63,6 +79,9 @@ internal sealed class ManagerBookkeeping(SimulatedStatus status)
                     .Remove();
                 KeepRole(action, node);
                 break;
+            case "demote":
+                KeepOldParameters(action, node);
+                break;
             default:
                 break;
         }
@@ -74,6 +93,20 @@ internal sealed class ManagerBookkeeping(SimulatedStatus status)
         if (action is not { Task: "reload" or "reload-agent", Planned.Resource.CurrentRole: Role.Promoted }) return;
         var last = Entries(action, node).FirstOrDefault(entry => entry.Id() == $"{action.Resource!.Id}_last_0");
         last?.SetAttributeValue("operation", "promote");
+    }
+
+    /// <summary>
+    /// A demoted instance runs on with its old parameters. The manager records such a demotion as a start with the old digest, so that
+    /// a plan between the demotion and the stop still restarts the instance.
+    /// </summary>
+    private void KeepOldParameters(GraphAction action, XElement node)
+    {
+        if (!_digestsBeforeDemotion.TryGetValue(action.Id, out string? digest)) return;
+        var last = Entries(action, node).FirstOrDefault(entry => entry.Id() == $"{action.Resource!.Id}_last_0");
+        if (last?.Value("operation") != "demote" || last.Value("op-digest") == digest) return;
+        last.SetAttributeValue("operation", "start");
+        last.SetAttributeValue("operation_key", $"{action.Resource!.Id}_start_0");
+        last.SetAttributeValue("op-digest", digest);
     }
 
     private IEnumerable<XElement> Entries(GraphAction action, XElement node) =>
