@@ -186,14 +186,10 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
     }
 
     // The fence device may still point at the old machine, so no earlier drill or fencing proves anything now.
-    private void RemoveProof() => ConcurrentChange.Retry(() =>
+    private void RemoveProof() => _cluster.Edit(draft =>
     {
-        var before = _cluster.Read();
-        var after = new XDocument(before);
-        ReservedRecords.Proofs(CibTree.Nodes(after).Where(entry => entry.Text("uname") == node)).Remove();
+        ReservedRecords.Proofs(CibTree.Nodes(draft).Where(entry => entry.Text("uname") == node)).Remove();
         var now = session.Context.Clock.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
-        RoutineEdits.SetAttribute(after, node, ReservedRecords.ReinstalledAttribute, now);
-        _cluster.Write(before, after);
-        return after;
+        RoutineEdits.SetAttribute(draft, node, ReservedRecords.ReinstalledAttribute, now);
     });
 }

@@ -114,7 +114,7 @@ internal sealed class ChangeScript
     {
         var reportCount = Reports.Count;
         var outputLength = _output.Length;
-        return ConcurrentChange.Retry(() =>
+        return CibSource.RetryOvertaken(_ =>
         {
             Rewind(reportCount, outputLength);
             return attempt();

@@ -137,12 +137,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
     {
         try
         {
-            ConcurrentChange.Retry(() =>
-            {
-                var present = session.Source.Read();
-                session.Source.Write(present, change(present));
-                return present;
-            });
+            session.Source.Rewrite(change);
         }
         catch (CommandFailure failure)
         {

@@ -71,7 +71,7 @@ public static class OverdueTrials
     private static bool IsMarked(XDocument cib, TrialRecord record) =>
         cib.Root!.Text("update-client")?.EndsWith(record.ClientSuffix, StringComparison.Ordinal) == true;
 
-    private static bool Claim(ApiSession session, TrialRecord record) => ConcurrentChange.Retry(() =>
+    private static bool Claim(ApiSession session, TrialRecord record) => CibSource.RetryOvertaken(_ =>
     {
         var present = session.Source.Read();
         if (record.FindIn(present.Root!) is null) return false;

@@ -82,7 +82,7 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
         {
             session.Source.Write(before, stopping);
         }
-        catch (CommandFailure failure) when (failure.ExitCode != ConcurrentChange.ExitCode)
+        catch (CommandFailure failure) when (failure.ExitCode != CibSource.OvertakenExitCode)
         {
             // A manager that ends or loses quorum during a write may have stored it.
             LeftDisabled = ApiReport.Of("error", ApiCodes.LeftDisabled, Message.Of(

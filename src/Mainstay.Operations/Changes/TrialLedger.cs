@@ -44,7 +44,7 @@ internal sealed class TrialLedger(ApiSession session)
         {
             return (record, WriteChange(record, after));
         }
-        catch (CommandFailure failure) when (failure.ExitCode is ConcurrentChange.ExitCode or (int)CibCode.Permission)
+        catch (CommandFailure failure) when (failure.ExitCode is CibSource.OvertakenExitCode or (int)CibCode.Permission)
         {
             // After any other failure the change may be stored, and then the record has to roll it back.
             Remove(record);
@@ -72,18 +72,14 @@ internal sealed class TrialLedger(ApiSession session)
 
     /// <summary>Removes a record, if it is still there.</summary>
     /// <returns>The CIB before that.</returns>
-    public XDocument Remove(TrialRecord record, bool mustBeUntouched = false) => ConcurrentChange.Retry(() =>
+    public XDocument Remove(TrialRecord record, bool mustBeUntouched = false) => Unlimited.Edit(draft =>
     {
-        var present = Unlimited.Read();
-        if (mustBeUntouched && !TrialRecord.All(present.Root!).Contains(record))
+        if (mustBeUntouched && !TrialRecord.All(draft.Root!).Contains(record))
         {
             throw new ApiException("not-kept", EndedElsewhere);
         }
 
-        var next = new XDocument(present);
-        record.FindIn(next.Root!)?.Remove();
-        Unlimited.Write(present, next);
-        return present;
+        record.FindIn(draft.Root!)?.Remove();
     });
 
     private static string NextVersion(XDocument cib)
@@ -117,7 +113,7 @@ internal sealed class TrialLedger(ApiSession session)
             throw CommandFailure.Of(
                 "trial-overtaken",
                 "somebody changed the configuration at the same time: review the change again",
-                exitCode: ConcurrentChange.ExitCode);
+                exitCode: CibSource.OvertakenExitCode);
         }
 
         var next = new XDocument(after);

@@ -15,8 +15,6 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
 {
     private const string DisksParameter = "devices";
     private const string HoldSuffix = "-scsi-update";
-    private const int TriesMax = 5;
-    private const int Overtaken = 103;
 
     private static readonly TimeSpan s_unfencingLimit = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_lookPeriod = TimeSpan.FromSeconds(2);
@@ -185,23 +183,5 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
         foreach (var service in services.ToList()) service.AddFirst(HoldingSet(service.Value("id")!, end));
     }
 
-    private void Edit(Action<XDocument> edit)
-    {
-        var source = CibSource.Of(_context);
-        for (var tries = 1; ; tries++)
-        {
-            var original = source.Read();
-            var draft = new XDocument(original);
-            edit(draft);
-            try
-            {
-                source.Write(original, draft);
-                return;
-            }
-            catch (CommandFailure failure) when (failure.ExitCode == Overtaken && tries < TriesMax)
-            {
-                // Another change has come in between, so the edit is repeated on the new configuration.
-            }
-        }
-    }
+    private void Edit(Action<XDocument> edit) => CibSource.Of(_context).Edit(edit);
 }

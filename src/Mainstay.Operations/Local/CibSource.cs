@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Api;
 using Mainstay.Cib;
 
 namespace Mainstay.Operations.Local;
@@ -10,6 +11,12 @@ namespace Mainstay.Operations.Local;
 /// </summary>
 public abstract class CibSource
 {
+    /// <summary>The exit code of a write that is refused because somebody else has written since its read.</summary>
+    public const int OvertakenExitCode = (int)CibCode.Old;
+
+    // In each round one of the competing writers succeeds, so this is far more than all writers of a cluster need.
+    private static readonly RetryPolicy s_retry = new(AttemptsMax: 100, PauseMax: TimeSpan.FromMilliseconds(250));
+
     /// <summary>The file or shadow copy; null for the running cluster.</summary>
     public virtual string? FilePath => null;
 
@@ -41,6 +48,50 @@ public abstract class CibSource
             ? new CibFileSource(context, named)
             : context.StandIn<CibSource>() ?? new CibLiveSource(context, user);
     }
+
+    /// <summary>Runs an attempt until its write is not overtaken.</summary>
+    /// <param name="attempt">Reads the CIB, changes it and writes it. It gets its number, from 1.</param>
+    /// <param name="mayRepeat">Whether the attempt that has just been overtaken may be made again. By default it may.</param>
+    /// <param name="clock">Times the pauses between the attempts.</param>
+    /// <exception cref="CommandFailure">Others were quicker every time.</exception>
+    public static T RetryOvertaken<T>(Func<int, T> attempt, Func<bool>? mayRepeat = null, TimeProvider? clock = null)
+    {
+        try
+        {
+            // A rollback must go on after its caller has given up. Any other attempt notices that at its next read.
+            return s_retry.Run(new Waiter(clock ?? TimeProvider.System, CancellationToken.None), attempt, IsRepeatable);
+        }
+        catch (Exception error) when (IsRepeatable(error))
+        {
+            throw CommandFailure.Of(
+                "change-overtaken",
+                $"other changes to the configuration interfered {s_retry.AttemptsMax:tries} times: try again later",
+                exitCode: OvertakenExitCode);
+        }
+
+        bool IsRepeatable(Exception error) => IsOvertaken(error) && mayRepeat?.Invoke() != false;
+    }
+
+    /// <summary>Whether a report says that <see cref="RetryOvertaken"/> has given up.</summary>
+    public static bool IsEndOfRetries(Report report) => report.Code == "change-overtaken";
+
+    /// <summary>Edits a copy of the present CIB and writes it. The edit is made again if another writer was quicker.</summary>
+    /// <returns>The CIB that the stored edit was based on.</returns>
+    /// <exception cref="CommandFailure">The write was refused.</exception>
+    public XDocument Edit(Action<XDocument> edit) => Rewrite(present =>
+    {
+        var draft = new XDocument(present);
+        edit(draft);
+        return draft;
+    });
+
+    /// <summary>Like <see cref="Edit"/>, for a function that leaves the present CIB unchanged and returns the next one.</summary>
+    public XDocument Rewrite(Func<XDocument, XDocument> change) => RetryOvertaken(_ =>
+    {
+        var present = Read();
+        Write(present, change(present));
+        return present;
+    });
 
     /// <summary>Reads the whole CIB, status included.</summary>
     /// <exception cref="CommandFailure">It cannot be read; the message names the file or socket.</exception>
@@ -85,4 +136,12 @@ public abstract class CibSource
 
     /// <inheritdoc cref="Apply"/>
     protected abstract CibResult Change(CibDocument document, CibRequest request, string? user);
+
+    // A loop that has given up is not begun again by a loop around it.
+    private static bool IsOvertaken(Exception error) => error switch
+    {
+        CommandFailure { ExitCode: OvertakenExitCode } failure => !failure.Reports.Any(IsEndOfRetries),
+        ApiException refusal => refusal.Problem.Code == ApiCodes.VersionConflict,
+        _ => false,
+    };
 }

@@ -84,7 +84,7 @@ internal sealed class ObjectWrite<T>(
         WriteResult? result = null;
         while (true)
         {
-            var (attempt, isStopping) = ConcurrentChange.Retry(() => Attempt(edit, stop));
+            var (attempt, isStopping) = CibSource.RetryOvertaken(_ => Attempt(edit, stop));
 
             // The first attempt has the difference that the caller has asked for, without the stop.
             result ??= attempt;

@@ -29,7 +29,7 @@ public sealed class RoutineStore(CibSource source, Func<Guid, byte[]?> readKey)
     public RoutineRecord? Read() => Authenticate(source.Read());
 
     /// <summary>Writes a new record, and what the function has changed in the CIB, in one change.</summary>
-    internal RoutineRecord Change(Func<RoutineRecord?, XDocument, RoutineRecord> change) => ConcurrentChange.Retry(() =>
+    internal RoutineRecord Change(Func<RoutineRecord?, XDocument, RoutineRecord> change) => CibSource.RetryOvertaken(_ =>
     {
         var before = source.Read();
         var after = new XDocument(before);

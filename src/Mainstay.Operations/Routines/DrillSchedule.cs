@@ -129,12 +129,6 @@ public sealed class DrillSchedule(OperationContext context, HostSession session)
         return new LiveRoutineHosts(context, session).Shell(node, script).OrFail("changing mainstay-drill.timer");
     }
 
-    private void Write(string calendar) => ConcurrentChange.Retry(() =>
-    {
-        var before = _source.Read();
-        var after = new XDocument(before);
-        RoutineEdits.SetProperty(after, ReservedRecords.ScheduleProperty, calendar);
-        _source.Write(before, after);
-        return after;
-    });
+    private void Write(string calendar) =>
+        _source.Edit(draft => RoutineEdits.SetProperty(draft, ReservedRecords.ScheduleProperty, calendar));
 }

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Sessions;
 
@@ -30,7 +31,7 @@ public static class ToolReports
             _ => "info",
         };
         var code = report.Severity == ReportSeverity.Error
-            ? CodeOfExit(exitCode) ?? CodeOf(report.Category) ?? "command-failed"
+            ? CodeOfExit(exitCode, report) ?? CodeOf(report.Category) ?? "command-failed"
             : CodeOf(report.Category) ?? "remark";
         return ApiReport.Of(severity, code, report.Message) with { Message = report.Text, CanForce = report.CanForce };
     }
@@ -62,10 +63,10 @@ public static class ToolReports
     public static Report Silent(int exitCode) =>
         Report.Error("command-failed-silently", $"exit code {exitCode:status}");
 
-    private static string? CodeOfExit(int exitCode) => exitCode switch
+    private static string? CodeOfExit(int exitCode, Report report) => exitCode switch
     {
         NativeExit.Disconnected => ApiCodes.ClusterDown,
-        (int)Cib.CibCode.Old => ApiCodes.VersionConflict,
+        CibSource.OvertakenExitCode => CibSource.IsEndOfRetries(report) ? ApiCodes.TooMany : ApiCodes.VersionConflict,
         (int)Cib.CibCode.Permission => ApiCodes.AclDenied,
         NativeExit.NoSuchObject => ApiCodes.NotFound,
         NativeExit.Configuration => "configuration-invalid",

@@ -7,9 +7,6 @@ namespace Mainstay.Operations.Sites;
 /// <summary>The resources that run an instance of booth in a cluster: an address and the service, in a group.</summary>
 public sealed class BoothResources(BoothInstance booth)
 {
-    private const int TriesMax = 5;
-    private const int Overtaken = 103;
-
     private static readonly AgentId s_addressAgent = new(AgentStandard.Ocf, "heartbeat", "IPaddr2");
     private static readonly AgentId s_serviceAgent = new(AgentStandard.Ocf, "pacemaker", "booth-site");
 
@@ -62,9 +59,8 @@ public sealed class BoothResources(BoothInstance booth)
     {
         var source = CibSource.Of(context);
         var host = new HostFacts(InstalledAgents.Open(context)) { TrustsPaths = true };
-        for (var tries = 1; ; tries++)
+        source.Rewrite(original =>
         {
-            var original = source.Read();
             var draft = new XDocument(original);
             AddGroup(draft, address, host, receiver);
 
@@ -72,16 +68,8 @@ public sealed class BoothResources(BoothInstance booth)
             var errors = findings.Where(finding => finding.Severity == ReportSeverity.Error).ToList();
             foreach (var warning in findings.Except(errors)) receiver.Emit(warning);
             if (errors.Count > 0) throw new CommandFailure(errors);
-            try
-            {
-                source.Write(original, draft);
-                return;
-            }
-            catch (CommandFailure failure) when (failure.ExitCode == Overtaken && tries < TriesMax)
-            {
-                // The cluster has changed its CIB meanwhile, so the group is added to the new one.
-            }
-        }
+            return draft;
+        });
     }
 
     private void AddGroup(XDocument draft, string address, HostFacts host, IReportReceiver receiver)

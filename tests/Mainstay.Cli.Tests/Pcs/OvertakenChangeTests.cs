@@ -1,9 +1,11 @@
 using System.Xml.Linq;
+using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Tools;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Cli.Tests.Pcs;
 
@@ -12,13 +14,15 @@ public sealed class OvertakenChangeTests
 {
     [Theory]
     [InlineData(2, 0)]
-    [InlineData(5, 103)]
-    public void The_command_is_made_again_a_few_times_and_no_other_change_is_lost(int joins, int exitCode)
+    [InlineData(99, 0)]
+    [InlineData(100, 103)]
+    public void The_command_is_made_again_up_to_a_limit_and_no_other_change_is_lost(int joins, int exitCode)
     {
         var cluster = new GrowingCluster(joins);
         var context = new ToolContext("pcs", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.OfProcess(_ => null))
         {
             StandIns = [cluster],
+            Clock = new ClockWithoutPauses(),
         };
 
         Assert.Equal(exitCode, ToolRegistry.Run(context, ["property", "set", "batch-limit=3"]));
@@ -42,6 +46,26 @@ public sealed class OvertakenChangeTests
 
         Assert.Equal(3, cluster.Read().Descendants("node").Count());
         Assert.Empty(cluster.Read().Descendants("rsc_location"));
+    }
+
+    [Fact]
+    public void A_loop_that_has_given_up_is_not_repeated_and_the_API_calls_it_too_many()
+    {
+        var clock = new ClockWithoutPauses();
+        var attempts = 0;
+        int Overtaken(int number) => throw CommandFailure.Of("overtaken", $"attempt {++attempts:number}", exitCode: 103);
+
+        var failure = Assert.Throws<CommandFailure>(
+            () => CibSource.RetryOvertaken(_ => CibSource.RetryOvertaken(Overtaken, clock: clock), clock: clock));
+
+        Assert.Equal(100, attempts);
+        Assert.Equal(ApiCodes.TooMany, ToolReports.Of(failure).Problem.Code);
+    }
+
+    private sealed class ClockWithoutPauses : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, TimeSpan.Zero, period);
     }
 
     private sealed class GrowingCluster(int joins) : CibSource

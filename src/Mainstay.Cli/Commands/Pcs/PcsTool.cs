@@ -3,6 +3,7 @@ using Mainstay.Cli.Commands.Pcs.OldForms;
 using Mainstay.Cli.Text;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Calls;
+using Mainstay.Operations.Local;
 
 namespace Mainstay.Cli.Commands.Pcs;
 
@@ -32,25 +33,20 @@ internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
     /// <summary>
     /// Runs a change. The cluster changes its configuration too, so a change that was overtaken is made again.
     /// </summary>
+    /// <param name="context">The caller.</param>
     /// <param name="open">Opens the session for one try.</param>
     /// <param name="run">Gets the session and the number of the try, and returns the exit code.</param>
-    public static int RunOnPresentCib(Func<PcsSession> open, Func<PcsSession, int, int> run)
+    public static int RunOnPresentCib(ToolContext context, Func<PcsSession> open, Func<PcsSession, int, int> run)
     {
-        const int TriesMax = 5;
-        const int Overtaken = 103;
-        for (var tries = 1; ; tries++)
+        PcsSession? latest = null;
+        return CibSource.RetryOvertaken(Attempt, mayRepeat: () => latest is { IsAtFirstChange: true }, context.Clock);
+
+        int Attempt(int number)
         {
+            if (number > 1) context.Emit(Report.Warning("pcs-trying-again", "the configuration has changed meanwhile; trying again"));
             using var session = open();
-            try
-            {
-                return run(session, tries);
-            }
-            catch (CommandFailure failure)
-                when (failure.ExitCode == Overtaken && session.IsAtFirstChange && tries < TriesMax)
-            {
-                session.Emit(Report.Warning(
-                    "pcs-trying-again", "the configuration has changed meanwhile; trying again"));
-            }
+            latest = session;
+            return run(session, number);
         }
     }
 
@@ -131,6 +127,7 @@ internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
     }
 
     private int RunCommand(PcsCommand command, ToolContext context, PcsOptions options) => RunOnPresentCib(
+        context,
         () => new PcsSession(context, options)
         {
             MayCreateFile = command.MayCreateFile(options.Words),

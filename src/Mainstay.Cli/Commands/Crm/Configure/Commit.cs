@@ -6,9 +6,6 @@ namespace Mainstay.Cli.Commands.Crm.Configure;
 /// <summary>From the draft to the CIB: checked, joined with what others have changed meanwhile, and written in one step.</summary>
 internal static class Commit
 {
-    private const int TriesMax = 5;
-    private const int Overtaken = 103;
-
     /// <summary><c>commit [force] [replace]</c>.</summary>
     public static void Run(CrmShell shell, string[] args)
     {
@@ -75,28 +72,16 @@ internal static class Commit
             shell.Reporter.Remark(loss.Report);
         }
 
-        for (var tries = 1; draft.IsChanged; tries++)
+        if (draft.IsChanged) source.Rewrite(NextAfter);
+        shell.DropDraft();
+
+        XDocument NextAfter(XDocument present)
         {
-            var present = source.Read();
             var next = Joined(draft, present, isForced, replaces);
             SchemaFit.Apply(present, next);
-            if (SchemaFit.CheckChange(present, next) is { Count: > 0 } invalid)
-            {
-                throw new CommandFailure([.. invalid, nothingCommitted]);
-            }
-
-            try
-            {
-                source.Write(present, next);
-                break;
-            }
-            catch (CommandFailure failure) when (failure.ExitCode == Overtaken && tries < TriesMax)
-            {
-                // The cluster changes its CIB too.
-            }
+            var invalid = SchemaFit.CheckChange(present, next);
+            return invalid.Count == 0 ? next : throw new CommandFailure([.. invalid, nothingCommitted]);
         }
-
-        shell.DropDraft();
     }
 
     private static XDocument Joined(Draft draft, XDocument present, bool isForced, bool replaces)

@@ -22,6 +22,7 @@ internal static class NodeRenaming
         try
         {
             PcsTool.RunOnPresentCib(
+                session.Context,
                 () => new PcsSession(session.Context, options),
                 (fresh, _) => InCib(fresh, [old, name]));
         }

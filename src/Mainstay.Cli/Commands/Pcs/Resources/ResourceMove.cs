@@ -93,26 +93,15 @@ internal static class ResourceMove
     /// Writes the configuration without the constraints. The move has happened by now, so the command cannot start
     /// again if another writer was quicker. It repeats only this write, on the configuration that it then finds.
     /// </summary>
-    public static void RemoveConstraints(PcsSession session, IReadOnlyList<string> ids)
-    {
-        const int TriesMax = 10;
-        const int Overtaken = 103;
-        for (var tries = 1; ; tries++)
+    public static void RemoveConstraints(PcsSession session, IReadOnlyList<string> ids) => PcsTool.RunOnPresentCib(
+        session.Context,
+        () => new PcsSession(session.Context, session.Options),
+        (fresh, _) =>
         {
-            using var fresh = new PcsSession(session.Context, session.Options);
-            try
-            {
-                MoveConstraints.Remove(fresh.Cib, ids);
-                fresh.Push();
-                return;
-            }
-            catch (CommandFailure failure) when (failure.ExitCode == Overtaken && tries < TriesMax)
-            {
-                session.Emit(
-                    Report.Warning("pcs-trying-again", "the configuration has changed meanwhile; trying again"));
-            }
-        }
-    }
+            MoveConstraints.Remove(fresh.Cib, ids);
+            fresh.Push();
+            return 0;
+        });
 
     private static int Constrain(PcsSession session, IReadOnlyList<string> args, bool isBan)
     {
