@@ -4,6 +4,7 @@ using Mainstay.Cib;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.History;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Resources;
 using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Operations.Changes;
@@ -158,11 +159,8 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         var expected = new DraftCib(session.Source.Read());
         _script.Rehearse(step, expected);
         if (!_hasBegun) Publish();
-        var after = _script.Retry(() =>
-        {
-            _script.Run(step, draft: null);
-            return session.Source.Read();
-        });
+        _script.Run(step, draft: null);
+        var after = session.Source.Read();
         _task.Version = IsSameConfiguration(expected.Cib, after) ? ApiSession.VersionOf(after.Root!) : null;
     }
 
@@ -185,25 +183,34 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
 
     private WrittenEdit WriteAfterStops(IReadOnlyList<CheckedStep> steps, bool isLast)
     {
-        var isBoundToVersion = !_hasBegun && request.Version != AnyVersion;
-        var edit = isBoundToVersion ? Write(steps, isLast) : _script.Retry(() => Write(steps, isLast));
-        while (edit.IsOnlyStop)
+        WrittenEdit edit = null!;
+        WrittenEdit? beforeStop = null;
+        var mark = _script.Mark();
+        new RemovalSequence
         {
-            Publish();
-            _stop.Wait();
-            var agreed = request.Version == AnyVersion ? null : edit;
-            edit = _script.Retry(() => Write(steps, isLast, agreed));
+            Prepare = () =>
+            {
+                _script.Rewind(mark);
+                edit = Prepare(steps, isLast, agreed: request.Version == AnyVersion ? null : beforeStop);
+                return NeededStops(edit);
+            },
+            Disable = ids =>
+            {
+                Disable(edit, ids);
+                beforeStop = edit;
+                mark = _script.Mark();
+            },
+            Wait = _stop.Wait,
+            Store = () => edit = Store(edit),
+            MayRepeat = () => _hasBegun || request.Version == AnyVersion,
+        }.Run();
 
-            // The second edit repeats most reports of the first.
-            var reports = _script.Reports.DistinctBy(report => report.Message, StringComparer.Ordinal).ToList();
-            _script.Reports.Clear();
-            _script.Reports.AddRange(reports);
-        }
-
+        // The edit after the stop repeats most reports of the edit before it.
+        if (beforeStop is not null) _script.RemoveRepeatedReports(first: 0);
         return edit;
     }
 
-    private WrittenEdit Write(IReadOnlyList<CheckedStep> steps, bool isLast, WrittenEdit? agreed = null)
+    private WrittenEdit Prepare(IReadOnlyList<CheckedStep> steps, bool isLast, WrittenEdit? agreed)
     {
         var before = session.Source.Read();
         if (!_hasBegun) _script.CheckVersion(before);
@@ -221,14 +228,17 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         var edit = new WrittenEdit(before, draft.Cib, defined);
         if (agreed is not null) RefuseMoreThan(agreed, edit);
         if (agreed is not null && _script.HasEdits) RefuseOverwriting(agreed, edit);
-        var mayRemove = request.Prune || request.Undo is not null || _script.HasEdits;
-        if (mayRemove && WriteStop(edit)) return edit with { IsOnlyStop = true };
+        return edit;
+    }
+
+    private WrittenEdit Store(WrittenEdit edit)
+    {
         if (request.TakeBackAfter is { } seconds)
         {
-            return edit with { Trial = new TrialLedger(session).Write(before, draft.Cib, seconds, _script.Reports) };
+            return edit with { Trial = new TrialLedger(session).Write(edit.Before, edit.After, seconds, _script.Reports) };
         }
 
-        session.Source.Write(before, draft.Cib);
+        session.Source.Write(edit.Before, edit.After);
         return edit;
     }
 
@@ -255,24 +265,27 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
             + $"disabled, and nothing else was changed; make the change again");
     }
 
-    /// <summary>
-    /// Disables the resources that an edit removes, unless that is done. Says whether it has written.
-    /// </summary>
-    private bool WriteStop(WrittenEdit edit)
+    /// <summary>Checks the removals of an edit, and returns the resources that have to stop first.</summary>
+    private List<string> NeededStops(WrittenEdit edit)
     {
+        var mayRemove = request.Prune || request.Undo is not null || _script.HasEdits;
+        if (!mayRemove) return [];
         if (request.TakeBackAfter is not null && StopBeforeRemoval.Removed(edit.Before, edit.After).Count > 0)
         {
             throw CannotTakeBack();
         }
 
         _script.Reports.AddRange(_stop.Check(edit.Before, edit.After));
-        if (_stop.StoppingDraft(edit.Before, edit.After) is not { } stopping) return false;
-        if (session.Source is CibLiveSource live) live.Try(edit.Before, edit.After);
+        return _stop.NeededStops(edit.Before, edit.After);
+    }
+
+    private void Disable(WrittenEdit edit, IReadOnlyList<string> ids)
+    {
         var stopped = string.Join(", ", StopBeforeRemoval.ToStop(edit.Before, edit.After));
         if (request.Prune) _task.Summary = $"stop before pruning {stopped}";
         if (_script.HasEdits && _task.Summary.Length == 0) _task.Summary = $"stop before deleting {stopped}";
-        _stop.Write(edit.Before, stopping);
-        return true;
+        _stop.Disable(edit.Before, edit.After, ids);
+        Publish();
     }
 
     private void WaitIfAsked(IReadOnlyList<CheckedStep> steps)
@@ -379,9 +392,6 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
     /// <summary>One write of the configuration, with the names of the objects that its text has changed.</summary>
     private sealed record WrittenEdit(XDocument Before, XDocument After, IReadOnlyList<string>? Defined)
     {
-        /// <summary>Whether only the stop of the resources that it removes was written.</summary>
-        public bool IsOnlyStop { get; init; }
-
         /// <summary>For an edit on trial, its record and the version that the edit has made.</summary>
         public (TrialRecord Record, string Version)? Trial { get; init; }
     }

@@ -107,18 +107,22 @@ internal sealed class ChangeScript
             + $"but the current version is {present:present}: review the change again"));
     }
 
-    /// <summary>
-    /// Repeats an attempt that another change has overtaken, and forgets what the lost attempts reported.
-    /// </summary>
-    public T Retry<T>(Func<T> attempt)
+    /// <summary>How much has been reported and printed until now.</summary>
+    public (int Reports, int Output) Mark() => (Reports.Count, _output.Length);
+
+    /// <summary>Forgets what was reported and printed after a <see cref="Mark"/>.</summary>
+    public void Rewind((int Reports, int Output) mark)
     {
-        var reportCount = Reports.Count;
-        var outputLength = _output.Length;
-        return CibSource.RetryOvertaken(_ =>
-        {
-            Rewind(reportCount, outputLength);
-            return attempt();
-        });
+        Reports.RemoveRange(mark.Reports, Reports.Count - mark.Reports);
+        _output.Length = mark.Output;
+    }
+
+    /// <summary>Keeps one report of each text, from a position on.</summary>
+    public void RemoveRepeatedReports(int first)
+    {
+        var distinct = Reports.Skip(first).DistinctBy(report => report.Message, StringComparer.Ordinal).ToList();
+        Reports.RemoveRange(first, Reports.Count - first);
+        Reports.AddRange(distinct);
     }
 
     /// <summary>Runs a step on a draft, or on the cluster.</summary>
@@ -157,10 +161,9 @@ internal sealed class ChangeScript
     /// <exception cref="ApiException">The step has failed.</exception>
     public void Rehearse(CheckedStep step, DraftCib draft)
     {
-        var reportCount = Reports.Count;
-        var outputLength = _output.Length;
+        var mark = Mark();
         Run(step, draft);
-        Rewind(reportCount, outputLength);
+        Rewind(mark);
     }
 
     /// <summary>Makes the typed edits on a draft.</summary>
@@ -256,12 +259,6 @@ internal sealed class ChangeScript
         var result = _session.Commands.LoadDefinitions(_session.CommandContext(draft), Text!, _request.Force);
         Reports.AddRange(ToolReports.Read(result));
         ThrowIfFailed(result);
-    }
-
-    private void Rewind(int reportCount, int outputLength)
-    {
-        Reports.RemoveRange(reportCount, Reports.Count - reportCount);
-        _output.Length = outputLength;
     }
 
     private void ThrowIfFailed(ToolResult result)

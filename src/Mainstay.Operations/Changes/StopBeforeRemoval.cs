@@ -2,21 +2,21 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Resources;
 using Mainstay.Operations.Sessions;
 using Mainstay.Operations.Views;
 
 namespace Mainstay.Operations.Changes;
 
 /// <summary>
-/// Stops the resources that a change removes. Once a definition is gone, nobody knows the parameters to stop it with.
-/// The caller writes the stop, waits, and then makes its change again on the configuration of that moment.
+/// The parts of a <see cref="RemovalSequence"/> for the API: which resources stop, what prevents their removal, and what a
+/// failure leaves disabled.
 /// </summary>
 public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(30);
     private readonly HashSet<string> _disabled = new(StringComparer.Ordinal);
     private readonly IRunningCluster? _standIn = session.Context.StandIn<IRunningCluster>();
-    private List<string> _pending = [];
 
     private bool IsRunning => IsRunningCluster(session);
 
@@ -52,14 +52,8 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
             [.. active.Select(Obstacle).OfType<Message>().Select(text => StrictChecks.Overridable(text, isForced))]);
     }
 
-    /// <summary>
-    /// The configuration in which the removed resources are disabled; null if none is left to be stopped.
-    /// </summary>
-    public XDocument? StoppingDraft(XDocument before, XDocument after)
-    {
-        _pending = IsRunning ? ToStop(before, after).FindAll(id => !_disabled.Contains(id)) : [];
-        return _pending.Count == 0 ? null : Disabled(before, _pending);
-    }
+    /// <summary>The resources that have to stop before a change is written. In a file, none has to.</summary>
+    public List<string> NeededStops(XDocument before, XDocument after) => IsRunning ? ToStop(before, after) : [];
 
     /// <summary>A copy of a CIB in which some resources are disabled.</summary>
     public static XDocument Disabled(XDocument cib, IReadOnlyCollection<string> ids)
@@ -75,9 +69,12 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
         return copy;
     }
 
-    /// <summary>Writes the last <see cref="StoppingDraft"/>.</summary>
-    public void Write(XDocument before, XDocument stopping)
+    /// <summary>Disables resources that a change removes, and returns the configuration that it has written.</summary>
+    public XDocument Disable(XDocument before, XDocument after, IReadOnlyList<string> ids)
     {
+        // The manager also checks the access control lists. Nothing is stopped for a change that it would refuse.
+        if (session.Source is CibLiveSource live) live.Try(before, after);
+        var stopping = Disabled(before, ids);
         try
         {
             session.Source.Write(before, stopping);
@@ -87,22 +84,23 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
             // A manager that ends or loses quorum during a write may have stored it.
             LeftDisabled = ApiReport.Of("error", ApiCodes.LeftDisabled, Message.Of(
                 "removal-may-have-disabled",
-                $"this change may have disabled {Names(_disabled.Concat(_pending)):resources}: 'status' shows whether "
+                $"this change may have disabled {Names(_disabled.Concat(ids)):resources}: 'status' shows whether "
                 + $"it has, and 'resource enable' undoes it"));
             throw;
         }
 
-        _disabled.UnionWith(_pending);
+        _disabled.UnionWith(ids);
         LeftDisabled = ApiReport.Of("error", ApiCodes.LeftDisabled, Message.Of(
             "removal-left-disabled",
             $"this change has disabled {Names(_disabled):resources}: repeat it, or undo that with 'resource enable'"));
+        return stopping;
     }
 
     /// <summary>Waits until the cluster has done what it can.</summary>
     public void Wait()
     {
         if (_standIn is not null) _standIn.WaitUntilIdle();
-        else _ = LocalManager.Ask(session.Unlimited.Context, (client, token) => client.WaitIdleAsync(s_timeout, token));
+        else _ = ClusterSettling.TryWait(session.Unlimited.Context, s_timeout);
     }
 
     private static IEnumerable<XElement> Runnable(XDocument cib) =>

@@ -3,6 +3,7 @@ using Mainstay.Api;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Resources;
 using Mainstay.Operations.Sessions;
 using Mainstay.Operations.Views;
 
@@ -70,7 +71,7 @@ internal sealed class ObjectWrite<T>(
         var stop = new StopBeforeRemoval(session, _isForced);
         try
         {
-            return WriteAfterStops(edit, stop);
+            return _isDryRun ? Rehearse(Prepare(edit, stop)) : WriteAfterStops(edit, stop);
         }
         catch (Exception error)
             when (stop.LeftDisabled is { } disabled && error is ApiException or CommandFailure or HostException)
@@ -81,21 +82,52 @@ internal sealed class ObjectWrite<T>(
 
     private WriteResult WriteAfterStops(Action<ObjectDraft, XElement?> edit, StopBeforeRemoval stop)
     {
-        WriteResult? result = null;
-        while (true)
+        PreparedWrite latest = null!;
+        WriteResult? beforeStop = null;
+        new RemovalSequence
         {
-            var (attempt, isStopping) = CibSource.RetryOvertaken(_ => Attempt(edit, stop));
+            Prepare = () =>
+            {
+                latest = Prepare(edit, stop);
+                return stop.NeededStops(latest.Before, latest.After);
+            },
+            Disable = ids =>
+            {
+                FollowOwnVersion(stop.Disable(latest.Before, latest.After, ids));
+                beforeStop ??= latest.Result;
+                sink.SendAftermath(stop.LeftDisabled!);
+            },
+            Wait = stop.Wait,
+            Store = () =>
+            {
+                if (latest.Result.Outcome != WriteOutcome.Unchanged) session.Source.Write(latest.Before, latest.After);
+            },
+        }.Run();
 
-            // The first attempt has the difference that the caller has asked for, without the stop.
-            result ??= attempt;
-            var reports = result.Reports.UnionBy(attempt.Reports, report => report.Message, StringComparer.Ordinal);
-            if (!isStopping) return result with { Version = attempt.Version, Reports = [.. reports] };
-            sink.SendAftermath(stop.LeftDisabled!);
-            stop.Wait();
-        }
+        // The result from before the stop has the difference that the caller has asked for.
+        var result = beforeStop ?? latest.Result;
+        var reports = result.Reports.UnionBy(latest.Result.Reports, report => report.Message, StringComparer.Ordinal);
+        return result with { Version = VersionIn(latest.After), Reports = [.. reports] };
     }
 
-    private (WriteResult Result, bool IsStopping) Attempt(Action<ObjectDraft, XElement?> edit, StopBeforeRemoval stop)
+    // The stop changes the object's version, and that must not make the caller's If-Match fail.
+    private void FollowOwnVersion(XDocument stopping)
+    {
+        if (_ifMatch is not (null or "*")) _ifMatch = VersionIn(stopping) ?? _ifMatch;
+    }
+
+    private WriteResult Rehearse(PreparedWrite write)
+    {
+        var (before, after, result) = write;
+        if (result.Outcome == WriteOutcome.Unchanged) return result;
+        if (session.Source is CibLiveSource live) live.Try(before, after);
+        var reports = result.Reports.ToList();
+        var future = new PlannedFuture(session, reports, before, assumptions: []);
+        var moves = future.Finish(future.StopRemoved(before, after));
+        return result with { Moves = moves, Reports = [.. reports.DistinctBy(report => report.Message, StringComparer.Ordinal)] };
+    }
+
+    private PreparedWrite Prepare(Action<ObjectDraft, XElement?> edit, StopBeforeRemoval stop)
     {
         var before = session.Source.Read();
         var present = mapping.Find(before, _name);
@@ -106,37 +138,14 @@ internal sealed class ObjectWrite<T>(
         MaskedValues.Restore(before, after);
         if (XNode.DeepEquals(CibTree.Configuration(before), CibTree.Configuration(after)))
         {
-            return (new WriteResult(WriteOutcome.Unchanged, _isDryRun, VersionIn(before), "", [], [], []), false);
+            var remarks = StrictChecks.Accept(draft.Warnings);
+            return new(before, after, new WriteResult(WriteOutcome.Unchanged, _isDryRun, VersionIn(before), "", [], [], remarks));
         }
 
         var reports = StrictChecks.Check(session, before, after, _isForced);
         reports.AddRange(StrictChecks.Accept(draft.Warnings));
         reports.AddRange(stop.Check(before, after));
-
-        // The manager also checks the access control lists. Nothing is stopped for a change that it would refuse.
-        var stopping = stop.StoppingDraft(before, after);
-        if (session.Source is CibLiveSource live && (_isDryRun || stopping is not null)) live.Try(before, after);
-        var result = Describe(before, after, reports);
-        if (_isDryRun)
-        {
-            var future = new PlannedFuture(session, reports, before, assumptions: []);
-            var moves = future.Finish(future.StopRemoved(before, after));
-            return (result with { Moves = moves }, false);
-        }
-
-        if (stopping is not null)
-        {
-            stop.Write(before, stopping);
-            if (_ifMatch is not (null or "*") && mapping.Find(stopping, _name) is { } stopped)
-            {
-                _ifMatch = ObjectVersion.Of(stopped);
-            }
-
-            return (result, true);
-        }
-
-        session.Source.Write(before, after);
-        return (result with { Version = VersionIn(after) }, false);
+        return new(before, after, Describe(before, after, reports));
     }
 
     private void CheckPreconditions(XElement? present)
@@ -173,4 +182,6 @@ internal sealed class ObjectWrite<T>(
         var removed = new ObjectChanges(before, after).Removed.Select(CrmObject.Name);
         return new WriteResult(outcome, _isDryRun, VersionIn(before), difference, [.. removed], [], reports);
     }
+
+    private sealed record PreparedWrite(XDocument Before, XDocument After, WriteResult Result);
 }

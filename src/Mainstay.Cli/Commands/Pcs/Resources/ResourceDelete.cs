@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
+using Mainstay.Operations.Resources;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
@@ -41,10 +42,37 @@ internal static class ResourceDelete
         }
 
         if (isFence || session.Store.KnowsNodes) FencingGuard.CheckRemoval(session, resources);
-        Stop(session, resources);
-        DependantRemoval.Remove(session, Find(session, args));
-        session.Push();
+        if (!session.IsLive) WarnOfMissingStop(session);
+        StopAndRemove(session, args);
         return 0;
+    }
+
+    private static void StopAndRemove(PcsSession session, IReadOnlyList<string> ids)
+    {
+        var skipsStop = !session.IsLive || session.Options.Force || session.Options.Has("no-stop") || session.Options.Has("dry-run");
+        var hasDisabled = false;
+        new RemovalSequence
+        {
+            Prepare = () =>
+            {
+                if (hasDisabled) session.Discard();
+                return skipsStop ? [] : ids;
+            },
+            Disable = running =>
+            {
+                Disable(session, running);
+                hasDisabled = true;
+            },
+            Wait = () => ClusterWait.UntilIdle(session, null),
+            Store = () =>
+            {
+                DependantRemoval.Remove(session, Find(session, ids));
+                session.Push();
+            },
+
+            // If the first write is overtaken, the whole command begins again, with its checks.
+            MayRepeat = () => hasDisabled,
+        }.Run();
     }
 
     private static List<XElement> Find(PcsSession session, IReadOnlyList<string> ids)
@@ -59,36 +87,26 @@ internal static class ResourceDelete
         return missing.Count > 0 ? throw new CommandFailure(missing) : [.. ids.Distinct(StringComparer.Ordinal).Select(session.Resource)];
     }
 
-    // A running resource is stopped first: once its definition is gone, nobody would know its parameters.
-    private static void Stop(PcsSession session, List<XElement> resources)
+    private static void WarnOfMissingStop(PcsSession session)
     {
-        if (!session.IsLive)
-        {
-            // The API always works on a draft, and its callers need not know.
-            if (session.Context.ReportSink is not null) return;
-            session.Emit(Report.Warning(
-                "deleted-without-stop",
-                "Resources are not going to be stopped before deletion because the command does not run on a "
-                + "live cluster"));
-            return;
-        }
+        // The API always works on a draft, and its callers need not know.
+        if (session.Context.ReportSink is not null) return;
+        session.Emit(Report.Warning(
+            "deleted-without-stop",
+            "Resources are not going to be stopped before deletion because the command does not run on a live cluster"));
+    }
 
-        if (session.Options.Force || session.Options.Has("no-stop") || session.Options.Has("dry-run"))
-        {
-            return;
-        }
-
-        var ids = resources.Select(r => r.Id()).ToList();
+    private static void Disable(PcsSession session, IReadOnlyList<string> ids)
+    {
         session.Emit(Report.Info(
             "stopping-before-delete",
             $"Stopping resource{(ids.Count > 1 ? "s" : ""):_} {OptionNames.Quoted(ids):resources} before "
             + $"deleting"));
-        foreach (var resource in resources)
+        foreach (var resource in Find(session, ids))
         {
             ResourceEdits.SetMeta(session, resource, [new("target-role", "Stopped")]);
         }
 
         session.Push();
-        ClusterWait.UntilIdle(session, null);
     }
 }
