@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
+using Mainstay.Cli.Commands.Crm.Configure;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Text.Scripts;
 using Mainstay.Operations.Changes;
@@ -39,15 +40,11 @@ internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProg
     }
 
     /// <inheritdoc/>
-    public ToolResult Run(OperationContext context, CheckedStep step) => Call(context, StepLines.Words(step), "");
+    public ToolResult Run(OperationContext context, CheckedStep step) => Call(context, tool => toolbox.Run(tool, StepLines.Words(step)));
 
     /// <inheritdoc/>
-    public ToolResult LoadDefinitions(OperationContext context, string text, bool isForced)
-    {
-        string[] force = isForced ? ["--force"] : [];
-        string[] format = NamedObjects.IsXml(text) ? ["xml"] : [];
-        return Call(context, ["crm", .. force, "configure", "load", .. format, "update", "-"], text);
-    }
+    public ToolResult LoadDefinitions(OperationContext context, string text, bool isForced) =>
+        Call(context, tool => DefinitionUpdate.TryLoad(tool, text, NamedObjects.IsXml(text), isForced) ? 0 : 1);
 
     /// <inheritdoc/>
     public List<XElement> ParseDefinitions(KnownAgents agents, string text, XDocument cib) =>
@@ -73,12 +70,12 @@ internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProg
         return other with { Options = known.ToDictionary(StringComparer.Ordinal) };
     }
 
-    private ToolResult Call(OperationContext caller, IReadOnlyList<string> words, string input)
+    private ToolResult Call(OperationContext caller, Func<ToolContext, int> run)
     {
         // What a command says about a draft has not happened yet, and may never happen.
         using var output = new CommandTranscript(caller.StandIn<DraftCib>() is null ? sendProgress : null);
         using var error = new StringWriter();
-        using var reader = new StringReader(input);
+        using var reader = new StringReader("");
         var context = new ToolContext("mainstay", output, error, reader, caller.Environment, TerminalFacts.Plain)
         {
             StandIns = caller.StandIns,
@@ -86,7 +83,7 @@ internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProg
             ReportSink = output.Reports,
             HidesSecrets = caller.HidesSecrets,
         };
-        var exitCode = toolbox.Run(context, words);
+        var exitCode = run(context);
         return new ToolResult(exitCode, output.ToString(), error.ToString()) { Reports = output.Reports };
     }
 }

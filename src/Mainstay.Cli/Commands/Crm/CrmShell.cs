@@ -70,7 +70,11 @@ internal sealed class CrmShell(ToolContext context, GivenOptions options) : IDis
     public bool IsSpoilt { get; set; }
 
     /// <summary>Whether checks are overridden and questions answered with yes.</summary>
-    public bool IsForced => options.Has("force") || Settings.IsOn("force");
+    public bool IsForced
+    {
+        get => field || options.Has("force") || Settings.IsOn("force");
+        init;
+    }
 
     /// <summary>Whether a script ends at its first error.</summary>
     public bool IsStrict => options.Has("strict") || Settings.IsOn("strict");

@@ -22,11 +22,17 @@ internal static class Commit
         }
 
         var isForced = args.Contains("force") || shell.IsForced;
-        if (CrmPolicy.IsForApi(shell)) DraftChecks.RequireStrictly(shell, isForced);
-        else if (shell.Settings["check_frequency"] == "never") DraftChecks.Warn(shell);
+        if (shell.Settings["check_frequency"] == "never") DraftChecks.Warn(shell);
         else if (!DraftChecks.Verify(shell)) Override(shell, isForced);
         Store(shell, shell.Source, isForced, replaces: args.Contains("replace"));
         shell.AwaitCluster();
+    }
+
+    /// <summary>Writes the draft after the strict checks of <c>mainstay apply</c> and the API.</summary>
+    public static void WriteStrictly(CrmShell shell)
+    {
+        DraftChecks.RequireStrictly(shell, shell.IsForced);
+        Store(shell, shell.Source, shell.IsForced, replaces: false);
     }
 
     /// <summary>Writes the draft with warnings only, and begins a new one.</summary>
