@@ -17,6 +17,12 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
     private readonly IdPool _ids = new(after);
     private readonly List<string> _kept = [];
 
+    /// <summary>Selects the attributes that are put back. By default, all are.</summary>
+    public Func<XElement, bool> Keeps { get; init; } = IsSwitch;
+
+    /// <summary>Whether a pair takes a resource out of the cluster's care.</summary>
+    public static bool IsMaintenance(XElement pair) => IsHold(pair) && PairSets.NameOf(pair) != "target-role";
+
     /// <summary>Whether a pair is one of these attributes, with any value.</summary>
     public static bool IsSwitch(XElement pair) => PairSets.NameOf(pair) is "maintenance" or "is-managed" or "target-role";
 
@@ -54,9 +60,13 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
 
     /// <summary>Puts back the attributes that the file does not name.</summary>
     /// <returns>What the user has to know.</returns>
-    public List<Report> Restore()
+    public List<Report> Restore() => Restore(Owners(after));
+
+    /// <summary>Puts back the attributes of some resources only.</summary>
+    /// <returns>What the user has to know.</returns>
+    public List<Report> Restore(IEnumerable<XElement> resources)
     {
-        foreach (var resource in Owners(after).ToList())
+        foreach (var resource in resources.ToList())
         {
             if (_old[CibTree.Id(resource)].FirstOrDefault() is not { } old) continue;
             RestoreOwn(old, resource);
@@ -87,7 +97,7 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
 
     private void RestoreOwn(XElement old, XElement resource)
     {
-        foreach (var pair in Switches(old).Where(pair => !Names(resource, pair)))
+        foreach (var pair in Switches(old).Where(pair => Keeps(pair) && !Names(resource, pair)))
         {
             // An old "Started" must not defeat a file that disables the group.
             if (IsHold(pair) || !AddsHold(old, resource, PairSets.NameOf(pair))) Keep(pair, resource, SetFor(pair.Parent!, resource));
@@ -106,7 +116,7 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
     {
         var containers = resource.Ancestors().Where(CibTree.IsResource).Select(CibTree.Id).ToHashSet(StringComparer.Ordinal);
         var left = old.Ancestors().TakeWhile(container => CibTree.IsResource(container) && !containers.Contains(CibTree.Id(container)));
-        foreach (var pair in left.SelectMany(Switches).Where(IsHold))
+        foreach (var pair in left.SelectMany(Switches).Where(IsHold).Where(Keeps))
         {
             if (resource.AncestorsAndSelf().Any(owner => Names(owner, pair))) continue;
             var set = new XElement(PairSyntax.Meta, new XAttribute("id", _ids.Take($"{CibTree.Id(resource)}-{PairSyntax.Meta}")));

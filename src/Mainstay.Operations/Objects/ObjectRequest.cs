@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Operations.Sessions;
 using Mainstay.Operations.Views;
@@ -40,8 +41,8 @@ public abstract class ObjectRequest
     /// <summary>Carries an order out and sends its answer.</summary>
     public abstract void Serve(ApiSession session, ApiOperation operation, WorkOrder order, IAnswerSink sink);
 
-    /// <summary>Makes an edit on a draft.</summary>
-    internal abstract void Apply(ObjectDraft draft, ObjectEdit edit);
+    /// <summary>Makes an edit on a draft. A version in the edit refers to the stored configuration, without earlier edits.</summary>
+    internal abstract void Apply(ObjectDraft draft, ObjectEdit edit, XDocument stored);
 
     private static Typed<T> Using<T>(ObjectMapping<T> mapping)
         where T : ObjectDefinition => new(mapping);
@@ -72,7 +73,7 @@ public abstract class ObjectRequest
             }
         }
 
-        internal override void Apply(ObjectDraft draft, ObjectEdit edit)
+        internal override void Apply(ObjectDraft draft, ObjectEdit edit, XDocument stored)
         {
             var element = mapping.Find(draft.Cib, edit.Name);
             if (edit.Definition is null)
@@ -89,7 +90,8 @@ public abstract class ObjectRequest
 
             var definition = ContractJson.ReadDefinition<T>(edit.Definition.ToJsonString());
             DefinitionShape.RequireName(definition, edit.Name);
-            mapping.Update(draft, element ?? mapping.Create(draft, edit.Name), definition);
+            var knowsPresent = ObjectVersion.IsPresent(definition.Version, mapping.Find(stored, edit.Name));
+            mapping.Put(draft, edit.Name, definition, knowsPresent);
         }
 
         private List<T> Read(ApiSession session, string? name)

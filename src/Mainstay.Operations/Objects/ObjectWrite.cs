@@ -25,7 +25,11 @@ internal sealed class ObjectWrite<T>(
     public WriteResult Put(T definition)
     {
         DefinitionShape.RequireName(definition, _name);
-        return Run((draft, element) => mapping.Update(draft, element ?? mapping.Create(draft, _name), definition));
+        return Run((draft, element) =>
+        {
+            var knowsPresent = ObjectVersion.IsPresent(_ifMatch, element) || ObjectVersion.IsPresent(definition.Version, element);
+            mapping.Put(draft, _name, definition, knowsPresent);
+        });
     }
 
     /// <summary>Deletes the object.</summary>
