@@ -239,7 +239,7 @@ public sealed class FormTests : IDisposable
     {
         var collected = new CollectedChanges();
         var editors = new Editors(_cluster.Client, s_words, await StateAsync(), collected);
-        void Collect(ChangeForm form, string answers) => collected.Add(new CollectedChange("", (form.AsEdits ?? form.Change)(Filled(form, answers)), "0.1"));
+        void Collect(ChangeForm form, string answers) => collected.Add(new CollectedChange("", form.Change(Filled(form, answers)), "0.1"));
         Collect(await editors.NewResourceAsync(), "id=c|agent=ocf:mainstay:Dummy|group=g");
         Collect(await editors.EditAsync(DefinitionKind.Group, "g"), "members.1.name=c|members.2.name=b");
         Collect(await editors.NewResourceAsync(), "id=d|agent=ocf:mainstay:Dummy|group=fresh");

@@ -23,6 +23,10 @@ public sealed record ObjectEdit(
     [Description("Keeps the members that leave a group or a clone, as resources of their own.")]
     public bool KeepMembers { get; init; }
 
+    /// <summary>The group that a resource joins.</summary>
+    [Description("For a resource: the group that it joins as the last member. A missing group is created.")]
+    public string? Group { get; init; }
+
     /// <summary>Refuses the edit if the object exists.</summary>
     [Description("Refuses the edit if the object exists, as If-None-Match: * does.")]
     public bool IsNew { get; init; }

@@ -20,6 +20,7 @@ internal static class EditList
         {
             var objects = new ObjectDraft(edited) { KeepsMembers = edit.KeepMembers };
             ObjectRequest.For(edit.Kind, edit.Node ?? "").Apply(objects, edit, before);
+            if (edit.Group is { } group) JoinGroup(objects, edit, group);
             MaskedValues.Restore(edited, objects.Cib);
             warnings.AddRange(objects.Warnings);
             edited = objects.Cib;
@@ -28,5 +29,19 @@ internal static class EditList
         var reports = StrictChecks.Check(session, before, edited, isForced);
         draft.Write(before, edited);
         return [.. reports, .. StrictChecks.Accept(warnings)];
+    }
+
+    // Unlike a write of the whole group, this leaves the other members as they are.
+    private static void JoinGroup(ObjectDraft draft, ObjectEdit edit, string name)
+    {
+        if (edit is not { Kind: DefinitionKind.Resource, Definition: not null })
+        {
+            throw DefinitionShape.Invalid(Message.Of(
+                "edit-group-needs-resource", $"the edit of '{edit.Name:id}' writes no resource: remove its member 'group'"));
+        }
+
+        var groups = new GroupMapping();
+        var group = groups.Find(draft.Cib, name) ?? groups.Create(draft, name);
+        ContainerMembers.Adopt(draft, group, "primitive", edit.Name);
     }
 }

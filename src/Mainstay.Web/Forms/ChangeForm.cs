@@ -29,9 +29,6 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     /// <summary>Whether the change only edits the configuration, so that it can be applied together with others.</summary>
     public bool CanCollect { get; init; }
 
-    /// <summary>The same change without commands, on which further collected edits can build; null if it is that already.</summary>
-    public Func<FormValues, ChangeRequest>? AsEdits { get; init; }
-
     /// <summary>Whether the commands only read, so that they need no preview.</summary>
     public bool RunsAtOnce { get; init; }
 

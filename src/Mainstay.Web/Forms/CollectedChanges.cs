@@ -24,10 +24,11 @@ public sealed class CollectedChanges
         .Select(edit => Find<ResourceDefinition>(DefinitionKind.Resource, edit.Name))
         .OfType<ResourceDefinition>();
 
-    /// <summary>The names of the groups that the changes create.</summary>
+    /// <summary>The names of the groups that the changes create, or that their resources join.</summary>
     public IEnumerable<string> NewGroups => Edits
-        .Where(edit => edit is { Kind: DefinitionKind.Group, IsNew: true } && !Deletes(edit.Kind, edit.Name))
-        .Select(edit => edit.Name);
+        .Select(edit => edit is { Kind: DefinitionKind.Group, IsNew: true } ? edit.Name : edit.Group)
+        .OfType<string>()
+        .Where(name => !Deletes(DefinitionKind.Group, name));
 
     /// <summary>The version of the configuration on which the first change was made.</summary>
     public string? Version => _changes.Count > 0 ? _changes[0].Version : null;
@@ -57,7 +58,7 @@ public sealed class CollectedChanges
     public bool ComesBeforeCommand(ChangeRequest change, ResourceTree tree)
     {
         var named = _changes.SelectMany(collected => collected.Change.Steps ?? []).SelectMany(step => step.Arguments ?? []);
-        var edited = (change.Edits ?? []).Select(edit => tree.ServiceOf(edit.Name));
+        var edited = (change.Edits ?? []).SelectMany(edit => new[] { edit.Name, edit.Group ?? edit.Name }).Select(tree.ServiceOf);
         return named.Select(tree.ServiceOf).Intersect(edited, StringComparer.Ordinal).Any();
     }
 
@@ -65,7 +66,16 @@ public sealed class CollectedChanges
     public IEnumerable<string> NewNames => Edits
         .Where(edit => edit is { Kind: DefinitionKind.Resource or DefinitionKind.Group or DefinitionKind.Clone, IsNew: true })
         .Where(edit => !Deletes(edit.Kind, edit.Name))
-        .Select(edit => edit.Name);
+        .Select(edit => edit.Name)
+        .Union(NewGroups, StringComparer.Ordinal);
+
+    /// <summary>The resources that join a group after its last collected definition.</summary>
+    public IEnumerable<ResourceDefinition> Joining(string group) => Edits.Reverse()
+        .TakeWhile(edit => edit.Kind != DefinitionKind.Group || edit.Name != group)
+        .Where(edit => edit.Group == group)
+        .Select(edit => Find<ResourceDefinition>(DefinitionKind.Resource, edit.Name))
+        .OfType<ResourceDefinition>()
+        .Reverse();
 
     public bool Deletes(DefinitionKind kind, string id) => Last(kind, id) is { Definition: null };
 

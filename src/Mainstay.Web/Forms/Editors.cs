@@ -60,11 +60,10 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
 
     private ConstraintForms Constraints() => new(words, state) { CollectedNames = collected.NewNames };
 
-    private async Task<List<GroupDefinition>> GroupsAsync()
+    private async Task<List<string>> GroupsAsync()
     {
         var stored = await api.GetAsync<IReadOnlyList<GroupDefinition>>("/configuration/groups");
-        var created = collected.NewGroups.Select(id => collected.Find<GroupDefinition>(DefinitionKind.Group, id)!);
-        return [.. stored.Where(group => !IsDeleted(group.Id!)).Concat(created).Select(Current)];
+        return [.. stored.Select(group => group.Id!).Where(id => !IsDeleted(id)).Union(collected.NewGroups, StringComparer.Ordinal)];
     }
 
     private bool IsDeleted(string group) => collected.Deletes(DefinitionKind.Group, group)
@@ -104,7 +103,8 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
     private GroupDefinition Current(GroupDefinition stored)
     {
         var group = collected.Find<GroupDefinition>(DefinitionKind.Group, stored.Id!) ?? stored;
-        var members = group.Members.Where(member => !collected.Deletes(DefinitionKind.Resource, member.Id!));
+        var members = group.Members.UnionBy(collected.Joining(stored.Id!), member => member.Id, StringComparer.Ordinal)
+            .Where(member => !collected.Deletes(DefinitionKind.Resource, member.Id!));
         return group with { Members = [.. members.Select(Current)] };
     }
 

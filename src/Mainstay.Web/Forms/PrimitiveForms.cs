@@ -16,13 +16,13 @@ public sealed class PrimitiveForms(Words words, ClusterView state, IReadOnlyList
     /// <summary>A new resource, which may begin as the copy of another.</summary>
     /// <param name="original">The resource to copy.</param>
     /// <param name="groups">The groups that it can join.</param>
-    public ChangeForm Create(ResourceDefinition? original, IReadOnlyList<GroupDefinition> groups)
+    public ChangeForm Create(ResourceDefinition? original, IReadOnlyList<string> groups)
     {
         var model = original ?? new ResourceDefinition();
         var agent = new FormField("agent", T("Agent"), IsRequired: true, T("For example IPaddr2, or systemd:nginx."), FieldKind.Agent);
         var group = new FormField("group", T("Group"), Help: T("The resource joins this group as its last member."))
         {
-            Suggestions = groups.Select(known => known.Id!),
+            Suggestions = groups,
         };
         return new ChangeForm(
             T("Add a resource"),
@@ -44,7 +44,6 @@ public sealed class PrimitiveForms(Words words, ClusterView state, IReadOnlyList
                 if (chosen.Name != model.Agent) values.WithRows("operations", Advised(chosen).Select(RowOf));
             },
             CanCollect = true,
-            AsEdits = values => CreationByEdits(model, values, groups),
             Warning = model.Agent == "ocf:heartbeat:Filesystem"
                 ? T("Give the copy another device. Two resources could mount the same one on two nodes, and destroy its data.")
                 : null,
@@ -84,30 +83,13 @@ public sealed class PrimitiveForms(Words words, ClusterView state, IReadOnlyList
 
     private static ChangeRequest Creation(ResourceDefinition model, FormValues values)
     {
-        var id = values.Word("id");
-        var edit = Put(DefinitionKind.Resource, presentId: null, values, NewDefinition(model, values));
-        var placement = values["kind"] == "primitive"
-            ? values.Words("group").Select(group => ChangeStep.Of("resource group add", group, id))
-            : [ChangeStep.Of("resource " + values["kind"], id)];
-        return new ChangeRequest { Edits = [edit], Steps = [.. placement] };
-    }
-
-    private static ChangeRequest CreationByEdits(ResourceDefinition model, FormValues values, IReadOnlyList<GroupDefinition> groups)
-    {
         var resource = NewDefinition(model, values) with { Id = values.Word("id"), Version = null };
         var creation = Put(DefinitionKind.Resource, presentId: null, values, resource);
-        if (values["kind"] != "primitive")
-        {
-            var clone = new CloneDefinition(resource) { Promotable = values["kind"] == "promotable" };
-            var cloning = Put(DefinitionKind.Clone, resource.Id + "-clone", values, clone);
-            return ChangeForm.Edits(creation, cloning with { IsNew = true, KeepMembers = true });
-        }
+        if (values["kind"] == "primitive") return ChangeForm.Edits(creation with { Group = values.Optional("group") });
 
-        if (values.Optional("group") is not { } name) return ChangeForm.Edits(creation);
-        var present = groups.FirstOrDefault(known => known.Id == name);
-        var group = (present ?? new GroupDefinition([])) with { Members = [.. present?.Members ?? [], resource] };
-        var joining = Put(DefinitionKind.Group, name, values, group);
-        return ChangeForm.Edits(creation, joining with { IsNew = present is null, KeepMembers = true });
+        var clone = new CloneDefinition(resource) { Promotable = values["kind"] == "promotable" };
+        var cloning = Put(DefinitionKind.Clone, resource.Id + "-clone", values, clone);
+        return ChangeForm.Edits(creation, cloning with { IsNew = true, KeepMembers = true });
     }
 
     private static ResourceDefinition NewDefinition(ResourceDefinition model, FormValues values) =>

@@ -186,7 +186,7 @@ public sealed partial class ChangeDialog
         await _agents.UpdateAsync();
 
         // After a conflict, the definitions that the form has read are older than the version on which they would be collected.
-        var change = Answers(_wasOvertaken ? Form.Change : Form.AsEdits ?? Form.Change);
+        var change = Answers(Form.Change);
         if (_wasOvertaken && (change.Edits ?? []).Any(edit => !edit.IsNew))
         {
             var advice = T("This form is older than the configuration. Preview and apply it by itself, or open it again.");
