@@ -113,8 +113,7 @@ public sealed partial class ManagerCore
 
         if (request.Node is { } node && state.FindNode(node) is null && IsRemoteTarget(state, node) is null)
         {
-            var reason = Message.Of("cleanup-node-unknown", $"There is no node '{node:id}' in the cluster's state.");
-            Refuse(request, AnswerCodes.NoSuch, reason, outbox);
+            outbox.Add(new Respond(request.Id, NodeRefusals.UnknownForCleanup(node)));
             return;
         }
 
@@ -148,8 +147,7 @@ public sealed partial class ManagerCore
             || _directory.Values.Any(node => node.Name.Equals(request.Target, StringComparison.OrdinalIgnoreCase));
         if (!isKnown)
         {
-            var reason = Message.Of("fence-target-unknown", $"There is no node '{request.Target:id}'.");
-            Refuse(request, AnswerCodes.NoSuch, reason, outbox);
+            outbox.Add(new Respond(request.Id, NodeRefusals.UnknownForFencing(request.Target)));
             return;
         }
 

@@ -18,25 +18,25 @@ public enum CommandEffect
     /// <summary>It changes the configuration for as long as the running cluster needs to follow.</summary>
     MovesResources,
 
-    /// <summary>It moves the resource in its first operand with a constraint, which it then removes.</summary>
+    /// <summary>It moves a resource with a constraint, which it then removes.</summary>
     MovesOneResource,
 
-    /// <summary>It stops the resource in its first operand and starts it again.</summary>
+    /// <summary>It stops a resource and starts it again.</summary>
     RestartsResource,
 
-    /// <summary>It makes the cluster forget failures. Its operands are <c>[ID] [node=NODE]</c>.</summary>
+    /// <summary>It makes the cluster forget failures.</summary>
     ClearsFailures,
 
-    /// <summary>It fences the node in its operand.</summary>
+    /// <summary>It fences a node.</summary>
     FencesNode,
 
-    /// <summary>It tells the cluster that the node in its operand is down.</summary>
+    /// <summary>It tells the cluster that a node is down.</summary>
     ConfirmsFencing,
 
-    /// <summary>It starts the cluster on the nodes in its operands, on this node, or on <c>--all</c>.</summary>
+    /// <summary>It starts the cluster on nodes.</summary>
     StartsNodes,
 
-    /// <summary>It stops the cluster on the nodes in its operands, on this node, or on <c>--all</c>.</summary>
+    /// <summary>It stops the cluster on nodes.</summary>
     StopsNodes,
 
     /// <summary>It writes XML that it is given, or whole sections, into the configuration.</summary>
@@ -47,6 +47,12 @@ public enum CommandEffect
 
     /// <summary>It changes files, services or devices of hosts.</summary>
     ChangesHosts,
+
+    /// <summary>It adds, replaces or removes nodes of this cluster.</summary>
+    ChangesNodeList,
+
+    /// <summary>It runs a drill, which may fence any node.</summary>
+    RunsDrill,
 
     /// <summary>It sets up a cluster. Its operands are those of the line <c>cluster</c> in an applied file.</summary>
     CreatesCluster,

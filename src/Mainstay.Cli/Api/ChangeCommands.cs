@@ -19,7 +19,11 @@ internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProg
     public IReadOnlyList<CommandView> All => CommandCatalog.All;
 
     /// <inheritdoc/>
-    public CheckedStep Resolve(ChangeStep step) => CommandCatalog.Resolve(step);
+    public CheckedStep Resolve(ChangeStep step, bool isForced = false)
+    {
+        var resolved = CommandCatalog.Resolve(step);
+        return isForced ? WithFlag(resolved, "force", isGiven: true) : resolved;
+    }
 
     /// <inheritdoc/>
     public CheckedStep InterimEdit(CheckedStep step)
@@ -33,14 +37,29 @@ internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProg
     }
 
     /// <inheritdoc/>
-    public CheckedStep WaitFor(CheckedStep edit)
+    public CheckedStep? WaitFor(CheckedStep edit)
     {
-        string[] timeout = edit.Options["wait"] is { Length: > 0 } seconds ? [seconds] : [];
+        if (!edit.Options.TryGetValue("wait", out var seconds)) return null;
+        string[] timeout = seconds.Length > 0 ? [seconds] : [];
         return Substitute(edit, "status wait", timeout);
     }
 
     /// <inheritdoc/>
-    public ToolResult Run(OperationContext context, CheckedStep step) => Call(context, tool => toolbox.Run(tool, StepLines.Words(step)));
+    public ToolResult Run(OperationContext context, CheckedStep step)
+    {
+        if (step.HasRequest) return CallForRequest(context, step, RequestUse.Run);
+
+        // A draft has no cluster to wait for. The task waits after it has written the draft.
+        var command = context.StandIn<DraftCib>() is null ? step : WithFlag(step, "wait", isGiven: false);
+        return Call(context, tool => toolbox.Run(tool, StepLines.Words(command)));
+    }
+
+    /// <inheritdoc/>
+    public ToolResult ReadRequest(OperationContext context, CheckedStep step, bool asksCluster) =>
+        CallForRequest(context, step, asksCluster ? RequestUse.Rehearse : RequestUse.Read);
+
+    /// <inheritdoc/>
+    public string? SetupFile(IEnumerable<CheckedStep> steps) => SetupLine.Of(steps);
 
     /// <inheritdoc/>
     public ToolResult LoadDefinitions(OperationContext context, string text, bool isForced) =>
@@ -68,6 +87,20 @@ internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProg
         var other = CommandCatalog.Resolve(ChangeStep.Of(command, arguments));
         var known = step.Options.Where(option => other.Command.Options.Contains(option.Key, StringComparer.Ordinal));
         return other with { Options = known.ToDictionary(StringComparer.Ordinal) };
+    }
+
+    private static CheckedStep WithFlag(CheckedStep step, string option, bool isGiven)
+    {
+        var options = step.Options.Where(given => given.Key != option).ToDictionary(StringComparer.Ordinal);
+        if (isGiven) options[option] = "";
+        return step with { Options = options };
+    }
+
+    private ToolResult CallForRequest(OperationContext caller, CheckedStep step, RequestUse use)
+    {
+        var pcs = new PcsTool(toolbox.Words) { Use = use };
+        var result = Call(caller, tool => pcs.Run(tool, StepLines.Words(step)));
+        return result with { Request = pcs.Request };
     }
 
     private ToolResult Call(OperationContext caller, Func<ToolContext, int> run)

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Cib.Secrets;
 using Mainstay.Cli.Commands.Explain;
 using Mainstay.Cli.Commands.Explain.Resilience;
 using Mainstay.Cli.Commands.Pcs;
@@ -69,10 +70,13 @@ internal static class CommandCatalog
         }
 
         var arguments = words[declaration.Pattern.Length..];
+        Report[] notices = today?.Notice is { } notice ? [notice] : [];
         var resolved = new CheckedStep(Describe(declaration), declaration.Effect, arguments, today?.Options ?? options)
         {
-            Notice = today?.Notice,
-            IsGroup = declaration is PcsCommand { Pattern.Length: 1 },
+            Hints = [.. notices, .. PastedCharacters.Find(arguments)],
+            IsGroupWithOperands = declaration is PcsCommand { Pattern.Length: 1 } && arguments.Count > 0,
+            HasMask = arguments.Exists(word => word.Contains(SecretMask.Mask, StringComparison.Ordinal)),
+            HasRequest = declaration is PcsCommand { Handler: not null },
         };
         CheckOptions(resolved);
 

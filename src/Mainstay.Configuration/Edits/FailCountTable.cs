@@ -23,11 +23,16 @@ public static class FailCountTable
             var pairs = state.Elements("transient_attributes").Elements("instance_attributes").Elements("nvpair");
             foreach (var pair in pairs)
             {
-                if (pair.Text("name") is not { } name || !name.StartsWith(Prefix, StringComparison.Ordinal)) continue;
-                if (pair.Text("value") is not { } value) continue;
-                yield return Parse(state.Text("uname") ?? "", name[Prefix.Length..], value);
+                if (Of(state, pair) is { } count) yield return count;
             }
         }
+    }
+
+    /// <summary>The fail count in an attribute of a node's state; null if the attribute is something else.</summary>
+    public static FailCount? Of(XElement state, XElement pair)
+    {
+        if (pair.Text("name") is not { } name || !name.StartsWith(Prefix, StringComparison.Ordinal)) return null;
+        return pair.Text("value") is { } value ? Parse(state.Text("uname") ?? "", name[Prefix.Length..], value) : null;
     }
 
     private static FailCount Parse(string node, string key, string value)

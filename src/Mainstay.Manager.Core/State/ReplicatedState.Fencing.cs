@@ -270,11 +270,7 @@ internal sealed partial class ReplicatedState
         var target = command.IsRemote == true ? RemoteFor(command.Target) : FindNode(command.Target);
         if (target is { IsMember: true })
         {
-            var refusal = new Refused(AnswerCodes.Unsafe, Message.Of(
-                "confirm-node-alive",
-                $"Node {target.Name:node} is a live member of the cluster: "
-                + $"confirming that it is down would corrupt data."));
-            Answer(command.Request, refusal, effects);
+            Answer(command.Request, NodeRefusals.StillAlive(target.Name), effects);
             return;
         }
 

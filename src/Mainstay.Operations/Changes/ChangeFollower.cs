@@ -21,7 +21,6 @@ internal sealed class ChangeFollower
 
     private readonly ApiSession _session;
     private readonly IReadOnlyList<CheckedStep> _steps;
-    private readonly NodeSteps _nodes;
     private readonly IRunningCluster? _standIn;
     private readonly bool _hidesObjects;
     private readonly long _begunSeconds;
@@ -35,7 +34,6 @@ internal sealed class ChangeFollower
         // Access control lists may hide the status from the caller, and then nothing would seem to fail.
         _session = session.Unlimited;
         _steps = steps;
-        _nodes = new NodeSteps(_session, steps);
         _hidesObjects = session.IsUnderAcls;
         _standIn = session.Context.StandIn<IRunningCluster>();
         _begunSeconds = session.Now / 1000;
@@ -50,19 +48,21 @@ internal sealed class ChangeFollower
         StopBeforeRemoval.IsRunningCluster(session) ? new ChangeFollower(session, steps) : null;
 
     /// <summary>Returns when the actions of the change have succeeded. All its steps have been taken.</summary>
+    /// <param name="done">The requests that the steps have carried out.</param>
     /// <param name="written">The whole configuration after the change; null for the present one.</param>
     /// <param name="signal">Ends the wait.</param>
     /// <returns>Warnings about resources that stay down although no action has failed.</returns>
     /// <exception cref="ApiException">An action has failed or is blocked, or its outcome is unknown.</exception>
-    public List<ApiReport> Follow(XDocument? written, CancellationToken signal)
+    public List<ApiReport> Follow(IReadOnlyList<StepRequest> done, XDocument? written, CancellationToken signal)
     {
-        if (_nodes.StopsAll) return [];
+        var nodes = new NodeSteps(_session, _steps, done);
+        if (nodes.StopsAll) return [];
         List<ApiReport> reports;
         try
         {
-            _nodes.AwaitStarted(_reach?.StateBefore);
-            _reach?.Find(written ?? _session.Source.Read(), _steps);
-            reports = _followsAll || _reach!.Affected.Count > 0 ? AwaitActions(signal) : [];
+            nodes.AwaitStarted(_reach?.StateBefore);
+            _reach?.Find(written ?? _session.Source.Read(), done);
+            reports = _followsAll || _reach!.Affected.Count > 0 ? AwaitActions(nodes, signal) : [];
         }
         catch (CommandFailure failure) when (_steps.Any(step => step.ChangesMembership))
         {
@@ -123,7 +123,7 @@ internal sealed class ChangeFollower
         }
     }
 
-    private List<ApiReport> AwaitActions(CancellationToken signal)
+    private List<ApiReport> AwaitActions(NodeSteps nodes, CancellationToken signal)
     {
         var known = (_reach?.StateBefore.FailedOperations ?? []).Select(Key).ToHashSet();
         var deadline = _session.Now + (PatienceMinutes * 60_000L);
@@ -135,7 +135,7 @@ internal sealed class ChangeFollower
             var failures = plan.State.FailedOperations
                 .Where(failure => IsCaused(failure) && !known.Contains(Key(failure)))
                 .Where(failure => !failure.IsMaskableProbe || !Runs(plan, failure.ResourceId));
-            List<ApiReport> problems = [.. failures.Select(ClusterProblems.Of), .. Fencings()];
+            List<ApiReport> problems = [.. failures.Select(ClusterProblems.Of), .. Fencings(nodes)];
             if (problems.Count > 0) return problems;
 
             // Work that is under way may still free a blocked action.
@@ -211,14 +211,14 @@ internal sealed class ChangeFollower
     }
 
     // A node that is fenced for a failed stop takes the record of that failure with it.
-    private IEnumerable<ApiReport> Fencings()
+    private IEnumerable<ApiReport> Fencings(NodeSteps nodes)
     {
         if (_standIn is not null) return [];
         var history = LocalManager.Ask(_session.Context, (client, token) => client.GetFencingHistoryAsync(token));
         return history.Where(entry => entry.Action != "on" && entry.Requested >= _begunSeconds)
             .Select(entry => entry.Target)
             .Distinct(StringComparer.Ordinal)
-            .Where(node => !_nodes.Fences(node))
+            .Where(node => !nodes.Fences(node))
             .Where(node => _reach?.StateBefore.FindNode(node) is { Online: true, Unclean: false })
             .Select(node => ApiReport.Of(
                 "warning", "node-fenced", Message.Of("change-node-fenced", $"{node:node} had to be fenced")));

@@ -69,6 +69,7 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
 
     private ChangePreview WithoutCluster(string pcs)
     {
+        foreach (var step in _script.Steps) _script.ReadRequest(step, draft: null);
         var crm = _script.Steps.Select(step => session.Commands.CrmScript(step) ?? Line(step, "mainstay"));
         return new ChangePreview(
             Version: null,
@@ -80,7 +81,7 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
             Difference: "",
             pcs,
             string.Concat(crm),
-            SetupLine.Of(_script.Steps));
+            session.Commands.SetupFile(_script.Steps));
     }
 
     /// <summary>The present CIB; null if the cluster is down and no step needs its configuration.</summary>
@@ -130,42 +131,42 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
         if (_previous is not null && !isSameWrite) draft.Write(draft.Cib, future.Settle(draft.Cib));
         _previous = step;
         var before = draft.Cib;
-        switch (step.Effect)
+        var earlierReports = _script.Reports.Count;
+        if (step.Command.IsEdit || step.Effect == CommandEffect.TestsFenceDevice)
         {
-            case var _ when step.IsDeletion:
-                _script.Run(step, draft);
-                draft.Write(draft.Cib, future.StopRemoved(before, draft.Cib));
+            _script.Run(step, draft);
+            if (step.IsDeletion) draft.Write(draft.Cib, future.StopRemoved(before, draft.Cib));
+            return;
+        }
+
+        switch (_script.ReadRequest(step, draft))
+        {
+            case MoveStep move:
+                MakeInterimEdit(step, draft, earlierReports);
+                draft.Write(draft.Cib, future.Move(before, draft.Cib, move.Resource));
                 break;
-            case var _ when step.Command.IsEdit:
-            case CommandEffect.TestsFenceDevice:
-                _script.Run(step, draft);
+            case RestartStep { Node: { } node } restart:
+                draft.Write(draft.Cib, future.Restart(before, future.HoldOn(before, restart.Resource, node)));
                 break;
-            case CommandEffect.MovesOneResource:
-                MakeInterimEdit(step, draft);
-                draft.Write(draft.Cib, future.Move(before, draft.Cib, step.Arguments[0]));
-                break;
-            case CommandEffect.RestartsResource when step.Arguments is [var id, var node]:
-                draft.Write(draft.Cib, future.Restart(before, future.HoldOn(before, id, node)));
-                break;
-            case CommandEffect.RestartsResource:
-                MakeInterimEdit(step, draft);
+            case RestartStep:
+                MakeInterimEdit(step, draft, earlierReports);
                 draft.Write(draft.Cib, future.Restart(before, draft.Cib));
                 break;
-            case CommandEffect.ClearsFailures:
-                future.CleanUp(draft.Cib, step.Arguments);
+            case CleanupStep cleanup:
+                future.CleanUp(draft.Cib, cleanup.Scope);
                 break;
-            case CommandEffect.StartsNodes:
-                future.Assume("node-starts", NodesOf(step, draft));
+            case StartNodesStep start:
+                future.Assume("node-starts", NamesOf(start.Nodes, draft));
                 break;
-            case CommandEffect.StopsNodes:
-                future.Assume("node-stops", NodesOf(step, draft));
+            case StopNodesStep stop:
+                future.Assume("node-stops", NamesOf(stop.Nodes, draft));
                 break;
-            case CommandEffect.FencesNode:
-                future.Assume("node-fails", NodesOf(step, draft));
+            case FenceNodeStep fencing:
+                future.Assume("node-fails", [fencing.Node]);
                 break;
-            case CommandEffect.ConfirmsFencing:
-                future.Assume("node-fails", NodesOf(step, draft));
-                future.Confirmed.AddRange(NodesOf(step, draft));
+            case ConfirmOffStep confirmation:
+                future.Assume("node-fails", [confirmation.Node]);
+                future.Confirmed.Add(confirmation.Node);
                 break;
             default:
                 if (step.Command.Scope is ApiScopes.Hosts or ApiScopes.Operate) _isPredicted = false;
@@ -173,18 +174,17 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
         }
     }
 
-    private IEnumerable<string> NodesOf(CheckedStep step, DraftCib draft) => step.Options.ContainsKey("all")
-        ? CibTree.Nodes(draft.Cib).Select(node => node.Text("uname")!)
-        : step.Arguments.DefaultIfEmpty(session.Paths.Name);
+    private IEnumerable<string> NamesOf(ChosenNodes nodes, DraftCib draft) =>
+        nodes.Among(CibTree.Nodes(draft.Cib).Select(node => node.Text("uname")!), session.Paths.Name);
 
     /// <summary>Makes the edit that a move or a restart makes first and undoes afterwards.</summary>
-    private void MakeInterimEdit(CheckedStep step, DraftCib draft)
+    private void MakeInterimEdit(CheckedStep step, DraftCib draft, int earlierReports)
     {
-        var earlierCount = _script.Reports.Count;
         _script.Run(step, draft, session.Commands.InterimEdit(step));
+        _script.RemoveRepeatedReports(earlierReports);
 
         // The ban of this step will not stay, so it needs no warning. The ban of an earlier step does.
-        for (var index = _script.Reports.Count - 1; index >= earlierCount; index--)
+        for (var index = _script.Reports.Count - 1; index >= earlierReports; index--)
         {
             if (_script.Reports[index].Detail?.Code == "ban-created") _script.Reports.RemoveAt(index);
         }

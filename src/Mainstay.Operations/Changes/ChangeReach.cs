@@ -29,13 +29,13 @@ internal sealed class ChangeReach(XDocument before, PlannerOptions planning)
             .Select(instances => instances.First());
     }
 
-    /// <summary>Finds the resources for a written configuration and the steps that have led to it.</summary>
-    public void Find(XDocument written, IReadOnlyList<CheckedStep> steps)
+    /// <summary>Finds the resources for a written configuration and the requests that have led to it.</summary>
+    public void Find(XDocument written, IReadOnlyList<StepRequest> done)
     {
         var after = PlannedFuture.WithStatusOf(written, before);
-        foreach (var step in steps.Where(step => step.Effect == CommandEffect.ClearsFailures))
+        foreach (var cleanup in done.OfType<CleanupStep>())
         {
-            FailureCleanup.Apply(after, step.Arguments, planning);
+            FailureCleanup.Apply(after, cleanup.Scope, planning);
         }
 
         var forecast = Forecast(after);

@@ -76,7 +76,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
 
     // A misspelt sub-command is an operand of the listing that has the group's name, such as 'resource'.
     private static bool IsGroupListing(CheckedStep step) =>
-        step is { IsGroup: true, Arguments.Count: > 0 }
+        step.IsGroupWithOperands
         && step.Command is { IsEdit: false, Scope: ApiScopes.Read or ApiScopes.Configure };
 
     private static ApiException Invalid(Message message) => new(ApiCodes.InvalidRequest, message);
@@ -290,7 +290,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
 
     private void WaitIfAsked(IReadOnlyList<CheckedStep> steps)
     {
-        if (steps.FirstOrDefault(step => step.Options.ContainsKey("wait")) is not { } waiting) return;
+        if (steps.FirstOrDefault(step => session.Commands.WaitFor(step) is not null) is not { } waiting) return;
         _script.Run(waiting, draft: null, session.Commands.WaitFor(waiting));
     }
 
@@ -325,7 +325,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
     }
 
     private void Follow(XDocument? written, CancellationToken signal) =>
-        _script.Reports.AddRange(_follower?.Follow(written, signal) ?? []);
+        _script.Reports.AddRange(_follower?.Follow(_script.Done, written, signal) ?? []);
 
     // The confirmation holds at once, so that a slow start cannot make the change miss its deadline.
     private void FollowKept(WrittenEdit edit, CancellationToken signal)

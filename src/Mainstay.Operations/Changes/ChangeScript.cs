@@ -1,8 +1,6 @@
 using System.Text;
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Cib.Secrets;
-using Mainstay.CommandLine;
 using Mainstay.Operations.History;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Sessions;
@@ -29,8 +27,7 @@ internal sealed class ChangeScript
                 $"a change may have up to {StepsMax:limit} steps, and each must be an object; put a larger change into its text"));
         }
 
-        var steps = (request.Steps ?? []).Select(session.Commands.Resolve);
-        Steps = [.. steps.Select(step => request.Force ? step.With("force", isGiven: true) : step)];
+        Steps = [.. (request.Steps ?? []).Select(step => session.Commands.Resolve(step, request.Force))];
         Text = string.IsNullOrWhiteSpace(request.Text) ? null : request.Text.TrimStart('\uFEFF');
         CheckEdits();
         if (request.Undo is not null && (Text is not null || Steps.Count > 0))
@@ -48,6 +45,9 @@ internal sealed class ChangeScript
 
     /// <summary>The steps.</summary>
     public IReadOnlyList<CheckedStep> Steps { get; }
+
+    /// <summary>The requests that the steps have carried out until now.</summary>
+    public List<StepRequest> Done { get; } = [];
 
     /// <summary>The definitions.</summary>
     public string? Text { get; }
@@ -134,27 +134,25 @@ internal sealed class ChangeScript
     {
         var run = instead ?? step;
         var before = draft?.Cib;
+        var result = _session.Commands.Run(_session.CommandContext(draft), run);
+        Record(step, run.Hints, result);
+        if (result.Request is { } request) Done.Add(request);
+        if (before is not null && run.HasMask) MaskedValues.Restore(before, draft!.Cib);
+    }
 
-        // A draft has no cluster to wait for. The task waits after it has written the draft.
-        var command = draft is null ? run : run.With("wait", isGiven: false);
-        var result = _session.Commands.Run(_session.CommandContext(draft), command);
-        _output.Append(result.Output);
-        List<Report> hints = [.. PastedCharacters.Find(run.Arguments)];
-        if (run.Notice is { } notice) hints.Insert(0, notice);
-        var position = Steps.Index().First(entry => ReferenceEquals(entry.Item, step)).Index;
-        foreach (var report in ToolReports.Read(result with { Reports = [.. hints, .. result.Reports] }))
-        {
-            Reports.Add(report
-                .WithParameter("step", $"{position}")
-                .WithParameter("command", step.Name)
-                .WithParameter(ToolReports.ExitCode, $"{result.ExitCode}"));
-        }
+    /// <summary>The request of a step, which is not carried out; null if it has none.</summary>
+    /// <exception cref="ApiException">The command refuses the step.</exception>
+    public StepRequest? ReadRequest(CheckedStep step, DraftCib? draft)
+    {
+        if (!step.HasRequest) return null;
 
-        ThrowIfFailed(result);
-        if (before is not null && run.Arguments.Any(word => word.Contains(SecretMask.Mask, StringComparison.Ordinal)))
-        {
-            MaskedValues.Restore(before, draft!.Cib);
-        }
+        // The present state of the nodes says nothing about a step that follows a change of them.
+        var earlier = Steps.Take(PositionOf(step));
+        var meetsPresent = _request.Assumptions is not { Count: > 0 } && !earlier.Any(ChangesNodes);
+        var result = _session.Commands.ReadRequest(_session.CommandContext(draft), step, meetsPresent && _session.Source.IsLive);
+        if (!meetsPresent && result.ExitCode == NativeExit.Disconnected) return null;
+        Record(step, step.Hints, result);
+        return result.Request;
     }
 
     /// <summary>Tries a step on a draft. It keeps the reports only if the step fails.</summary>
@@ -200,6 +198,25 @@ internal sealed class ChangeScript
         StrictChecks.CheckSchema(before, draft.Cib);
         Reports.AddRange(StrictChecks.CheckFencing(_session, before, draft.Cib, _request.Force));
         if (pruning.EnablesFencing && !_request.Force) RequireFenceDevice(draft);
+    }
+
+    private static bool ChangesNodes(CheckedStep step) =>
+        step.ChangesMembership || step.Effect is CommandEffect.ConfirmsFencing or CommandEffect.ActsOnCluster;
+
+    private int PositionOf(CheckedStep step) => Steps.Index().First(entry => ReferenceEquals(entry.Item, step)).Index;
+
+    private void Record(CheckedStep step, IReadOnlyList<Report> hints, ToolResult result)
+    {
+        _output.Append(result.Output);
+        foreach (var report in ToolReports.Read(result with { Reports = [.. hints, .. result.Reports] }))
+        {
+            Reports.Add(report
+                .WithParameter("step", $"{PositionOf(step)}")
+                .WithParameter("command", step.Name)
+                .WithParameter(ToolReports.ExitCode, $"{result.ExitCode}"));
+        }
+
+        ThrowIfFailed(result);
     }
 
     private void CheckEdits()

@@ -2,7 +2,7 @@ using Mainstay.Api;
 
 namespace Mainstay.Operations.Changes;
 
-/// <summary>A step with the facts from the declaration of its command.</summary>
+/// <summary>A step with the facts from the declaration of its command. Only <see cref="IChangeCommands"/> reads its words.</summary>
 /// <param name="Command">The command as the API shows it.</param>
 /// <param name="Effect">What the command does.</param>
 /// <param name="Arguments">The words after those of the command.</param>
@@ -13,11 +13,17 @@ public sealed record CheckedStep(
     IReadOnlyList<string> Arguments,
     IReadOnlyDictionary<string, string> Options)
 {
-    /// <summary>The warning that shows today's form, if the step was given in the syntax of an older pcs.</summary>
-    public Report? Notice { get; init; }
+    /// <summary>The warnings about its words, such as the syntax of an older pcs, or a pasted character.</summary>
+    public IReadOnlyList<Report> Hints { get; init; } = [];
 
-    /// <summary>Whether the command is a whole group, such as <c>resource</c>, without a sub-command.</summary>
-    public bool IsGroup { get; init; }
+    /// <summary>Whether the command is a whole group, such as <c>resource</c>, so that an operand may be a misspelt sub-command.</summary>
+    public bool IsGroupWithOperands { get; init; }
+
+    /// <summary>Whether a value has the mask of a secret.</summary>
+    public bool HasMask { get; init; }
+
+    /// <summary>Whether the command parses its words into a <see cref="StepRequest"/>.</summary>
+    public bool HasRequest { get; init; }
 
     /// <summary>The command's words.</summary>
     public string Name => Command.Command;
@@ -34,28 +40,15 @@ public sealed record CheckedStep(
 
     /// <summary>Whether the step may start or end the cluster on a node.</summary>
     public bool ChangesMembership => Effect is CommandEffect.StartsNodes or CommandEffect.StopsNodes
-        or CommandEffect.FencesNode or CommandEffect.ChangesHosts or CommandEffect.CreatesCluster;
-
-    /// <summary>Whether the step fences a node, or confirms that it is down.</summary>
-    public bool IsFencing => Effect is CommandEffect.FencesNode or CommandEffect.ConfirmsFencing;
-
-    /// <summary>Whether the step adds, replaces or removes a node of this cluster.</summary>
-    public bool EditsNodeList =>
-        Name is "cluster node add" or "cluster node replace" or "cluster node delete" or "cluster node remove";
+        or CommandEffect.FencesNode or CommandEffect.ChangesHosts or CommandEffect.CreatesCluster
+        or CommandEffect.ChangesNodeList or CommandEffect.RunsDrill;
 
     /// <summary>Whether the step causes actions that the configuration after it does not explain.</summary>
-    public bool ActsWithoutLastingEdit => IsFencing || EditsNodeList
-        || Effect is CommandEffect.StartsNodes or CommandEffect.StopsNodes or CommandEffect.RestartsResource
+    public bool ActsWithoutLastingEdit =>
+        Effect is CommandEffect.FencesNode or CommandEffect.ConfirmsFencing or CommandEffect.ChangesNodeList
+            or CommandEffect.StartsNodes or CommandEffect.StopsNodes or CommandEffect.RestartsResource
             or CommandEffect.MovesOneResource or CommandEffect.MovesResources;
 
     /// <summary>Whether a task waits for the cluster after this step.</summary>
     public bool CausesActions => Command.IsEdit || ActsWithoutLastingEdit || Effect == CommandEffect.ClearsFailures;
-
-    /// <summary>A copy of the step with or without a flag.</summary>
-    public CheckedStep With(string option, bool isGiven)
-    {
-        var options = Options.Where(given => given.Key != option).ToDictionary(StringComparer.Ordinal);
-        if (isGiven) options[option] = "";
-        return this with { Options = options };
-    }
 }

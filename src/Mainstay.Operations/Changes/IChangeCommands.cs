@@ -16,16 +16,25 @@ public interface IChangeCommands
 
     /// <summary>Finds the command of a step, and checks its options.</summary>
     /// <exception cref="ApiException">The API has no such command, or the command lacks an option.</exception>
-    CheckedStep Resolve(ChangeStep step);
+    CheckedStep Resolve(ChangeStep step, bool isForced = false);
 
     /// <summary>The edit that a move or a restart makes first and undoes afterwards.</summary>
     CheckedStep InterimEdit(CheckedStep step);
 
-    /// <summary>The step that waits for the cluster, as the option <c>wait</c> of an edit asks.</summary>
-    CheckedStep WaitFor(CheckedStep edit);
+    /// <summary>The step that waits for the cluster after an edit; null if the edit asks for no wait.</summary>
+    CheckedStep? WaitFor(CheckedStep edit);
 
     /// <summary>Runs a step on the CIB of a context, which is a draft or the cluster's.</summary>
     ToolResult Run(OperationContext context, CheckedStep step);
+
+    /// <summary>Has a command parse a step into its request, and changes nothing. A refusal is the same as that of its run.</summary>
+    /// <param name="context">The context with the draft.</param>
+    /// <param name="step">A step that has a request.</param>
+    /// <param name="asksCluster">Whether the guards run too, which ask the manager and the hosts about their present state.</param>
+    ToolResult ReadRequest(OperationContext context, CheckedStep step, bool asksCluster);
+
+    /// <summary>The file for <c>mainstay apply</c> that sets up a cluster as the steps do; null if they set up none.</summary>
+    string? SetupFile(IEnumerable<CheckedStep> steps);
 
     /// <summary>Creates or replaces the objects that a text defines, in the CIB of a context.</summary>
     /// <param name="context">The context with the draft.</param>

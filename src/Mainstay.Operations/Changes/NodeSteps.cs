@@ -5,20 +5,19 @@ using Mainstay.Scheduler;
 namespace Mainstay.Operations.Changes;
 
 /// <summary>What the steps of a task, which have all been taken, mean for the members of the cluster.</summary>
-internal sealed class NodeSteps(ApiSession session, IReadOnlyList<CheckedStep> steps)
+internal sealed class NodeSteps(ApiSession session, IReadOnlyList<CheckedStep> steps, IReadOnlyList<StepRequest> done)
 {
     private static readonly TimeSpan s_joinLimit = TimeSpan.FromMinutes(2);
 
     /// <summary>Whether the task ends with the stop of all nodes, which waits for the resources itself.</summary>
     public bool StopsAll =>
-        steps is [.., { Effect: CommandEffect.StopsNodes } last] && last.Options.ContainsKey("all");
+        steps is [.., { Effect: CommandEffect.StopsNodes }] && done is [.., StopNodesStep { Nodes.IsAll: true }];
 
     private IReadOnlyList<string> Configured => field ??= [.. session.Paths.ReadConf()?.NodeNames ?? []];
 
     /// <summary>Whether a step may have fenced a node on purpose.</summary>
-    public bool Fences(string node) => steps.Any(step =>
-        step.Name.StartsWith("drill", StringComparison.Ordinal)
-        || (step.IsFencing && step.Arguments.Contains(node, StringComparer.OrdinalIgnoreCase)));
+    public bool Fences(string node) => steps.Any(step => step.Effect == CommandEffect.RunsDrill)
+        || done.SelectMany(FencedBy).Contains(node, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Waits for the started nodes, because the cluster plans nothing for them until they join.</summary>
     /// <param name="before">The state before the task; null if the cluster did not run on this node.</param>
@@ -54,29 +53,31 @@ internal sealed class NodeSteps(ApiSession session, IReadOnlyList<CheckedStep> s
     private static bool HasJoined(ClusterState? state, string node) =>
         state?.FindNode(node) is { Online: true, Pending: false };
 
+    private static IEnumerable<string> FencedBy(StepRequest request) => request switch
+    {
+        FenceNodeStep fencing => [fencing.Node],
+        ConfirmOffStep confirmation => [confirmation.Node],
+        _ => [],
+    };
+
     private List<string> Started()
     {
-        var started = new List<string>();
-        foreach (var step in steps)
+        var started = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        foreach (var request in done)
         {
-            if (step.Effect == CommandEffect.StartsNodes || (step.EditsNodeList && step.Options.ContainsKey("start")))
+            switch (request)
             {
-                started.AddRange(NodesOf(step));
-            }
-            else if (step.IsFencing || step.Effect == CommandEffect.StopsNodes)
-            {
-                started.RemoveAll(NodesOf(step).Contains);
+                case StartNodesStep start: started.UnionWith(NamesOf(start.Nodes)); break;
+                case AddNodeStep { Start: { } start }: started.UnionWith(NamesOf(start.Nodes)); break;
+                case StopNodesStep stop: started.ExceptWith(NamesOf(stop.Nodes)); break;
+                default: started.ExceptWith(FencedBy(request)); break;
             }
         }
 
-        return started;
+        return [.. Configured.Where(started.Contains)];
     }
 
-    private List<string> NodesOf(CheckedStep step)
-    {
-        var named = step.Options.ContainsKey("all") ? Configured : step.Arguments.DefaultIfEmpty(session.Paths.Name);
-        return [.. Configured.Intersect(named, StringComparer.OrdinalIgnoreCase)];
-    }
+    private IEnumerable<string> NamesOf(ChosenNodes nodes) => nodes.Among(Configured, session.Paths.Name);
 
     private ClusterState? TryReadState()
     {

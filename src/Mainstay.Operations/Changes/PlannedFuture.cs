@@ -70,15 +70,7 @@ internal sealed class PlannedFuture
         _assumed.AddRange(nodes.Select(node => new Assumption(kind, node)));
 
     /// <summary>Forgets failures in a draft's status.</summary>
-    public void CleanUp(XDocument draft, IReadOnlyList<string> arguments)
-    {
-        if (FailureCleanup.Subject(arguments) is { } id && CibTree.FindResource(draft, id) is null)
-        {
-            throw NotFound(id);
-        }
-
-        FailureCleanup.Apply(draft, arguments, _options);
-    }
+    public void CleanUp(XDocument draft, CleanupScope scope) => FailureCleanup.Apply(draft, scope, _options);
 
     /// <summary>Lets the cluster come to rest, and returns the draft with the status of that moment.</summary>
     public XDocument Settle(XDocument draft) => WithStatusOf(draft, Forecast(draft).Cib.Xml);
@@ -105,20 +97,19 @@ internal sealed class PlannedFuture
     /// <summary>The draft in which a restart on one node holds the resource down.</summary>
     public XDocument HoldOn(XDocument before, string id, string node)
     {
-        var outermost = CibTree.Outermost(CibTree.FindResource(before, id) ?? throw NotFound(id));
-        var subject = outermost.Name == "group" ? id : CibTree.Id(outermost);
+        var resource = CibTree.FindResource(before, id) ?? throw NotFound(id);
         var state = Planner.ReadState(Upgraded(before), _options);
         var name = state.FindNode(node)?.Name;
-        if (!ResourceStatus.Locations(ResourceStatus.Find(state, subject)).Any(place => place.Node == name))
+        if (!ResourceStatus.Locations(ResourceStatus.Find(state, id)).Any(place => place.Node == name))
         {
             throw CommandFailure.Of(
                 "preview-restart-not-running",
                 $"{id:resource} does not run on {node:node}: name a node on which it runs");
         }
 
-        if (!CibTree.IsClone(outermost)) return StopBeforeRemoval.Disabled(before, [subject]);
+        if (!CibTree.IsClone(resource)) return StopBeforeRemoval.Disabled(before, [id]);
         var held = new XDocument(before);
-        CibTree.Configuration(held).Element("constraints")!.Add(RestartHold.Ban(subject, name!));
+        CibTree.Configuration(held).Element("constraints")!.Add(RestartHold.Ban(id, name!));
         return held;
     }
 

@@ -56,6 +56,32 @@ public sealed class ClusterDaemons(HostSession session)
     /// <summary>Stops the cluster on some nodes, unless the others would lose the quorum.</summary>
     public void Stop(IReadOnlyList<string> nodes)
     {
+        GuardStop(nodes);
+        StopRegardless(nodes);
+    }
+
+    /// <summary>Refuses a start that would be refused, and starts nothing.</summary>
+    public void RehearseStart(IReadOnlyList<string> nodes)
+    {
+        var online = session.Peers.Local.Status()?.Nodes.Where(node => node.Online).Select(node => node.Name) ?? [];
+        RequireAnyLogin([.. nodes.Except(online, StringComparer.Ordinal)]);
+    }
+
+    /// <summary>Refuses a stop that would be refused, and stops nothing.</summary>
+    public void RehearseStop(IReadOnlyList<string> nodes, bool keepsQuorum)
+    {
+        if (keepsQuorum) GuardStop(nodes);
+        RequireAnyLogin(nodes);
+    }
+
+    // With a login for some of the hosts, the command does its work on those.
+    private void RequireAnyLogin(IReadOnlyList<string> nodes)
+    {
+        if (!nodes.Any(session.Peers.IsLocal) && session.Peers.AreStrangers(nodes)) Peers.All(nodes, session.Peers.Entry);
+    }
+
+    private void GuardStop(IReadOnlyList<string> nodes)
+    {
         session.RefuseDuringRoutine();
         var loss = Report.Error("stop-loses-quorum", "Stopping the node(s) will cause a loss of the quorum");
         if (!session.IsForced && QuorumGuard.CheckLeaving(session.Peers, nodes, loss) is { } risk)
@@ -64,8 +90,6 @@ public sealed class ClusterDaemons(HostSession session)
             if (nodes.All(session.Peers.IsLocal)) session.Emit(risk.AsWarning());
             else session.Overridable(risk);
         }
-
-        StopRegardless(nodes);
     }
 
     /// <summary>Stops the cluster on nodes, whatever becomes of the quorum.</summary>

@@ -14,6 +14,36 @@ public sealed class ClusterMembers(HostSession session)
     public void Add(NewNode node)
     {
         var change = RingChange.OfCluster(session);
+        PrepareAddition(change, node);
+        Equip([node.Name], () =>
+        {
+            new SbdSetup(session).Extend(node.Name, node.Hardware);
+            session.Peers.Introduce([node.Name], change.Members);
+            change.Members.Add(node.Name);
+            change.Commit();
+        });
+        new SbdSetup(session).CheckNewNode(node.Name);
+    }
+
+    /// <summary>Runs the guards of <see cref="Add"/>, and changes nothing. It does not examine the new host.</summary>
+    public void RehearseAdd(NewNode node) => PrepareAddition(RingChange.OfCluster(session, isRehearsal: true), node);
+
+    /// <summary>Runs the guards of a removal, and changes nothing.</summary>
+    public void RehearseRemove(IReadOnlyList<string> names)
+    {
+        NonMembers.Refuse(session, names, MemberWork.Delete);
+        PrepareRemoval(RingChange.OfCluster(session, isRehearsal: true), names, isReplaced: false);
+    }
+
+    /// <summary>Runs the guards of a replacement, and changes nothing. It does not examine the new host.</summary>
+    public void RehearseReplace(string old, NewNode node)
+    {
+        CheckReplacement(old, node, isRehearsal: true);
+        PrepareRemoval(RingChange.OfCluster(session, isRehearsal: true), [old], isReplaced: true);
+    }
+
+    private void PrepareAddition(RingChange change, NewNode node)
+    {
         Enlist(change, change.Conf, node);
         change.SetTwoNode();
 
@@ -24,15 +54,6 @@ public sealed class ClusterMembers(HostSession session)
             $"Until {node.Name:node} has joined, the nodes that run would be too few for the quorum, and stop "
             + $"their services: start or remove the nodes that are off first");
         if (QuorumGuard.CheckGrowth(session.Peers, change.Members, change.Conf, quorumLoss) is { } risk) session.Overridable(risk);
-
-        Equip([node.Name], () =>
-        {
-            new SbdSetup(session).Extend(node.Name, node.Hardware);
-            session.Peers.Introduce([node.Name], change.Members);
-            change.Members.Add(node.Name);
-            change.Commit();
-        });
-        new SbdSetup(session).CheckNewNode(node.Name);
     }
 
     /// <summary>Stops nodes, takes them out of the cluster, and removes the cluster's files from them.</summary>
@@ -45,14 +66,14 @@ public sealed class ClusterMembers(HostSession session)
     /// <summary>
     /// Refuses a replacement that would fail after the old node has been removed.
     /// </summary>
-    public void CheckReplacement(string old, NewNode node)
+    public void CheckReplacement(string old, NewNode node, bool isRehearsal = false)
     {
         if (session.Peers.IsLocal(old))
         {
             throw CommandFailure.Of("replaced-node-is-local", "run the command on a node that stays in the cluster");
         }
 
-        var change = RingChange.OfCluster(session);
+        var change = RingChange.OfCluster(session, isRehearsal);
         var trial = session.ReadRing();
         trial.Require("nodelist").Sections.Remove(RingChange.FindNode(trial, old));
         change.Members.Remove(old);
@@ -140,10 +161,9 @@ public sealed class ClusterMembers(HostSession session)
         }
     }
 
-    private void Remove(IReadOnlyList<string> names, bool isReplaced)
+    /// <summary>Takes nodes out of the change's configuration and runs the guards. Returns those of them that answer.</summary>
+    private List<string> PrepareRemoval(RingChange change, IReadOnlyList<string> names, bool isReplaced)
     {
-        var change = RingChange.OfCluster(session);
-        var peers = session.Peers;
         string[] tieBreakers =
         [
             change.Conf.Device?.Find("net")?["tie_breaker"] ?? "",
@@ -173,6 +193,15 @@ public sealed class ClusterMembers(HostSession session)
         var quorumLoss = Report.Error(
             "node-removal-loses-quorum", "Removing the node(s) will cause a loss of the quorum");
         if (QuorumGuard.CheckLeaving(session.Peers, leaving, quorumLoss) is { } risk) session.Overridable(risk);
+
+        return leaving;
+    }
+
+    private void Remove(IReadOnlyList<string> names, bool isReplaced)
+    {
+        var change = RingChange.OfCluster(session);
+        var leaving = PrepareRemoval(change, names, isReplaced);
+        var peers = session.Peers;
 
         // Until the others have the new list, a leaving node is only stopped: the command can be repeated, or the node started again.
         new ClusterDaemons(session).StopRegardless(leaving);
@@ -212,6 +241,13 @@ public sealed class ClusterMembers(HostSession session)
         foreach (var (link, address) in links.Zip(addresses)) node.Set($"ring{link}_addr", address);
         node.Keys.AddRange([new("name", name), new("nodeid", $"{id}")]);
         LinkChanges.CheckUnique(conf);
+        if (change.IsRehearsal)
+        {
+            // Anybody may ask for a preview, and the checkup would have the hosts send packets to the given addresses.
+            Peers.All(change.Members.Append(name).Where(host => !session.Peers.IsLocal(host)), session.Peers.Entry);
+            return;
+        }
+
         session.Peers.Claim([.. change.Members, name]);
         var checkup = new Checkup(session, conf, [.. change.Members, name]);
         checkup.CheckLinks();

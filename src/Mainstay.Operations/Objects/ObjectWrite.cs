@@ -61,7 +61,7 @@ internal sealed class ObjectWrite<T>(
         sink.SendAftermath(stored);
         try
         {
-            var warnings = follower.Follow(written: null, CancellationToken.None);
+            var warnings = follower.Follow(done: [], written: null, CancellationToken.None);
             return result with { Reports = [.. result.Reports, .. warnings] };
         }
         catch (ApiException failure)

@@ -31,15 +31,8 @@ public sealed class ResourceRestart(OperationContext context, IReadOnlyList<stri
         var caller = selection.Context;
         var id = selection.Id;
         var nodeName = selection.Node()?.Name;
-        if (CibEditor.IsFile(caller) || !IsRunning(caller, id, nodeName))
-        {
-            var place = nodeName is null ? "anywhere" : "on " + nodeName;
-            throw CommandFailure.Of(
-                "native-restart-not-running",
-                $"Error performing operation: {id:resource} is not running {place:_} and so cannot be restarted",
-                exitCode: NativeExit.NoSuchObject);
-        }
-
+        if (CibEditor.IsFile(caller)) throw NotRunning(id, nodeName);
+        RequireRunning(selection);
         var restart = new ResourceRestart(caller, [id], nodeName) { Wait = () => WaitOrFail(selection, timeout) };
         var outcome = restart.Run();
         if (outcome != RestartOutcome.Restarted)
@@ -50,6 +43,13 @@ public sealed class ResourceRestart(OperationContext context, IReadOnlyList<stri
         }
 
         caller.Emit(Report.Info("resource-restarted", $"{id:id} successfully restarted"));
+    }
+
+    /// <summary>Refuses the restart of a resource that does not run, or not on the selected node.</summary>
+    public static void RequireRunning(ResourceSelection selection)
+    {
+        var nodeName = selection.Node()?.Name;
+        if (!IsRunning(selection.Context, selection.Id, nodeName)) throw NotRunning(selection.Id, nodeName);
     }
 
     /// <summary>Stops the resources, lets them run again, and waits for their start.</summary>
@@ -109,6 +109,15 @@ public sealed class ResourceRestart(OperationContext context, IReadOnlyList<stri
         }
 
         if (errors.Count > 0) throw new CommandFailure(errors, exitCode);
+    }
+
+    private static CommandFailure NotRunning(string id, string? nodeName)
+    {
+        var place = nodeName is null ? "anywhere" : "on " + nodeName;
+        return CommandFailure.Of(
+            "native-restart-not-running",
+            $"Error performing operation: {id:resource} is not running {place:_} and so cannot be restarted",
+            exitCode: NativeExit.NoSuchObject);
     }
 
     private static void WaitOrFail(ResourceSelection selection, TimeSpan timeout)

@@ -39,14 +39,17 @@ public sealed class RingChange
     /// <summary>Whether only one file is written: a named one, or this host's where it knows no other.</summary>
     public bool IsOneFile { get; private init; }
 
+    /// <summary>Whether the change is only checked, for a preview. It then claims no host.</summary>
+    public bool IsRehearsal { get; private init; }
+
     /// <summary>The members that answer. They are claimed, and have the file that was read here.</summary>
     public List<string> Members => field ??= IsOneFile ? [] : Gather();
 
     /// <summary>For a command that makes no sense on one file.</summary>
-    public static RingChange OfCluster(HostSession session) => session.UsesRingFile
+    public static RingChange OfCluster(HostSession session, bool isRehearsal = false) => session.UsesRingFile
         ? throw CommandFailure.Of(
             "ring-file-option-unsupported", "Specified option '--corosync_conf' is not supported in this command")
-        : new RingChange(session) { IsOneFile = false };
+        : new RingChange(session) { IsOneFile = false, IsRehearsal = isRehearsal };
 
     /// <summary>Writes a file, which keeps its mode.</summary>
     public static void WriteFile(string path, CorosyncConf conf) =>
@@ -236,7 +239,7 @@ public sealed class RingChange
         var peers = _session.Peers;
         var read = CorosyncConf.Parse(_before);
         var members = peers.Reach(read.NodeNames);
-        peers.Claim(members);
+        if (!IsRehearsal) peers.Claim(members);
 
         // A skipped node that runs would drop out of the ring with other keys or links, and be fenced.
         var skipped = read.NodeNames.Except(members, StringComparer.Ordinal).ToList();

@@ -1,3 +1,5 @@
+using Mainstay.Operations.Changes;
+
 namespace Mainstay.Operations.Sessions;
 
 /// <summary>The outcome of a command that the API has run.</summary>
@@ -8,4 +10,7 @@ public sealed record ToolResult(int ExitCode, string Output, string Error)
 {
     /// <summary>Its errors, warnings and information, in their order.</summary>
     public IReadOnlyList<Report> Reports { get; init; } = [];
+
+    /// <summary>What the command has parsed its words into, if it has a request.</summary>
+    public StepRequest? Request { get; init; }
 }

@@ -12,7 +12,8 @@ public abstract class FormKit(Words words, ClusterView state)
 
     protected IEnumerable<string> NodeNames => state.Nodes.Select(node => node.Name);
 
-    protected IEnumerable<string> ResourceNames => state.Resources.Select(resource => resource.Id).Concat(CollectedNames);
+    protected IEnumerable<string> ResourceNames =>
+        state.Resources.Select(resource => resource.Id).Union(CollectedNames, StringComparer.Ordinal);
 
     /// <summary>Puts fields into a tab or a step.</summary>
     protected static IEnumerable<FormField> In(int section, params IEnumerable<FormField> fields) =>

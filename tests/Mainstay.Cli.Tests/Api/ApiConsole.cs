@@ -49,6 +49,9 @@ internal sealed class ApiConsole : IDisposable
     /// <summary>What stands in for the running cluster, in place of the file.</summary>
     public object? Cluster { get; set; }
 
+    /// <summary>The socket of a manager that is asked in place of the file.</summary>
+    public string? ManagerSocket { get; set; }
+
     public string Output { get; private set; } = "";
 
     public string Error { get; private set; } = "";
@@ -108,10 +111,11 @@ internal sealed class ApiConsole : IDisposable
 
     public string? Variable(string name) => name switch
     {
-        "CIB_file" => Cluster is null ? CibPath : null,
+        "CIB_file" => Cluster is null && ManagerSocket is null ? CibPath : null,
         "MAINSTAY_STATE_DIR" or "MAINSTAY_RUN_DIR" or "HOME" => _folder.FullName,
         "MAINSTAY_COROSYNC_CONF" => Path.Combine(_folder.FullName, "corosync.conf"),
-        "MAINSTAY_MANAGER_SOCKET" => Path.Combine(_folder.FullName, "manager.sock"),
+        "MAINSTAY_MANAGER_SOCKET" => ManagerSocket ?? Path.Combine(_folder.FullName, "manager.sock"),
+        "MAINSTAY_NODE" when ManagerSocket is not null => "n1",
         _ => null,
     };
 

@@ -9,6 +9,16 @@ public sealed class ApplyPolicyTests : IDisposable
 
     public void Dispose() => _api.Dispose();
 
+    [Fact]
+    public void The_preferences_of_crm_override_no_check()
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(_api.Variable("HOME")!, ".config", "crm"));
+        File.WriteAllText(Path.Combine(folder.FullName, "crm.conf"), "[core]\nforce = yes\n");
+
+        Assert.Equal(1, Apply("location l g rule 5: date spec hours=22-6"));
+        Assert.Contains("does not wrap around", _api.Error);
+    }
+
     [Theory]
     [InlineData("location l g rule 5: date spec hours=9-24", "within 0-23")]
     [InlineData("primitive x Dummy op start timeout=30s op start timeout=40s", "only the first one counts")]

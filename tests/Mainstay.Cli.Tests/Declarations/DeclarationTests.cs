@@ -144,7 +144,7 @@ public sealed class DeclarationTests
     {
         var step = CommandCatalog.Resolve(ChangeStep.Of(line));
 
-        Assert.Equal((command, scope, "old-pcs-syntax"), (step.Name, step.Command.Scope, step.Notice?.Message.Code));
+        Assert.Equal((command, scope, "old-pcs-syntax"), (step.Name, step.Command.Scope, Assert.Single(step.Hints).Code));
     }
 
     [Theory]

@@ -14,9 +14,12 @@ internal static class ClusterWait
     /// <param name="session">The session.</param>
     /// <param name="limit">Value of <c>--wait</c>: seconds, or empty for an hour.</param>
     /// <exception cref="CommandFailure">The time ran out, or the value is no time.</exception>
-    public static void UntilIdle(PcsSession session, string? limit)
+    public static void UntilIdle(PcsSession session, string? limit) => UntilIdle(session, Limit(limit));
+
+    /// <summary>Waits until no action is running or due.</summary>
+    /// <exception cref="CommandFailure">The time ran out.</exception>
+    public static void UntilIdle(PcsSession session, TimeSpan timeout)
     {
-        var timeout = Limit(limit);
         session.Emit(Report.Info(
             "waiting-for-cluster",
             $"Waiting for the cluster to apply configuration changes (timeout: "

@@ -9,6 +9,13 @@ namespace Mainstay.Cli.Commands.Pcs;
 internal sealed record PcsCommand(string Words, string Usage, Func<PcsSession, IReadOnlyList<string>, int> Run)
     : CommandDeclaration(Words, Usage)
 {
+    /// <summary>A command that parses its words into a request.</summary>
+    public PcsCommand(string words, string usage, RequestHandler handler)
+        : this(words, usage, handler.ReadAndRun) => Handler = handler;
+
+    /// <summary>The parts of the command, if it has a request.</summary>
+    public RequestHandler? Handler { get; }
+
     /// <summary>A group's default: it takes no arguments, so a word after it is an unknown sub-command.</summary>
     public bool IsGroup { get; init; }
 

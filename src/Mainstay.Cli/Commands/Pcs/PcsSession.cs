@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Hosts;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
@@ -81,6 +82,9 @@ internal sealed class PcsSession : ICibDraft, IDisposable
 
     /// <summary>Whether the user has been told that the command takes a means of fencing away.</summary>
     public bool HasReportedFencingLoss { get; set; }
+
+    /// <summary>What the command has parsed its words into, if it has a <see cref="RequestHandler"/>.</summary>
+    public StepRequest? Request { get; set; }
 
     /// <summary>The ids in use.</summary>
     public IdPool Ids => _ids ??= new IdPool(Cib);

@@ -3,6 +3,7 @@ using Mainstay.Cli.Commands.Pcs.OldForms;
 using Mainstay.Cli.Text;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Calls;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Cli.Commands.Pcs;
@@ -10,6 +11,12 @@ namespace Mainstay.Cli.Commands.Pcs;
 /// <summary><c>mainstay</c> itself: the grammar of pcs (spec/cli-pcs.md), also under the name <c>pcs</c>.</summary>
 internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
 {
+    /// <summary>How far the command goes. Anything less than a run is for previews.</summary>
+    public RequestUse Use { get; init; }
+
+    /// <summary>The request that the command has parsed, if it has one.</summary>
+    public StepRequest? Request { get; private set; }
+
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
@@ -135,8 +142,20 @@ internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
         (session, tries) =>
         {
             if (tries == 1) command = FinishOldForm(session, command);
-            return CommandRelay.TryRun(session) ?? command.Run(session, options.Words[command.Pattern.Length..]);
+            var args = options.Words[command.Pattern.Length..];
+            if (Use != RequestUse.Run) return Preview(command, session, args);
+            var exitCode = CommandRelay.TryRun(session) ?? command.Run(session, args);
+            Request = session.Request;
+            return exitCode;
         });
+
+    private int Preview(PcsCommand command, PcsSession session, IReadOnlyList<string> args)
+    {
+        var handler = command.Handler ?? throw new InvalidOperationException($"'{command.Name}' has no request.");
+        Request = handler.Read(session, args);
+        if (Use == RequestUse.Rehearse) handler.Rehearse(session, Request);
+        return 0;
+    }
 
     /// <summary>
     /// Rewrites the old forms that depend on the configuration, and shows today's form of an old line.

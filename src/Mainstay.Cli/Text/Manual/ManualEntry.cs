@@ -56,7 +56,7 @@ internal sealed record ManualEntry(string Title, string Synopsis, string Summary
         CommandEffect.ActsOnCluster or CommandEffect.RestartsResource or CommandEffect.ClearsFailures
             or CommandEffect.FencesNode or CommandEffect.ConfirmsFencing
             or CommandEffect.StartsNodes or CommandEffect.StopsNodes => "The command can act on the running cluster.",
-        CommandEffect.ChangesHosts or CommandEffect.CreatesCluster =>
+        CommandEffect.ChangesHosts or CommandEffect.ChangesNodeList or CommandEffect.RunsDrill or CommandEffect.CreatesCluster =>
             "The command can change files or services of hosts.",
         _ => throw new ArgumentOutOfRangeException(nameof(effect)),
     };

@@ -1,5 +1,3 @@
-using Mainstay.Operations.Local;
-
 namespace Mainstay.Cli.Commands.Crm.Configure;
 
 /// <summary>What crm does about the findings of the checks (spec/crmsh.md section 6).</summary>
@@ -26,12 +24,6 @@ internal static class CrmPolicy
     /// <summary>For the commands that crmsh does not check, such as <c>resource param</c>.</summary>
     public static CheckPolicy Unchecked { get; } = CheckPolicy.Strict.WarningsOnly().With(
         Treatment.Silent, "timeout-below-advice");
-
-    /// <summary>
-    /// Whether <see cref="CheckPolicy.Strict"/> applies. <c>mainstay apply</c> and the API borrow the language of crm and
-    /// work on a draft of their own. They need not be as lenient as crmsh.
-    /// </summary>
-    public static bool IsForApi(CrmShell shell) => shell.Source is DraftCib;
 
     /// <summary>For <c>commit</c> and <c>verify</c>.</summary>
     public static CheckPolicy OfCommit(CrmShell shell)

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Hosts;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Logins;
 
@@ -10,12 +11,16 @@ namespace Mainstay.Cli.Commands.Pcs.Cluster;
 internal static class ClusterNodes
 {
     /// <summary><c>cluster node add NODE [addr=A]... [watchdog=P] [device=P]...</c>.</summary>
-    public static int Add(PcsSession session, IReadOnlyList<string> args)
-    {
-        if (args.Count == 0) throw new UsageFailure();
-        new ClusterMembers(session.Hosts).Add(ReadNode(session, args));
-        return ClusterServices.EnableAndStart(session, [args[0]]);
-    }
+    public static RequestHandler Add => RequestHandler.Of<AddNodeStep>(ReadAddition, RehearseAddition, RunAddition);
+
+    /// <summary><c>cluster node replace OLD NEW [addr=A]...</c>.</summary>
+    public static RequestHandler Replace => RequestHandler.Of<AddNodeStep>(ReadReplacement, RehearseAddition, RunAddition);
+
+    /// <summary><c>cluster node delete NODE...</c>.</summary>
+    public static RequestHandler Remove => RequestHandler.Of<RemoveNodesStep>(
+        (_, nodes) => nodes.Count > 0 ? new RemoveNodesStep(nodes) : throw new UsageFailure(),
+        (session, removal) => new ClusterMembers(session.Hosts).RehearseRemove(removal.Nodes),
+        RunRemoval);
 
     /// <summary><c>cluster node add-outside MEMBER NODE ...</c>: the member does it.</summary>
     public static int AddFromOutside(PcsSession session, IReadOnlyList<string> args)
@@ -24,37 +29,6 @@ internal static class ClusterNodes
         var addition = new RelayedCommand(["cluster", "node", "add", .. args.Skip(1)], [.. session.Options.Typed]);
         var result = AgentRelay.AddNodeAt(session.Hosts, member: args[0], node: args[1], addition);
         return HostShellText.PrintRelayed(session.Context, result);
-    }
-
-    /// <summary><c>cluster node delete NODE...</c>.</summary>
-    public static int Remove(PcsSession session, IReadOnlyList<string> nodes)
-    {
-        if (nodes.Count == 0) throw new UsageFailure();
-        new ClusterMembers(session.Hosts).Remove(nodes);
-        return 0;
-    }
-
-    /// <summary><c>cluster node replace OLD NEW [addr=A]...</c>.</summary>
-    public static int Replace(PcsSession session, IReadOnlyList<string> args)
-    {
-        if (args is not [var old, var name, ..] || PcsArguments.IsPair(name)) throw new UsageFailure();
-        var members = new ClusterMembers(session.Hosts);
-        var successor = ReadNode(session, [.. args.Skip(1)]);
-        members.CheckReplacement(old, successor);
-        var settings = CibTree.Nodes(session.Cib).Where(node => node.Text("uname") == old).Elements().SelectMany(NvSetEditor.Pairs)
-            .ToList();
-        if (settings.Count > 0)
-        {
-            session.Emit(Report.Warning(
-                "replaced-node-takes-attributes",
-                $"attributes and capacities are removed with the old node: {ShellScript.Pairs(settings):attributes}"));
-        }
-
-        members.Replace(old, successor, () => NodeRenaming.InFreshCib(session, old, name));
-
-        // Otherwise the new host would be the only one that stays out of the cluster after a reboot.
-        if (session.Options.Has("enable") || session.Peers.Local.Ring.IsEnabled) ClusterServices.Enable(session, [name]);
-        return session.Options.Has("start") ? ClusterServices.Start(session, [name]) : 0;
     }
 
     /// <summary><c>cluster node rename OLD NEW</c>.</summary>
@@ -92,6 +66,60 @@ internal static class ClusterNodes
             new ClusterMembers(session.Hosts).Forget([session.Paths.Name], args);
         }
 
+        return 0;
+    }
+
+    private static AddNodeStep ReadAddition(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count == 0) throw new UsageFailure();
+        var node = ReadNode(session, args);
+        var start = session.Options.Has("start") ? ClusterServices.ReadStart(session, [node.Name]) : null;
+        return new AddNodeStep(node, Replaced: null, StartsAtBoot: session.Options.Has("enable"), start);
+    }
+
+    private static AddNodeStep ReadReplacement(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var old, var name, ..] || PcsArguments.IsPair(name)) throw new UsageFailure();
+        return ReadAddition(session, [.. args.Skip(1)]) with { Replaced = old };
+    }
+
+    private static void RehearseAddition(PcsSession session, AddNodeStep addition)
+    {
+        var members = new ClusterMembers(session.Hosts);
+        if (addition.Replaced is { } old) members.RehearseReplace(old, addition.Node);
+        else members.RehearseAdd(addition.Node);
+    }
+
+    private static int RunAddition(PcsSession session, AddNodeStep addition)
+    {
+        if (addition.Replaced is { } old) ReplaceNode(session, old, addition.Node);
+        else new ClusterMembers(session.Hosts).Add(addition.Node);
+
+        // Otherwise a successor would be the only host that stays out of the cluster after a reboot.
+        var startsAtBoot = addition.StartsAtBoot || (addition.Replaced is not null && session.Peers.Local.Ring.IsEnabled);
+        if (startsAtBoot) ClusterServices.Enable(session, [addition.Node.Name]);
+        return addition.Start is { } start ? ClusterServices.RunStart(session, start) : 0;
+    }
+
+    private static void ReplaceNode(PcsSession session, string old, NewNode successor)
+    {
+        var members = new ClusterMembers(session.Hosts);
+        members.CheckReplacement(old, successor);
+        var settings = CibTree.Nodes(session.Cib).Where(node => node.Text("uname") == old).Elements().SelectMany(NvSetEditor.Pairs)
+            .ToList();
+        if (settings.Count > 0)
+        {
+            session.Emit(Report.Warning(
+                "replaced-node-takes-attributes",
+                $"attributes and capacities are removed with the old node: {ShellScript.Pairs(settings):attributes}"));
+        }
+
+        members.Replace(old, successor, () => NodeRenaming.InFreshCib(session, old, successor.Name));
+    }
+
+    private static int RunRemoval(PcsSession session, RemoveNodesStep removal)
+    {
+        new ClusterMembers(session.Hosts).Remove(removal.Nodes);
         return 0;
     }
 

@@ -1,3 +1,4 @@
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Nodes;
 
@@ -7,34 +8,33 @@ namespace Mainstay.Cli.Commands.Pcs.Cluster;
 internal static class ClusterServices
 {
     /// <summary><c>cluster start [--all | NODE...] [--wait[=N]]</c>.</summary>
-    public static int Start(PcsSession session, IReadOnlyList<string> nodes)
-    {
-        var wait = Wait(session);
-        new ClusterDaemons(session.Hosts).Start(Chosen(session, nodes, MemberWork.Start), wait);
-        return 0;
-    }
+    public static RequestHandler Start => RequestHandler.Of<StartNodesStep>(ReadStart, RehearseStart, RunStart);
 
     /// <summary><c>cluster stop [--all | NODE...]</c>.</summary>
-    public static int Stop(PcsSession session, IReadOnlyList<string> nodes)
+    public static RequestHandler Stop => RequestHandler.Of<StopNodesStep>(ReadStop, RehearseStop, RunStop);
+
+    /// <summary>Parses the start of nodes.</summary>
+    public static StartNodesStep ReadStart(PcsSession session, IReadOnlyList<string> nodes) =>
+        new(Wait: Wait(session), Nodes: ReadNodes(session, nodes));
+
+    /// <summary>Starts nodes.</summary>
+    public static int RunStart(PcsSession session, StartNodesStep start)
     {
-        var daemons = new ClusterDaemons(session.Hosts);
-        var chosen = Chosen(session, nodes, MemberWork.Stop);
-        if (session.Options.Has("all")) daemons.StopRegardless(chosen);
-        else daemons.Stop(chosen);
+        new ClusterDaemons(session.Hosts).Start(Members(session, start.Nodes, MemberWork.Start), start.Wait);
         return 0;
     }
 
     /// <summary><c>cluster enable [--all | NODE...]</c>.</summary>
     public static int Enable(PcsSession session, IReadOnlyList<string> nodes)
     {
-        new ClusterDaemons(session.Hosts).Enable(Chosen(session, nodes, MemberWork.Enable));
+        new ClusterDaemons(session.Hosts).Enable(Members(session, ReadNodes(session, nodes), MemberWork.Enable));
         return 0;
     }
 
     /// <summary><c>cluster disable [--all | NODE...]</c>.</summary>
     public static int Disable(PcsSession session, IReadOnlyList<string> nodes)
     {
-        new ClusterDaemons(session.Hosts).Disable(Chosen(session, nodes, MemberWork.Disable));
+        new ClusterDaemons(session.Hosts).Disable(Members(session, ReadNodes(session, nodes), MemberWork.Disable));
         return 0;
     }
 
@@ -73,13 +73,38 @@ internal static class ClusterServices
     public static int EnableAndStart(PcsSession session, IReadOnlyList<string> nodes)
     {
         if (session.Options.Has("enable")) Enable(session, nodes);
-        return session.Options.Has("start") ? Start(session, nodes) : 0;
+        return session.Options.Has("start") ? Start.ReadAndRun(session, nodes) : 0;
     }
 
     /// <summary>How long <c>--wait</c> waits for nodes to join; null without the option.</summary>
     public static TimeSpan? Wait(PcsSession session) =>
         session.Options["wait"] is { } text ? LimitWords.WaitForHosts(text) : null;
 
-    private static IReadOnlyList<string> Chosen(PcsSession session, IReadOnlyList<string> nodes, MemberWork work) =>
-        new ClusterDaemons(session.Hosts).ChooseMembers(nodes, session.Options.Has("all"), work);
+    private static void RehearseStart(PcsSession session, StartNodesStep start) =>
+        new ClusterDaemons(session.Hosts).RehearseStart(Members(session, start.Nodes, MemberWork.Start));
+
+    private static StopNodesStep ReadStop(PcsSession session, IReadOnlyList<string> nodes) => new(ReadNodes(session, nodes));
+
+    private static void RehearseStop(PcsSession session, StopNodesStep stop) =>
+        new ClusterDaemons(session.Hosts).RehearseStop(Members(session, stop.Nodes, MemberWork.Stop), keepsQuorum: !stop.Nodes.IsAll);
+
+    private static int RunStop(PcsSession session, StopNodesStep stop)
+    {
+        var daemons = new ClusterDaemons(session.Hosts);
+        var members = Members(session, stop.Nodes, MemberWork.Stop);
+        if (stop.Nodes.IsAll) daemons.StopRegardless(members);
+        else daemons.Stop(members);
+        return 0;
+    }
+
+    private static ChosenNodes ReadNodes(PcsSession session, IReadOnlyList<string> named)
+    {
+        // The choice refuses names together with --all.
+        var isAll = session.Options.Has("all");
+        _ = new ClusterDaemons(session.Hosts).Choose(named, isAll);
+        return new ChosenNodes(named, isAll);
+    }
+
+    private static IReadOnlyList<string> Members(PcsSession session, ChosenNodes nodes, MemberWork work) =>
+        new ClusterDaemons(session.Hosts).ChooseMembers(nodes.Named, nodes.IsAll, work);
 }

@@ -16,7 +16,7 @@ internal static class ClusterNodeDeclarations
     {
         Summary = "Add a node to the cluster",
         Permission = CommandPermission.Hosts,
-        Effect = CommandEffect.ChangesHosts,
+        Effect = CommandEffect.ChangesNodeList,
         Description = """
             Run the command on a member that knows the new host (`host invite` or `host auth`). It checks the host,
             gives it the keys and files of the cluster, and adds it on all nodes while services run. Give one `addr=`
@@ -82,7 +82,7 @@ internal static class ClusterNodeDeclarations
     {
         Summary = "Replace a node with another host",
         Permission = CommandPermission.Hosts,
-        Effect = CommandEffect.ChangesHosts,
+        Effect = CommandEffect.ChangesNodeList,
         Description = """
             Removes OLD and adds NODE. Location constraints, fencing levels and the host lists of fence devices get the
             new name. For a reinstalled host, use `cluster node rejoin`. Run the command on a node that stays.
@@ -105,7 +105,7 @@ internal static class ClusterNodeDeclarations
     {
         Summary = "Remove nodes from the cluster",
         Permission = CommandPermission.Hosts,
-        Effect = CommandEffect.ChangesHosts,
+        Effect = CommandEffect.ChangesNodeList,
         Description = """
             Stops the cluster on the nodes, removes them from corosync.conf and from the configuration, and deletes the
             cluster's files on them. Their resources move to the other nodes.

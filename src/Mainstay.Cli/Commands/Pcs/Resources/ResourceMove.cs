@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Operations.Changes;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
@@ -10,64 +11,8 @@ internal static class ResourceMove
     /// <c>resource move ID [NODE]</c>: makes the constraint, waits until the resource has moved, and takes the constraint away again. Where
     /// the resource would go back then, the constraint stays and the command fails (spec/cli-pcs.md section 6).
     /// </summary>
-    public static int Move(PcsSession session, IReadOnlyList<string> args)
-    {
-        session.RequireLive();
-        var (resource, node, _) = Parse(session, args, allowLifetime: false);
-        var id = resource.Id();
-        var from = CurrentNode(session, resource, node);
-        if (node is null && from is null)
-        {
-            throw CommandFailure.Of(
-                "move-needs-destination",
-                $"'{id:resource}' does not run on exactly one node: name the node that it is to go to");
-        }
-
-        var request = new MoveRequest(resource, node, IsBan: false, IsPromoted(session), null, from);
-        var constraints = MoveConstraints.Create(session.Cib, request, session.Context.Now);
-        if (!IsMoved(PlannedNodes(session, id)))
-        {
-            throw CommandFailure.Of(
-                "move-has-no-effect",
-                $"Unable to move resource '{id:resource}' using a location constraint: other settings decide "
-                + $"where it runs, and nothing was changed; 'mainstay explain {id:_}' shows them");
-        }
-
-        if (session.Options.Has("strict")) SideEffects.Refuse(session, [session.Resource(id)], "Moving", isStrict: true);
-        session.Push();
-        session.Emit(Report.Info(
-            "move-constraint-created",
-            $"Location constraint to move resource '{id:resource}' has been created"));
-        ClusterWait.UntilIdle(session, session.Options["wait"]);
-        var hasMoved = IsMoved(ActiveNodes(session, resource));
-        MoveConstraints.Remove(session.Cib, constraints);
-        if (hasMoved && !IsMoved(PlannedNodes(session, id)))
-        {
-            throw CommandFailure.Of(
-                "move-would-not-last",
-                $"Unable to ensure that moved resource '{id:resource}' will stay where it is now, so the "
-                + $"constraint {OptionNames.Quoted(constraints):constraints} is kept: raise its "
-                + $"resource-stickiness, then use 'resource clear {id:_}'");
-        }
-
-        RemoveConstraints(session, constraints);
-        session.Emit(Report.Info(
-            "move-constraint-removed",
-            $"Location constraint created to move resource '{id:resource}' has been removed"));
-        ClusterWait.UntilIdle(session, session.Options["wait"]);
-        if (!hasMoved)
-        {
-            throw CommandFailure.Of(
-                "move-failed",
-                $"Resource '{id:resource}' has not moved: 'mainstay explain {id:_}' shows why, and 'status' shows "
-                + $"failed actions");
-        }
-
-        session.Emit(Report.Info("move-done", $"Resource '{id:resource}' has been moved"));
-        return 0;
-
-        bool IsMoved(List<string> nodes) => node is null ? nodes.Count > 0 && !nodes.Contains(from!) : nodes.Contains(node);
-    }
+    public static RequestHandler Move =>
+        RequestHandler.Of<MoveStep>(ReadMove, (session, move) => AddConstraints(session, move), RunMove) with { NeedsLiveCib = true };
 
     /// <summary><c>resource move-with-constraint ID [NODE] [lifetime=P]</c>.</summary>
     public static int MoveWithConstraint(PcsSession session, IReadOnlyList<string> args) => Constrain(session, args, isBan: false);
@@ -102,6 +47,80 @@ internal static class ResourceMove
             fresh.Push();
             return 0;
         });
+
+    private static MoveStep ReadMove(PcsSession session, IReadOnlyList<string> args)
+    {
+        var (resource, node, _) = Parse(session, args, allowLifetime: false);
+        var id = resource.Id();
+        var from = CurrentNode(session, resource, node);
+        if (node is null && from is null)
+        {
+            throw CommandFailure.Of(
+                "move-needs-destination",
+                $"'{id:resource}' does not run on exactly one node: name the node that it is to go to");
+        }
+
+        return new MoveStep(id, from, node, LimitWords.Wait(session.Options["wait"]));
+    }
+
+    /// <summary>Adds the constraints to the session's copy of the CIB, and refuses a move that would not do what is asked.</summary>
+    private static List<string> AddConstraints(PcsSession session, MoveStep move)
+    {
+        var id = move.Resource;
+        var request = new MoveRequest(session.Resource(id), move.To, IsBan: false, IsPromoted(session), null, move.From);
+        var constraints = MoveConstraints.Create(session.Cib, request, session.Context.Now);
+        if (!IsMoved(move, PlannedNodes(session, id)))
+        {
+            throw CommandFailure.Of(
+                "move-has-no-effect",
+                $"Unable to move resource '{id:resource}' using a location constraint: other settings decide "
+                + $"where it runs, and nothing was changed; 'mainstay explain {id:_}' shows them");
+        }
+
+        if (session.Options.Has("strict")) SideEffects.Refuse(session, [session.Resource(id)], "Moving", isStrict: true);
+        return [.. constraints];
+    }
+
+    private static int RunMove(PcsSession session, MoveStep move)
+    {
+        var id = move.Resource;
+        var resource = session.Resource(id);
+        var constraints = AddConstraints(session, move);
+        session.Push();
+        session.Emit(Report.Info(
+            "move-constraint-created",
+            $"Location constraint to move resource '{id:resource}' has been created"));
+        ClusterWait.UntilIdle(session, move.Wait);
+        var hasMoved = IsMoved(move, ActiveNodes(session, resource));
+        MoveConstraints.Remove(session.Cib, constraints);
+        if (hasMoved && !IsMoved(move, PlannedNodes(session, id)))
+        {
+            throw CommandFailure.Of(
+                "move-would-not-last",
+                $"Unable to ensure that moved resource '{id:resource}' will stay where it is now, so the "
+                + $"constraint {OptionNames.Quoted(constraints):constraints} is kept: raise its "
+                + $"resource-stickiness, then use 'resource clear {id:_}'");
+        }
+
+        RemoveConstraints(session, constraints);
+        session.Emit(Report.Info(
+            "move-constraint-removed",
+            $"Location constraint created to move resource '{id:resource}' has been removed"));
+        ClusterWait.UntilIdle(session, move.Wait);
+        if (!hasMoved)
+        {
+            throw CommandFailure.Of(
+                "move-failed",
+                $"Resource '{id:resource}' has not moved: 'mainstay explain {id:_}' shows why, and 'status' shows "
+                + $"failed actions");
+        }
+
+        session.Emit(Report.Info("move-done", $"Resource '{id:resource}' has been moved"));
+        return 0;
+    }
+
+    private static bool IsMoved(MoveStep move, List<string> nodes) =>
+        move.To is null ? nodes.Count > 0 && !nodes.Contains(move.From!) : nodes.Contains(move.To);
 
     private static int Constrain(PcsSession session, IReadOnlyList<string> args, bool isBan)
     {

@@ -2,6 +2,7 @@ using System.Text;
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Native;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Resources;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
@@ -16,11 +17,14 @@ internal static class ResourceUpkeep
     private const string Wording = "crm_resource";
 
     /// <summary><c>resource cleanup [ID] [node=N] [operation=O [interval=I]]</c>.</summary>
-    public static int Cleanup(PcsSession session, IReadOnlyList<string> args) =>
-        Forget(session, args, isRefresh: false);
+    public static RequestHandler Cleanup => Forgetting(isRefresh: false);
 
     /// <summary><c>resource refresh [ID] [node=N]</c>.</summary>
-    public static int Refresh(PcsSession session, IReadOnlyList<string> args) => Forget(session, args, isRefresh: true);
+    public static RequestHandler Refresh => Forgetting(isRefresh: true);
+
+    /// <summary><c>resource restart ID [NODE]</c>.</summary>
+    public static RequestHandler Restart =>
+        RequestHandler.Of<RestartStep>(ReadRestart, RehearseRestart, RunRestart) with { NeedsLiveCib = true };
 
     /// <summary><c>resource failcount [show [ID] [node=N] [operation=O [interval=I]]] [--full]</c>.</summary>
     public static int FailCount(PcsSession session, IReadOnlyList<string> args)
@@ -31,19 +35,6 @@ internal static class ResourceUpkeep
         if (counts.Count == 0) session.Out.WriteLine(NoFailCountsText(filter));
         else session.Out.Write(FailCountsText(counts, session.Options.Has("full")));
         return 0;
-    }
-
-    /// <summary><c>resource restart ID [NODE]</c>.</summary>
-    public static int Restart(PcsSession session, IReadOnlyList<string> args)
-    {
-        session.RequireLive();
-        var timeout = LimitWords.Wait(session.Options["wait"]);
-        return args switch
-        {
-            [var id] => RestartEverywhere(session, id),
-            [var id, var node] => RestartOnNode(session, id, node, timeout),
-            _ => throw new UsageFailure(),
-        };
     }
 
     /// <summary>
@@ -65,17 +56,40 @@ internal static class ResourceUpkeep
         });
     }
 
-    private static int RestartOnNode(PcsSession session, string name, string node, TimeSpan timeout)
+    private static RestartStep ReadRestart(PcsSession session, IReadOnlyList<string> args)
     {
+        var wait = LimitWords.Wait(session.Options["wait"]);
+        if (args.Count is not (1 or 2)) throw new UsageFailure();
+        var outermost = CibTree.Outermost(session.Resource(args[0]));
+        if (args is not [var name, var node]) return new RestartStep(args[0], Node: null, wait);
+
         // A clone or a bundle takes the place of what it contains. A member of a plain group restarts by itself.
-        var outermost = CibTree.Outermost(session.Resource(name));
-        var id = outermost.Name == "group" ? name : outermost.Id();
+        return new RestartStep(outermost.Name == "group" ? name : outermost.Id(), node, wait);
+    }
+
+    private static void RehearseRestart(PcsSession session, RestartStep request)
+    {
+        try
+        {
+            if (request.Node is null) CheckRestartEverywhere(session, request.Resource);
+            else ResourceRestart.RequireRunning(ResourceSelection.Open(session.Context, request.Resource, request.Node));
+        }
+        catch (CommandFailure failure)
+        {
+            // The run does not pass on the exit codes of crm_resource either.
+            throw new CommandFailure(failure.Reports);
+        }
+    }
+
+    private static int RunRestart(PcsSession session, RestartStep request)
+    {
+        if (request.Node is null) return RestartEverywhere(session, request.Resource, request.Wait);
         var exitCode = NativeOutput.Run(session.Context, Wording, output =>
-            ResourceRestart.Run(ResourceSelection.Open(output.Context, id, node), timeout));
+            ResourceRestart.Run(ResourceSelection.Open(output.Context, request.Resource, request.Node), request.Wait));
         return exitCode == NativeExit.Ok ? 0 : 1;
     }
 
-    private static int RestartEverywhere(PcsSession session, string id)
+    private static void CheckRestartEverywhere(PcsSession session, string id)
     {
         if (session.ActiveNodes(session.Resource(id)).Count == 0)
         {
@@ -85,9 +99,14 @@ internal static class ResourceUpkeep
         }
 
         CheckFencingWithout(session, id);
+    }
+
+    private static int RestartEverywhere(PcsSession session, string id, TimeSpan wait)
+    {
+        CheckRestartEverywhere(session, id);
         var restart = new ResourceRestart(session.Context, [id])
         {
-            Wait = () => ClusterWait.UntilIdle(session, session.Options["wait"]),
+            Wait = () => ClusterWait.UntilIdle(session, wait),
         };
         var outcome = restart.Run();
         if (outcome == RestartOutcome.NotStopped)
@@ -113,9 +132,17 @@ internal static class ResourceUpkeep
         FencingGuard.CheckChange(session, session.Cib, stopped);
     }
 
-    private static int Forget(PcsSession session, IReadOnlyList<string> args, bool isRefresh)
+    private static RequestHandler Forgetting(bool isRefresh)
     {
-        session.RequireLive();
+        var handler = RequestHandler.Of(
+            (session, args) => ReadCleanup(session, args, isRefresh),
+            (session, request) => ManagerRehearsal.Check(session.Context, request),
+            Forget);
+        return handler with { NeedsLiveCib = true };
+    }
+
+    private static CleanupStep ReadCleanup(PcsSession session, IReadOnlyList<string> args, bool isRefresh)
+    {
         var filter = Filter.Read(args);
         PcsArguments.CheckNames(filter.Options.Keys, isRefresh ? ["node"] : ["node", "operation", "interval"], "");
         if (filter is { Interval: not null, Operation: null })
@@ -139,7 +166,13 @@ internal static class ResourceUpkeep
             IntervalMs = filter.IntervalMs,
             IsRefresh = isRefresh,
         };
-        var cleaned = ResourceCleanup.RunExactly(session.Context, scope);
+        return new CleanupStep(scope, session.Options["wait"] is { } limit ? LimitWords.Wait(limit) : null);
+    }
+
+    private static int Forget(PcsSession session, CleanupStep request)
+    {
+        var id = request.Scope.Resource;
+        var cleaned = ResourceCleanup.RunExactly(session.Context, request.Scope);
         foreach (var item in cleaned)
         {
             session.Emit(Report.Info("resource-cleaned-up", $"Cleaned up {item.Resource:id} on {item.Node:node}"));
@@ -152,7 +185,7 @@ internal static class ResourceUpkeep
                 : Report.Info("nothing-to-clean-up", $"There was nothing to clean up for {id:id}"));
         }
 
-        if (session.Options.Has("wait")) ClusterWait.UntilIdle(session, session.Options["wait"]);
+        if (request.Wait is { } wait) ClusterWait.UntilIdle(session, wait);
         return 0;
     }
 

@@ -34,7 +34,7 @@ internal static class BoothCommands
 
     /// <summary><c>booth restart</c>.</summary>
     public static int Restart(PcsSession session, IReadOnlyList<string> args) =>
-        ResourceUpkeep.Restart(session, [Parts(session)[^1].Id()]);
+        ResourceUpkeep.Restart.ReadAndRun(session, [Parts(session)[^1].Id()]);
 
     /// <summary><c>booth ticket standby</c>.</summary>
     public static int Standby(PcsSession session, IReadOnlyList<string> args)

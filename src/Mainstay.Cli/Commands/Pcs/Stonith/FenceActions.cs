@@ -2,6 +2,7 @@ using System.Text;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Client;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Local;
 
@@ -11,40 +12,10 @@ namespace Mainstay.Cli.Commands.Pcs.Stonith;
 internal static class FenceActions
 {
     /// <summary><c>stonith fence NODE [--off]</c>.</summary>
-    public static int Fence(PcsSession session, IReadOnlyList<string> args)
-    {
-        session.RequireLive();
-        if (args is not [var node])
-        {
-            throw new UsageFailure();
-        }
-
-        var action = session.Options.Has("off") ? "off" : "reboot";
-        var request = new FenceRequest { Action = action, Client = session.Context.InvokedName };
-        NodeFencing.Fence(session.Context, node, request);
-        session.Emit(Report.Info("fence-command-done", $"Node: {node:node} fenced"));
-        return 0;
-    }
+    public static RequestHandler Fence => RequestHandler.Of<FenceNodeStep>(ReadFence, Rehearse, Run) with { NeedsLiveCib = true };
 
     /// <summary><c>stonith confirm NODE [--yes]</c>: a person vouches that the node is down.</summary>
-    public static int Confirm(PcsSession session, IReadOnlyList<string> args)
-    {
-        session.RequireLive();
-        if (args is not [var node])
-        {
-            throw new UsageFailure();
-        }
-
-        Confirmation.Require(
-            session,
-            Message.Of(
-                "fence-confirmation",
-                $"If node '{node:node}' is not powered off or it does have access to shared resources, data "
-                + $"corruption and/or cluster failure may occur"));
-        NodeFencing.ConfirmOff(session.Context, node, session.Context.InvokedName);
-        session.Emit(Report.Info("fence-confirmed", $"Node: {node:node} confirmed fenced"));
-        return 0;
-    }
+    public static RequestHandler Confirm => RequestHandler.Of<ConfirmOffStep>(ReadConfirm, Rehearse, Run) with { NeedsLiveCib = true };
 
     /// <summary><c>stonith history cleanup [NODE]</c>.</summary>
     public static int CleanUpHistory(PcsSession session, IReadOnlyList<string> args)
@@ -92,6 +63,40 @@ internal static class FenceActions
         }
 
         session.Out.Write(text.Append($"{events.Count} event{(events.Count == 1 ? "" : "s")} found\n").ToString());
+        return 0;
+    }
+
+    private static FenceNodeStep ReadFence(PcsSession session, IReadOnlyList<string> args) =>
+        args is [var node] ? new FenceNodeStep(node, StaysOff: session.Options.Has("off")) : throw new UsageFailure();
+
+    private static void Rehearse(PcsSession session, FenceNodeStep fencing) => ManagerRehearsal.Check(session.Context, fencing);
+
+    private static int Run(PcsSession session, FenceNodeStep fencing)
+    {
+        var request = new FenceRequest { Action = fencing.StaysOff ? "off" : "reboot", Client = session.Context.InvokedName };
+        NodeFencing.Fence(session.Context, fencing.Node, request);
+        session.Emit(Report.Info("fence-command-done", $"Node: {fencing.Node:node} fenced"));
+        return 0;
+    }
+
+    private static ConfirmOffStep ReadConfirm(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var node]) throw new UsageFailure();
+        Confirmation.Require(
+            session,
+            Message.Of(
+                "fence-confirmation",
+                $"If node '{node:node}' is not powered off or it does have access to shared resources, data "
+                + $"corruption and/or cluster failure may occur"));
+        return new ConfirmOffStep(node);
+    }
+
+    private static void Rehearse(PcsSession session, ConfirmOffStep confirmation) => ManagerRehearsal.Check(session.Context, confirmation);
+
+    private static int Run(PcsSession session, ConfirmOffStep confirmation)
+    {
+        NodeFencing.ConfirmOff(session.Context, confirmation.Node, session.Context.InvokedName);
+        session.Emit(Report.Info("fence-confirmed", $"Node: {confirmation.Node:node} confirmed fenced"));
         return 0;
     }
 }

@@ -1,9 +1,10 @@
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Definitions;
 
-namespace Mainstay.Operations.Changes;
+namespace Mainstay.Cli.Api;
 
 /// <summary>The line <c>cluster NAME NODE...</c> of a file for <c>mainstay apply</c>.</summary>
-public static class SetupLine
+internal static class SetupLine
 {
     /// <summary>The line's first word.</summary>
     public const string Word = "cluster";
