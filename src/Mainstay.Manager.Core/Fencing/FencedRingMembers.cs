@@ -20,14 +20,14 @@ internal sealed class FencedRingMembers
         else _begun[operation.Id] = operation.Target;
     }
 
-    public void End(FencingEntry entry)
+    public void End(FenceFinished finished)
     {
-        var isConfirmation = entry.Delegate == FencingEventText.HumanDelegate;
-        var counts = _begun.Remove(entry.Id) || isConfirmation;
+        var entry = finished.Entry;
+        var counts = _begun.Remove(entry.Id) || finished.IsConfirmation;
         if (!counts || entry.State != "success") return;
 
         // A confirmation ends the operations that are under way without a result of their own.
-        if (isConfirmation) Forget(entry.Target);
+        if (finished.IsConfirmation) Forget(entry.Target);
         _fenced.Add(entry.Target);
     }
 

@@ -188,7 +188,7 @@ public sealed partial class ManagerCore
     private void OnFenceFinished(FenceFinished finished, CoreOutbox outbox)
     {
         var entry = finished.Entry;
-        _fencedMembers.End(entry);
+        _fencedMembers.End(finished);
 
         // About an earlier life of the node: the state has taken no notice either.
         var isDown = entry.State == "success" && entry.Action != "on";

@@ -48,6 +48,9 @@ internal sealed record FenceFinished(FencingEntry Entry, string Incarnation) : E
 {
     /// <summary>The device has cut the node off from its storage and left it running.</summary>
     public bool IsFabric { get; init; }
+
+    /// <summary>An administrator has confirmed that the node is down.</summary>
+    public bool IsConfirmation { get; init; }
 }
 
 /// <summary>The CIB shows a new value of an attribute; null: none any more.</summary>

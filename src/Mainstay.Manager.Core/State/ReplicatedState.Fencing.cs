@@ -296,7 +296,8 @@ internal sealed partial class ReplicatedState
         Data.FencingTroubles.Remove(FencingBackOff.Key(name, "off"));
         Trigger();
         MarkFenced(name, command.Seconds, effects);
-        Remember(new FenceFinished(entry, target?.Incarnation ?? ""), FencingEventText.Confirmed(entry), effects);
+        var finished = new FenceFinished(entry, target?.Incarnation ?? "") { IsConfirmation = true };
+        Remember(finished, FencingEventText.Confirmed(entry), effects);
         Answer(command.Request, new FencingEnded(entry), effects);
     }
 
