@@ -74,7 +74,7 @@ internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identi
             {
                 ["status", ..] => ArbiterText.Status(_core, address, clientsMax, isVerbose),
                 ["list", ..] => ArbiterText.List(_core, cluster, isVerbose),
-                [ArbiterLink.ClustersRequest] => string.Concat(_core.Clusters.Select(served => Uri.EscapeDataString(served.Name) + "\n")),
+                [ArbiterLink.ClustersRequest] => string.Concat(_core.ClusterNames.Select(name => Uri.EscapeDataString(name) + "\n")),
                 _ => null,
             };
         }

@@ -57,7 +57,8 @@ public static class AgentRelay
                 "relay-options-refused", "the node agent does not run the command with these options: run it as root");
         }
 
-        return HostShell.ReadResult(answer.At("data"));
+        var result = answer.At("data");
+        return new HostProgram((int)result.NumberAt("code"), result.TextAt("stdout") ?? "", result.TextAt("stderr") ?? "");
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Routines;

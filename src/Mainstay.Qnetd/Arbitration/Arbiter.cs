@@ -32,6 +32,9 @@ public sealed class Arbiter(ArbiterOptions options)
 
     internal IEnumerable<ArbitratedCluster> Clusters => _clusters.Values.Where(cluster => cluster.Clients.Count > 0);
 
+    /// <summary>The names of the clusters that have a connected node.</summary>
+    public IEnumerable<string> ClusterNames => Clusters.Select(cluster => cluster.Name);
+
     /// <summary>Before the first connection: what was last stored for a cluster.</summary>
     public void Restore(long now, ArbiterOutput.Remember stored) => ClusterOf(stored.Cluster).Restore(now, stored.Votes);
 

@@ -1,4 +1,3 @@
-using Mainstay.Manager.Core;
 using Mainstay.Manager.Watchdog;
 using Mainstay.Platform.Watchdog;
 

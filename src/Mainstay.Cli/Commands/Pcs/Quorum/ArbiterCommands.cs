@@ -1,4 +1,5 @@
 using Mainstay.Hosts;
+using Mainstay.Operations.Quorum;
 
 namespace Mainstay.Cli.Commands.Pcs.Quorum;
 
