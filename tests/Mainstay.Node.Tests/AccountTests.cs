@@ -77,13 +77,13 @@ public sealed class AccountTests : IAsyncLifetime
         HostFile.Write(_node.Paths.CorosyncConf, "totem {\ncluster_name: c\n}\n");
         var old = Credentials.AddToken(new TokenRequest("old", "viewer"), "hacluster", ApiScopes.All).Secret!;
         var other = new Credentials(_node.Paths with { StateDir = $"{_folder}/b", RunDir = $"{_folder}/b" }, _clock);
-        other.Book.Exchange(Credentials.Book.Exchange(null));
+        other.Book.Exchange(Credentials.Book.Exchange(new()));
         other.RemoveToken("old");
 
         // No new content can be written while a folder has the temporary name.
         var obstacle = Directory.CreateDirectory(_node.Paths.AccessBook + ".tmp");
         var session = await SignInAsync("hacluster");
-        Credentials.Book.Exchange(other.Book.Exchange(null));
+        Credentials.Book.Exchange(other.Book.Exchange(new()));
         Assert.True(await IsKnownAsync(session));
         Assert.False(await IsKnownAsync(old));
         Assert.Throws<HostException>(() =>

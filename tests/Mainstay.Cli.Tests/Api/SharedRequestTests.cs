@@ -44,7 +44,7 @@ public sealed class SharedRequestTests : IDisposable
     [InlineData("stonith cleanup", "power bogus=1|nope")]
     [InlineData("stonith refresh", "power operation=start|nope")]
     [InlineData("resource restart", "a n1||nope|a n9|a n2 n3")]
-    [InlineData("resource move", "g n9||nope|g n1 lifetime=PT1H")]
+    [InlineData("resource move", "g n9||nope|g n1 n2")]
     [InlineData("stonith fence", "n1 n2|")]
     [InlineData("stonith confirm", "n1 n2||n3")]
     [InlineData("cluster start", "n3|n9")]
