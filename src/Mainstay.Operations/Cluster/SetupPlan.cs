@@ -41,8 +41,8 @@ public sealed class SetupPlan
     /// </summary>
     public bool UsesWatchdog { get; set; }
 
-    /// <summary>The goal from which the timers are derived, in milliseconds; null for the default timers.</summary>
-    public long? FailoverGoalMs { get; set; }
+    /// <summary>The goal from which the timers are derived; null for the default timers.</summary>
+    public SetupGoal? Goal { get; set; }
 
     /// <summary>Whether the plan protects the ring's packets, which takes a key.</summary>
     public bool NeedsKey => IsKnet && Groups["crypto"].GetValueOrDefault("hash") != "none";
@@ -66,7 +66,7 @@ public sealed class SetupPlan
         var problems = new List<Report>();
         CheckOptions(problems);
         CheckNodes(problems);
-        if (FailoverGoalMs is not null) CheckGoal(problems);
+        if (Goal is not null) CheckGoal(problems);
         return problems;
     }
 
@@ -100,9 +100,10 @@ public sealed class SetupPlan
         }
 
         if (UsesWatchdog && quorum["two_node"] != "1") conf.Add("mainstay").Set("watchdog", "yes");
-        if (FailoverGoalMs is { } goalMs)
+        if (Goal is { } goal)
         {
-            Failover.FailoverGoal.ForNewCluster(goalMs, Nodes.Count, isTwoNode: quorum["two_node"] == "1").WriteTo(conf, goalMs);
+            var timers = goal.DeriveTimers(Nodes.Count, quorum["two_node"] == "1");
+            timers.WriteTo(conf, goal.GoalMs);
         }
 
         var logging = conf.Add("logging");
@@ -154,7 +155,7 @@ public sealed class SetupPlan
 
     private void CheckGoal(List<Report> problems)
     {
-        var derived = Failover.FailoverTimers.RingKeys.Where(Groups["totem"].ContainsKey).ToList();
+        var derived = FailoverTimers.RingKeys.Where(Groups["totem"].ContainsKey).ToList();
         if (derived.Count > 0)
         {
             problems.Add(Report.Error(

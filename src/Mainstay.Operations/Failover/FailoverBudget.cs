@@ -1,6 +1,7 @@
 using System.Globalization;
 using Mainstay.Api;
 using Mainstay.Manager.Core;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Operations.Failover;
 

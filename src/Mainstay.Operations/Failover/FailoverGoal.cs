@@ -1,5 +1,6 @@
 using System.Globalization;
 using Mainstay.Api;
+using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Rules;
@@ -35,6 +36,9 @@ public sealed class FailoverGoal(OperationContext context, HostSession session)
             $"'{text:value}' is not a valid failover goal: give a time of at most {LongestMs / 1000:limit} s, such as 2s or 800ms",
             ReportCategory.ValueInvalid);
     }
+
+    /// <summary>The goal as a plan for a new cluster takes it.</summary>
+    public static SetupGoal ForSetup(long goalMs) => new(goalMs, (nodes, isTwoNode) => ForNewCluster(goalMs, nodes, isTwoNode));
 
     /// <summary>The timers for a cluster that is being set up. Nothing is measured yet, so half of the time is kept for fencing.</summary>
     /// <exception cref="CommandFailure">No cluster of this size can meet the goal.</exception>

@@ -2,6 +2,7 @@ using Mainstay.Agents.Fencing;
 using Mainstay.Client;
 using Mainstay.Manager.Core;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Ring;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Operations.Failover;

@@ -2,6 +2,7 @@ using Mainstay.Agents.Fencing;
 using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Operations.Failover;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Tests.Health;
 

@@ -40,7 +40,7 @@ internal static class SetupSyntax
         }
 
         plan.Links.AddRange(groups.Where(group => group.Keyword == "link").Select(group => PcsArguments.Pairs(group.Words)));
-        if (session.Options["failover-goal"] is { } goal) plan.FailoverGoalMs = FailoverGoal.Parse(goal);
+        if (session.Options["failover-goal"] is { } goal) plan.Goal = FailoverGoal.ForSetup(FailoverGoal.Parse(goal));
         problems.AddRange(plan.Check());
         return problems.Count > 0 ? throw new CommandFailure(problems) : plan;
     }

@@ -1,7 +1,7 @@
 using Mainstay.Manager.Core;
 using Mainstay.Totem;
 
-namespace Mainstay.Operations.Failover;
+namespace Mainstay.Operations.Ring;
 
 /// <summary>The settings that decide how long a failover takes. All times are milliseconds.</summary>
 public sealed record FailoverTimers
