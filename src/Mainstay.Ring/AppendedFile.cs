@@ -5,8 +5,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Mainstay.Ring;
 
 /// <summary>
-/// A file that lines are appended to, wherever its end is by then: others may write to it too, and <c>logrotate</c> with
-/// <c>copytruncate</c> cuts it while it is open. The runtime's own streams remember a position instead.
+/// Appends lines at the current end of a file. Other processes may write to it too, and <c>logrotate</c> with
+/// <c>copytruncate</c> truncates it while it is open. The runtime's streams would write at a remembered position.
 /// </summary>
 internal sealed partial class AppendedFile : IDisposable
 {
@@ -16,7 +16,7 @@ internal sealed partial class AppendedFile : IDisposable
     private const int Append = 0x400;
     private const int CloseOnExec = 0x80000;
 
-    // Less what the umask takes away.
+    // Mode 0666, reduced by the umask.
     private const int ModeOfNew = 0x1b6;
 
     private readonly SafeFileHandle _file;
@@ -31,17 +31,17 @@ internal sealed partial class AppendedFile : IDisposable
     }
 
     /// <summary>Appends a line, in one piece.</summary>
-    /// <exception cref="IOException">It is not written, or not all of it; the message says why.</exception>
+    /// <exception cref="IOException">The line was not written completely. The message gives the reason.</exception>
     public void WriteLine(string line)
     {
         try
         {
-            // Where a file is open for appending Linux heeds no position.
+            // Linux ignores the offset if the file is open for appending.
             RandomAccess.Write(_file, Encoding.UTF8.GetBytes(line + "\n"), 0);
         }
         catch (Exception problem) when (problem is UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
-            // The last is how a limit on the size of files (EFBIG) arrives.
+            // The runtime reports a file size limit (EFBIG) as ArgumentOutOfRangeException.
             throw new IOException(problem.Message, problem);
         }
     }

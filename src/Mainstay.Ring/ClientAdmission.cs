@@ -4,21 +4,23 @@ using Mainstay.Totem;
 namespace Mainstay.Ring;
 
 /// <summary>
-/// How many clients there is room for, and what is said of those who are turned away: whoever may open the socket must be able neither to
-/// use up the process's descriptors (the runtime ends a process that has none left), nor to fill the log, nor to keep the loop busy.
+/// Limits the number of clients and the warnings about rejected clients. A local user must not be able to fill the log,
+/// keep the loop busy or exhaust the descriptors. The runtime ends a process that has no descriptors left.
 /// </summary>
 internal sealed class ClientAdmission
 {
-    /// <summary>Clients at most, where the limit of open files is no obstacle.</summary>
+    /// <summary>The maximum number of clients, if the limit of open files allows it.</summary>
     public const int PlacesMax = 256;
 
-    /// <summary>Clients that have a place whatever the limit: tools and the manager.</summary>
+    /// <summary>The number of clients allowed under any limit, so that tools and the manager can connect.</summary>
     public const int PlacesMin = 8;
 
     /// <summary>Descriptors that are not for clients: the ring's sockets, files, and those of the runtime (about seventy).</summary>
     public const int Reserved = 160;
 
-    /// <summary>Time that a client has to say hello: then its place is another's, whether anybody waits or not.</summary>
+    /// <summary>
+    /// The handshake timeout. A client that exceeds it is disconnected, even if no other client waits.
+    /// </summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
@@ -45,17 +47,19 @@ internal sealed class ClientAdmission
     /// <summary>Clients that may be connected at once.</summary>
     public int Places { get; }
 
-    /// <summary>Whether clients are taken now.</summary>
+    /// <summary>Whether new clients are accepted now.</summary>
     public bool IsOpen(Instant now) => now >= _closedUntil;
 
-    /// <summary>The system has no room for a client: it is not asked again at once, or the loop would do nothing else.</summary>
+    /// <summary>
+    /// Pauses accepting after the system has run out of resources. Retrying at once would make the loop spin.
+    /// </summary>
     public void Close(Instant now, string reason)
     {
         _closedUntil = now + Pause;
         TurnAway(now, $"a client waits: {reason}");
     }
 
-    /// <summary>Says it of the first, and of others once a minute at most.</summary>
+    /// <summary>Logs the first rejection, and later rejections at most once a minute.</summary>
     public void TurnAway(Instant now, string text)
     {
         if (now < _silentUntil)

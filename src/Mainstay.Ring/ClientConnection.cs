@@ -4,19 +4,21 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring;
 
-/// <summary>One local client: its descriptor, its unread requests and its unsent events. Bounded on both sides.</summary>
+/// <summary>A local client with its descriptor, unread requests and unsent events. Both buffers are bounded.</summary>
 internal sealed unsafe class ClientConnection : IDisposable
 {
     /// <summary>Unsent bytes beyond which a client is dropped: it does not read its events.</summary>
     public const int UnsentSizeMax = 64 * 1024 * 1024;
 
     /// <summary>
-    /// Unsent bytes beyond which a client's requests wait until it has read: who sends faster than it reads what comes of it
-    /// would be dropped.
+    /// The number of unsent bytes above which a client's requests wait. Without this, a client that sends requests
+    /// faster than it reads the results would be dropped.
     /// </summary>
     public const int UnsentSizeBusy = 4 * 1024 * 1024;
 
-    /// <summary>A message of this size is handed to the kernel from where it lies, rather than copied to be sent with others.</summary>
+    /// <summary>
+    /// A message of at least this size is passed directly to the kernel instead of being copied into a batch.
+    /// </summary>
     private const int LargeMessageMin = 32 * 1024;
 
     private const int InputSizeMax = 256 * 1024;
@@ -48,19 +50,19 @@ internal sealed unsafe class ClientConnection : IDisposable
 
     public uint UserId { get; }
 
-    /// <summary>Whether it said hello.</summary>
+    /// <summary>Whether the client has completed the handshake.</summary>
     public bool IsGreeted { get; set; }
 
-    /// <summary>When it must have said hello.</summary>
+    /// <summary>The deadline for the handshake.</summary>
     public Instant GreetsUntil { get; }
 
-    /// <summary>A request that cannot be taken now stays first in the input; nothing more is read meanwhile.</summary>
+    /// <summary>Whether the oldest request cannot be served yet. No more input is read meanwhile.</summary>
     public bool IsStalled { get; set; }
 
-    /// <summary>Whether it is stalled because it was behind when its turn came.</summary>
+    /// <summary>Whether the client is stalled because it had too much unread output at its last turn.</summary>
     public bool IsHeldBack { get; private set; }
 
-    /// <summary>Whether it has more unread than those have who may ask for more.</summary>
+    /// <summary>Whether the client has too much unread output for more requests to be served.</summary>
     public bool IsBehind => _unsent.Count > UnsentSizeBusy;
 
     /// <summary>Whether the client was told that it is stalled.</summary>
@@ -69,7 +71,7 @@ internal sealed unsafe class ClientConnection : IDisposable
     /// <summary>How often it was stalled.</summary>
     public ulong Stalls { get; set; }
 
-    /// <summary>Requests worked off.</summary>
+    /// <summary>The number of requests served.</summary>
     public ulong Requests { get; private set; }
 
     /// <summary>Answers to requests.</summary>
@@ -91,7 +93,8 @@ internal sealed unsafe class ClientConnection : IDisposable
     public string ProcessName => _processName ??= ClientStatistics.NameOf(ProcessId);
 
     /// <summary>
-    /// One connection serves for all services here. It counts for cpg if it is in a group, and else for cmap.
+    /// The client's statistics. One connection carries all services, so it counts as cpg if it has joined a group, and
+    /// otherwise as cmap.
     /// </summary>
     public ClientStatistics Statistics => new(IsInGroup ? 2 : 0, ProcessId, $"{Number}")
     {
@@ -120,7 +123,7 @@ internal sealed unsafe class ClientConnection : IDisposable
 
     public bool WantsToRead => !IsStalled && CloseReason is null;
 
-    /// <summary>Reads what is there; false when the other side is gone.</summary>
+    /// <summary>Reads the available input. Returns false if the client has disconnected.</summary>
     public bool Receive()
     {
         if (_inputUsed > 0)
@@ -136,7 +139,7 @@ internal sealed unsafe class ClientConnection : IDisposable
         }
         else if (_isInputShort && _input.Length < InputSizeMax)
         {
-            // A busy client: fewer calls with more in each.
+            // A busy client gets a larger buffer, which saves system calls.
             Array.Resize(ref _input, _input.Length * 4);
         }
 
@@ -178,7 +181,9 @@ internal sealed unsafe class ClientConnection : IDisposable
         return true;
     }
 
-    /// <summary>Stalls the client if it is behind, and no longer if it was for this reason; whether it is.</summary>
+    /// <summary>
+    /// Stalls a client that is behind, and releases it once it has caught up. Returns whether it is held back.
+    /// </summary>
     public bool HoldBackIfBehind()
     {
         if (IsBehind) IsStalled = true;
@@ -186,20 +191,23 @@ internal sealed unsafe class ClientConnection : IDisposable
         return IsHeldBack = IsBehind;
     }
 
-    /// <summary>The request peeked at is done.</summary>
+    /// <summary>Removes the oldest request from the input.</summary>
     public void Consume()
     {
         Requests++;
         _inputUsed += (int)BinaryPrimitives.ReadUInt32LittleEndian(_input.AsSpan(_inputUsed)) + RingProtocol.SizeFieldSize;
     }
 
-    /// <summary>Appends bytes to send; the client is marked for closing where it has too much unread.</summary>
+    /// <summary>Queues bytes to send. Marks the client for closing if it has too much unread output.</summary>
     public void Send(ReadOnlySpan<byte> bytes)
     {
         if (HasRoomFor(bytes.Length)) _unsent.Append(bytes);
     }
 
-    /// <summary>Sends the event of a message: a large one at once as far as the kernel takes it, the others with the next flush.</summary>
+    /// <summary>
+    /// Sends a message event. A large message is sent at once, as far as the kernel accepts it. Other messages wait for
+    /// the next flush.
+    /// </summary>
     public void SendMessage(uint node, uint process, ReadOnlySpan<byte> payload)
     {
         if (!HasRoomFor(MessageHeaderSize + payload.Length)) return;
@@ -221,7 +229,7 @@ internal sealed unsafe class ClientConnection : IDisposable
         _unsent.Append(payload);
     }
 
-    /// <summary>Sends what the kernel takes; false when the other side is gone.</summary>
+    /// <summary>Sends as much as the kernel accepts. Returns false if the client has disconnected.</summary>
     public bool Flush()
     {
         while (WantsToSend)
@@ -265,7 +273,7 @@ internal sealed unsafe class ClientConnection : IDisposable
             var header = new MessageHeader { Vectors = vectors, VectorCount = 2 };
             var sent = Native.SendMessage(Descriptor, &header, Native.MessageDontWait | Native.MessageNoSignal);
 
-            // Whether the other side is gone the next flush tells.
+            // If the client has disconnected, the next flush detects it.
             return (int)Math.Max(0, sent);
         }
     }

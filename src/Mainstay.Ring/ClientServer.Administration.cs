@@ -12,16 +12,16 @@ internal sealed unsafe partial class ClientServer
     private const byte ConfigurationMap = 0;
     private const byte StatisticsMap = 1;
 
-    // The reference's tool takes no more; the sum of the votes of a ring has room in 32 bits for less.
+    // Corosync's tool accepts no higher value. The sum of a ring's votes also has to fit into 32 bits.
     private const uint VotesMax = int.MaxValue;
 
-    /// <summary>Replies to a request that waited: the reload is done, or refused.</summary>
+    /// <summary>Replies to a pending reload request after the reload was applied or refused.</summary>
     public void FinishRequest(int client, uint request, RingError error, string refusal)
     {
         if (Find(client) is { } found) Reply(found, request, error, refusal);
     }
 
-    /// <summary>Sends what trackers of a map wait for.</summary>
+    /// <summary>Sends pending change notifications to the clients that track a map.</summary>
     public void TellMapChanges(KeyMap map)
     {
         while (map.TryTakeNotification(out var change))
@@ -161,7 +161,8 @@ internal sealed unsafe partial class ClientServer
 
     private bool ServeVotes(Instant now, ClientConnection client, FrameKind kind, uint request, FrameReader reader)
     {
-        // What the ring must carry waits until it can; a poll is what a ring that forms may be waiting for.
+        // Requests that need the ring wait until it is ready. Device polls do not wait, because a forming ring may be
+        // waiting for one.
         if (kind is not (FrameKind.Votes or FrameKind.DevicePoll) && !_node.AcceptsRequests) return false;
         switch (kind)
         {
@@ -252,7 +253,7 @@ internal sealed unsafe partial class ClientServer
         _log.Notice($"a shutdown is requested by the process {client.ProcessId} ({client.ProcessName}): {kind}");
         if (_node.RequestShutdown(now, client.Number, kind, _outbox))
         {
-            // The decision, where there is one already, is in the outbox and told later.
+            // If the decision is already made, it is in the outbox and is sent to the client later.
             client.ShutdownRequest = request;
             return;
         }

@@ -6,7 +6,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring;
 
-/// <summary>What the daemon answers itself, without the ring node.</summary>
+/// <summary>The requests that the daemon answers itself, without the ring node.</summary>
 internal interface IDaemonRequests
 {
     /// <summary>The node's identity, for a new client.</summary>
@@ -30,7 +30,7 @@ internal interface IDaemonRequests
     /// <summary>A client asks all nodes to read their files again; it is answered when this node has.</summary>
     void RequestReload(Instant now, int client, uint request);
 
-    /// <summary>Opens the log files anew.</summary>
+    /// <summary>Reopens the log files.</summary>
     void ReopenLogs();
 }
 
@@ -42,7 +42,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
     private const int SendBufferSize = 1024 * 1024;
     private const int AcceptNonBlockingCloseOnExec = 0x80800;
 
-    // Anybody on this host may knock: those who are turned away must not keep the loop from the token.
+    // Any local user can connect, and rejecting clients must not delay the token.
     private const int AcceptsPerTurnMax = 16;
 
     private static readonly TimeSpan s_trimPeriod = TimeSpan.FromSeconds(10);
@@ -83,7 +83,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
         _listener.Blocking = false;
     }
 
-    /// <summary>Gets the changes of keys that are meant for other clients than these.</summary>
+    /// <summary>Receives the key changes for clients that are not connected to this server.</summary>
     public IMapTrackers? OtherTrackers { get; set; }
 
     /// <summary>The descriptor to wait on for new clients.</summary>
@@ -91,17 +91,17 @@ internal sealed unsafe partial class ClientServer : IDisposable
 
     public int Count => _clients.Count;
 
-    /// <summary>Clients closed because they did not read or sent rubbish.</summary>
+    /// <summary>The number of clients disconnected for not reading their events or for protocol errors.</summary>
     public long Dropped { get; private set; }
 
-    /// <summary>A complete request of some client may have its turn.</summary>
+    /// <summary>Whether a client may have a complete request that can be served now.</summary>
     public bool HasWork
     {
         get
         {
             foreach (var client in _clients)
             {
-                // It has read meanwhile; nothing else tells.
+                // The client has caught up, and no other event signals this.
                 if (client.IsHeldBack && !client.IsBehind) return true;
             }
 
@@ -109,20 +109,22 @@ internal sealed unsafe partial class ClientServer : IDisposable
         }
     }
 
-    /// <summary>Clients that are gone.</summary>
+    /// <summary>The number of connections that have ended.</summary>
     public long Closed { get; private set; }
 
     public IReadOnlyList<ClientConnection> Connections => _clients;
 
     public ClientConnection this[int index] => _clients[index];
 
-    /// <summary>When <see cref="Flush"/> has to look for clients that have not said hello; they may have, meanwhile.</summary>
+    /// <summary>
+    /// When <see cref="Flush"/> next checks for handshake timeouts. The handshakes may have completed by then.
+    /// </summary>
     public Instant NextDeadline { get; private set; } = Instant.Never;
 
-    /// <summary>Whether new clients are waited for.</summary>
+    /// <summary>Whether new clients are accepted now.</summary>
     public bool IsOpen(Instant now) => _admission.IsOpen(now);
 
-    /// <summary>Takes new clients, a bounded number of them: the others go on waiting.</summary>
+    /// <summary>Accepts a bounded number of new clients. The rest wait for the next turn.</summary>
     public void Accept(Instant now)
     {
         var credentials = stackalloc uint[3];
@@ -169,7 +171,9 @@ internal sealed unsafe partial class ClientServer : IDisposable
         if (!client.Receive()) client.CloseReason ??= string.Empty;
     }
 
-    /// <summary>Works off requests of all clients, a bounded number each; those that the ring cannot take yet wait.</summary>
+    /// <summary>
+    /// Serves a bounded number of requests per client. Requests that the ring cannot accept yet stay queued.
+    /// </summary>
     public void Serve(Instant now, Action carryOut)
     {
         _isCutShort = false;
@@ -183,7 +187,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
         TellMapChanges(_node.Map);
     }
 
-    /// <summary>Sends what waits; who is gone or to be closed is left to <see cref="Flush"/>.</summary>
+    /// <summary>Sends pending output. Closing connections is left to <see cref="Flush"/>.</summary>
     public void SendWaiting()
     {
         foreach (var client in _clients)
@@ -192,7 +196,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
         }
     }
 
-    /// <summary>Sends what waits and closes who is to be closed.</summary>
+    /// <summary>Sends pending output and closes the connections that are marked for closing.</summary>
     public void Flush(Instant now)
     {
         if (_nextTrim <= now)
@@ -290,11 +294,14 @@ internal sealed unsafe partial class ClientServer : IDisposable
         }
         catch (DirectoryNotFoundException)
         {
-            // Somebody removed the run directory: the end is as good as any.
+            // The run directory was removed, so there is nothing to clean up.
         }
     }
 
-    /// <summary>Closes who has said no hello in time, a broken program most likely: there are places for others only.</summary>
+    /// <summary>
+    /// Disconnects clients that have not completed the handshake in time. They are probably broken programs, and other
+    /// clients need their slots.
+    /// </summary>
     private void EndSilence(Instant now)
     {
         NextDeadline = Instant.Never;
@@ -322,7 +329,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
         client.CloseReason = string.Empty;
     }
 
-    /// <summary>Says why, as far as the other side's buffer takes it, and closes.</summary>
+    /// <summary>Sends the reason for a rejection without blocking, and closes the socket.</summary>
     private void TurnAway(int descriptor, RingError error, string reason)
     {
         var frame = _frame.Begin(FrameKind.Goodbye, 0).Text(reason).Byte((byte)error).Finish();
@@ -424,7 +431,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
         client.Send(_frame.Finish());
     }
 
-    /// <summary>Replies at once; false where the request must wait.</summary>
+    /// <summary>Replies at once. Returns false if the request must wait.</summary>
     private bool Answer(ClientConnection client, uint request, RequestResult result, string refusal)
     {
         switch (result)

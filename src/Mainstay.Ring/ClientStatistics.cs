@@ -3,7 +3,7 @@ using Mainstay.Ring.Core.Map;
 
 namespace Mainstay.Ring;
 
-/// <summary>What the statistics map says about one connection.</summary>
+/// <summary>The statistics map's values for one connection.</summary>
 /// <param name="Service">Corosync's number of the service.</param>
 /// <param name="ProcessId">The client's process.</param>
 /// <param name="Token">Tells the connections of one process apart.</param>

@@ -5,7 +5,9 @@ namespace Mainstay.Ring;
 /// <summary>What a reload may change (spec/corosync-conf.md sections 2, 3 and 7).</summary>
 internal static class ConfigurationChanges
 {
-    /// <summary>A change that refuses the new file as a whole, in words.</summary>
+    /// <summary>
+    /// Describes a change for which the whole new file must be refused. Returns null if there is none.
+    /// </summary>
     public static string? FindIllegal(RingConfiguration running, RingConfiguration loaded)
     {
         if (loaded.LocalNode.NodeId != running.LocalNode.NodeId)
@@ -28,8 +30,10 @@ internal static class ConfigurationChanges
         return null;
     }
 
-    /// <summary>The new configuration with the running ports of links that stay; each that was to change is told. What else cannot change
-    /// at run-time kept its value when the file was read.</summary>
+    /// <summary>
+    /// Returns the new configuration with the running ports of the remaining links, and logs each ignored change. Other
+    /// settings that are fixed at run time already kept their values when the file was read.
+    /// </summary>
     public static RingConfiguration KeepFixed(RingConfiguration running, RingConfiguration loaded, RingLog log)
     {
         var old = running.Totem;

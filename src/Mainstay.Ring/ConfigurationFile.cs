@@ -2,7 +2,7 @@ using Mainstay.Ring.Core.Configuration;
 
 namespace Mainstay.Ring;
 
-/// <summary>Reads the configuration file and what lies beside it.</summary>
+/// <summary>Reads the configuration file and the files in <c>uidgid.d</c> beside it.</summary>
 internal static class ConfigurationFile
 {
     private const int SizeMax = 16 * 1024 * 1024;
@@ -12,7 +12,7 @@ internal static class ConfigurationFile
 
     /// <summary>The validated configuration, or <see langword="null"/> with errors among the problems.</summary>
     /// <param name="arguments">Where the file is.</param>
-    /// <param name="running">The configuration that is in force: what cannot change at run-time keeps its value.</param>
+    /// <param name="running">The running configuration. Settings that are fixed at run time keep its values.</param>
     /// <param name="problems">All findings.</param>
     public static RingConfiguration? Load(
         RingArguments arguments, RingConfiguration? running, out IReadOnlyList<ConfigurationProblem> problems)
@@ -47,6 +47,6 @@ internal static class ConfigurationFile
         return RingConfiguration.Load(arguments.ConfigFile, content, environment, out problems);
     }
 
-    /// <summary>Neither hidden nor an editor's leftover.</summary>
+    /// <summary>Whether a file is neither hidden nor an editor's backup.</summary>
     private static bool IsListed(string path) => Path.GetFileName(path) is var name && name[0] != '.' && name[^1] != '~';
 }

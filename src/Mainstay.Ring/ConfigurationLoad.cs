@@ -2,16 +2,16 @@ using Mainstay.Ring.Core.Configuration;
 
 namespace Mainstay.Ring;
 
-/// <summary>The reading of the configuration by a thread of its own: names may take long to resolve.</summary>
+/// <summary>Loads the configuration on another thread, because name resolution can be slow.</summary>
 internal sealed class ConfigurationLoad(RingArguments arguments, RingConfiguration running)
 {
-    /// <summary>What was read; <see langword="null"/> where it is refused.</summary>
+    /// <summary>The loaded configuration, or <see langword="null"/> if it was refused.</summary>
     public RingConfiguration? Configuration { get; private set; }
 
-    /// <summary>What there is to say of it.</summary>
+    /// <summary>The errors and warnings found while loading.</summary>
     public IReadOnlyList<ConfigurationProblem> Problems { get; private set; } = [];
 
-    /// <summary>Reads it.</summary>
+    /// <summary>Loads the configuration.</summary>
     public void Run()
     {
         Configuration = ConfigurationFile.Load(arguments, running, out var problems);

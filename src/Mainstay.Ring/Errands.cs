@@ -3,8 +3,9 @@ using System.Collections.Concurrent;
 namespace Mainstay.Ring;
 
 /// <summary>
-/// A thread for what the loop must not wait for. It exists beforehand: whoever starts a thread spins until that runs, and a loop with
-/// real-time priority would keep it from running for a second, longer than the token may take.
+/// A background thread for work that must not block the loop. It is started in advance, because starting a thread spins
+/// until the new thread runs. A loop with real-time priority would starve the new thread for a second, which is longer
+/// than the token may take.
 /// </summary>
 internal sealed class Errands : IDisposable
 {
@@ -12,7 +13,7 @@ internal sealed class Errands : IDisposable
 
     public Errands() => new Thread(Work) { IsBackground = true, Name = "errands" }.Start();
 
-    /// <summary>Has it done, after what was asked for before.</summary>
+    /// <summary>Queues an action. Actions run in the order in which they were added.</summary>
     public void Add(Action errand) => _waiting.Add(errand);
 
     /// <summary>The thread ends when it has nothing more to do.</summary>

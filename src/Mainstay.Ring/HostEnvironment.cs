@@ -4,15 +4,15 @@ using Mainstay.Ring.Core.Configuration;
 
 namespace Mainstay.Ring;
 
-/// <summary>What the configuration needs to know of this host.</summary>
+/// <summary>The facts about this host that are needed to load the configuration.</summary>
 internal static class HostEnvironment
 {
-    /// <summary>Asks the system.</summary>
-    /// <param name="arguments">Which node of the list this one is, where they say it.</param>
+    /// <summary>Collects the facts from the operating system.</summary>
+    /// <param name="arguments">The command line, which may name the local node.</param>
     /// <param name="running">The configuration that is in force already.</param>
     public static ConfigurationEnvironment Gather(RingArguments arguments, RingConfiguration? running) => new()
     {
-        // All of it: the runtime's name of the machine ends at the first dot.
+        // The full host name is needed. The runtime's machine name ends at the first dot.
         HostName = NameResolution.OwnName(),
         LocalAddresses = InterfaceAddresses.List(),
         Resolve = NameResolution.Resolve,
@@ -35,7 +35,7 @@ internal static class HostEnvironment
         }
         catch (IOException)
         {
-            // The parser refuses the name, and says in which line it stands.
+            // The parser refuses the name and reports its line.
             return null;
         }
     }
@@ -44,7 +44,7 @@ internal static class HostEnvironment
     {
         try
         {
-            // One byte more than counts tells that there are more.
+            // Reading one byte beyond the limit reveals a file that is too long.
             return new KeyFile(RegularFile.ReadStart(path, KnetLimits.KeySizeMax + 1), null);
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)

@@ -4,12 +4,12 @@ using System.Runtime.InteropServices;
 namespace Mainstay.Ring;
 
 /// <summary>
-/// The addresses of this host's interfaces by getifaddrs(3). The runtime's own list reads half of /proc and /sys and the resolver's
-/// configuration with them, and fails where any of it is odd.
+/// Lists this host's addresses with getifaddrs(3). The runtime's API also reads much of /proc and /sys and the
+/// resolver's configuration, and fails if any of them has unexpected content.
 /// </summary>
 internal static unsafe partial class InterfaceAddresses
 {
-    /// <summary>All of them; none where the system does not tell.</summary>
+    /// <summary>Returns all addresses, or an empty list if the call fails.</summary>
     public static IReadOnlyList<IPAddress> List()
     {
         if (GetInterfaceAddresses(out var first) != 0) return [];

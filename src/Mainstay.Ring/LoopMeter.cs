@@ -2,17 +2,19 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring;
 
-/// <summary>How well the event loop keeps its time: the figures that tell whether the token is ever kept waiting here.</summary>
+/// <summary>Measures the event loop's latency, which shows whether this node delays the token.</summary>
 internal sealed class LoopMeter
 {
     private long _allocatedBefore;
     private bool _isMeasured;
     private Instant _turnEnded;
 
-    /// <summary>The longest time between two waits: nothing is read and sent meanwhile but what that turn does, microseconds.</summary>
+    /// <summary>
+    /// The longest turn of the loop, in microseconds. All other input and output waits during a turn.
+    /// </summary>
     public long LongestTurnMicroseconds { get; private set; }
 
-    /// <summary>The most that the kernel woke the loop too late, microseconds.</summary>
+    /// <summary>The longest delay between a deadline and the loop's wakeup, in microseconds.</summary>
     public long LatestWakeupMicroseconds { get; private set; }
 
     /// <summary>Bytes that the loop has allocated since its first turn.</summary>
@@ -21,7 +23,7 @@ internal sealed class LoopMeter
     /// <summary>Turns of the loop.</summary>
     public long Turns { get; private set; }
 
-    /// <summary>The loop woke up; returns how late after a deadline, or zero.</summary>
+    /// <summary>Records a wakeup. Returns how far it was past the deadline, or zero.</summary>
     public TimeSpan NoteWakeup(Instant deadline, Instant now)
     {
         if (deadline.IsNever || now <= deadline) return TimeSpan.Zero;

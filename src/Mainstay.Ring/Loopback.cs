@@ -6,7 +6,7 @@ internal sealed class Loopback
     private const int LengthMax = 8192;
     private const int FreeMax = 256;
 
-    // What fits an Ethernet frame, and the largest packet of knet.
+    // The small size holds an Ethernet frame, and the large size holds the largest knet packet.
     private const int SmallSize = 2048;
     private const int LargeSize = 65536;
 

@@ -84,7 +84,9 @@ internal static unsafe partial class Native
     public const int UdpSegment = 103;
     public const int UdpReceiveOffload = 104;
 
-    /// <summary>Sets "don't fragment" and does not heed what the kernel believes of the path: what knet searches itself.</summary>
+    /// <summary>
+    /// Sets "don't fragment" and ignores the kernel's path MTU, because knet discovers the MTU itself.
+    /// </summary>
     public const int PathMtuProbe = 3;
 
     public const int ErrorMessageSize = 90;
@@ -150,8 +152,9 @@ internal static unsafe partial class Native
     [LibraryImport(LibC, EntryPoint = "sched_get_priority_min")]
     public static partial int PriorityMin(int policy);
 
-    /// <summary>Lets hang-ups reach this process though its parent ignored them (<c>nohup</c>): the runtime would leave them
-    /// ignored.</summary>
+    /// <summary>
+    /// Enables SIGHUP even if the parent process ignored it (<c>nohup</c>). The runtime would leave it ignored.
+    /// </summary>
     public static void HeedHangUp()
     {
         const int HangUp = 1;

@@ -5,14 +5,17 @@ using Mainstay.Ring.Core.Configuration;
 
 namespace Mainstay.Ring;
 
-/// <summary>The node's options of a file, and what the protocol refuses in the words and with the place of all other findings.</summary>
+/// <summary>
+/// Creates the node's options from a configuration. Values that the protocol refuses are reported like other
+/// configuration problems, with file and line.
+/// </summary>
 internal static class OptionProblems
 {
     /// <summary>The options, or <see langword="null"/> with problems.</summary>
-    /// <param name="configuration">The file, sound as far as it can be read.</param>
+    /// <param name="configuration">The configuration, which has passed the parser's checks.</param>
     /// <param name="storedSequence">From the ring id file.</param>
     /// <param name="storedVotes">From the file of tracked votes.</param>
-    /// <param name="problems">What is refused.</param>
+    /// <param name="problems">The refused settings.</param>
     public static RingNodeOptions? TryCreate(
         RingConfiguration configuration, ulong storedSequence, uint storedVotes, out IReadOnlyList<ConfigurationProblem> problems)
     {

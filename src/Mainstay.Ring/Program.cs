@@ -44,7 +44,7 @@ static int Attempt(RingArguments arguments, out bool mayPass)
     var configuration = ConfigurationFile.Load(arguments, null, out var problems);
     Tell(problems);
 
-    // Other errors may follow from a name that is not known yet: they count once it is.
+    // An unresolved name can cause other errors, so they are final only once the name resolves.
     mayPass = problems.Any(p => p.MayPass);
     if (configuration is null) return problems.First(p => p.Severity == ProblemSeverity.Error).ExitStatus;
     if (OptionProblems.TryCreate(configuration, 0, 0, out var refused) is null)

@@ -1,15 +1,18 @@
 namespace Mainstay.Ring;
 
 /// <summary>
-/// Real-time priority, locked memory, and life where memory runs out: wanted, not required (section <c>system</c> of corosync.conf).
+/// Requests real-time priority, locked memory and protection from the OOM killer (section <c>system</c> of
+/// corosync.conf). The daemon also runs without them.
 /// </summary>
 internal static class RealTime
 {
-    /// <summary>Raises the calling thread; warns once about each thing that is not permitted.</summary>
+    /// <summary>Raises the calling thread's priority. Logs one warning for each privilege that is denied.</summary>
     /// <param name="wantsRoundRobin">Whether real-time priority is wanted (<c>system.sched_rr</c>).</param>
-    /// <param name="host">Who grants it.</param>
+    /// <param name="host">The system calls that request the privileges.</param>
     /// <param name="warn">Takes the warnings.</param>
-    /// <param name="moveToRootGroup"><c>system.move_to_root_cgroup</c>: yes, no, or auto for where the priority is refused.</param>
+    /// <param name="moveToRootGroup">
+    /// <c>system.move_to_root_cgroup</c>: yes, no, or auto to move only if the priority is refused.
+    /// </param>
     public static void Raise(bool wantsRoundRobin, HostPrivileges host, Action<string> warn, string moveToRootGroup = "no")
     {
         if (moveToRootGroup == "yes" && host.MoveToRootGroup() is { } unmoved) warn($"move_to_root_cgroup has no effect: {unmoved}");

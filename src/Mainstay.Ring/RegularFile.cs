@@ -4,8 +4,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Mainstay.Ring;
 
 /// <summary>
-/// Reads files whose names come from a configuration: regular ones only, of bounded size. A pipe would keep the reader until somebody
-/// writes, and merely to open a device may do something (a watchdog is armed by it).
+/// Reads files that a configuration names. Only regular files of bounded size are accepted. A pipe would block the
+/// reader, and merely opening a device can have an effect, such as arming a watchdog.
 /// </summary>
 internal static unsafe partial class RegularFile
 {
@@ -27,18 +27,18 @@ internal static unsafe partial class RegularFile
 
     /// <summary>Reads the first bytes of a file. Never waits for another process.</summary>
     /// <param name="path">Its path; symbolic links are followed.</param>
-    /// <param name="count">How many bytes; fewer where it is shorter.</param>
+    /// <param name="count">The maximum number of bytes to read.</param>
     /// <exception cref="IOException">It cannot be read, or is no regular file; the message says which.</exception>
     public static byte[] ReadStart(string path, int count)
     {
         Check(FileStatus.Of(path));
 
-        // What lies behind the name may have changed since: what was opened counts, and opening it could not block.
+        // The file may have been replaced since the check, so it is opened without blocking and checked again.
         using var file = Open(path);
         var status = FileStatus.Of(file);
         Check(status);
 
-        // The files of /proc tell no size.
+        // Files in /proc report no size.
         var content = new byte[(int)Math.Clamp(status.Size, Math.Min(SizeMin, (ulong)count), (ulong)count)];
         var size = 0;
         while (size < count)

@@ -3,9 +3,9 @@ using Mainstay.Totem;
 namespace Mainstay.Ring;
 
 /// <summary>
-/// Keeps a token that nobody needs until the next messages of a streaming client are read. The daemons have real-time
-/// priority, so a token that circles in the meantime takes the processors from that client. For the protocol, the rest
-/// is a delay of the network, and it lasts no longer than <see cref="Libraries.StreamPacing.Pause"/>.
+/// Holds an idle token until the next messages of a streaming client are read. The daemons have real-time priority, so
+/// a circulating token would take the processors from that client. To the protocol this looks like a network delay of
+/// at most <see cref="Libraries.StreamPacing.Pause"/>.
 /// </summary>
 internal sealed class RestingToken
 {
@@ -14,7 +14,7 @@ internal sealed class RestingToken
     private int _length;
     private NodeId _target;
 
-    /// <summary>When the token has to go on. It is never while no token rests.</summary>
+    /// <summary>When the token must be forwarded, or <c>Never</c> if no token is held.</summary>
     public Instant Until { get; private set; } = Instant.Never;
 
     /// <summary>Keeps the token if it is idle and a client streams. Otherwise the caller sends it.</summary>
@@ -30,7 +30,7 @@ internal sealed class RestingToken
         return true;
     }
 
-    /// <summary>Ends the rest. The bytes are valid until the next <see cref="TryKeep"/>.</summary>
+    /// <summary>Releases the held token. The bytes are valid until the next <see cref="TryKeep"/>.</summary>
     public bool TryTake(out NodeId target, out ReadOnlySpan<byte> token)
     {
         target = _target;

@@ -2,13 +2,13 @@ using Mainstay.Ring.Links;
 
 namespace Mainstay.Ring;
 
-/// <content>What the kernel says of this host's interfaces (docs/operations/ring.md, "Failure detection").</content>
+/// <content>Handles changes of the local interfaces (docs/operations/ring.md, "Failure detection").</content>
 internal sealed partial class RingDaemon
 {
     private void WatchInterfaces() =>
         _interfaces.SetLinks(_configuration.LocalNode.Links.Select(l => (l.Link, l.Address)));
 
-    // No peer is given up here, because the interface may be back within the tolerated pause.
+    // No peer is declared failed here, because the interface may be back within the tolerated pause.
     private void ReadInterfaces()
     {
         foreach (var link in _interfaces.Read())

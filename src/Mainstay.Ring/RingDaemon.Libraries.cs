@@ -8,7 +8,8 @@ namespace Mainstay.Ring;
 /// <content>What the clients of Corosync's libraries ask of the daemon itself.</content>
 internal sealed partial class RingDaemon : ILibraryHost
 {
-    // The other errands can wait for a name server, and a reload must not wait for these.
+    // Cleanups have their own thread. The reload thread can block on a name server, and a reload must not wait for
+    // cleanups.
     private readonly Errands _cleanups;
 
     /// <inheritdoc/>

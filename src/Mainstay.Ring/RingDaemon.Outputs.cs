@@ -5,7 +5,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring;
 
-/// <content>Carrying out what the node wants done, and reload.</content>
+/// <content>Carries out the outputs of the node, and reloads the configuration.</content>
 internal sealed partial class RingDaemon
 {
     private const int FailedExitCode = 15;
@@ -41,7 +41,7 @@ internal sealed partial class RingDaemon
                     _link.Flush();
                     if (TryStore(output.RingSequence)) break;
 
-                    // A sequence that is not on disk must not be used: nothing after it leaves this node.
+                    // A sequence that is not on disk must not be used, so all later outputs are discarded.
                     _outbox.Clear();
                     return;
                 case OutputKind.DiscardReceived:
@@ -75,14 +75,14 @@ internal sealed partial class RingDaemon
         if (target == _node.Self) _loopback.Add(token);
         else _link.Send(Now(), target.Value, token);
 
-        // What comes behind the token must not delay it.
+        // Later outputs must not delay the token.
         _link.Flush();
     }
 
     /// <summary>
-    /// Whether the clients get their messages before the token goes on: a few short ones cost it less time than it costs them. Nothing else
-    /// may be told ahead of its place, and no message of this node is told here before it was sent: else it could die with this host
-    /// although a client has acted on it.
+    /// Whether messages are delivered to clients before the token is forwarded. A few short messages delay the token
+    /// less than the token would delay them. No other output may be reordered. A local message is never delivered
+    /// before it is sent, because a crash could then lose a message that a client has acted on.
     /// </summary>
     private bool DeliversFirst()
     {
@@ -167,8 +167,8 @@ internal sealed partial class RingDaemon
         if (count > 0) _log.Debug($"{count} datagrams dropped unread after a pause");
     }
 
-    /// <summary>Reads the configuration again; names may take long to resolve, so a thread of its own does it.</summary>
-    /// <param name="byNode">Which node asked all for it; 0 where somebody on this host did.</param>
+    /// <summary>Reloads the configuration on another thread, because name resolution can be slow.</summary>
+    /// <param name="byNode">The node that requested a cluster-wide reload, or 0 for a local reload.</param>
     public void BeginReload(uint byNode)
     {
         TellReloadBegins(byNode);
@@ -189,12 +189,13 @@ internal sealed partial class RingDaemon
             read.SetResult();
         });
 
-        // Every node uses a new key from its next visit of the token on, and the reference forgets the old one a visit later: who has not
-        // read his by then understands nobody and is not understood. So the token waits here for the files, but for no name server.
+        // Every node uses a new key from the token's next visit on, and Corosync drops the old key one visit later. A
+        // node that has not read its key by then is cut off. So the token waits here long enough to read the files, but
+        // not for a slow name server.
         if (byNode > 0 && read.Task.Wait(TimeSpan.FromMilliseconds((double)_configuration.Totem.Token / TokenShare))) EndLoad(load);
     }
 
-    // Called twice where the loop waited for it.
+    // This is called twice if the loop waited for the load.
     private void EndLoad(ConfigurationLoad load)
     {
         if (_load != load) return;
@@ -212,7 +213,7 @@ internal sealed partial class RingDaemon
 
     private void FinishReload(RingConfiguration? loaded, IReadOnlyList<ConfigurationProblem> problems)
     {
-        // A file that is no configuration at all has a problem in every line: the log is for those that somebody mends.
+        // A file that is not a configuration has a problem in every line, so only the first problems are logged.
         const int ToldMax = 100;
         foreach (var problem in problems.Take(ToldMax))
         {
@@ -231,7 +232,9 @@ internal sealed partial class RingDaemon
         TellReloadEnds(refusal);
     }
 
-    /// <summary>Takes a configuration while running; refused whole with the reason where it changes what cannot change.</summary>
+    /// <summary>
+    /// Applies a configuration at run time. If it has an illegal change, it is refused as a whole, with the reason.
+    /// </summary>
     private bool TryApply(RingConfiguration wanted, string source, out string? refusal)
     {
         refusal = ConfigurationChanges.FindIllegal(_configuration, wanted);

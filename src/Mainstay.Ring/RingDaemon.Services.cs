@@ -69,7 +69,7 @@ internal sealed partial class RingDaemon
         }
     }
 
-    // Several keys that are changed one after the other may be right only together: what is there at the end of a turn counts.
+    // Several changed keys may be valid only together, so they are applied at the end of the turn.
     private void ApplyChangedKeys()
     {
         if (!_configurationKeysChanged) return;
@@ -147,7 +147,7 @@ internal sealed partial class RingDaemon
         _reloadWaiters.RemoveAll(w => w.IsDelivered);
     }
 
-    /// <summary>What the reference puts into <c>config.reload_status</c> when all is well (CS_OK).</summary>
+    /// <summary>The value that Corosync puts into <c>config.reload_status</c> on success (CS_OK).</summary>
     private const RingError ReloadedStatus = (RingError)1;
 
     private sealed class ReloadWaiter(int client, uint request)
@@ -156,7 +156,7 @@ internal sealed partial class RingDaemon
 
         public uint Request { get; } = request;
 
-        /// <summary>Whether the ring has carried the request round: the next reload that ends is its.</summary>
+        /// <summary>Whether the ring has delivered the request. If so, the next reload that ends answers it.</summary>
         public bool IsDelivered { get; set; }
     }
 }

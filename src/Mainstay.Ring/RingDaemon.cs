@@ -19,7 +19,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
     private const int DatagramsPerTurnMax = 128;
     private const int LoopbacksPerTurnMax = 128;
 
-    // A pause of a fifth of the token timeout is told: the reference's limit.
+    // A pause of more than a fifth of the token timeout is logged. This is Corosync's limit.
     private const int TokenShare = 5;
     private const long NanosecondsPerSecond = 1_000_000_000;
 
@@ -55,16 +55,17 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _carryOut = CarryOut;
         _statistics = new RingStatisticsMap(_meter);
 
-        // First: it fails as long as an address is missing, and nothing else is to be left open by each attempt.
+        // The link is opened first. It fails while an address is missing, and a failed attempt must leave nothing else
+        // open.
         _link = OpenLink(configuration, log);
         _wakeup = new Wakeup();
         _interfaces = new InterfaceWatch();
 
-        // Multicast has no probes: nobody is given up for want of an answer to one.
+        // Multicast has no probes, so no node may be declared failed for not answering one.
         _node = new RingCore(WithProcess(options), _link is MulticastLink ? null : _link);
         _clients = new ClientServer(arguments.SocketPath, _node, _outbox, this, log);
 
-        // Last: a start that fails is tried again, and must not have left the libraries' sockets open.
+        // The libraries' sockets are opened last, so that a failed start does not leave them open for the retry.
         _libraries = OpenLibraries();
         _clients.OtherTrackers = _libraries;
         Identity = Describe(configuration);
@@ -85,10 +86,12 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         _wakeup.Signal();
     }
 
-    /// <summary>Ends the loop. On the loop only.</summary>
-    /// <param name="reason">Why, for log and clients.</param>
+    /// <summary>Ends the loop. Must be called on the loop's thread.</summary>
+    /// <param name="reason">The reason, which is logged and sent to the clients.</param>
     /// <param name="exitCode">Exit status of the process.</param>
-    /// <param name="saysGoodbye">Whether the ring is left properly: not where what that would send must not be sent.</param>
+    /// <param name="saysGoodbye">
+    /// Whether to leave the ring gracefully. False if the node must send nothing more.
+    /// </param>
     public void Stop(string reason, int exitCode = 0, bool saysGoodbye = true)
     {
         if (_endReason is not null) return;
@@ -289,7 +292,8 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
 
     private void LoopBack()
     {
-        // What this causes waits for the next turn: the token of a ring of one goes round without end.
+        // Datagrams added meanwhile wait for the next turn, because the token of a single-node ring circulates
+        // endlessly.
         for (var left = Math.Min(_loopback.Count, LoopbacksPerTurnMax); left > 0 && _loopback.TryTake(out var buffer, out var size); left--)
         {
             _node.HandleDatagram(Now(), buffer.AsSpan(0, size), _outbox);

@@ -7,8 +7,8 @@ using Mainstay.Ring.Core.Configuration;
 namespace Mainstay.Ring;
 
 /// <summary>
-/// Log lines of the daemon to standard error, file and syslog as section <c>logging</c> says. Lines are queued (bounded) and written by a
-/// thread of its own: a stalled terminal or disk must not hold up the ring.
+/// Writes the daemon's log to standard error, a file and syslog, as configured in section <c>logging</c>. A separate
+/// thread writes from a bounded queue, so that a stalled terminal or disk cannot block the ring.
 /// </summary>
 internal sealed class RingLog : IDisposable
 {
@@ -41,7 +41,9 @@ internal sealed class RingLog : IDisposable
     /// <summary>Takes new settings, from the next line on.</summary>
     public void Apply(LoggingSettings settings) => _settings = settings;
 
-    /// <summary>Opens the log file anew with the next line: it was moved away, or the disk is another one.</summary>
+    /// <summary>
+    /// Reopens the log file for the next line, for example after it was moved or its disk was changed.
+    /// </summary>
     public void Reopen() => _reopens = true;
 
     public void Error(string text) => Add(LogPriority.Error, text);
@@ -62,7 +64,7 @@ internal sealed class RingLog : IDisposable
         if (_lines.IsAddingCompleted || !_lines.TryAdd(new Line(priority, DateTimeOffset.Now, text))) Interlocked.Increment(ref _dropped);
     }
 
-    /// <summary>Writes what is queued, then ends; waits a second at most.</summary>
+    /// <summary>Writes the queued lines and stops. Waits at most one second.</summary>
     public void Dispose()
     {
         _lines.CompleteAdding();
@@ -78,7 +80,7 @@ internal sealed class RingLog : IDisposable
         {
             var settings = _settings;
 
-            // What one target does not take the others get all the same.
+            // A failure of one log target does not affect the others.
             WriteFile(line, settings);
             WriteOthers(line, settings);
         }
@@ -89,7 +91,7 @@ internal sealed class RingLog : IDisposable
         var isForSyslog = settings.ToSyslog && line.Priority <= Limit(settings, settings.SyslogPriority);
         try
         {
-            // Under systemd both lead to the journal, which has time and name already.
+            // Under systemd, standard error and syslog both go to the journal, which adds the time and program name.
             var isTwice = Journal.IsStandardError && isForSyslog && File.Exists(SyslogSocket);
             if (settings.ToStderr && !isTwice)
             {
@@ -193,7 +195,7 @@ internal sealed class RingLog : IDisposable
         }
         catch (SocketException)
         {
-            // The system log restarted: connect anew with the next line.
+            // The system log has restarted. The next line reconnects.
             _syslog.Dispose();
             _syslog = null;
             throw;

@@ -7,7 +7,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring;
 
-/// <summary>The statistics map: read from its sources when somebody asks, and periodically while somebody tracks it.</summary>
+/// <summary>The statistics map. It is refreshed on request, and periodically while a client tracks it.</summary>
 /// <param name="meter">Its longest pauses are forgotten together with the schedule misses.</param>
 internal sealed class RingStatisticsMap(LoopMeter meter)
 {
@@ -58,7 +58,7 @@ internal sealed class RingStatisticsMap(LoopMeter meter)
         _recentUntil = now + s_recent;
     }
 
-    /// <summary>A client writes a key: only those of <see cref="ClearPrefix"/> mean something.</summary>
+    /// <summary>Handles a client's write to a key. Only keys under <see cref="ClearPrefix"/> have an effect.</summary>
     public bool TryClear(string key)
     {
         string[]? prefixes = key.StartsWith(ClearPrefix, StringComparison.Ordinal)

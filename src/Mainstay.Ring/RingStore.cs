@@ -4,8 +4,9 @@ using Microsoft.Win32.SafeHandles;
 namespace Mainstay.Ring;
 
 /// <summary>
-/// What a node keeps on disk: the ring sequence (<c>ringid_ID</c>, 8 bytes, spec/totem.md section 9.1) and the highest expected votes
-/// (<c>ev_tracking</c>, 4 bytes, spec/quorum.md section 2). Written in place and flushed before it is used: less than a sector, never torn.
+/// Stores the ring sequence (<c>ringid_ID</c>, 8 bytes, spec/totem.md section 9.1) and the highest expected votes
+/// (<c>ev_tracking</c>, 4 bytes, spec/quorum.md section 2). Each value is written in place and flushed before use. It
+/// is smaller than a sector, so a write is never torn.
 /// </summary>
 internal sealed class RingStore : IDisposable
 {
@@ -36,18 +37,18 @@ internal sealed class RingStore : IDisposable
     /// <summary>The last sequence in use. At the start it is the one that was found, or 0.</summary>
     public ulong Sequence { get; private set; }
 
-    /// <summary>The tracked expected votes found at the start; 0 where there were none.</summary>
+    /// <summary>The tracked expected votes found at the start, or 0 if there were none.</summary>
     public uint ExpectedVotes { get; private set; }
 
     /// <summary>Whether the ring id file was there but too short to be read.</summary>
     public bool WasTorn { get; private set; }
 
     /// <summary>
-    /// Opens the files, makes the directory, and stores again what was found: a node whose disk is full or read-only must notice before it
-    /// sends its first packet, or it would break up the ring of the others each time it is started.
+    /// Creates the directory, opens the files and rewrites the stored sequence. A node must detect a full or read-only
+    /// disk before it sends its first packet. Otherwise it would disrupt the other nodes' ring at every start.
     /// </summary>
     /// <exception cref="IOException">The directory cannot be used, or nothing can be stored; the message names the path.</exception>
-    /// <exception cref="UnauthorizedAccessException">Likewise.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access to the directory or a file is denied.</exception>
     public static RingStore Open(string directory, uint nodeId)
     {
         DurableFile.CreateDirectory(directory,
@@ -109,7 +110,7 @@ internal sealed class RingStore : IDisposable
 
     /// <summary>Stores the tracked expected votes durably.</summary>
     /// <exception cref="IOException">They are not stored. The message names the path and the reason.</exception>
-    /// <exception cref="UnauthorizedAccessException">Likewise.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access to the file is denied.</exception>
     public void WriteExpectedVotes(uint votes)
     {
         Span<byte> buffer = stackalloc byte[VotesSize];
@@ -120,7 +121,9 @@ internal sealed class RingStore : IDisposable
         if (isNew) DurableFile.FlushDirectory(Path.GetDirectoryName(Path.GetFullPath(_votesPath))!);
     }
 
-    /// <summary>Gives the unused numbers back, so that an orderly restart counts on as Corosync does.</summary>
+    /// <summary>
+    /// Releases the reserved sequence numbers, so that an orderly restart continues the sequence as Corosync does.
+    /// </summary>
     public void Dispose()
     {
         _errands.Dispose();
@@ -169,7 +172,7 @@ internal sealed class RingStore : IDisposable
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
-            // The last is how a limit on the size of files (EFBIG) arrives.
+            // The runtime reports a file size limit (EFBIG) as ArgumentOutOfRangeException.
             throw new IOException($"{subject} cannot be stored in {path}: {problem.Message}", problem);
         }
     }

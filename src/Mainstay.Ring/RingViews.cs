@@ -5,7 +5,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring;
 
-/// <summary>The node's state in the words of the client interface.</summary>
+/// <summary>Converts the node's state to the types of the client interface.</summary>
 internal static class RingViews
 {
     public static RingQuorumChange Of(QuorumView view) => new(
@@ -73,7 +73,10 @@ internal static class RingViews
         return counters;
     }
 
-    /// <summary>What is known of who runs Mainstay, and who is held out: milliseconds left, and why, by node.</summary>
+    /// <summary>
+    /// Adds the failure detection counters. They show whether all members run Mainstay, and the remaining milliseconds
+    /// and the cause for each node that is held out.
+    /// </summary>
     public static void AddDetection(SortedDictionary<string, long> counters, RingCore node, Instant now)
     {
         counters["totem.uniform"] = node.IsUniform ? 1 : 0;

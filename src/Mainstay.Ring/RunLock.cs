@@ -1,12 +1,16 @@
 namespace Mainstay.Ring;
 
-/// <summary>The lock on a run directory: one daemon each. The kernel drops it with the process, however that ends.</summary>
+/// <summary>
+/// The lock that allows one daemon per run directory. The kernel releases it when the process ends for any reason.
+/// </summary>
 internal static class RunLock
 {
-    /// <summary>Takes the lock; <see langword="null"/> where another process has it (its id in words in <paramref
-    /// name="holder"/>).</summary>
+    /// <summary>
+    /// Takes the lock. Returns <see langword="null"/> if another process holds it. In that case <paramref
+    /// name="holder"/> is a text that names the pid file.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be made or written; the message names it.</exception>
-    /// <exception cref="UnauthorizedAccessException">Likewise.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access to the file is denied.</exception>
     public static FileStream? TryTake(string directory, out string holder)
     {
         var path = Path.Combine(directory, "ring.pid");

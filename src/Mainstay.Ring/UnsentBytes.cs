@@ -1,14 +1,14 @@
 namespace Mainstay.Ring;
 
 /// <summary>
-/// Memory for what waits to be sent to clients, shared by all of them: chunks that are used again, so that a slow reader makes nobody wait
-/// for large arrays to be made and cleared. What was not used for a while is given back.
+/// A pool of buffers for the unsent output of all clients. Chunks are reused, so a slow reader does not make the loop
+/// allocate and clear large arrays. Chunks that stay unused for a while are released.
 /// </summary>
 internal sealed class ChunkPool
 {
     public const int ChunkSize = 64 * 1024;
 
-    // Kept for good.
+    // This many free chunks are never released.
     private const int KeptMax = 256;
 
     private readonly Stack<byte[]> _free = new();
@@ -26,7 +26,10 @@ internal sealed class ChunkPool
 
     public void Return(byte[] chunk) => _free.Push(chunk);
 
-    /// <summary>Gives back what was not used since the last call: called seldom enough for bursts to find what they need.</summary>
+    /// <summary>
+    /// Releases the chunks that were unused since the last call. It is called rarely, so that bursts still find free
+    /// chunks.
+    /// </summary>
     public void Trim()
     {
         while (_unused > 0 && _free.Count > KeptMax)
@@ -47,10 +50,10 @@ internal sealed class UnsentBytes(ChunkPool pool)
     private int _start;
     private int _end;
 
-    /// <summary>How many.</summary>
+    /// <summary>The number of unsent bytes.</summary>
     public int Count { get; private set; }
 
-    /// <summary>The oldest that lie in one piece; empty where nothing waits.</summary>
+    /// <summary>The oldest contiguous unsent bytes. The span is empty if there are none.</summary>
     public ReadOnlySpan<byte> First => _chunks.TryPeek(out var chunk)
         ? chunk.AsSpan(_start, (_chunks.Count == 1 ? _end : ChunkPool.ChunkSize) - _start)
         : default;
@@ -84,7 +87,7 @@ internal sealed class UnsentBytes(ChunkPool pool)
         _start = 0;
     }
 
-    /// <summary>Nothing of it is to be sent any more.</summary>
+    /// <summary>Discards all unsent bytes.</summary>
     public void Clear()
     {
         while (_chunks.TryDequeue(out var chunk)) pool.Return(chunk);

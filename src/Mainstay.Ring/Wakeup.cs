@@ -23,7 +23,7 @@ internal sealed unsafe class Wakeup : IDisposable
     {
         var descriptor = Descriptor;
 
-        // A thread that is late, such as one that waits for a name server, must not write to what has the number next.
+        // A late thread, such as one blocked on a name server, must not write to a reused descriptor number.
         Descriptor = -1;
         _ = Native.Close(descriptor);
     }

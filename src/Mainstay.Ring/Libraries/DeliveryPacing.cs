@@ -8,7 +8,7 @@ namespace Mainstay.Ring.Libraries;
 /// </summary>
 internal sealed class DeliveryPacing
 {
-    // Fewer events in one hand-over are a conversation, in which somebody waits for each of them.
+    // Fewer events per hand-over indicate requests and replies, where the client waits for each event.
     private const int StreamEventsMin = 8;
 
     // Large messages gain nothing from a pause, and would outgrow the processor's cache.
@@ -17,9 +17,9 @@ internal sealed class DeliveryPacing
     /// <summary>When the collected events have to go.</summary>
     public Instant CollectsUntil { get; private set; }
 
-    /// <summary>Whether so many bytes of events wait for more.</summary>
+    /// <summary>Whether a backlog of this many bytes should wait for more events.</summary>
     public bool IsCollecting(Instant now, int backlog) => now < CollectsUntil && backlog < CollectedBytesMax;
 
-    /// <summary>The client has got so many events.</summary>
+    /// <summary>Records how many events were delivered to the client.</summary>
     public void NoteDelivered(Instant now, int count) => CollectsUntil = count >= StreamEventsMin ? now + StreamPacing.Pause : now;
 }

@@ -31,7 +31,7 @@ internal interface ILibraryHost
     /// <summary>A client asks all nodes to read their files again. It is answered when this node has.</summary>
     void RequestReload(Instant now, int client, uint request);
 
-    /// <summary>Opens the log files anew.</summary>
+    /// <summary>Reopens the log files.</summary>
     void ReopenLogs();
 
     /// <summary>Has another thread do work that could delay the token.</summary>

@@ -78,10 +78,12 @@ internal sealed unsafe class LibraryConnection : IClientChannel
     /// <summary>When the connection needs a turn, although nothing may happen on its socket.</summary>
     public Instant NextDeadline => RetryAt < _pacing.PausedUntil ? RetryAt : _pacing.PausedUntil;
 
-    /// <summary>When the next messages of a streaming client are read. It is never for any other client.</summary>
+    /// <summary>
+    /// When the next messages of a streaming client are read. The value is <c>Never</c> for other clients.
+    /// </summary>
     public Instant NextBatch => _pacing.PausedUntil;
 
-    /// <summary>What the loop waits for. It ignores a negative descriptor.</summary>
+    /// <summary>The poll entry for this connection. The loop ignores a negative descriptor.</summary>
     public PollDescriptor Interest => new()
     {
         Descriptor = _hasHungUp ? -1 : Socket,

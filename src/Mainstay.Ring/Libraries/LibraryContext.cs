@@ -11,7 +11,7 @@ internal sealed record LibraryContext(RingCore Node, RingOutbox Outbox, ILibrary
     /// <summary>The memory in which each response and event is put together.</summary>
     public PacketBuilder Packet { get; } = new();
 
-    /// <summary>The membership as the clients were last told it.</summary>
+    /// <summary>The membership that was last reported to the clients.</summary>
     public ToldMembership Membership { get; } = new();
 
     /// <summary>The files from which clients send without a copy of their own.</summary>

@@ -75,7 +75,7 @@ internal sealed unsafe class LibraryListener : IDisposable
     /// <summary>Whether <see cref="Take"/> would give a client.</summary>
     public bool HasCompleted => _handshakes.Exists(static client => client.IsComplete);
 
-    /// <summary>Drops who has failed or has taken too long, and gives one client that waits for its answer.</summary>
+    /// <summary>Drops failed and timed-out handshakes, and returns one client that waits for its answer.</summary>
     /// <param name="now">The time.</param>
     /// <param name="isReady">Whether the daemon can serve yet. Until then, clients wait.</param>
     public Handshake? Take(Instant now, bool isReady)
@@ -134,7 +134,7 @@ internal sealed unsafe class LibraryListener : IDisposable
         }
     }
 
-    // A user without access must not be able to keep those out who have it.
+    // Unauthorized users must not be able to lock out authorized users.
     private bool MakeRoom(Peer newcomer)
     {
         if (_handshakes.Count < HandshakesMax) return true;

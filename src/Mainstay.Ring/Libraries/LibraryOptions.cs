@@ -3,7 +3,7 @@ namespace Mainstay.Ring.Libraries;
 /// <summary>Where the libraries find the daemon, and how much memory their unread events may take.</summary>
 internal sealed record LibraryOptions
 {
-    /// <summary>Stands before the names of the sockets. The real libraries know only the names without one.</summary>
+    /// <summary>The prefix of the socket names. The real libraries connect only to names without a prefix.</summary>
     public string SocketPrefix { get; init; } = string.Empty;
 
     /// <summary>The folder in which the connections get their files.</summary>

@@ -14,12 +14,12 @@ namespace Mainstay.Ring.Libraries;
 internal sealed class LibraryServer : IMapTrackers, IDisposable
 {
     /// <summary>
-    /// The node numbers all its clients. These have the numbers from here on, and <see cref="ClientServer"/> the lower
-    /// ones.
+    /// The lowest client number for library clients. <see cref="ClientServer"/> uses the lower numbers, because the
+    /// node needs a unique number for each client.
     /// </summary>
     public const int FirstNumber = 1 << 30;
 
-    /// <summary>The most connections, where the limit of open files allows them.</summary>
+    /// <summary>The maximum number of connections, if the limit of open files allows it.</summary>
     public const int ConnectionsMax = 512;
 
     private const int DescriptorsPerConnection = 7;
@@ -70,7 +70,7 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
     /// <summary>When <see cref="Flush"/> has to run again.</summary>
     public Instant NextDeadline { get; private set; } = Instant.Never;
 
-    /// <summary>When the next messages of a streaming client are read. It is never while no client streams.</summary>
+    /// <summary>When the next messages of a streaming client are read, or <c>Never</c> if no client streams.</summary>
     public Instant NextBatch
     {
         get
@@ -94,7 +94,7 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
 
     public IEnumerable<ClientStatistics> Statistics => _connections.Select(client => client.Statistics);
 
-    /// <summary>Says what the loop has to wait for.</summary>
+    /// <summary>Fills in the descriptors that the loop has to poll.</summary>
     public void Describe(Instant now, Span<PollDescriptor> polled)
     {
         for (var i = 0; i < _connections.Count; i++) polled[i] = _connections[i].Interest;

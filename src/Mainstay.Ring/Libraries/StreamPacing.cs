@@ -21,12 +21,12 @@ internal sealed class StreamPacing
     private Instant _respiteUntil;
     private int _smallBatches;
 
-    /// <summary>When the socket has to be read again. It is never while the loop waits for the socket itself.</summary>
+    /// <summary>When the socket has to be read again, or <c>Never</c> while the loop polls the socket.</summary>
     public Instant PausedUntil { get; private set; } = Instant.Never;
 
     public bool IsPaused => !PausedUntil.IsNever;
 
-    /// <summary>The socket has announced so many requests.</summary>
+    /// <summary>Records how many requests a read of the socket has announced.</summary>
     public void NoteRead(Instant now, int count)
     {
         if (IsPaused && count > 0) _smallBatches = count < BatchMin ? _smallBatches + 1 : 0;

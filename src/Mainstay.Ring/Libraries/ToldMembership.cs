@@ -48,16 +48,16 @@ internal sealed class ToldMembership
     public RingMembers InService { get; private set; } = RingMembers.None;
 
     /// <summary>
-    /// The nodes that came with that ring. A node that was away for a moment has both left and joined.
+    /// The nodes that joined with that ring. A node that was briefly absent has both left and joined.
     /// </summary>
     public IReadOnlyList<uint> Joined { get; private set; } = [];
 
-    /// <summary>The nodes that went with that ring.</summary>
+    /// <summary>The nodes that left with that ring.</summary>
     public IReadOnlyList<uint> Left { get; private set; } = [];
 
     public bool IsQuorate { get; private set; }
 
-    /// <summary>Takes an output of the node. Returns null if the clients need not hear of it.</summary>
+    /// <summary>Applies an output of the node. Returns null if the clients need no notification.</summary>
     public MembershipNews? Apply(in RingOutput output)
     {
         switch (output.Kind)

@@ -9,7 +9,7 @@ internal sealed unsafe class DatagramSocket : IDisposable
 {
     private const int Flags = Native.MessageDontWait | Native.MessageNoSignal;
 
-    // Sockets that only send have none.
+    // This stays null for a socket that only sends.
     private ReceiveBatch? _received;
     private bool _tellsEnd;
 
@@ -50,17 +50,20 @@ internal sealed unsafe class DatagramSocket : IDisposable
     public SendQueue Queue { get; }
 
     /// <summary>
-    /// Whether datagrams were read that <see cref="TryReceive"/> has not returned yet: the descriptor does not tell of them.
+    /// Whether datagrams are buffered that <see cref="TryReceive"/> has not returned yet. Polling does not report them.
     /// </summary>
     public bool HasRest => _received is { HasRest: true };
 
     /// <summary>Port of the sender of the last datagram.</summary>
     public int SourcePort => _received?.SourcePort ?? 0;
 
-    /// <summary>Sets an option; whether the kernel took it.</summary>
+    /// <summary>Sets a socket option. Returns whether the kernel accepted it.</summary>
     public bool Set(int level, int name, int value) => Native.SetOption(Descriptor, level, name, &value, sizeof(int)) == 0;
 
-    /// <summary>The next datagram, valid until the next call, and the caller's to change; false where none waits.</summary>
+    /// <summary>
+    /// Gets the next datagram, or returns false if there is none. The caller may modify it. It is valid until the next
+    /// call.
+    /// </summary>
     public bool TryReceive(out Span<byte> datagram, out LinkAddress source)
     {
         _received ??= BeginToReceive();
@@ -73,7 +76,8 @@ internal sealed unsafe class DatagramSocket : IDisposable
 
         if (_received.Fill(Descriptor) != 0) return false;
 
-        // All that waited was read. To ask again would find the next token, and the one after it: others have their turn first.
+        // A short batch has drained the socket. Reading again would find token after token, so other work gets its turn
+        // first.
         _tellsEnd = _received.IsShort;
         return _received.TryTake(out datagram, out source);
     }
@@ -99,12 +103,12 @@ internal sealed unsafe class DatagramSocket : IDisposable
 
     private ReceiveBatch BeginToReceive()
     {
-        // Kernels before 5.0 do not know it: then datagrams come one by one.
+        // Kernels before 5.0 lack UDP_GRO and deliver datagrams one by one.
         Set(Native.UdpLevel, Native.UdpReceiveOffload, 1);
         return new ReceiveBatch();
     }
 
-    // Without the privilege the kernel gives what it allows.
+    // Without the privilege to force the size, the kernel caps it at its limit.
     private void Enlarge(int size, int force, int plain)
     {
         if (!Set(Native.SocketLevel, force, size)) Set(Native.SocketLevel, plain, size);

@@ -2,7 +2,9 @@ using System.Net;
 
 namespace Mainstay.Ring.Links;
 
-/// <summary>Where datagrams go, in the kernel's form, with those that wait in a <see cref="SendQueue"/> to go there.</summary>
+/// <summary>
+/// A destination address in the kernel's format, with its pending entries in a <see cref="SendQueue"/>.
+/// </summary>
 internal sealed class DatagramTarget
 {
     public DatagramTarget(IPAddress address, int port)
@@ -18,9 +20,9 @@ internal sealed class DatagramTarget
     /// <summary>First of the queue's entries for this target, -1 for none.</summary>
     public int First { get; set; } = -1;
 
-    /// <summary>Last of them.</summary>
+    /// <summary>Last of the queue's entries for this target, -1 for none.</summary>
     public int Last { get; set; } = -1;
 
-    /// <summary>Datagrams that the kernel did not take; whoever counts them sets it back.</summary>
+    /// <summary>The number of datagrams that the kernel refused. The code that reads this counter resets it.</summary>
     public int Failures { get; set; }
 }

@@ -3,7 +3,7 @@ using Mainstay.Ring.Core.Map;
 
 namespace Mainstay.Ring.Links;
 
-/// <summary>What a transport tells of its links, for status displays and the statistics map.</summary>
+/// <summary>The state of a transport's links, for status displays and the statistics map.</summary>
 internal interface ILinkReport
 {
     /// <summary><c>totem.transport</c>: knet, udpu, udp.</summary>

@@ -5,7 +5,8 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// What carries the ring's packets to other nodes and back; packets to this node itself are not its matter. Runs on the daemon's loop.
+/// The transport that exchanges the ring's packets with other nodes. It does not handle packets to the local node. It
+/// runs on the daemon's loop.
 /// </summary>
 internal interface IRingLink : IPeerContact, IDisposable
 {
@@ -15,20 +16,20 @@ internal interface IRingLink : IPeerContact, IDisposable
     /// <summary>When <see cref="HandleTimeout"/> must be called.</summary>
     Instant NextDeadline { get; }
 
-    /// <summary>What it tells of its links.</summary>
+    /// <summary>The state of the links.</summary>
     ILinkReport Report { get; }
 
-    /// <summary>Begins to work.</summary>
+    /// <summary>Starts the transport.</summary>
     void Start(Instant now);
 
-    /// <summary>Does what is due.</summary>
+    /// <summary>Handles expired timers.</summary>
     void HandleTimeout(Instant now);
 
     /// <summary>The next packet that waits, empty when none does; valid until the next call of this method.</summary>
     ReadOnlySpan<byte> Receive(Instant now);
 
     /// <summary>
-    /// Whether packets were read already that <see cref="Receive"/> has still to return: the descriptors do not tell of them.
+    /// Whether packets are buffered that <see cref="Receive"/> has not returned yet. Polling does not report them.
     /// </summary>
     bool HasRest { get; }
 
@@ -43,16 +44,18 @@ internal interface IRingLink : IPeerContact, IDisposable
     /// <param name="packet">The packet, in memory that neither moves nor changes before the flush.</param>
     void Send(Instant now, uint node, ReadOnlySpan<byte> packet);
 
-    /// <summary>Sends what waits.</summary>
+    /// <summary>Sends the queued packets.</summary>
     void Flush();
 
     /// <summary>Asks a node, on every link, for a sign of life.</summary>
     void Probe(Instant now, NodeId node);
 
-    /// <summary>This host's interface of a link can carry nothing any more, as the kernel says.</summary>
+    /// <summary>Handles the kernel's report that the local interface of a link is down.</summary>
     void HandleInterfaceDown(Instant now, int link);
 
-    /// <summary>Takes a reloaded configuration, which changes nothing that cannot change at run time.</summary>
+    /// <summary>
+    /// Applies a reloaded configuration. Settings that are fixed at run time must be unchanged in it.
+    /// </summary>
     /// <exception cref="System.Net.Sockets.SocketException">A new socket cannot be opened; everything is as before.</exception>
     void Reconfigure(Instant now, RingConfiguration configuration);
 

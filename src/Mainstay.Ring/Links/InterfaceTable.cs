@@ -3,8 +3,9 @@ using System.Net;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// Which local addresses have an interface that can carry packets, from the kernel's route messages (rtnetlink(7): <c>RTM_NEWLINK</c>,
-/// <c>RTM_DELLINK</c>, <c>RTM_NEWADDR</c>, <c>RTM_DELADDR</c>). Takes any bytes; what it does not know it passes over.
+/// Tracks which local addresses have a working interface, from the kernel's route messages (rtnetlink(7):
+/// <c>RTM_NEWLINK</c>, <c>RTM_DELLINK</c>, <c>RTM_NEWADDR</c>, <c>RTM_DELADDR</c>). Unknown and malformed messages are
+/// ignored.
 /// </summary>
 internal sealed class InterfaceTable
 {
@@ -23,17 +24,17 @@ internal sealed class InterfaceTable
     private const uint FlagUp = 0x1;
     private const uint FlagRunning = 0x40;
 
-    // IFA_ADDRESS is the other end of a point-to-point interface; IFA_LOCAL, where it is there, is this one.
+    // On a point-to-point interface, IFA_ADDRESS is the remote end. IFA_LOCAL, if present, is the local end.
     private const ushort AttributeAddress = 1;
     private const ushort AttributeLocal = 2;
 
     private readonly Dictionary<int, bool> _isRunning = [];
     private readonly HashSet<(IPAddress Address, int Interface)> _addresses = [];
 
-    /// <summary>Answers to questions that have come to their end.</summary>
+    /// <summary>The number of dump requests that the kernel has answered completely.</summary>
     public int AnswersEnded { get; private set; }
 
-    /// <summary>Takes what one read of the socket brought: messages one after the other.</summary>
+    /// <summary>Processes the messages from one read of the socket.</summary>
     public void Read(ReadOnlySpan<byte> messages)
     {
         while (messages.Length >= MessageHeaderSize)
@@ -94,7 +95,7 @@ internal sealed class InterfaceTable
         return found.Address is not null;
     }
 
-    // A link-local address of IPv6 says little without its interface, and is written with it.
+    // A link-local IPv6 address is ambiguous without its interface, so the interface becomes its scope id.
     private static IPAddress AddressOf(ReadOnlySpan<byte> bytes, int index)
     {
         var address = new IPAddress(bytes);

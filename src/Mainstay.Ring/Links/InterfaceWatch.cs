@@ -3,8 +3,8 @@ using System.Net;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// Hears from the kernel at once when a cable is pulled, an interface is taken down or an address goes (a <c>NETLINK_ROUTE</c> socket).
-/// Where there is no such socket, as in some containers, nothing is heard and the links' own timeouts have to do.
+/// Uses a <c>NETLINK_ROUTE</c> socket to detect at once that a cable is pulled, an interface goes down or an address is
+/// removed. Some containers have no such socket. There, only the links' timeouts detect these failures.
 /// </summary>
 internal sealed unsafe class InterfaceWatch : IDisposable
 {
@@ -22,20 +22,20 @@ internal sealed unsafe class InterfaceWatch : IDisposable
     private InterfaceTable _table = new();
     private (int Link, IPAddress Address, bool CanCarry)[] _links = [];
 
-    /// <summary>Opens the socket and asks for what there is.</summary>
+    /// <summary>Opens the socket and requests the current interfaces and addresses.</summary>
     public InterfaceWatch() => Open();
 
-    /// <summary>Descriptor to wait on; -1 where there is none.</summary>
+    /// <summary>The descriptor to poll, or -1 if there is no socket.</summary>
     public int Descriptor { get; private set; } = -1;
 
     /// <summary>Whether a link that is watched can carry packets.</summary>
     public bool CanCarry(int link) => Array.Exists(_links, l => l.Link == link && l.CanCarry);
 
-    /// <summary>Which links of this node are watched, by id and local address.</summary>
+    /// <summary>Sets the local links to watch, by id and local address.</summary>
     public void SetLinks(IEnumerable<(int Link, IPAddress Address)> links) =>
         _links = [.. links.Select(l => (l.Link, l.Address, _table.CanCarry(l.Address)))];
 
-    /// <summary>Reads what the kernel has to tell.</summary>
+    /// <summary>Reads the kernel's pending messages.</summary>
     /// <returns>The links for which <see cref="CanCarry"/> has changed.</returns>
     public IReadOnlyList<int> Read()
     {
@@ -45,7 +45,7 @@ internal sealed unsafe class InterfaceWatch : IDisposable
             var size = RouteSocket.Receive(Descriptor, _buffer);
             if (size <= 0)
             {
-                // More happened than the socket could hold: everything is asked for again.
+                // The socket's buffer has overflowed, so the whole state is requested again.
                 if (size < 0 && Native.LastError == Native.ErrorNoBuffers) Open();
                 break;
             }

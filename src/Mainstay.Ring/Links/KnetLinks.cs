@@ -15,8 +15,8 @@ internal sealed class KnetLinks : IRingLink
     private const int SeedSize = 32;
     private const int DatagramsPerCallMax = 64;
 
-    // Datagrams that wait to be sent: about those of one full packet. More would keep the others waiting while the next is encrypted, fewer
-    // would cost system calls.
+    // The queue holds about the datagrams of one full packet. A longer queue would delay them while the next packet is
+    // encrypted. A shorter queue would cost more system calls.
     private const int WaitingMax = 40;
 
     private readonly KnetTransport _transport;
@@ -199,8 +199,8 @@ internal sealed class KnetLinks : IRingLink
     }
 
     /// <summary>
-    /// First step of a change of crypto, where the configuration asks for one (spec/knet-wire.md section 2.1). Whether it does: then all
-    /// nodes are to be told.
+    /// Begins a crypto change if the configuration requires one (spec/knet-wire.md section 2.1). If this returns true,
+    /// the caller must announce the change to all nodes.
     /// </summary>
     public bool TryBeginCryptoChange()
     {
@@ -222,7 +222,7 @@ internal sealed class KnetLinks : IRingLink
             return;
         }
 
-        // A node that is slow to read its file may still send with the old key: it is understood a little longer.
+        // A node that is slow to read its file may still use the old key, so that key is accepted a little longer.
         _finishesCrypto = now + _token;
     }
 
@@ -263,7 +263,9 @@ internal sealed class KnetLinks : IRingLink
         _transport.Dispose();
     }
 
-    /// <summary>Opens what is new, keeps what stays, closes what is gone; changes nothing where opening fails.</summary>
+    /// <summary>
+    /// Opens sockets for new links and closes those of removed links. Changes nothing if opening fails.
+    /// </summary>
     private void OpenSockets(RingConfiguration configuration, KnetSection section)
     {
         var opened = new List<LinkSocket>();
@@ -295,7 +297,7 @@ internal sealed class KnetLinks : IRingLink
             t => (t.NodeId, t.Link.Link), t => new DatagramTarget(t.Link.Address, section.Ports[t.Link.Link]));
     }
 
-    /// <summary>Lets what is to be sent wait for the flush, and carries out the rest.</summary>
+    /// <summary>Queues outgoing datagrams for the next flush. Probes and events are handled at once.</summary>
     private void Queue(Instant now)
     {
         // A refused probe appends the next one.
@@ -310,7 +312,10 @@ internal sealed class KnetLinks : IRingLink
         if (_queued >= WaitingMax) Flush();
     }
 
-    /// <summary>Sends and tells what is to be; returns the delivered packet, of which there is one at most per datagram.</summary>
+    /// <summary>
+    /// Sends the replies and logs the events that a datagram has caused. Returns the delivered packet, if any. A
+    /// datagram delivers at most one.
+    /// </summary>
     private ReadOnlyMemory<byte>? CarryOutReceived(Instant now)
     {
         ReadOnlyMemory<byte>? packet = null;

@@ -6,8 +6,13 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Links;
 
-/// <summary>What knet tells of its links: state, MTU and the counters of <c>stats.knet.*</c> (spec/corosync-conf.md section 8).</summary>
-/// <remarks>Times of compression and encryption are not measured: they show as the reference shows what never happened.</remarks>
+/// <summary>
+/// Reports the state, MTU and <c>stats.knet.*</c> counters of the knet links (spec/corosync-conf.md section 8).
+/// </summary>
+/// <remarks>
+/// Compression and encryption times are not measured. They have the values that Corosync shows for an operation that
+/// never ran.
+/// </remarks>
 internal sealed class KnetReport(KnetTransport transport, RingConfiguration configuration) : ILinkReport
 {
     private const int LoopbackMtu = 65535;

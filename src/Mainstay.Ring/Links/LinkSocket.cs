@@ -43,7 +43,7 @@ internal sealed unsafe class LinkSocket : IDisposable
     /// <inheritdoc cref="DatagramSocket.Send"/>
     public int Send(ReadOnlySpan<byte> datagram, DatagramTarget target) => _socket.Send(datagram, target);
 
-    /// <summary>What the interface towards an address takes, in bytes on the wire; 0 where the kernel does not say.</summary>
+    /// <summary>The MTU of the interface towards an address, in bytes on the wire, or 0 if it is unknown.</summary>
     public int InterfaceMtu(LinkAddress remote)
     {
         var isIpv6 = remote.IsIpv6;
@@ -60,7 +60,7 @@ internal sealed unsafe class LinkSocket : IDisposable
         }
         catch (SocketException)
         {
-            // No route: the search goes on by halves.
+            // There is no route, so path MTU discovery continues with its binary search.
             return 0;
         }
     }
@@ -72,7 +72,8 @@ internal sealed unsafe class LinkSocket : IDisposable
         var isIpv6 = socket.IsIpv6;
         var level = isIpv6 ? Native.Ipv6Level : Native.Ipv4Level;
 
-        // The address may come later than the daemon: with free bind the link starts down instead of not at all.
+        // The address may be configured after the daemon starts. With free bind, the link starts as down instead of
+        // failing to open.
         socket.Set(Native.Ipv4Level, Native.Ipv4FreeBind, 1);
         socket.Set(level, isIpv6 ? Native.Ipv6PathMtu : Native.Ipv4PathMtu, Native.PathMtuProbe);
         socket.Set(Native.SocketLevel, Native.SocketPriority, Native.PriorityInteractive);

@@ -8,8 +8,9 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// The sockets of transport <c>udp</c> (spec/ring-wire.md section 1): one receives what goes to the group, one what goes to this node; one,
-/// bound to the port below, sends both. Multicasts that wait are read before tokens, as the protocol wants it (spec/totem.md section 1.1).
+/// The sockets of transport <c>udp</c> (spec/ring-wire.md section 1). One socket receives multicasts and one receives
+/// unicasts. A third, bound to the next lower port, sends both. Pending multicasts are read before tokens, as the
+/// protocol requires (spec/totem.md section 1.1).
 /// </summary>
 internal sealed class MulticastLink : IRingLink
 {
@@ -65,7 +66,7 @@ internal sealed class MulticastLink : IRingLink
         var opened = new List<DatagramSocket>();
         try
         {
-            // Bound to the group's address it hears the group alone, not what else comes to the port.
+            // Binding to the group's address excludes other traffic to the same port.
             opened.Add(new DatagramSocket(multicast.Group, port, BufferSize, PrepareReceiver));
             if (!multicast.IsBroadcast) Join(opened[0].Socket, multicast.Group, local);
             opened.Add(new DatagramSocket(local, port, BufferSize));
@@ -132,7 +133,10 @@ internal sealed class MulticastLink : IRingLink
         else _sendFailures++;
     }
 
-    /// <summary>Multicasts come before tokens where they were queued before them: the group is a target of its own.</summary>
+    /// <summary>
+    /// Sends the queued packets. The group is a separate target, so multicasts queued before a token are sent before
+    /// it.
+    /// </summary>
     public void Flush()
     {
         _sender.Queue.Flush();
@@ -146,13 +150,13 @@ internal sealed class MulticastLink : IRingLink
     /// <inheritdoc/>
     public void Probe(Instant now, NodeId node)
     {
-        // Not with this transport: nodes are not watched.
+        // This transport does not monitor nodes.
     }
 
     /// <inheritdoc/>
     public void HandleInterfaceDown(Instant now, int link)
     {
-        // There is no other link to go over to.
+        // There is no other link to fail over to.
     }
 
     /// <inheritdoc/>

@@ -4,12 +4,12 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// Finds packets of another host that uses this node's id (transports udpu and udp; knet sees to it itself): they are dropped, and the log
-/// names the address, once each.
+/// Detects packets from another host that uses this node's id. They are dropped, and each source address is logged
+/// once. This is for the transports udpu and udp, because knet has its own check.
 /// </summary>
 internal sealed class OwnIdWatch(uint self, LinkAddress address, RingLog log)
 {
-    /// <summary>Who forges addresses is not to fill the log.</summary>
+    /// <summary>Limits the logged addresses, so that forged packets cannot fill the log.</summary>
     private const int ToldMax = 16;
 
     private readonly HashSet<LinkAddress> _told = [];
@@ -17,7 +17,7 @@ internal sealed class OwnIdWatch(uint self, LinkAddress address, RingLog log)
     /// <summary>Packets dropped.</summary>
     public long Dropped { get; private set; }
 
-    /// <summary>Whether a packet is in this node's name, but not from its address.</summary>
+    /// <summary>Whether a packet carries this node's id but comes from another address.</summary>
     public bool Refuses(ReadOnlySpan<byte> datagram, LinkAddress source)
     {
         if (source == address || DatagramSender.Of(datagram).Value != self) return false;

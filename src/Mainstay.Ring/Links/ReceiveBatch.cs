@@ -4,8 +4,8 @@ using Mainstay.Knet;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// Datagrams of one socket read together: one system call for many (<c>recvmmsg</c>), and what came as one large packet
-/// (<c>UDP_GRO</c>, udp(7)) taken apart here. Memory is touched only as far as it is needed.
+/// Reads many datagrams from a socket with one system call (<c>recvmmsg</c>), and splits coalesced packets
+/// (<c>UDP_GRO</c>, udp(7)). Only the memory that is needed is touched.
 /// </summary>
 internal sealed unsafe class ReceiveBatch : IDisposable
 {
@@ -42,16 +42,16 @@ internal sealed unsafe class ReceiveBatch : IDisposable
         for (var i = 0; i < MessagesMax; i++) _vectors[i] = new IoVector { Base = _bytes + (i * SizeMax), Length = SizeMax };
     }
 
-    /// <summary>Whether something was read that was not taken yet.</summary>
+    /// <summary>Whether the batch still holds datagrams.</summary>
     public bool HasRest => _restSize > 0 || _next < _count;
 
-    /// <summary>Whether the last <see cref="Fill"/> read all that waited.</summary>
+    /// <summary>Whether the last <see cref="Fill"/> drained the socket.</summary>
     public bool IsShort => _count < MessagesMax;
 
     /// <summary>Port of the sender of the last datagram taken.</summary>
     public int SourcePort { get; private set; }
 
-    /// <summary>Reads what waits; 0, or the kernel's error number.</summary>
+    /// <summary>Reads pending datagrams. Returns 0 or the errno.</summary>
     public int Fill(int descriptor)
     {
         for (var i = 0; i < MessagesMax; i++)
@@ -104,8 +104,8 @@ internal sealed unsafe class ReceiveBatch : IDisposable
     }
 
     /// <summary>
-    /// Begins to take a message apart. One of a stranger's family is passed over, and so is one that came without its end or without the
-    /// word of where to cut it.
+    /// Begins to split a message. Skips it if its address family is unknown, or if its data or the control message with
+    /// the segment size was truncated.
     /// </summary>
     private void Open(int index)
     {
@@ -121,7 +121,7 @@ internal sealed unsafe class ReceiveBatch : IDisposable
         var isWhole = (message.Header.Flags & (Truncated | ControlTruncated)) == 0;
         if (isWhole && LinkAddress.TryRead(new ReadOnlySpan<byte>(name + (isIpv4 ? 4 : 8), isIpv4 ? 4 : 16), out _source))
         {
-            // An empty datagram is one, too.
+            // An empty datagram is also returned to the caller.
             if (_segment <= 0) _segment = _restSize;
             return;
         }

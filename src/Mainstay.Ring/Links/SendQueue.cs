@@ -3,8 +3,9 @@ using System.Runtime.InteropServices;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// Datagrams of one socket that are sent together: one system call for many (<c>sendmmsg</c>), and runs of equal size to one target as
-/// one large packet that the kernel or the network card cuts (<c>UDP_SEGMENT</c>, udp(7)); on the wire they are the same datagrams.
+/// Sends many datagrams of a socket with one system call (<c>sendmmsg</c>). A run of equal-sized datagrams to one
+/// target is passed as one large packet, which the kernel or the network card splits (<c>UDP_SEGMENT</c>, udp(7)). The
+/// datagrams on the wire are unchanged.
 /// </summary>
 /// <remarks>Only the addresses of the bytes are kept: they must lie in memory that does not move (pinned) until the flush.</remarks>
 internal sealed unsafe class SendQueue : IDisposable
@@ -13,7 +14,7 @@ internal sealed unsafe class SendQueue : IDisposable
     private const int VectorsMax = 1024;
     private const int SegmentsMax = 64;
 
-    // What an IP packet holds, with room for any headers.
+    // The payload that fits into an IP packet with any headers.
     private const int RunSizeMax = 65_000;
 
     // Control message: length (8), level (4), type (4), size of a segment (2), padding.
@@ -33,7 +34,7 @@ internal sealed unsafe class SendQueue : IDisposable
     private bool _isSegmenting = true;
 
     /// <param name="descriptor">The socket.</param>
-    /// <param name="calls">How it is written to.</param>
+    /// <param name="calls">The system calls used for sending.</param>
     public SendQueue(int descriptor, DatagramCalls? calls = null)
     {
         _descriptor = descriptor;
@@ -67,7 +68,9 @@ internal sealed unsafe class SendQueue : IDisposable
         target.Last = Count++;
     }
 
-    /// <summary>Sends all, target by target, each target's in their order. Failures are counted at the target.</summary>
+    /// <summary>
+    /// Sends all datagrams, grouped by target and in order within each target. Failures are counted per target.
+    /// </summary>
     public void Flush()
     {
         if (Count == 0) return;
@@ -99,7 +102,9 @@ internal sealed unsafe class SendQueue : IDisposable
         _messageTargets = new DatagramTarget?[MessagesMax];
     }
 
-    /// <summary>Makes one message of a datagram and those behind it that may go with it; returns the next entry, or -1.</summary>
+    /// <summary>
+    /// Combines a datagram and as many following datagrams as possible into one message. Returns the next entry, or -1.
+    /// </summary>
     private int AddRun(DatagramTarget target, int index)
     {
         if (_messageCount == MessagesMax || _vectorCount + SegmentsMax > VectorsMax) Send();
@@ -111,7 +116,7 @@ internal sealed unsafe class SendQueue : IDisposable
             ref var entry = ref _entries[index];
             var count = _vectorCount - first;
 
-            // All of a run have the same size, but the last, which may be shorter.
+            // All datagrams of a run have the same size, except that the last may be shorter.
             if (count > 0 && (!_isSegmenting || count == SegmentsMax || entry.Size > segment || total + entry.Size > RunSizeMax)) break;
             _vectors[_vectorCount++] = new IoVector { Base = entry.Bytes, Length = (nuint)entry.Size };
             total += entry.Size;
@@ -179,7 +184,8 @@ internal sealed unsafe class SendQueue : IDisposable
             return;
         }
 
-        // The kernel or the device does not segment, or the path has become narrower: one by one it is told.
+        // The kernel or the device cannot segment, or the path MTU has shrunk. Sending the datagrams singly shows which
+        // is the case.
         var taken = 0;
         for (nuint i = 0; i < header.VectorCount; i++)
         {

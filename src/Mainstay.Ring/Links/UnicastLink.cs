@@ -7,9 +7,9 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// The sockets of transport <c>udpu</c> (spec/ring-wire.md section 1): one bound to the local address and the ring's port receives and
-/// sends tokens; one per other member, on a port of the kernel's choice, carries its copy of each multicast. What goes to this node itself
-/// is not a matter of sockets: the daemon loops it back.
+/// The sockets of transport <c>udpu</c> (spec/ring-wire.md section 1). The main socket is bound to the local address
+/// and the ring's port. It receives packets and sends tokens. One socket per peer, on an ephemeral port, sends that
+/// peer's copy of each multicast. The daemon loops back packets to the local node without a socket.
 /// </summary>
 internal sealed class UnicastLink : IRingLink
 {
@@ -73,7 +73,7 @@ internal sealed class UnicastLink : IRingLink
         // No deadlines.
     }
 
-    /// <summary>Same main socket, other members: nothing that waits in it is lost.</summary>
+    /// <summary>Replaces the members. The main socket stays open, so its pending datagrams are not lost.</summary>
     public void Reconfigure(Instant now, RingConfiguration configuration)
     {
         Flush();
@@ -87,7 +87,7 @@ internal sealed class UnicastLink : IRingLink
     /// <inheritdoc/>
     public ReadOnlySpan<byte> Receive(Instant now)
     {
-        // Bounded, so that who sends nothing but probes, or strangers, keep the daemon from nothing else.
+        // The loop is bounded, so that a flood of probes or of packets from unlisted hosts cannot starve other work.
         for (var attempt = 0; attempt < AttemptsMax && _main.TryReceive(out var datagram, out var source); attempt++)
         {
             var from = _peers.IndexOf(source);
@@ -128,7 +128,7 @@ internal sealed class UnicastLink : IRingLink
     /// <inheritdoc/>
     public void HandleInterfaceDown(Instant now, int link)
     {
-        // There is no other link to go over to.
+        // There is no other link to fail over to.
     }
 
     /// <inheritdoc/>
@@ -144,7 +144,7 @@ internal sealed class UnicastLink : IRingLink
     /// <inheritdoc/>
     public bool HasRest => _main.HasRest;
 
-    /// <summary>One copy to every other member.</summary>
+    /// <summary>Queues a copy of the packet for every other member.</summary>
     public void Multicast(Instant now, ReadOnlySpan<byte> packet)
     {
         for (var i = 0; i < _peers.Members.Count; i++)
@@ -153,7 +153,7 @@ internal sealed class UnicastLink : IRingLink
         }
     }
 
-    /// <summary>To one other member, from the ring's port.</summary>
+    /// <summary>Queues the packet for one member. It is sent from the ring's port.</summary>
     public void Send(Instant now, uint node, ReadOnlySpan<byte> packet)
     {
         var index = _peers.Members.IndexOf(node);
@@ -161,7 +161,7 @@ internal sealed class UnicastLink : IRingLink
         else _main.Queue.Add(packet, _peers.TokenTargets[index]);
     }
 
-    /// <summary>Multicasts first: a token must not overtake what was sent before it.</summary>
+    /// <summary>Sends multicasts first, because a token must not overtake earlier messages.</summary>
     public void Flush()
     {
         foreach (var socket in _peers.Sockets) socket?.Queue.Flush();
@@ -181,7 +181,10 @@ internal sealed class UnicastLink : IRingLink
         else _sendFailures++;
     }
 
-    /// <summary>The members of one configuration, by index, with the sockets for their multicasts. Made whole or not at all.</summary>
+    /// <summary>
+    /// The members of one configuration, by index, with their multicast sockets. If a socket cannot be opened, all are
+    /// closed.
+    /// </summary>
     private sealed class Peers : IDisposable
     {
         /// <exception cref="SocketException">A socket cannot be opened.</exception>
@@ -214,18 +217,18 @@ internal sealed class UnicastLink : IRingLink
 
         public int Self { get; }
 
-        /// <summary>When the last datagram of each came.</summary>
+        /// <summary>When the last datagram from each member arrived.</summary>
         public Instant[] Heard { get; }
 
         public LinkAddress[] Addresses { get; }
 
-        /// <summary>Where each one's own socket sends to.</summary>
+        /// <summary>The target of each member's multicast socket.</summary>
         public DatagramTarget[] Targets { get; }
 
-        /// <summary>The same for the ring's socket: a target belongs to one queue.</summary>
+        /// <summary>The same addresses for the main socket. A target cannot be shared between queues.</summary>
         public DatagramTarget[] TokenTargets { get; }
 
-        /// <summary>One per other member.</summary>
+        /// <summary>One socket for each other member.</summary>
         public DatagramSocket?[] Sockets { get; }
 
         /// <summary>Datagrams that the members' sockets have sent.</summary>

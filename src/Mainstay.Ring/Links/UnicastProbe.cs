@@ -3,8 +3,9 @@ using System.Security.Cryptography;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// A question and its answer between nodes of this implementation where the transport has none (<c>udpu</c>): 12 bytes, less than any
-/// packet of the ring has, so that whoever does not know them drops them. Sent only while something is wrong, and only in uniform rings.
+/// A ping and its reply between Mainstay nodes on <c>udpu</c>, which has no pings of its own. A probe has 12 bytes,
+/// less than any ring packet, so other implementations drop it. Probes are sent only during a fault, and only if all
+/// members run Mainstay.
 /// </summary>
 internal static class UnicastProbe
 {
@@ -14,7 +15,7 @@ internal static class UnicastProbe
 
     private static ReadOnlySpan<byte> Answer => "MSa\0"u8;
 
-    /// <summary>Writes a question that nobody can guess.</summary>
+    /// <summary>Writes a probe with unpredictable content.</summary>
     public static void WriteQuestion(Span<byte> target)
     {
         Question.CopyTo(target);

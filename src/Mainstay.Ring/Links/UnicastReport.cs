@@ -5,8 +5,8 @@ using Mainstay.Ring.Core.Map;
 namespace Mainstay.Ring.Links;
 
 /// <summary>
-/// The one link of transports udpu and udp. It is not watched: a node is connected as long as it is in the ring. A packet carries what is
-/// left of <c>netmtu</c> beside two message headers (spec/ring-wire.md section 1).
+/// Reports the single link of the transports udpu and udp. The link is not monitored, so a node counts as connected
+/// while it is in the ring. The MTU is <c>netmtu</c> minus two message headers (spec/ring-wire.md section 1).
 /// </summary>
 internal sealed class UnicastReport(RingConfiguration configuration) : ILinkReport
 {

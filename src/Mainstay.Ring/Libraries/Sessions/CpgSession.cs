@@ -10,7 +10,9 @@ internal sealed partial class CpgSession(LibraryContext context, IClientChannel 
     /// <summary>The library sends and expects longer messages in parts.</summary>
     public const int MessageSizeMax = 1_047_552;
 
-    /// <summary>The library copies a list of processes into room for so many, without a check.</summary>
+    /// <summary>
+    /// The capacity of the library's process lists. The library copies into them without a bounds check.
+    /// </summary>
     public const int ProcessesMax = 128;
 
     private const uint ReportsRingAtJoin = 1;

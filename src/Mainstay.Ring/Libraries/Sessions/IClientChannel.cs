@@ -2,7 +2,7 @@ using Mainstay.Platform.Libqb;
 
 namespace Mainstay.Ring.Libraries.Sessions;
 
-/// <summary>The way from a session to its client.</summary>
+/// <summary>The channel from a session to its client.</summary>
 internal interface IClientChannel
 {
     /// <summary>The node's number of the client.</summary>

@@ -47,7 +47,7 @@ internal abstract class LibrarySession(LibraryContext context, IClientChannel cl
     {
     }
 
-    /// <summary>Takes a step of a change of membership or quorum.</summary>
+    /// <summary>Handles one step of a membership or quorum change.</summary>
     public virtual void Announce(MembershipNews news)
     {
     }
@@ -71,7 +71,7 @@ internal abstract class LibrarySession(LibraryContext context, IClientChannel cl
     /// <summary>Sends a response that has only a result.</summary>
     protected bool Respond(int id, LibraryError error = LibraryError.Ok) => Respond(Packet.Begin(id, error: error));
 
-    /// <summary>Ends the connection of a client that has sent what no library sends.</summary>
+    /// <summary>Disconnects a client that has sent a malformed request.</summary>
     protected bool Reject()
     {
         client.Disconnect("it has sent a malformed request");

@@ -22,7 +22,7 @@ internal sealed class PacketBuilder
     /// <param name="id">Its kind.</param>
     /// <param name="size">Its size without the tail.</param>
     /// <param name="error">The result.</param>
-    /// <param name="tailSize">The size of a payload that is sent from where it lies.</param>
+    /// <param name="tailSize">The size of a payload that follows the packet and is not copied into it.</param>
     public PacketBuilder Begin(int id, int size = HeaderSize, LibraryError error = LibraryError.Ok, int tailSize = 0)
     {
         if (_bytes.Length < size) _bytes = new byte[2 * size];

@@ -7,7 +7,7 @@ internal sealed class QuorumSession(LibraryContext context, IClientChannel clien
 {
     private bool _isTracking;
 
-    // Model 1 also reports who has joined and left.
+    // Model 1 also reports which nodes have joined and left.
     private uint _model;
 
     private enum Call

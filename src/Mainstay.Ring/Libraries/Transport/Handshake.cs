@@ -21,7 +21,7 @@ internal sealed unsafe class Handshake(int socket, LibraryService service, Peer 
 
     public Peer Peer => peer;
 
-    /// <summary>When the client is given up.</summary>
+    /// <summary>When the handshake times out.</summary>
     public Instant Deadline => deadline;
 
     public bool IsComplete => _received == RequestSize;
@@ -45,7 +45,7 @@ internal sealed unsafe class Handshake(int socket, LibraryService service, Peer 
         if (IsComplete) HasFailed = !HandshakeFormat.IsRequest(_request);
     }
 
-    /// <summary>Tells the client its rings.</summary>
+    /// <summary>Accepts the client and sends it the names of its ring buffers.</summary>
     public bool TryAccept(SharedFolder folder)
     {
         Span<byte> answer = stackalloc byte[AnswerSize];
@@ -53,7 +53,7 @@ internal sealed unsafe class Handshake(int socket, LibraryService service, Peer 
         return TrySend(answer);
     }
 
-    /// <summary>Tells the client an errno if it waits for an answer, and closes the socket.</summary>
+    /// <summary>Sends an errno if the client waits for an answer, and closes the socket.</summary>
     public void Refuse(int error)
     {
         if (IsComplete && !HasFailed)
