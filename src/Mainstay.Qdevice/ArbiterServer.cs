@@ -6,7 +6,7 @@ using Mainstay.Qnetd.Wire;
 
 namespace Mainstay.Qdevice;
 
-/// <summary>The shell of <see cref="Arbiter"/>: sockets, TLS, the clock and the disk.</summary>
+/// <summary>The I/O layer around <see cref="Arbiter"/>. It handles sockets, TLS, the clock and the disk.</summary>
 internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identity, VoteJournal journal, TextWriter log)
 {
     private readonly Arbiter _core = new(options);
@@ -15,7 +15,7 @@ internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identi
 
     private static long Now => Environment.TickCount64;
 
-    /// <summary>The daemon.</summary>
+    /// <summary>Runs the arbiter daemon.</summary>
     public static async Task RunAsync(DeviceArguments arguments, ControlSocket control, CancellationToken ending)
     {
         var options = arguments.Arbitration;
@@ -31,7 +31,7 @@ internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identi
         await serving;
     }
 
-    /// <summary>Serves until cancelled; without a limit of clients where that is 0.</summary>
+    /// <summary>Serves clients until cancelled. A client limit of 0 means no limit.</summary>
     public async Task ServeAsync(Socket listener, int clientsMax, CancellationToken ending)
     {
         foreach (var stored in journal.Load()) _core.Restore(Now, stored);
@@ -91,13 +91,13 @@ internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identi
             {
                 if (Take(id, message)) await SecureAsync(id, connection);
 
-                // One that sends without a pause does not keep the thread.
+                // A client that sends continuously must not monopolize the thread.
                 if (count % 16 == 0) await Task.Yield();
             }
         }
         catch (Exception error)
         {
-            // Whatever one client causes, the others are served.
+            // An error caused by one client must not affect the other clients.
             reason = QnetConnection.IsEnd(error) ? error.GetBaseException().Message : error.ToString();
         }
 

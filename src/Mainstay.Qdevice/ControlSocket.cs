@@ -4,7 +4,10 @@ using Mainstay.Hosts;
 
 namespace Mainstay.Qdevice;
 
-/// <summary>The local socket of the tools: a line comes, "OK" or "Error" and a text go back, as with the reference's daemons.</summary>
+/// <summary>
+/// The local socket for the tools. As with Corosync's daemons, a request is one line, and the reply is "OK" or "Error"
+/// followed by text.
+/// </summary>
 internal sealed class ControlSocket(string path, CancellationTokenSource ending) : IDisposable
 {
     private readonly IDisposable _alone = HostFile.TryLock(Path.GetFullPath(path))
@@ -12,7 +15,9 @@ internal sealed class ControlSocket(string path, CancellationTokenSource ending)
     private readonly Socket _listener = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
     private Func<List<string>, string?> _answer = _ => null;
 
-    /// <summary>Answers by a function from now on; null is its answer to an unknown command.</summary>
+    /// <summary>
+    /// Sets the handler of requests and starts listening. The handler returns null for an unknown command.
+    /// </summary>
     public void Serve(Func<List<string>, string?> answer)
     {
         _answer = answer;

@@ -5,7 +5,9 @@ using Mainstay.Qnetd.Wire;
 
 namespace Mainstay.Qdevice;
 
-/// <summary>The command line of either end, with the reference's options (spec/qdevice-wire.md section 7).</summary>
+/// <summary>
+/// The command line of the arbiter or the quorum device, with Corosync's options (spec/qdevice-wire.md section 7).
+/// </summary>
 internal sealed class DeviceArguments
 {
     private const string ArbiterUsage = """
@@ -45,7 +47,7 @@ internal sealed class DeviceArguments
 
     public HostPaths Paths { get; }
 
-    /// <summary>What is to be printed instead of running, or null.</summary>
+    /// <summary>The help or version text to print instead of running, or null.</summary>
     public string? Information => _given.Has("help")
         ? $"{(IsArbiter ? ArbiterUsage : VoterUsage)}\nSettings: {string.Join(' ', SettingNames)}"
         : _given.Has("version") ? $"Mainstay {typeof(DeviceArguments).Assembly.GetName().Version!.ToString(3)}"

@@ -3,12 +3,17 @@ using System.Diagnostics;
 
 namespace Mainstay.Qdevice;
 
-/// <summary>The programs of the heuristics, side by side and without a shell (spec/qdevice-wire.md section 3.1).</summary>
+/// <summary>
+/// Runs the heuristics programs in parallel, without shell expansion (spec/qdevice-wire.md section 3.1).
+/// </summary>
 internal static class HeuristicsRun
 {
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Whether all have succeeded before the end. What still runs then is killed with its children.</summary>
+    /// <summary>
+    /// Whether all programs succeed before the cancellation. Programs that still run then are killed with their
+    /// children.
+    /// </summary>
     public static async Task<bool> PassesAsync(IEnumerable<string> commands, TextWriter log, CancellationToken end)
     {
         var problems = await Task.WhenAll(commands.Select(async command =>

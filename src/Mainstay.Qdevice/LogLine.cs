@@ -10,6 +10,6 @@ internal static class LogLine
         Environment.GetEnvironmentVariable("JOURNAL_STREAM")?.Split(':') is [_, var inode]
         && new FileInfo("/proc/self/fd/2").LinkTarget == $"socket:[{inode}]";
 
-    /// <summary>The text, marked as a warning where the journal reads it.</summary>
+    /// <summary>The line's text. A warning gets a priority prefix if standard error is the journal.</summary>
     public static string Of(VoterOutput.Log line) => line.IsWarning && s_isJournal ? "<4>" + line.Text : line.Text;
 }

@@ -6,7 +6,10 @@ using Mainstay.Qnetd.Wire;
 
 namespace Mainstay.Qdevice;
 
-/// <summary>Whole messages over TCP, and later TLS. Sending never waits; reading takes no byte of what follows a message.</summary>
+/// <summary>
+/// Exchanges whole messages over TCP, with an optional upgrade to TLS. Sending never blocks, and reading never consumes
+/// bytes beyond the current message.
+/// </summary>
 internal sealed class QnetConnection(Socket socket) : IDisposable
 {
     private const int UnsentMax = 1024;
@@ -20,7 +23,7 @@ internal sealed class QnetConnection(Socket socket) : IDisposable
         error is IOException or SocketException or ObjectDisposedException or AuthenticationException
             or OperationCanceledException or CryptographicException;
 
-    /// <summary>The next connection; a lack of file descriptors is waited out.</summary>
+    /// <summary>Accepts the next connection. Retries after errors such as a lack of file descriptors.</summary>
     public static async Task<Socket> AcceptAsync(Socket listener, CancellationToken ending)
     {
         while (true)
@@ -36,10 +39,13 @@ internal sealed class QnetConnection(Socket socket) : IDisposable
         }
     }
 
-    /// <summary>The next message, or null at the end. One that is too long is skipped, and only its header given.</summary>
+    /// <summary>
+    /// Reads the next message, or returns null at the end of the stream. For an oversized message it skips the body and
+    /// returns only the header.
+    /// </summary>
     public async ValueTask<byte[]?> ReadAsync()
     {
-        // While nothing comes, TLS then holds no buffer.
+        // A zero-byte read lets an idle TLS stream wait without holding a buffer.
         if (_stream is SslStream) _ = await _stream.ReadAsync(Memory<byte>.Empty);
         for (var count = 0; count < _header.Length;)
         {
@@ -50,15 +56,20 @@ internal sealed class QnetConnection(Socket socket) : IDisposable
         return await ReadBodyAsync();
     }
 
-    /// <summary>Queues a message, behind those before it and a task. Not for two threads at once.</summary>
+    /// <summary>
+    /// Queues a message. It is sent after all earlier messages and after the given task. This method is not
+    /// thread-safe.
+    /// </summary>
     public void Send(byte[] message, Task? after = null)
     {
-        // The other end reads nothing.
+        // A full queue means that the peer has stopped reading.
         if (Interlocked.Increment(ref _unsent) > UnsentMax) socket.Dispose();
         else _sent = SendAsync(_sent, after ?? Task.CompletedTask, message);
     }
 
-    /// <summary>Puts TLS over the connection when all is sent; the handshake is the caller's.</summary>
+    /// <summary>
+    /// Wraps the connection in TLS once all queued messages are sent. The caller performs the handshake.
+    /// </summary>
     public async Task<SslStream> SecureAsync()
     {
         await _sent;
@@ -67,7 +78,9 @@ internal sealed class QnetConnection(Socket socket) : IDisposable
         return secure;
     }
 
-    /// <summary>Ends it from any thread; the reader learns of it, and disposes.</summary>
+    /// <summary>
+    /// Shuts the connection down from any thread. The reader notices this and disposes of the connection.
+    /// </summary>
     public void Close()
     {
         try
@@ -109,7 +122,7 @@ internal sealed class QnetConnection(Socket socket) : IDisposable
         }
         catch (Exception error) when (IsEnd(error))
         {
-            // Not an orderly end: the reader must not take it for the other side's.
+            // The socket is aborted, so that the reader does not mistake this for an orderly close by the peer.
             socket.Dispose();
         }
     }

@@ -6,18 +6,24 @@ using Mainstay.Hosts;
 
 namespace Mainstay.Qdevice;
 
-/// <summary>One end's certificate, and the authority whose others it trusts (spec/qdevice-wire.md section 4).</summary>
+/// <summary>
+/// The local certificate, and the authority that must have signed the peer's certificate (spec/qdevice-wire.md section
+/// 4).
+/// </summary>
 internal sealed class QnetIdentity(X509Certificate2 authority, X509Certificate2? own)
 {
     private readonly SslStreamCertificateContext? _own =
         own is null ? null : SslStreamCertificateContext.Create(own, [authority], offline: true);
 
-    /// <summary>Reads a database. A node may lack a certificate of its own, where the arbiter asks for none.</summary>
+    /// <summary>
+    /// Loads the certificates from an NSS database. A node needs no certificate of its own if the arbiter does not ask
+    /// for one.
+    /// </summary>
     public static QnetIdentity Load(NssDatabase database, bool needsOwn)
     {
         try
         {
-            // The limits are against strangers' files; NSS writes more rounds than they allow.
+            // The loader's limits guard against untrusted files. NSS uses more iterations than they allow.
             var authority = X509Certificate2.CreateFromPem(database.ReadAuthority());
             return new QnetIdentity(authority, needsOwn || database.HasOwn
                 ? X509CertificateLoader.LoadPkcs12(database.Export(), "", loaderLimits: Pkcs12LoaderLimits.DangerousNoLimits)
@@ -29,7 +35,10 @@ internal sealed class QnetIdentity(X509Certificate2 authority, X509Certificate2?
         }
     }
 
-    /// <summary>The arbiter's side of the handshake; the name in the client's certificate, if one is asked for.</summary>
+    /// <summary>
+    /// Performs the arbiter's side of the handshake. Returns the name in the client's certificate, if a certificate is
+    /// required.
+    /// </summary>
     public async Task<string?> AcceptAsync(SslStream stream, bool needsCertificate)
     {
         string? name = null;
@@ -43,12 +52,15 @@ internal sealed class QnetIdentity(X509Certificate2 authority, X509Certificate2?
                 !needsCertificate || (name = Verify(certificate, chain, default)).Length > 0,
         });
 
-        // Thousands of them would stay in memory.
+        // Otherwise thousands of client certificates would stay in memory.
         stream.RemoteCertificate?.Dispose();
         return name;
     }
 
-    /// <summary>A node's side. An expired certificate of the arbiter is told, but costs no cluster its quorum.</summary>
+    /// <summary>
+    /// Performs a node's side of the handshake. An expired arbiter certificate is logged but accepted, so that it
+    /// cannot cost a cluster its quorum.
+    /// </summary>
     public Task ConnectAsync(SslStream stream, string expected, TextWriter log) =>
         stream.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
         {
@@ -66,7 +78,7 @@ internal sealed class QnetIdentity(X509Certificate2 authority, X509Certificate2?
             },
         });
 
-    // The reference's certificates have no extensions, so the common name is all there is.
+    // Corosync's certificates have no extensions, so only the common name identifies the peer.
     private static string Verify(X509Certificate? certificate, X509Chain? chain, X509ChainStatusFlags tolerated)
     {
         if (certificate is not X509Certificate2 shown || chain is null) throw new AuthenticationException("it presented no certificate");

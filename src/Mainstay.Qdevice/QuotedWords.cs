@@ -3,7 +3,8 @@ using System.Text;
 namespace Mainstay.Qdevice;
 
 /// <summary>
-/// Words of a line that no shell reads: blanks separate, double quotes join, a backslash takes the next character as it is.
+/// Splits a line into words without a shell. White space separates words, double quotes group them, and a backslash
+/// escapes the next character.
 /// </summary>
 internal static class QuotedWords
 {

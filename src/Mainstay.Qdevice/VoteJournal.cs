@@ -4,8 +4,8 @@ using Mainstay.Qnetd.Arbitration;
 namespace Mainstay.Qdevice;
 
 /// <summary>
-/// Which parts of clusters have the vote, for the arbiter's next life. One line each: milliseconds, node ids, cluster. Changes that come
-/// during a write share the next one.
+/// Records which partitions hold the vote, so that the arbiter knows this after a restart. Each line has milliseconds,
+/// node ids and a cluster name. Changes made during a write are combined into the next write.
 /// </summary>
 internal sealed class VoteJournal(string path, TextWriter log)
 {
@@ -13,10 +13,10 @@ internal sealed class VoteJournal(string path, TextWriter log)
     private readonly Lock _gate = new();
     private bool _isQueued;
 
-    /// <summary>Ends when all that was stored so far is on disk, or has failed to get there.</summary>
+    /// <summary>Completes when all changes so far have been written to disk, or the write has failed.</summary>
     public Task Written { get; private set; } = Task.CompletedTask;
 
-    /// <summary>What the last life has stored.</summary>
+    /// <summary>Loads the votes that were stored before the restart.</summary>
     public List<ArbiterOutput.Remember> Load()
     {
         try

@@ -7,7 +7,9 @@ using Mainstay.Ring.Client;
 
 namespace Mainstay.Qdevice;
 
-/// <summary>The shell of <see cref="Voter"/>, for one life of the ring daemon: everything that happens is a step in one queue.</summary>
+/// <summary>
+/// The I/O layer around <see cref="Voter"/>, for one connection to the ring daemon. All events pass through one queue.
+/// </summary>
 internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Voter core, Lazy<QnetIdentity> identity) : IDisposable
 {
     private readonly Channel<Step> _steps = Channel.CreateUnbounded<Step>();
@@ -21,7 +23,9 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
 
     private static long Now => Environment.TickCount64;
 
-    /// <summary>The daemon. It outlives the ring, and reads the configuration anew when that is back.</summary>
+    /// <summary>
+    /// Runs the daemon. It survives a restart of the ring daemon, and then reads the configuration again.
+    /// </summary>
     public static async Task RunAsync(DeviceArguments arguments, ControlSocket control, CancellationToken ending)
     {
         var socket = Environment.GetEnvironmentVariable(RingClient.SocketVariable) ?? new LocalHost(arguments.Paths).Ring.SocketPath;
@@ -61,7 +65,8 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
             throw new HostException("the algorithm 'test' gives the vote to every side: -S net_test_algorithm_enabled=on allows it");
         }
 
-        // At once where there are certificates; else when an arbiter offers TLS, until they have come.
+        // Existing certificates are loaded at once. Otherwise loading is tried whenever an arbiter offers TLS, until it
+        // succeeds.
         return settings.Tls != QnetTls.Unsupported && arguments.Database.Exists
             ? new(Load())
             : new(Load, LazyThreadSafetyMode.PublicationOnly);
@@ -116,7 +121,8 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
         }
         catch (OperationCanceledException)
         {
-            // The vote goes before the arbiter can give it to another. The poll lets a ring go on that waits for it.
+            // The vote is withdrawn before the arbiter can grant it to another partition. The poll also releases a ring
+            // that is waiting for the vote.
             using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(3));
             await CarryOutAsync(new VoterOutput.Poll(Casts: false, core.Ring), limit.Token);
             await ring.Votes.UnregisterDeviceAsync(_name, limit.Token);
@@ -124,7 +130,7 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
         }
     }
 
-    /// <summary>Ends when the input's outputs have been carried out.</summary>
+    /// <summary>Queues an input. The task completes when its outputs have been carried out.</summary>
     private Task DoAsync(Action input)
     {
         var step = new Step(input, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
@@ -177,7 +183,7 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
                 }
                 catch (RingException error) when (error.Error != RingError.InvalidParameter)
                 {
-                    // The ring has changed or ended meanwhile, and the news of that is under way.
+                    // The ring has changed or stopped meanwhile, and the corresponding event will follow.
                 }
 
                 break;

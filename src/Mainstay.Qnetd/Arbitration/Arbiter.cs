@@ -3,14 +3,15 @@ using Mainstay.Qnetd.Wire;
 namespace Mainstay.Qnetd.Arbitration;
 
 /// <summary>
-/// The arbiter of many clusters: their sessions (spec/qdevice-wire.md section 2). Times are milliseconds of a monotonic clock.
+/// The arbiter's state machine for the client sessions of all clusters (spec/qdevice-wire.md section 2). Times are
+/// milliseconds of a monotonic clock.
 /// </summary>
 public sealed class Arbiter(ArbiterOptions options)
 {
     /// <summary>How often <see cref="HandleTick"/> is to be called.</summary>
     public const int TickMs = 250;
 
-    // As many as a ring can have.
+    // This is the maximum size of a ring.
     private const int NodesMax = 384;
     private const int AdmissionMs = 30_000;
 
@@ -21,7 +22,7 @@ public sealed class Arbiter(ArbiterOptions options)
     private readonly SortedDictionary<string, ArbitratedCluster> _clusters = new(StringComparer.Ordinal);
     private long _now;
 
-    /// <summary>What is to be done; the caller clears it.</summary>
+    /// <summary>The pending outputs. The caller carries them out and clears the list.</summary>
     public List<ArbiterOutput> Outbox { get; } = [];
 
     /// <summary>The settings.</summary>
@@ -35,7 +36,7 @@ public sealed class Arbiter(ArbiterOptions options)
     /// <summary>The names of the clusters that have a connected node.</summary>
     public IEnumerable<string> ClusterNames => Clusters.Select(cluster => cluster.Name);
 
-    /// <summary>Before the first connection: what was last stored for a cluster.</summary>
+    /// <summary>Restores a cluster's stored votes. Call it before the first connection.</summary>
     public void Restore(long now, ArbiterOutput.Remember stored) => ClusterOf(stored.Cluster).Restore(now, stored.Votes);
 
     /// <summary>A client has connected.</summary>
@@ -55,15 +56,15 @@ public sealed class Arbiter(ArbiterOptions options)
 
     /// <summary>A connection has ended.</summary>
     /// <param name="now">The time.</param>
-    /// <param name="connection">Which.</param>
-    /// <param name="reason">Why; null where the client has closed it, and so knows.</param>
+    /// <param name="connection">The id of the connection.</param>
+    /// <param name="reason">The cause, or null if the client closed the connection and so knows of the loss.</param>
     public void HandleClosed(long now, long connection, string? reason)
     {
         _now = now;
         if (_clients.TryGetValue(connection, out var client)) Drop(client, reason);
     }
 
-    /// <summary>Time has passed.</summary>
+    /// <summary>Drops silent clients and expires the votes of lost nodes.</summary>
     public void HandleTick(long now)
     {
         _now = now;
@@ -75,13 +76,13 @@ public sealed class Arbiter(ArbiterOptions options)
         foreach (var cluster in _clusters.Values.Where(cluster => cluster.HasLostVotes).ToList()) Settle(cluster);
     }
 
-    /// <summary>A whole message has come; of one that is too long, its header.</summary>
+    /// <summary>Handles a complete message. For an oversized message, the caller passes only the header.</summary>
     public void HandleMessage(long now, long connection, ReadOnlySpan<byte> bytes)
     {
         _now = now;
         if (!_clients.TryGetValue(connection, out var client)) return;
 
-        // Messages do not keep the connection of a client open that has not been admitted.
+        // Messages from a client that is not admitted do not extend its timeout.
         if (client.Cluster is not null) client.HeardAt = now;
         var message = QnetMessage.Read(bytes);
         var error = message is null ? DecodingError(bytes) : Serve(client, message, bytes);

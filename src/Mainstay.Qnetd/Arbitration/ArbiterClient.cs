@@ -2,7 +2,7 @@ using Mainstay.Qnetd.Wire;
 
 namespace Mainstay.Qnetd.Arbitration;
 
-/// <summary>A connection, and what the node behind it has told.</summary>
+/// <summary>A client connection and the state that its node has reported.</summary>
 internal sealed class ArbiterClient(long connection, string address)
 {
     /// <summary>Longer than any arbiter runs.</summary>
@@ -14,7 +14,7 @@ internal sealed class ArbiterClient(long connection, string address)
 
     public string? ClusterName { get; set; }
 
-    /// <summary>Null until it is admitted.</summary>
+    /// <summary>The client's cluster, or null until the client is admitted.</summary>
     public ArbitratedCluster? Cluster { get; set; }
 
     public bool IsSecure { get; set; }
@@ -31,12 +31,12 @@ internal sealed class ArbiterClient(long connection, string address)
 
     public ulong? ConfigVersion { get; set; }
 
-    /// <summary>Ascending, as <see cref="Members"/>.</summary>
+    /// <summary>The configured node ids. They are sorted in ascending order, like <see cref="Members"/>.</summary>
     public uint[] Configured { get; set; } = [];
 
     public uint[] Members { get; set; } = [];
 
-    /// <summary>The later one of the next two.</summary>
+    /// <summary>The latest heuristics result, from either a membership change or a regular run.</summary>
     public QnetHeuristics Heuristics { get; set; }
 
     public QnetHeuristics MembershipHeuristics { get; set; }
@@ -49,29 +49,31 @@ internal sealed class ArbiterClient(long connection, string address)
     /// <summary>Whether the verdict has been sent.</summary>
     public bool IsTold { get; set; }
 
-    /// <summary>No verdict but the refusal of a latecomer has been made on this connection.</summary>
+    /// <summary>Whether this connection has had no verdict yet, apart from a refusal for arriving late.</summary>
     public bool IsNewcomer { get; set; } = true;
 
-    /// <summary>Whether it may be casting the vote: it was given it for these members, and has not confirmed a refusal since.</summary>
+    /// <summary>
+    /// Whether the client may be casting the vote. It received the vote for these members and has not confirmed a
+    /// refusal since.
+    /// </summary>
     public bool MayCast { get; set; }
 
-    /// <summary>Of the last vote that it was sent unasked.</summary>
+    /// <summary>The sequence number of the last unsolicited vote sent to the client.</summary>
     public uint Sequence { get; set; }
 
-    /// <summary>That vote was a refusal, and is not confirmed yet.</summary>
+    /// <summary>Whether the last unsolicited vote was a refusal that the client has not confirmed yet.</summary>
     public bool OwesConfirmation { get; set; }
 
     public QnetVote LastSent { get; private set; }
 
     public QnetVote LastDecisive { get; private set; }
 
-    /// <summary>What it adds to its side.</summary>
+    /// <summary>The client's contribution to its partition's score.</summary>
     public int Score => Heuristics switch { QnetHeuristics.Pass => 2, QnetHeuristics.Fail => 0, _ => 1 };
 
     /// <summary>
-    /// How long its vote can outlive the last word heard: the reference's client notices a silent arbiter after two heartbeats, and the
-    /// ring
-    /// a silent client after 1.25. With 2nodelms a client keeps its vote.
+    /// How long the client's vote can outlast its last message. Corosync's client detects a silent arbiter after two
+    /// heartbeats, and the ring detects a silent client after 1.25. With 2nodelms a client keeps its vote.
     /// </summary>
     public long VoteLastsMs => Cluster?.Algorithm == QnetAlgorithm.TwoNodeLms ? ForeverMs : HeartbeatMs * 13L / 4;
 

@@ -5,7 +5,7 @@ namespace Mainstay.Qnetd.Arbitration;
 /// <summary>What <c>corosync-qnetd-tool</c> prints.</summary>
 public static class ArbiterText
 {
-    /// <summary><c>-s</c>.</summary>
+    /// <summary>The output of option <c>-s</c>.</summary>
     public static string Status(Arbiter arbiter, string address, int clientsMax, bool isVerbose) =>
         Line("QNetd address", address)
         + Line("TLS", arbiter.Options.Tls
@@ -15,7 +15,7 @@ public static class ArbiterText
         + Line("Maximum allowed clients", isVerbose && clientsMax > 0 ? clientsMax : null)
         + Line("Maximum send/receive size", isVerbose ? $"{QnetMessage.SizeMax}/{QnetMessage.SizeMax} bytes" : null);
 
-    /// <summary><c>-l</c>, of one cluster or all.</summary>
+    /// <summary>The output of option <c>-l</c>, for one cluster or for all.</summary>
     public static string List(Arbiter arbiter, string? only, bool isVerbose) => string.Concat(
         from cluster in arbiter.Clusters
         where only is null || cluster.Name == only

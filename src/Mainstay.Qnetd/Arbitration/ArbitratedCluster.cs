@@ -3,29 +3,30 @@ using Mainstay.Qnetd.Wire;
 namespace Mainstay.Qnetd.Arbitration;
 
 /// <summary>
-/// The clients of one cluster, and the rule above all algorithms: a side gets the vote only when no side apart from it can still be casting
-/// it. Sides that share a node need no such care, because the older one's ring has stopped.
+/// The clients of one cluster. It enforces a safety rule on top of the algorithms: a partition gets the vote only when
+/// no disjoint partition can still be casting it. Partitions that share a node need not wait, because the older
+/// partition's ring has stopped.
 /// </summary>
 internal sealed class ArbitratedCluster(string name)
 {
-    // Votes of nodes that cannot be asked to give them back.
+    // The votes of disconnected nodes, which cannot be revoked.
     private readonly List<(uint Node, GivenVote Vote, long Until)> _lost = [];
     private IReadOnlyList<GivenVote> _stored = [];
     private uint[] _active = [];
 
     public string Name => name;
 
-    /// <summary>Ascending by node id.</summary>
+    /// <summary>The admitted clients, sorted by node id.</summary>
     public List<ArbiterClient> Clients { get; } = [];
 
     public QnetAlgorithm Algorithm { get; set; }
 
     public QnetTieBreaker TieBreaker { get; set; }
 
-    /// <summary>Whether time alone can change anything.</summary>
+    /// <summary>Whether votes of disconnected nodes are waiting to expire.</summary>
     public bool HasLostVotes => _lost.Count > 0;
 
-    /// <summary>Takes what an earlier life of the arbiter has given.</summary>
+    /// <summary>Restores the votes that the arbiter granted before its restart.</summary>
     public void Restore(long now, IReadOnlyList<GivenVote> votes)
     {
         _stored = votes;
@@ -35,7 +36,10 @@ internal sealed class ArbitratedCluster(string name)
         }
     }
 
-    /// <summary>A client has another ring. It casts nothing there before it is told, but may be back with the vote that it had.</summary>
+    /// <summary>
+    /// Records a client's new ring. The client casts no vote there before it gets a verdict, but it may have
+    /// reconnected with its earlier vote.
+    /// </summary>
     public void ChangeMembers(ArbiterClient client, QnetRing ring, uint[] members)
     {
         client.MayCast = (client.MayCast && client.Members.SequenceEqual(members))
@@ -47,7 +51,7 @@ internal sealed class ArbitratedCluster(string name)
         client.OwesConfirmation = false;
     }
 
-    /// <summary>A client is gone; its vote ends by itself at a time.</summary>
+    /// <summary>Removes a disconnected client. Its vote expires at the given time.</summary>
     public void Remove(ArbiterClient client, long voteEnds)
     {
         Clients.Remove(client);
@@ -55,7 +59,7 @@ internal sealed class ArbitratedCluster(string name)
         Decide(null);
     }
 
-    /// <summary>Runs the algorithm, for news from a client or after the loss of one.</summary>
+    /// <summary>Runs the algorithm after a client has sent a report or has disconnected.</summary>
     public void Decide(ArbiterClient? sender)
     {
         var clients = Clients.FindAll(client =>
@@ -69,12 +73,12 @@ internal sealed class ArbitratedCluster(string name)
         var undecided = clients.Where(client => client == sender || client.Verdict == QnetVote.WaitForReply);
         foreach (var client in undecided) Judge(client, clients);
 
-        // A side that has just lost would otherwise leave the vote with nobody.
+        // The sender's partition has lost, so the others are judged again. Otherwise none would have the vote.
         if (sender is null || !clients.TrueForAll(client => client.Verdict == QnetVote.Nack)) return;
         foreach (var client in clients.Where(client => client.Ring != sender.Ring)) Judge(client, clients);
     }
 
-    /// <summary>The vote for the reply to a client whose news has been decided on.</summary>
+    /// <summary>The vote for the reply to a client whose report has been evaluated.</summary>
     public QnetVote Reply(ArbiterClient client, List<ArbiterOutput> outbox)
     {
         if (client.Verdict is not (QnetVote.Ack or QnetVote.Nack))
@@ -85,7 +89,7 @@ internal sealed class ArbitratedCluster(string name)
         if (Algorithm == QnetAlgorithm.FiftyFifty) return QnetVote.NoChange;
         if (client.Verdict == QnetVote.Ack) return TryGive(client, outbox) ? QnetVote.Ack : QnetVote.WaitForReply;
 
-        // Nobody confirms a reply: a vote that is out is taken back by a message of its own.
+        // Clients do not confirm replies, so a granted vote is revoked by a separate message.
         client.IsTold = !client.MayCast;
         return QnetVote.Nack;
     }
@@ -131,7 +135,9 @@ internal sealed class ArbitratedCluster(string name)
         outbox.Add(new ArbiterOutput.Send(client.Connection, message.ToBytes(), client.Verdict == QnetVote.Ack));
     }
 
-    /// <summary>Whether the nodes outside a client's side could be a side with the vote.</summary>
+    /// <summary>
+    /// Whether the client may be casting the vote while the nodes outside its partition could also win it.
+    /// </summary>
     private bool IsPartialVote(ArbiterClient client) => client.MayCast && Algorithm switch
     {
         QnetAlgorithm.Test => false,

@@ -3,11 +3,14 @@ using Mainstay.Qnetd.Wire;
 namespace Mainstay.Qnetd.Arbitration;
 
 /// <summary>
-/// Who should have the vote (spec/qdevice-wire.md section 6). When it can be given is <see cref="ArbitratedCluster"/>'s matter.
+/// Decides which partition should have the vote (spec/qdevice-wire.md section 6). <see cref="ArbitratedCluster"/>
+/// decides when it is safe to grant it.
 /// </summary>
 internal static class Verdicts
 {
-    /// <summary>Whether all have one configuration, and each has the ring of those that it sees.</summary>
+    /// <summary>
+    /// Whether all clients have the same configuration, and each reports the same ring as the clients that it sees.
+    /// </summary>
     public static bool IsStable(List<ArbiterClient> clients)
     {
         foreach (var client in clients)
@@ -24,7 +27,7 @@ internal static class Verdicts
     }
 
     /// <summary>The winning side of ffsplit; empty for none.</summary>
-    /// <param name="clients">Stable ones.</param>
+    /// <param name="clients">The clients, whose reports must be stable.</param>
     /// <param name="tie">The tie breaker.</param>
     /// <param name="active">The side that has won before.</param>
     public static uint[] FiftyFifty(List<ArbiterClient> clients, QnetTieBreaker tie, uint[] active)

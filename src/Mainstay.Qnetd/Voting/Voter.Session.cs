@@ -2,12 +2,14 @@ using Mainstay.Qnetd.Wire;
 
 namespace Mainstay.Qnetd.Voting;
 
-/// <summary>The connection to the arbiter (spec/qdevice-wire.md section 2). It is made again whatever has ended it.</summary>
+/// <summary>
+/// The connection to the arbiter (spec/qdevice-wire.md section 2). The device reconnects after any failure.
+/// </summary>
 public sealed partial class Voter
 {
     private Phase _phase;
 
-    // Idle: when to connect. Otherwise: when to give up.
+    // While idle, this is the time to connect. In all other phases it is the time when the session expires.
     private long _sessionAt = Never;
     private long _echoAt = Never;
     private long _askedAt;
@@ -26,19 +28,19 @@ public sealed partial class Voter
         Admitted,
     }
 
-    /// <summary>Whether the arbiter has admitted it.</summary>
+    /// <summary>Whether the arbiter has admitted this device.</summary>
     public bool IsConnected => _phase == Phase.Admitted;
 
     /// <summary>Whether the connection has TLS.</summary>
     public bool IsSecure { get; private set; }
 
-    /// <summary>Why it is not connected; null while it is, and at first.</summary>
+    /// <summary>Why the device is not connected. It is null while connected and before the first failure.</summary>
     public string? Problem { get; private set; }
 
-    /// <summary>When it was admitted.</summary>
+    /// <summary>When the arbiter admitted this device.</summary>
     public long ConnectedAt { get; private set; }
 
-    /// <summary>The connection stands.</summary>
+    /// <summary>Handles an established TCP connection.</summary>
     public void HandleConnected(long now)
     {
         Advance(now);
@@ -47,7 +49,7 @@ public sealed partial class Voter
         Send(Next(QnetType.Preinit).AddCluster(settings.Cluster));
     }
 
-    /// <summary>TLS stands.</summary>
+    /// <summary>Handles a completed TLS handshake.</summary>
     public void HandleSecured(long now)
     {
         Advance(now);
@@ -66,7 +68,7 @@ public sealed partial class Voter
         if (_phase != Phase.Idle) Fail(reason + hint);
     }
 
-    /// <summary>A whole message has come.</summary>
+    /// <summary>Handles a complete message from the arbiter.</summary>
     public void HandleMessage(long now, ReadOnlySpan<byte> bytes)
     {
         Advance(now);
@@ -89,7 +91,7 @@ public sealed partial class Voter
         }
     }
 
-    // Before anything else: a process that has stood still must not act on what waited for it.
+    // This runs before an input is handled, so that a process that was paused does not act on stale messages.
     private void Advance(long now)
     {
         _now = now;
@@ -109,7 +111,10 @@ public sealed partial class Voter
         Send(QnetWriter.Of(QnetType.EchoRequest, ++_echo));
     }
 
-    /// <summary>The session is a lease, counted from the question: it ends before an arbiter drops us, after 1.5 heartbeats.</summary>
+    /// <summary>
+    /// Renews the session's lease, counted from when the request was sent. The lease ends before the arbiter drops a
+    /// silent client, which it does after 1.5 heartbeats.
+    /// </summary>
     private void Renew()
     {
         _sessionAt = _askedAt + (settings.HeartbeatMs * 5 / 4);
@@ -176,7 +181,8 @@ public sealed partial class Voter
             Outbox.Add(new VoterOutput.Log(text, IsWarning: true));
         }
 
-        // Soon after a session that has lasted, then at intervals of up to 3.2 s; not all nodes at the same moment.
+        // The device reconnects quickly after a lasting session, and then backs off to 3.2 s. An offset by node id
+        // keeps the nodes from reconnecting at the same moment.
         _failures = IsConnected && _now - ConnectedAt > settings.HeartbeatMs ? 0 : Math.Min(_failures + 1, 5);
         _sessionAt = _now + (100L << _failures) + (settings.NodeId % 16 * 10);
         (_phase, Problem, _owesMembership, _echoAt, _heuristicsAt) = (Phase.Idle, reason, true, Never, Never);

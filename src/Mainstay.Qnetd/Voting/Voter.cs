@@ -3,8 +3,8 @@ using Mainstay.Qnetd.Wire;
 namespace Mainstay.Qnetd.Voting;
 
 /// <summary>
-/// A node's quorum device: tells the arbiter of the ring, and the ring of the vote (spec/qdevice-wire.md sections 3 and 5). Times are
-/// milliseconds of a monotonic clock.
+/// A node's quorum device. It reports the ring's membership to the arbiter and the arbiter's vote to the ring
+/// (spec/qdevice-wire.md sections 3 and 5). Times are milliseconds of a monotonic clock.
 /// </summary>
 public sealed partial class Voter(VoterSettings settings)
 {
@@ -14,32 +14,32 @@ public sealed partial class Voter(VoterSettings settings)
     private long _heuristicsAt = Never;
     private long _run;
 
-    // The membership has not been told on this connection: whatever the arbiter says is about an older one.
+    // The current membership has not been sent on this connection, so the arbiter's votes refer to an older one.
     private bool _owesMembership = true;
     private bool _isQuorumOfRing;
 
-    /// <summary>What is to be done; the caller clears it.</summary>
+    /// <summary>The pending outputs. The caller carries them out and clears the list.</summary>
     public List<VoterOutput> Outbox { get; } = [];
 
     /// <summary>The settings that it was started with.</summary>
     public VoterSettings Settings => settings;
 
-    /// <summary>The settings as last read, for their nodes.</summary>
+    /// <summary>The most recently read settings, which provide the current node list.</summary>
     public VoterSettings Latest { get => field ?? settings; private set; }
 
     /// <summary>The present ring.</summary>
     public QnetRing Ring { get; private set; }
 
-    /// <summary>Its members.</summary>
+    /// <summary>The members of the present ring.</summary>
     public IReadOnlyList<uint> Members { get; private set; } = [];
 
-    /// <summary>What the ring has last said.</summary>
+    /// <summary>Whether the ring last reported quorum.</summary>
     public bool IsQuorate { get; private set; }
 
-    /// <summary>Whether it votes; null while it waits for the arbiter.</summary>
+    /// <summary>Whether the device casts its vote. It is null while the device waits for the arbiter.</summary>
     public bool? Casts { get; private set; } = false;
 
-    /// <summary>The results of heuristics: the last of all, and the last at each occasion.</summary>
+    /// <summary>The latest heuristics result, overall and for each kind of run.</summary>
     public (QnetHeuristics Last, QnetHeuristics Regular, QnetHeuristics Membership, QnetHeuristics Connect) Heuristics { get; private set; }
 
     /// <summary>When <see cref="HandleTime"/> is due.</summary>
@@ -81,7 +81,7 @@ public sealed partial class Voter(VoterSettings settings)
         if (run == _run && IsConnected) Report(hasPassed ? QnetHeuristics.Pass : QnetHeuristics.Fail);
     }
 
-    /// <summary>Time has passed.</summary>
+    /// <summary>Handles expired timers.</summary>
     public void HandleTime(long now)
     {
         Advance(now);
@@ -90,7 +90,10 @@ public sealed partial class Voter(VoterSettings settings)
         if (now >= _heuristicsAt) Examine(settings.HeuristicsTimeoutMs);
     }
 
-    /// <summary>Without an answer the ring is told "no" before its own patience ends.</summary>
+    /// <summary>
+    /// Sets the vote and schedules the next poll. If the arbiter does not answer, the device votes "no" before the
+    /// ring's timeout expires.
+    /// </summary>
     private void Vote(bool? casts)
     {
         (Casts, _pollAt) = (casts, _now + Math.Max(1, casts is null ? settings.SyncTimeoutMs * 4 / 5 : settings.TimeoutMs / 2));

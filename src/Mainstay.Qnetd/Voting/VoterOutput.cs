@@ -3,7 +3,8 @@ using Mainstay.Qnetd.Wire;
 namespace Mainstay.Qnetd.Voting;
 
 /// <summary>
-/// What a node's quorum device wants done. Each is complete before the next begins: a vote is gone before that is confirmed.
+/// An action that a node's quorum device requests. Each action must complete before the next begins, so that a vote is
+/// withdrawn before the withdrawal is confirmed.
 /// </summary>
 public abstract record VoterOutput
 {
@@ -16,15 +17,17 @@ public abstract record VoterOutput
     /// <summary>Begin TLS; answer with <see cref="Voter.HandleSecured"/>.</summary>
     public sealed record Secure : VoterOutput;
 
-    /// <summary>Close the connection, or give up making it. Nothing more of it is to be told.</summary>
+    /// <summary>Close the connection or abort the attempt. Report no more events from it.</summary>
     public sealed record Close : VoterOutput;
 
-    /// <summary>Tell the ring that the device lives, and whether it votes.</summary>
+    /// <summary>Report to the ring that the device is alive, and whether it votes.</summary>
     public sealed record Poll(bool Casts, QnetRing Ring) : VoterOutput;
 
-    /// <summary>Run the heuristics in place of any that run; programs that exceed the time have failed.</summary>
+    /// <summary>
+    /// Cancel any running heuristics and start a new run. A program that exceeds the timeout has failed.
+    /// </summary>
     public sealed record RunHeuristics(long Run, long TimeoutMs) : VoterOutput;
 
-    /// <summary>Tell the administrator; a warning says that the node lacks the arbiter's vote.</summary>
+    /// <summary>Log a message. A warning means that the node lacks the arbiter's vote.</summary>
     public sealed record Log(string Text, bool IsWarning = false) : VoterOutput;
 }

@@ -43,7 +43,7 @@ public sealed class VoterSettings
         }
     }
 
-    /// <summary>Why no device can run with these; empty where one can.</summary>
+    /// <summary>The errors that prevent the device from running. The list is empty if the settings are valid.</summary>
     public IReadOnlyList<string> Problems => _problems;
 
     /// <summary>This node.</summary>
@@ -65,10 +65,10 @@ public sealed class VoterSettings
     /// <summary><c>master_wins</c>.</summary>
     public bool MasterWins => Text("master_wins") == "1";
 
-    /// <summary>The arbiter.</summary>
+    /// <summary>The arbiter's host name or address.</summary>
     public string Host { get; }
 
-    /// <summary>Its port.</summary>
+    /// <summary>The arbiter's port.</summary>
     public int Port { get; }
 
     /// <summary>4, 6, or 0 for either.</summary>
@@ -77,7 +77,7 @@ public sealed class VoterSettings
     /// <summary>How the arbiter is to decide.</summary>
     public QnetAlgorithm Algorithm { get; }
 
-    /// <summary>And in a tie.</summary>
+    /// <summary>How the arbiter breaks a tie.</summary>
     public QnetTieBreaker TieBreaker { get; }
 
     /// <summary>Whether in a tie the side that has the vote keeps it.</summary>
@@ -92,22 +92,22 @@ public sealed class VoterSettings
     /// <summary>How long the ring waits for the vote on a new membership.</summary>
     public long SyncTimeoutMs { get; }
 
-    /// <summary>How often the arbiter is promised a sign of life.</summary>
+    /// <summary>The heartbeat interval that the device announces to the arbiter.</summary>
     public long HeartbeatMs => Math.Clamp(TimeoutMs * 4 / 5, 1000, 120_000);
 
-    /// <summary>From connecting to being admitted.</summary>
+    /// <summary>The time allowed for connecting and being admitted.</summary>
     public long ConnectTimeoutMs { get; }
 
-    /// <summary>The command lines of the heuristics; none where they are off.</summary>
+    /// <summary>The command lines of the heuristics. The list is empty if heuristics are off.</summary>
     public IReadOnlyList<string> Commands { get; }
 
-    /// <summary>Their time.</summary>
+    /// <summary>The timeout of a regular heuristics run.</summary>
     public long HeuristicsTimeoutMs { get; }
 
-    /// <summary>Their time on a new membership.</summary>
+    /// <summary>The timeout of a heuristics run after a membership change.</summary>
     public long HeuristicsSyncTimeoutMs { get; }
 
-    /// <summary>How often they run besides; null for never.</summary>
+    /// <summary>The interval of regular heuristics runs, or null if there are none.</summary>
     public long? HeuristicsIntervalMs { get; }
 
     private string? Text(string name) => _keys.GetValueOrDefault(Section + name);

@@ -88,7 +88,7 @@ public enum QnetAlgorithm : ushort
     Lms,
 }
 
-/// <summary>What one end says of TLS.</summary>
+/// <summary>Whether one end of a connection supports or requires TLS.</summary>
 public enum QnetTls : byte
 {
     Unsupported,
@@ -96,7 +96,7 @@ public enum QnetTls : byte
     Required,
 }
 
-/// <summary>What a list of nodes is.</summary>
+/// <summary>The kind of a node list.</summary>
 public enum QnetList : byte
 {
     InitialConfig,
@@ -105,7 +105,7 @@ public enum QnetList : byte
     Quorum,
 }
 
-/// <summary>What the arbiter says; <see cref="None"/> is not sent.</summary>
+/// <summary>The arbiter's vote. <see cref="None"/> is never sent.</summary>
 public enum QnetVote : byte
 {
     None,
@@ -116,7 +116,7 @@ public enum QnetVote : byte
     NoChange,
 }
 
-/// <summary>What a node's own checks have found.</summary>
+/// <summary>The result of a node's heuristics.</summary>
 public enum QnetHeuristics : byte
 {
     Undefined,
@@ -130,9 +130,9 @@ public readonly record struct QnetRing(uint Representative, ulong Sequence)
     public override string ToString() => $"{Representative:x}.{Sequence:x}";
 }
 
-/// <summary>Whose side wins when all else is equal.</summary>
-/// <param name="Mode">1: the lowest id; 2: the highest; 3: a given one.</param>
-/// <param name="Node">The given one, else 0.</param>
+/// <summary>Selects the node whose partition wins a tie.</summary>
+/// <param name="Mode">1 for the lowest node id, 2 for the highest, 3 for a specific node.</param>
+/// <param name="Node">The node id for mode 3, and otherwise 0.</param>
 public readonly record struct QnetTieBreaker(byte Mode, uint Node = 0)
 {
     public uint Among(IEnumerable<uint> nodes) => Mode switch { 1 => nodes.Min(), 2 => nodes.Max(), _ => Node };

@@ -3,10 +3,12 @@ using System.Text;
 
 namespace Mainstay.Qnetd.Wire;
 
-/// <summary>A message that has been read (spec/qdevice-wire.md section 1). Reading is total: what is malformed is null.</summary>
+/// <summary>
+/// A parsed message (spec/qdevice-wire.md section 1). Parsing malformed input returns null and never throws.
+/// </summary>
 public sealed class QnetMessage
 {
-    /// <summary>Type and length.</summary>
+    /// <summary>The size of the header, which holds the type and the length.</summary>
     public const int HeaderSize = 6;
 
     /// <summary>The largest message, with its header.</summary>
@@ -18,7 +20,7 @@ public sealed class QnetMessage
 
     private QnetMessage(QnetType type) => Type = type;
 
-    /// <summary>Its kind; it may be one that is unknown.</summary>
+    /// <summary>The message type, which may be an unknown value.</summary>
     public QnetType Type { get; }
 
     /// <summary>The cluster's name, or null.</summary>
@@ -42,7 +44,7 @@ public sealed class QnetMessage
     /// <summary>The error.</summary>
     public QnetError Error => (QnetError)(this[QnetField.Error] ?? 0);
 
-    /// <summary>A field that is a number; null where it is absent.</summary>
+    /// <summary>The value of a numeric field, or null if the field is absent.</summary>
     public ulong? this[QnetField field] => (_present & (1u << (int)field)) != 0 ? _numbers[(int)field] : null;
 
     /// <summary>The size of the message that a header begins.</summary>
@@ -56,7 +58,7 @@ public sealed class QnetMessage
         return message.ReadFields(bytes[HeaderSize..], isInNode: false) ? message : null;
     }
 
-    /// <summary>Whether a list of codes has one.</summary>
+    /// <summary>Whether a list field contains the code.</summary>
     public bool Lists(QnetField field, int code) => ((this[field] ?? 0) & (1ul << code)) != 0;
 
     /// <summary>Whether all the fields are there.</summary>
@@ -70,7 +72,7 @@ public sealed class QnetMessage
         return true;
     }
 
-    /// <summary>The bytes of a field that is a number.</summary>
+    /// <summary>The size of a numeric field in bytes.</summary>
     internal static int SizeOf(QnetField field) => field switch
     {
         QnetField.Error or QnetField.Algorithm => 2,

@@ -1,13 +1,16 @@
 namespace Mainstay.Qnetd.Wire;
 
-/// <summary>Codes in words: for the tools as the reference's print them, for the log with what to do.</summary>
+/// <summary>Texts for the protocol's codes. Tool output matches Corosync's tools, and log texts add advice.</summary>
 public static class QnetWords
 {
-    /// <summary>A line of a tool: the value stands at a column that tabulators reach. None without a value.</summary>
+    /// <summary>
+    /// Formats a line of tool output, with tabs that align the value at a column. Returns an empty string if the value
+    /// is null.
+    /// </summary>
     public static string Line(string label, int column, object? value) =>
         value is null ? "" : $"{label}:{new string('\t', Math.Max(1, (column - label.Length + 6) / 8))}{value}\n";
 
-    /// <summary>An algorithm.</summary>
+    /// <summary>The display name of an algorithm.</summary>
     public static string Of(QnetAlgorithm algorithm) =>
         algorithm switch
         {
@@ -17,7 +20,7 @@ public static class QnetWords
             _ => "Test",
         };
 
-    /// <summary>A vote.</summary>
+    /// <summary>The display name of a vote.</summary>
     public static string Of(QnetVote vote) => vote switch
     {
         QnetVote.Ack => "ACK",
@@ -27,7 +30,7 @@ public static class QnetWords
         _ => "No change",
     };
 
-    /// <summary>A refusal.</summary>
+    /// <summary>The explanation of a refusal.</summary>
     public static string Of(QnetError error) => error switch
     {
         QnetError.TieBreakerDiffers =>

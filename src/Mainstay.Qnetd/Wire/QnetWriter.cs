@@ -8,7 +8,7 @@ public sealed class QnetWriter(QnetType type)
 {
     private readonly List<byte> _bytes = new(64) { (byte)((int)type >> 8), (byte)type, 0, 0, 0, 0 };
 
-    /// <summary>A message that begins with its sequence number, where it has one.</summary>
+    /// <summary>Begins a message with its sequence number, if it has one.</summary>
     public static QnetWriter Of(QnetType type, ulong? sequence) => new QnetWriter(type).Add(QnetField.Sequence, sequence);
 
     /// <summary>A field that is one number; null adds nothing.</summary>
@@ -34,15 +34,15 @@ public sealed class QnetWriter(QnetType type)
         return this;
     }
 
-    /// <summary>A list of all codes up to one.</summary>
+    /// <summary>Adds a list of all codes from 0 to the given last code.</summary>
     public QnetWriter AddCodes(QnetField field, int last) =>
         Enumerable.Range(0, last + 1).Aggregate(Head(field, 2 * (last + 1)), (writer, code) => writer.Number((ulong)code, 2));
 
-    /// <summary>All messages and fields as the supported ones.</summary>
+    /// <summary>Adds the lists of supported messages and fields, which contain all known codes.</summary>
     public QnetWriter AddAbilities() =>
         AddCodes(QnetField.Messages, (int)QnetType.HeuristicsChangeReply).AddCodes(QnetField.Options, (int)QnetField.KeepActive);
 
-    /// <summary>Nodes; with members given, each says whether it is one (1) or dead (2).</summary>
+    /// <summary>Adds a node list. If members are given, each node is marked as a member (1) or as dead (2).</summary>
     public QnetWriter AddNodes(IEnumerable<uint> nodes, IReadOnlyList<uint>? members = null)
     {
         foreach (var node in nodes)
