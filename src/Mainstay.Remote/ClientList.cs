@@ -10,7 +10,9 @@ internal sealed class ClientList(RemoteLog log)
     private readonly List<MemberClient> _clients = [];
     private readonly List<MemberClient> _providers = [];
 
-    /// <summary>The member that serves this host's tools, which is the newest that has offered to; null if there is none.</summary>
+    /// <summary>
+    /// The member that serves this host's tools, or null. It is the member that offered this most recently.
+    /// </summary>
     public MemberClient? Provider
     {
         get
@@ -19,7 +21,10 @@ internal sealed class ClientList(RemoteLog log)
         }
     }
 
-    /// <summary>Adds a client, and tells the others: the member that held the connection must let go (spec/remote.md section 6).</summary>
+    /// <summary>
+    /// Adds a client and notifies the other clients, because the previous owner must release the connection
+    /// (spec/remote.md section 6).
+    /// </summary>
     public void Add(MemberClient client)
     {
         Notify(new XElement("lrmd_notify", new XAttribute(ExecutorMessages.OperationName, ExecutorOperations.NewClient)));

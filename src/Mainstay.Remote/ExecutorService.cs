@@ -55,10 +55,10 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
         else if (!stopping.IsCancellationRequested) log.Warning($"The connection of {client.Name ?? "a client"} has ended: {problem}");
     }
 
-    /// <summary>Tells every client of every result.</summary>
+    /// <summary>Sends every action result to all clients.</summary>
     public async Task ReportResultsAsync(CancellationToken stopping)
     {
-        // A cancelled monitor is reported with its last exit code, which alert agents are told.
+        // A cancelled monitor is reported with its last exit code, which is passed to alert agents.
         var lastCodes = new Dictionary<string, int>(StringComparer.Ordinal);
         await foreach (var result in executor.Results.ReadAllAsync(stopping))
         {
@@ -68,7 +68,7 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
             selfReset.NoteResult(result);
             if (!isCancelled) log.Info($"{result.Action.Key}: exit code {result.ExitCode} {result.ExitReason}".TrimEnd());
 
-            // The turn keeps a result behind the reply that gives the action its call id.
+            // The lock ensures that a result is sent after the reply that gives the action its call id.
             await InTurnAsync(() =>
             {
                 clients.Notify(ExecutorMessages.Result(reported));
@@ -90,7 +90,10 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
         }
     }
 
-    /// <summary>Nobody would hear of a failure. The next member starts the monitors again.</summary>
+    /// <summary>
+    /// Cancels all recurring actions, because no member is left to receive a failure. The next member starts the
+    /// monitors again.
+    /// </summary>
     private async Task CancelRecurringAsync()
     {
         foreach (var action in await executor.GetRecurringAsync())
@@ -134,7 +137,7 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
     private XElement Reply(int code, params object?[] content) =>
         new("lrmd_reply", new XAttribute("lrmd_rc", code), new XAttribute("lrmd_callid", _lastCallId), content);
 
-    /// <summary>Tells every client of a request that has succeeded, and returns the reply to it.</summary>
+    /// <summary>Notifies all clients of a successful request, and returns the reply.</summary>
     private XElement Announce(string operation, string? resource)
     {
         clients.Notify(new XElement(
@@ -170,7 +173,10 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
         return Reply(0);
     }
 
-    /// <summary>The cluster takes any later reply for a promise, so a refusal must end the connection first.</summary>
+    /// <summary>
+    /// Arms the watchdog as requested. The cluster treats any later reply as a confirmation, so a refusal must end the
+    /// connection first.
+    /// </summary>
     private void CheckWatchdog(string? time)
     {
         if (selfReset.Promise(time) is not { } problem) return;

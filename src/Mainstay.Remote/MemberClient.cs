@@ -39,7 +39,7 @@ internal sealed class MemberClient(RemoteChannel channel)
         return session;
     }
 
-    /// <summary>Takes what the member says to a tool, or about a shutdown.</summary>
+    /// <summary>Handles the member's message for a tool, or its answer to a shutdown request.</summary>
     public void Take(ProxyMessage message)
     {
         if (message.Operation is ProxyOperation.ShutdownAccepted or ProxyOperation.ShutdownDeclined)

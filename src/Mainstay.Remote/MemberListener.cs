@@ -12,7 +12,10 @@ internal sealed class MemberListener : IDisposable
 {
     private const int HandshakesMax = 64;
 
-    /// <summary>A lost member closes nothing. Its connection ends after some minutes, which no poke's timeout is near.</summary>
+    /// <summary>
+    /// A lost member does not close its connection. Keepalive ends it after some minutes, which is far longer than any
+    /// poke timeout.
+    /// </summary>
     private const int KeepAliveSeconds = 300;
 
     private static readonly TimeSpan s_handshakeLimit = TimeSpan.FromSeconds(10);
@@ -48,7 +51,7 @@ internal sealed class MemberListener : IDisposable
 
     public IPEndPoint EndPoint { get; }
 
-    /// <summary>Accepts members for as long as it is to listen, and then waits for the daemon's end.</summary>
+    /// <summary>Accepts members until listening is cancelled, and then waits until the daemon stops.</summary>
     public async Task RunAsync(Func<RemoteChannel, Task> serve, CancellationToken listening, CancellationToken stopping)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(listening, stopping);
@@ -85,7 +88,10 @@ internal sealed class MemberListener : IDisposable
         throw new IOException($"The daemon cannot listen on '{text}': the name does not resolve. Give an address of this host.");
     }
 
-    /// <summary>The oldest handshake gives way, because a member needs only milliseconds for its own.</summary>
+    /// <summary>
+    /// Registers a handshake. At the limit the oldest is dropped, because a real member's handshake takes only
+    /// milliseconds.
+    /// </summary>
     private void Admit(Socket client)
     {
         lock (_gate)
@@ -108,7 +114,7 @@ internal sealed class MemberListener : IDisposable
             client.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, KeepAliveSeconds);
             using var limit = new CancellationTokenSource(s_handshakeLimit);
 
-            // A member looks whether the daemon is back with a connection that sends nothing.
+            // A member checks whether the daemon is back by connecting without sending anything.
             if (await client.ReceiveAsync(new byte[1], SocketFlags.Peek, limit.Token) == 0) throw new OperationCanceledException();
             channel = await RemoteChannel.OpenAsync(client, _settings, isServer: true, limit.Token);
         }

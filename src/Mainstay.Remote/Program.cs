@@ -27,7 +27,7 @@ ThreadReserve.Fill();
 // A daemon that paging stalls gets its node fenced. Containers usually refuse the lock, so a refusal is not logged.
 _ = HostPrivileges.Host.LockMemory();
 
-// From an administrator's shell it would turn the tools that agents call to another cluster.
+// If inherited from an administrator's shell, this variable would point the agents' tools at another cluster.
 Environment.SetEnvironmentVariable("MAINSTAY_API", null);
 await using var log = new RemoteLog(Console.Error, TimeProvider.System);
 try

@@ -32,7 +32,10 @@ internal sealed record RemoteArguments
 
     public bool ShowsVersion { get; init; }
 
-    /// <summary>Whether this is the host's daemon, which may reset it. One with another run directory is a test or a demo.</summary>
+    /// <summary>
+    /// Whether this is the host's own daemon, which may reset the host. A daemon with another run directory is a test
+    /// or a demo.
+    /// </summary>
     public bool IsHostsOwn => RunDirectory == DefaultRunDirectory;
 
     /// <summary>Reads the arguments. It returns null, and says why, if they cannot be used.</summary>

@@ -1,6 +1,6 @@
 namespace Mainstay.Remote;
 
-/// <summary>How the daemon ends.</summary>
+/// <summary>The daemon's exit codes.</summary>
 internal static class RemoteExitCodes
 {
     /// <summary>It was asked to end.</summary>
@@ -9,7 +9,7 @@ internal static class RemoteExitCodes
     /// <summary>An argument or a setting is wrong, or the port is taken.</summary>
     public const int Usage = 1;
 
-    /// <summary>It has failed later, and a restart may help.</summary>
+    /// <summary>The daemon failed after its start, and a restart may help.</summary>
     public const int Failed = 15;
 
     /// <summary>Another daemon uses the run directory.</summary>

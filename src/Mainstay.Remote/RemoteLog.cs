@@ -31,7 +31,7 @@ internal sealed class RemoteLog : IAsyncDisposable
 
     public void Error(string text) => Add(3, "error", text);
 
-    /// <summary>Writes what still waits, for a second at most.</summary>
+    /// <summary>Writes the queued lines. Waits at most one second.</summary>
     public async ValueTask DisposeAsync()
     {
         _lines.Writer.TryComplete();

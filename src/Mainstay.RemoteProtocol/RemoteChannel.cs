@@ -5,14 +5,14 @@ using System.Xml.Linq;
 namespace Mainstay.RemoteProtocol;
 
 /// <summary>
-/// Documents in frames, over TLS, over TCP. Any thread may send, and sending never blocks: a peer that does not read loses its
-/// connection, and harms no other. One task at a time may receive.
+/// Exchanges framed XML documents over TLS. Any thread may send, and sending never blocks. A peer that stops reading is
+/// disconnected without affecting other peers. Only one task at a time may receive.
 /// </summary>
 public sealed class RemoteChannel : IDisposable
 {
     private const int ReadSize = 4096;
 
-    /// <summary>There is room for a frame of the largest size behind another one.</summary>
+    /// <summary>The backlog has room for two frames of the maximum size.</summary>
     private const long BacklogMax = 2L * FrameFormat.SizeMax;
 
     private static readonly TimeSpan s_closeLimit = TimeSpan.FromSeconds(1);
@@ -37,7 +37,7 @@ public sealed class RemoteChannel : IDisposable
         _writing = WriteAsync();
     }
 
-    /// <summary>Shakes hands on a connected socket, which belongs to the channel from now on.</summary>
+    /// <summary>Performs the TLS handshake on a connected socket. The channel takes ownership of the socket.</summary>
     /// <exception cref="RemoteRefusedException">The key or the certificates are missing, or are not those of the peer.</exception>
     public static async Task<RemoteChannel> OpenAsync(
         Socket socket, RemoteSettings settings, bool isServer, CancellationToken cancellationToken)
@@ -56,7 +56,7 @@ public sealed class RemoteChannel : IDisposable
             socket.Dispose();
             if (error is RemoteRefusedException or not (IOException or SocketException)) throw;
 
-            // A peer with another key closes without a word, so this is all that can be said.
+            // A peer with a different key closes without giving a reason, so the message cannot be more specific.
             var secret = settings.Certificates is null ? $"the same key {settings.KeyFile}" : "certificates of the same authority";
             throw new RemoteRefusedException($"the TLS handshake failed ({error.Message}); both hosts need {secret}", error);
         }
@@ -106,7 +106,7 @@ public sealed class RemoteChannel : IDisposable
         }
     }
 
-    /// <summary>Closes the connection. What was sent before gets a moment to leave.</summary>
+    /// <summary>Closes the connection. Queued data gets up to one second to be sent.</summary>
     public void Dispose()
     {
         lock (_gate)
@@ -175,7 +175,7 @@ public sealed class RemoteChannel : IDisposable
         else _outgoing.Writer.TryWrite(bytes);
     }
 
-    /// <summary>The receiver finds the socket closed, and reports the problem.</summary>
+    /// <summary>Closes the socket. The receiving task then reports the problem.</summary>
     private void Abort(string problem)
     {
         _problem ??= problem;

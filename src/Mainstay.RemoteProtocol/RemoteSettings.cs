@@ -18,7 +18,7 @@ public sealed record RemoteSettings
     /// <summary>The place of the key unless another is set.</summary>
     public const string DefaultKeyFile = "/etc/pacemaker/authkey";
 
-    /// <summary>TLS itself takes no longer key.</summary>
+    /// <summary>The largest pre-shared key that TLS supports.</summary>
     private const int KeySizeMax = 65_535;
 
     /// <summary>The file whose bytes are the pre-shared key.</summary>
@@ -51,7 +51,7 @@ public sealed record RemoteSettings
     }
 
     /// <summary>The port to use: the given one, else that of the settings, else the default.</summary>
-    /// <exception cref="RemoteRefusedException">The text is no port number.</exception>
+    /// <exception cref="RemoteRefusedException">The text is not a port number.</exception>
     public int ResolvePort(string? given)
     {
         if ((given ?? Port) is not { } text) return DefaultPort;

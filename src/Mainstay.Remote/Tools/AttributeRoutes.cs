@@ -54,7 +54,9 @@ internal sealed class AttributeRoutes(ClusterCalls cluster)
         return status.Elements("node_state").Select(node => node.Text("uname"));
     }
 
-    /// <summary>Pacemaker would take an unmarked name for that of a new member.</summary>
+    /// <summary>
+    /// Whether a node is a remote node. Without this flag, Pacemaker would treat its name as a new member's.
+    /// </summary>
     private async Task<bool> IsRemoteAsync(string? node, CancellationToken token)
     {
         if (node is null) return true;

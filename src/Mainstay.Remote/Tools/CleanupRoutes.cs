@@ -4,7 +4,9 @@ using Mainstay.RemoteProtocol;
 
 namespace Mainstay.Remote.Tools;
 
-/// <summary>Forgets failures and histories in the way of Pacemaker's <c>crm_resource</c>: one request for each history.</summary>
+/// <summary>
+/// Clears failures and resource histories like Pacemaker's <c>crm_resource</c>, with one request per history.
+/// </summary>
 internal sealed class CleanupRoutes(ClusterCalls cluster)
 {
     private const string FailCountPrefix = "fail-count-";
@@ -74,7 +76,9 @@ internal sealed class CleanupRoutes(ClusterCalls cluster)
         return cluster.CallAttributesAsync("clear-failure", details, token);
     }
 
-    /// <summary>Has the node forget a history. It returns false if the node is offline, so that nobody would answer.</summary>
+    /// <summary>
+    /// Asks a node to delete a resource's history. Returns false if the node is offline and cannot answer.
+    /// </summary>
     private async Task<bool> ForgetAsync(XElement cib, XElement node, XElement history, CancellationToken token)
     {
         var name = node.Text("uname") ?? "";

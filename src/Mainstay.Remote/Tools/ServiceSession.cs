@@ -33,7 +33,7 @@ internal sealed class ServiceSession(string id, Func<ProxyMessage, bool> send, A
     /// <exception cref="ManagerException">The session has ended.</exception>
     public Task<XElement> ReadEventAsync(CancellationToken cancellationToken) => ReadAsync(_events, cancellationToken);
 
-    /// <summary>Takes what the member has sent.</summary>
+    /// <summary>Handles a message from the member.</summary>
     public void Take(ProxyMessage message)
     {
         if (message.Operation == ProxyOperation.Destroy) End();

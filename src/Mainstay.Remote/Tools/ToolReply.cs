@@ -13,10 +13,12 @@ internal sealed class ToolReply(Stream stream)
 
     public Task SendAsync(string text) => SendAsync("200 OK", Encoding.UTF8.GetBytes(text));
 
-    /// <summary>Sends an error. After the beginning of a stream of events, the end of the connection must say it.</summary>
+    /// <summary>
+    /// Sends an error. Once an event stream has begun, only closing the connection can signal the error.
+    /// </summary>
     public Task RefuseAsync(byte[] error) => _hasBegun ? Task.CompletedTask : SendAsync("409 Conflict", error);
 
-    /// <summary>Sends the next part of an answer that has no end.</summary>
+    /// <summary>Sends the next part of an event stream.</summary>
     public async Task StreamAsync(string text)
     {
         var head = _hasBegun ? "" : "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nConnection: close\r\n\r\n";

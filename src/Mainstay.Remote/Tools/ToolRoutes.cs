@@ -7,7 +7,9 @@ using Mainstay.RemoteProtocol;
 
 namespace Mainstay.Remote.Tools;
 
-/// <summary>Answers the manager's routes with calls to the cluster. What has no such call must be done on a member.</summary>
+/// <summary>
+/// Answers the manager's routes with calls to the cluster. Routes without such a call work only on a member.
+/// </summary>
 internal sealed class ToolRoutes(ClusterCalls cluster)
 {
     private const int FenceTimeoutFactor = 10;
@@ -63,7 +65,8 @@ internal sealed class ToolRoutes(ClusterCalls cluster)
 
     private async Task<CibOperationResult> ChangeAsync(CibOperationRequest request, CancellationToken token)
     {
-        // Pacemaker has no such condition, so it is checked here too. Only Mainstay checks it together with the change.
+        // Pacemaker has no conditional updates, so the version is checked here too. Only Mainstay checks it atomically
+        // with the change.
         var before = VersionOf(await ReadRootAsync(token));
         if (request.IfVersion is { } expected && ConfigurationOf(expected) != ConfigurationOf(before)) throw ToolErrors.Stale();
 

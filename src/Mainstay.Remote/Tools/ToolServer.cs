@@ -156,7 +156,7 @@ internal sealed partial class ToolServer : IDisposable
         }
         catch (IOException)
         {
-            // The tool has gone, or is none of Mainstay's.
+            // The client has disconnected, or is not a Mainstay tool.
         }
     }
 }

@@ -27,7 +27,7 @@ internal sealed class ActiveResources(string file)
         _beginning[action.ResourceId] = _beginning.GetValueOrDefault(action.ResourceId) + 1;
     }
 
-    /// <summary>Notes what a result says. Whatever is not known to be stopped may be running.</summary>
+    /// <summary>Records an action's result. A resource counts as running unless it is known to be stopped.</summary>
     /// <exception cref="IOException">The list cannot be written.</exception>
     public void End(ActionResult result)
     {

@@ -3,7 +3,9 @@ namespace Mainstay.Remote.Watchdog;
 /// <summary>What <see cref="SelfReset"/> needs of its host.</summary>
 internal interface IWatchdogAccess
 {
-    /// <summary>The promise that is in force, in milliseconds; 0 for none. It outlasts a restart of the daemon.</summary>
+    /// <summary>
+    /// The promised time to a reset in milliseconds, or 0 for none. It survives a restart of the daemon.
+    /// </summary>
     int StoredPromiseMs { get; set; }
 
     /// <summary>Opens the device, if it is not open, which starts its countdown.</summary>

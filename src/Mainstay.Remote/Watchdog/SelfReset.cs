@@ -4,12 +4,13 @@ using Mainstay.Agents;
 namespace Mainstay.Remote.Watchdog;
 
 /// <summary>
-/// Keeps this host's promise to be down within a time after it has lost the cluster (spec/remote.md section 12). The daemon holds a
-/// lease, which each good answer of the cluster renews from the moment of the question. When the lease ends while a resource may be
-/// running, the daemon resets the host. The watchdog does the same if the daemon hangs or dies.
+/// Guarantees that this host is down within a promised time after it loses the cluster (spec/remote.md section 12). The
+/// daemon holds a lease. Each positive answer from the cluster renews it, counted from when the request was sent. If
+/// the lease expires while a resource may be running, the daemon resets the host. The watchdog does the same if the
+/// daemon hangs or dies.
 /// </summary>
 /// <param name="host">The watchdog.</param>
-/// <param name="activity">What may be running.</param>
+/// <param name="activity">The resources that may be running.</param>
 /// <param name="isWanted">Asks the cluster whether it has quorum and is not fencing this node.</param>
 /// <param name="clock">The clock.</param>
 /// <param name="log">The log.</param>
@@ -35,7 +36,7 @@ internal sealed class SelfReset(
     private long NowMs => (long)clock.GetElapsedTime(0).TotalMilliseconds;
 
     /// <summary>Reads a time as Pacemaker writes it. A number without a unit is in seconds.</summary>
-    /// <returns>Milliseconds; null if the text is no time.</returns>
+    /// <returns>Milliseconds, or null if the text is not a valid time.</returns>
     public static long? ParseTime(string text)
     {
         var trimmed = text.Trim();
@@ -62,8 +63,10 @@ internal sealed class SelfReset(
         }
     }
 
-    /// <summary>Promises what the cluster asks for, or ends the promise if it asks for nothing.</summary>
-    /// <returns>Why the promise cannot be made; null if it is.</returns>
+    /// <summary>
+    /// Arms the watchdog to reset the host within the requested time. Disarms it if the time is missing or zero.
+    /// </summary>
+    /// <returns>Why the reset cannot be guaranteed, or null on success.</returns>
     public string? Promise(string? time)
     {
         lock (_gate)
@@ -80,7 +83,7 @@ internal sealed class SelfReset(
         }
     }
 
-    /// <summary>The cluster has said that it does not count on this host any more.</summary>
+    /// <summary>Disarms the watchdog, because the cluster no longer relies on this host's reset.</summary>
     public void Withdraw()
     {
         lock (_gate) Disarm();
@@ -103,7 +106,7 @@ internal sealed class SelfReset(
         if (!ActiveResources.Begins(action)) return null;
         lock (_gate)
         {
-            // The order may be old, and the cluster may have taken this host for reset meanwhile.
+            // The request may be stale, and the cluster may already assume that this host has reset.
             if (_isResetting || (_leaseMs > 0 && NowMs >= _leaseEndMs)) return "The node has not heard from a cluster with quorum in time";
             var problem = Record(() => activity.Begin(action));
             return _leaseMs > 0 ? problem : null;

@@ -3,8 +3,8 @@ using System.Xml.Linq;
 namespace Mainstay.RemoteProtocol;
 
 /// <summary>
-/// Puts frames together from bytes that may be divided in any way. Memory is taken only as bytes arrive, so a header alone cannot make
-/// it reserve any.
+/// Reassembles frames from a byte stream. The buffer grows only as bytes arrive, so a header alone cannot cause a large
+/// allocation.
 /// </summary>
 public sealed class FrameDecoder
 {
@@ -14,7 +14,7 @@ public sealed class FrameDecoder
     private (int Total, int Offset)? _header;
 
     /// <summary>Takes the next bytes. After an exception the decoder is of no further use.</summary>
-    /// <exception cref="InvalidDataException">The bytes are no frames, or a frame holds no usable XML.</exception>
+    /// <exception cref="InvalidDataException">A frame is malformed or holds no usable XML.</exception>
     public void Append(ReadOnlySpan<byte> bytes)
     {
         while (!bytes.IsEmpty)

@@ -5,10 +5,10 @@ namespace Mainstay.RemoteProtocol;
 /// <summary>The header in front of each document (spec/remote.md section 3).</summary>
 public static class FrameFormat
 {
-    /// <summary>The bytes of a header.</summary>
+    /// <summary>The size of a header in bytes.</summary>
     public const int HeaderSize = 40;
 
-    /// <summary>The bytes of a whole frame. Pacemaker has the same limit.</summary>
+    /// <summary>The maximum size of a frame in bytes. Pacemaker has the same limit.</summary>
     public const int SizeMax = 20 << 20;
 
     private const uint Magic = 0xBADADBBD;
@@ -35,7 +35,7 @@ public static class FrameFormat
 
     /// <summary>Reads a header of either byte order.</summary>
     /// <returns>The size of the frame, and where its document begins.</returns>
-    /// <exception cref="InvalidDataException">The bytes are no usable header.</exception>
+    /// <exception cref="InvalidDataException">The header is invalid.</exception>
     internal static (int Total, int Offset) ReadHeader(ReadOnlySpan<byte> header)
     {
         var isBigEndian = BinaryPrimitives.ReadUInt32BigEndian(header) == Magic;

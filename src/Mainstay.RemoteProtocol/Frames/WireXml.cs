@@ -22,7 +22,7 @@ public static class WireXml
     };
 
     /// <summary>Reads a document. Characters that XML forbids are replaced, because agents print anything.</summary>
-    /// <exception cref="InvalidDataException">The bytes are no XML, or exceed a limit.</exception>
+    /// <exception cref="InvalidDataException">The bytes are not valid XML, or exceed a limit.</exception>
     public static XElement Parse(ReadOnlySpan<byte> bytes)
     {
         var text = Clean(Encoding.UTF8.GetString(bytes.TrimEnd((byte)0)));
@@ -68,7 +68,9 @@ public static class WireXml
     /// <summary>The value of an attribute as a number that is not negative; 0 if it is missing or no number.</summary>
     public static int Count(this XElement element, string name) => (int)Math.Clamp(element.Number(name) ?? 0, 0, int.MaxValue);
 
-    /// <summary>An attribute for a constructor's list, which leaves out what is null.</summary>
+    /// <summary>
+    /// Creates an attribute, or returns null for a null value. Element constructors ignore null content.
+    /// </summary>
     public static XAttribute? Optional(string name, object? value) => value is null ? null : new XAttribute(name, value);
 
     private static void CheckLimits(string text)

@@ -10,7 +10,7 @@ public enum CibCallOptions
     /// <summary>The section is an XPath.</summary>
     XPath = 2,
 
-    /// <summary>All matches are meant.</summary>
+    /// <summary>The call applies to all matches.</summary>
     AllMatches = 4,
 
     /// <summary>A modification may create its element.</summary>
@@ -70,7 +70,7 @@ public static class CallResults
     public static int OfExitCode(int exitCode) =>
         Array.FindIndex(s_known, known => known.ExitCode == exitCode) is >= 0 and var index ? s_known[index].Result : GenericResult;
 
-    /// <summary>The exit code and the words for the result of a call.</summary>
+    /// <summary>The exit code and the error text for the result of a call.</summary>
     public static (int ExitCode, string Text) Explain(long result) =>
         Array.FindIndex(s_known, known => known.Result == result) is >= 0 and var index
             ? (s_known[index].ExitCode, s_known[index].Text)

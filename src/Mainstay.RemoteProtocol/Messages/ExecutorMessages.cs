@@ -24,7 +24,9 @@ public static class ExecutorMessages
 
     private const int ReportsChangesOnly = 4;
 
-    /// <summary>More of an agent's output than this is only written to the remote host's log.</summary>
+    /// <summary>
+    /// The maximum length of an agent's output in a result. The rest is only written to the remote host's log.
+    /// </summary>
     private const int OutputLengthMax = 16 * 1024;
 
     private const int ReasonLengthMax = 512;
@@ -41,7 +43,10 @@ public static class ExecutorMessages
     /// <summary>Asks for a sign of life.</summary>
     public static XElement Poke() => Command(ExecutorOperations.Poke, new XElement("lrmd_rsc"));
 
-    /// <summary>Says within what time the host must reset itself when it has lost the cluster; 0: the cluster does not expect it.</summary>
+    /// <summary>
+    /// Sets the time within which the host must reset itself after losing the cluster. 0 means that the cluster expects
+    /// no reset.
+    /// </summary>
     public static XElement Check(int watchdogMs) => Command(
         ExecutorOperations.Check, new XElement("lrmd_op", watchdogMs > 0 ? new XAttribute("lrmd_watchdog", $"{watchdogMs}ms") : null));
 
@@ -121,7 +126,7 @@ public static class ExecutorMessages
         };
     }
 
-    /// <summary>Reads a result. What the daemon leaves out or garbles counts as a failure.</summary>
+    /// <summary>Reads a result. A missing or invalid exit code or status counts as a failure.</summary>
     public static ActionResult ReadResult(XElement notification, AgentId agent)
     {
         var action = ReadAction(notification, agent, notification.Count("lrmd_callid"));
@@ -165,7 +170,10 @@ public static class ExecutorMessages
     private static string? Shorten(string text, int lengthMax) =>
         text.Length == 0 ? null : WireXml.Clean(text.Length <= lengthMax ? text : text[..lengthMax]);
 
-    /// <summary>A name that no attribute may have, such as one that begins with a digit, gets an element of its own.</summary>
+    /// <summary>
+    /// Encodes parameters as attributes. A parameter whose name is not a valid XML name, such as a name that begins
+    /// with a digit, gets its own element.
+    /// </summary>
     private static XElement Parameters(IReadOnlyDictionary<string, string> parameters)
     {
         var element = new XElement("attributes");

@@ -30,7 +30,7 @@ public static class ExecutorOperations
     /// <summary>Tells the daemon what the cluster expects of its watchdog. There is no reply.</summary>
     public const string Check = "lrmd_check";
 
-    /// <summary>Tells the other clients that one more has completed its handshake.</summary>
+    /// <summary>Notifies the other clients that a new client has completed its handshake.</summary>
     public const string NewClient = "lrmd_rsc_new_client";
 
     /// <summary>Carries a <see cref="ProxyMessage"/> to the daemon.</summary>

@@ -56,7 +56,7 @@ public sealed record ProxyMessage(ProxyOperation Operation, string? Session)
     /// <summary>The document of the tool or of the service.</summary>
     public XElement? Content { get; init; }
 
-    /// <summary>Reads an envelope; null if the document is none.</summary>
+    /// <summary>Reads an envelope. Returns null if the document is not an envelope.</summary>
     public static ProxyMessage? Read(XElement document)
     {
         if (document.Text("lrmd_ipc_op") is not { } name) return null;

@@ -108,13 +108,13 @@ internal static unsafe partial class GnuTls
     [LibraryImport(Library, EntryPoint = "gnutls_error_is_fatal")]
     public static partial int IsFatal(int error);
 
-    /// <summary>GnuTLS's words for an error.</summary>
+    /// <summary>GnuTLS's text for an error code.</summary>
     public static string Describe(int error) => Marshal.PtrToStringUTF8(ErrorText(error))?.TrimEnd('.') ?? $"error {error}";
 
     [LibraryImport(Library, EntryPoint = "gnutls_strerror")]
     private static partial nint ErrorText(int error);
 
-    /// <summary>Bytes and their number.</summary>
+    /// <summary>A pointer to bytes, with their length.</summary>
     [StructLayout(LayoutKind.Sequential)]
     public struct Datum
     {

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Mainstay.RemoteProtocol;
 
 /// <summary>
-/// The key or the certificates of one session. They are read anew for each, so a file that is replaced needs no restart.
+/// The key or the certificates of one session. They are read for each session, so replacing a file needs no restart.
 /// </summary>
 internal sealed unsafe class TlsCredentials : IDisposable
 {
@@ -20,7 +20,8 @@ internal sealed unsafe class TlsCredentials : IDisposable
     public void Apply(
         nint session, RemoteSettings settings, bool isServer, delegate* unmanaged<nint, byte*, GnuTls.Datum*, int> keySource)
     {
-        // The exchanges with forward secrecy come first. Pacemaker's daemon takes the last one where its policy forbids them.
+        // The key exchanges with forward secrecy come first. Pacemaker's daemon uses plain PSK if its policy forbids
+        // them.
         var priorities = settings.Priorities + (settings.Certificates is null ? ":+ECDHE-PSK:+DHE-PSK:+PSK" : "");
         Check(GnuTls.SetPriorities(session, priorities, errorPosition: 0), $"PCMK_tls_priorities '{settings.Priorities}' cannot be used");
         if (settings.Certificates is { } files)

@@ -4,8 +4,8 @@ using System.Runtime.InteropServices;
 namespace Mainstay.RemoteProtocol;
 
 /// <summary>
-/// One end of a TLS connection, in memory: the caller brings the peer's bytes, and takes away those for the peer. So nothing here
-/// blocks. One thread at a time may use it.
+/// One end of a TLS connection that works only on memory, so it never blocks. The caller supplies the received bytes
+/// and sends the output. It is not thread-safe.
 /// </summary>
 internal sealed unsafe class TlsSession : IDisposable
 {
@@ -149,7 +149,7 @@ internal sealed unsafe class TlsSession : IDisposable
         return (nint)length;
     }
 
-    // The identity that the client names is of no account, as in Pacemaker 2.1 and 3.0.0: there is only one key.
+    // The client's identity is ignored, as in Pacemaker 2.1 and 3.0.0, because there is only one key.
     [UnmanagedCallersOnly]
     private static int GiveKey(nint session, byte* identity, GnuTls.Datum* key)
     {
