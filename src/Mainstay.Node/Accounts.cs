@@ -5,7 +5,10 @@ using Mainstay.Reports;
 
 namespace Mainstay.Node;
 
-/// <summary>Who may sign in, and whose sessions and tokens still count. All doors of the agent ask here.</summary>
+/// <summary>
+/// Decides which users may sign in, and whether their sessions and tokens are still valid. All entry points of the node
+/// agent use it.
+/// </summary>
 internal sealed class Accounts(IAccounts system, Auditor auditor, TimeProvider clock)
 {
     private const int RememberedMax = 10_000;
@@ -22,8 +25,8 @@ internal sealed class Accounts(IAccounts system, Auditor auditor, TimeProvider c
     public bool Exists(string user) => !user.Contains('\0', StringComparison.Ordinal) && GroupsOf(user).Count > 0;
 
     /// <summary>
-    /// Checks a name and a password. The user is null for a refusal. A directory may take several spellings of a name,
-    /// and rights hang on the host's.
+    /// Checks a name and a password. The returned user is null after a refusal. A directory may accept several
+    /// spellings of a name, so the host's spelling is returned, on which the rights depend.
     /// </summary>
     public (string? User, AccountVerdict Verdict) LogIn(string user, string password, string source)
     {
@@ -42,7 +45,7 @@ internal sealed class Accounts(IAccounts system, Auditor auditor, TimeProvider c
     }
 
     /// <summary>
-    /// Notes a failed sign-in. A password that was typed in place of the name does not belong into a log.
+    /// Audits a failed sign-in. An unknown name is omitted, because it may be a password typed into the wrong field.
     /// </summary>
     public void AuditRefusal(string user, string source, string action, AccountVerdict verdict)
     {
@@ -51,7 +54,7 @@ internal sealed class Accounts(IAccounts system, Auditor auditor, TimeProvider c
     }
 
     /// <summary>
-    /// Whether the sessions and tokens of a user count now. A password that is too old does not end them.
+    /// Whether a user's sessions and tokens are valid now. An expired password does not invalidate them.
     /// </summary>
     public bool IsUsable(string user, string source)
     {

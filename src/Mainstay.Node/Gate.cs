@@ -4,15 +4,15 @@ using Mainstay.Node.Api;
 
 namespace Mainstay.Node;
 
-/// <summary>Every request passes here with its route before it is served.</summary>
+/// <summary>The access check that every request passes before it is served.</summary>
 internal sealed class Gate(Auditor auditor)
 {
     /// <summary>
-    /// Why the caller is refused; null for one who is let in. The refusal of a known caller gets an audit entry. That
-    /// of a stranger gets none, because anybody could then push the real entries out of the log.
+    /// Returns why the caller is refused, or null if access is granted. Only refusals of authenticated callers are
+    /// audited, because otherwise anybody could push the real entries out of the log.
     /// </summary>
-    /// <param name="route">What is asked for.</param>
-    /// <param name="caller">Who asks; null for a stranger.</param>
+    /// <param name="route">The requested route.</param>
+    /// <param name="caller">The caller, or null if it is not authenticated.</param>
     /// <param name="source">The caller's address.</param>
     /// <param name="action">The request in words, without secrets.</param>
     public ApiReport? Refuse(NodeRoute route, Principal? caller, string source, string action)

@@ -2,7 +2,7 @@ using Mainstay.Reports;
 
 namespace Mainstay.Node;
 
-/// <summary>What the host says about a password or an account.</summary>
+/// <summary>The result of checking a password or an account.</summary>
 internal enum AccountState
 {
     /// <summary>The user is let in.</summary>
@@ -30,7 +30,7 @@ internal sealed record AccountVerdict(AccountState State, Message? Reason = null
     /// <summary>The user is let in.</summary>
     public static AccountVerdict Good { get; } = new(AccountState.Good);
 
-    /// <summary>A wrong password, about which there is no more to say.</summary>
+    /// <summary>A wrong password, without a further reason.</summary>
     public static AccountVerdict WrongPassword { get; } = new(AccountState.WrongPassword);
 }
 

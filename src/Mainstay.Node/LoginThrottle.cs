@@ -3,8 +3,8 @@ using System.Net;
 namespace Mainstay.Node;
 
 /// <summary>
-/// Slows guessing down, per address. A try counts as failed from its beginning, so that many at once gain nothing; and nobody is locked
-/// out by the failures of another address.
+/// Slows down password guessing per source address, so that one address cannot lock out another. An attempt counts as
+/// failed from its start, so parallel attempts gain nothing.
 /// </summary>
 internal sealed class LoginThrottle(TimeProvider clock)
 {
@@ -16,7 +16,7 @@ internal sealed class LoginThrottle(TimeProvider clock)
     private readonly Lock _gate = new();
     private readonly long _start = clock.GetTimestamp();
 
-    /// <summary>How long a try has to wait for its turn; null where that would be too long.</summary>
+    /// <summary>Returns how long an attempt has to wait, or null if the wait would exceed the limit.</summary>
     public TimeSpan? Admit(IPAddress source)
     {
         lock (_gate)
@@ -32,7 +32,10 @@ internal sealed class LoginThrottle(TimeProvider clock)
         }
     }
 
-    /// <summary>Takes back this one try: knowing one's own password does not pay for guesses at others'.</summary>
+    /// <summary>
+    /// Removes only this attempt from the count, so that a valid login does not erase guesses at other users'
+    /// passwords.
+    /// </summary>
     public void Succeeded(IPAddress source)
     {
         lock (_gate)

@@ -5,12 +5,15 @@ using Microsoft.AspNetCore.Http;
 
 namespace Mainstay.Node;
 
-/// <summary><c>/metrics</c>. The tool reads them, so that this daemon stays small and knows no scheduler.</summary>
+/// <summary>
+/// Serves <c>/metrics</c>. The command-line tool collects the metrics, so that this daemon stays small and needs no
+/// scheduler.
+/// </summary>
 internal sealed class MetricsEndpoint(LocalHost host, Gate gate, TimeProvider clock)
 {
     private readonly IssuedTokens _tokens = new(host.Paths, clock);
 
-    /// <summary>Its one route.</summary>
+    /// <summary>The endpoint's only route.</summary>
     public static NodeRoute Route { get; } = new("/metrics", RoutePermission.Metrics, RouteEffect.Reads);
 
     /// <summary>Answers one request.</summary>

@@ -19,7 +19,7 @@ internal sealed class NodeRoutes(
     private const string Remote = "/remote/";
     private const string NotAuthorized = """{"notauthorized":"true"}""";
 
-    /// <summary>All that it serves.</summary>
+    /// <summary>All routes that this class serves.</summary>
     public IEnumerable<NodeRoute> Routes => [MetricsEndpoint.Route, .. PcsdLogins.Routes, .. calls.Routes];
 
     /// <summary>Answers one request.</summary>
@@ -100,7 +100,7 @@ internal sealed class NodeRoutes(
             return caller is null ? (401, NotAuthorized) : (404, "Unknown Request");
         }
 
-        // Nothing is read from a stranger.
+        // The body of an unauthenticated request is not read.
         var call = caller is null
             ? HostCall.Of(name)
             : await ReadAsync(context, name, CallSizeMax, context.Request.QueryString.Value);
@@ -122,7 +122,7 @@ internal sealed class NodeRoutes(
             return (403, denial.Message);
         }
 
-        // The first entry is on the disk before the change begins, because the node may not live to see its end.
+        // The first audit entry is written before the change begins, because the node may go down before it ends.
         var isChange = route.Effect == RouteEffect.Changes;
         if (isChange) Audit(TaskStates.Running);
         try
@@ -133,7 +133,7 @@ internal sealed class NodeRoutes(
         }
         catch (HostException error) when (error.Layer == HostLayer.Permission)
         {
-            // What a call takes can depend on its parameters.
+            // The permission that a call needs can depend on its parameters.
             Audit(error.Code ?? AccessDecision.PermissionDenied);
             throw;
         }

@@ -20,7 +20,8 @@ using Yarp.ReverseProxy.Forwarder;
 namespace Mainstay.Node;
 
 /// <summary>
-/// The listener: TLS for other hosts and browsers, a local socket for the API, and one that only tells that the agent is up.
+/// The node agent's listeners. TLS serves other hosts and browsers, and a local socket serves the API. A second local
+/// socket only shows that the agent is up.
 /// </summary>
 internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccounts accounts, TimeProvider clock, TextWriter log)
     : IAsyncDisposable
@@ -38,7 +39,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
     /// <summary>The product's version.</summary>
     public static string Version => typeof(NodeServer).Assembly.GetName().Version!.ToString(3);
 
-    /// <summary>The port that it has got.</summary>
+    /// <summary>The port on which the server listens.</summary>
     public int Port => _listener!.IPEndPoint!.Port;
 
     /// <summary>All routes that it serves, once it is started.</summary>
@@ -73,7 +74,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
             throw new HostException($"cannot listen on port {settings.Port}: {error.Message} Is a pcsd running?");
         }
 
-        // Every request there needs a token, as over TLS.
+        // Any user may open the socket, because requests on it need a token, as they do over TLS.
         File.SetUnixFileMode(host.Paths.ApiSocket, HostFile.Open | UnixFileMode.GroupWrite | UnixFileMode.OtherWrite);
         await log.WriteLineAsync($"listening on port {Port} with the certificate {fingerprint}");
     }
@@ -157,7 +158,10 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         });
     }
 
-    /// <summary>New files count from the next connection; while they are no pair, the last good one does.</summary>
+    /// <summary>
+    /// The certificate to serve. New files apply from the next connection. While certificate and key do not match, the
+    /// last valid pair is used.
+    /// </summary>
     private SslStreamCertificateContext Current()
     {
         lock (_gate)

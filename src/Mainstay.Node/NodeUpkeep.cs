@@ -4,13 +4,15 @@ using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Node;
 
-/// <summary>What the agent does unasked.</summary>
+/// <summary>The node agent's background maintenance.</summary>
 internal static class NodeUpkeep
 {
-    /// <summary>Starts what is enabled where no systemd does, then keeps the shared files up to date.</summary>
+    /// <summary>
+    /// Starts the enabled services that systemd does not manage, then keeps the shared files up to date.
+    /// </summary>
     public static async Task RunAsync(LocalHost host, TextWriter log)
     {
-        // Once per boot: an agent that is restarted must not start a cluster that somebody has stopped.
+        // This runs once per boot, so that a restarted agent does not start a cluster that was stopped on purpose.
         var mark = Path.Combine(host.Paths.RunDir, "node.booted");
         if (!File.Exists(mark))
         {
@@ -34,7 +36,9 @@ internal static class NodeUpkeep
         }
     }
 
-    /// <summary>Renews the agent's own certificate when that is due, and logs what is wrong with any other.</summary>
+    /// <summary>
+    /// Renews an agent-generated certificate when it is due, and logs any remaining problem with the certificate.
+    /// </summary>
     public static void TendCertificate(HostCertificate certificate, DateTimeOffset now, TextWriter log)
     {
         Try(Renew, log);
@@ -48,7 +52,7 @@ internal static class NodeUpkeep
         }
     }
 
-    /// <summary>Does something whose failure is only worth a line of the log; says whether it worked.</summary>
+    /// <summary>Runs an action and only logs its failure. Returns whether it succeeded.</summary>
     public static bool Try(Action action, TextWriter log)
     {
         try

@@ -15,7 +15,7 @@ internal sealed record OpenIdAttempt(string State, string Nonce, string Verifier
 {
     private const int Digits = 64;
 
-    /// <summary>What the provider learns of the verifier beforehand.</summary>
+    /// <summary>The PKCE challenge, a hash of the verifier that is sent to the provider first.</summary>
     public string Challenge => Base64Url.EncodeToString(SHA256.HashData(Encoding.ASCII.GetBytes(Verifier)));
 
     /// <summary>The value of the cookie.</summary>

@@ -14,7 +14,8 @@ internal sealed class OpenIdSignIn(OpenIdSettings settings, Callers callers, Aud
     private static readonly CookieOptions s_cookie =
         new() { HttpOnly = true, Secure = true, SameSite = SameSiteMode.Lax, MaxAge = TimeSpan.FromMinutes(10) };
 
-    // With the throttle of the passwords, each sign-in at the provider would pay for a wrong password.
+    // This throttle is separate from the password throttle. Otherwise each sign-in at the provider would cancel one
+    // failed password attempt.
     private readonly LoginThrottle _throttle = new(clock);
 
     /// <summary>Its routes.</summary>
@@ -42,7 +43,7 @@ internal sealed class OpenIdSignIn(OpenIdSettings settings, Callers callers, Aud
             return;
         }
 
-        // Both pages make this node call the provider, so a stranger must not repeat them at will.
+        // Both pages make this node call the provider, so unauthenticated requests must be throttled.
         var source = NodeRoutes.Source(context)!;
         if (_throttle.Admit(source) is not { } wait)
         {
@@ -107,7 +108,7 @@ internal sealed class OpenIdSignIn(OpenIdSettings settings, Callers callers, Aud
 
         if (query["code"] is not [{ } code])
         {
-            // The word comes from the browser, and goes into the log.
+            // The error code is sanitized, because it comes from the browser and goes into the log.
             var error = string.Concat(query["error"].ToString().Where(letter => char.IsAsciiLetter(letter) || letter == '_').Take(64));
             throw new ApiException(SignInReasons.ProviderFailed, $"the provider has refused: {error}");
         }

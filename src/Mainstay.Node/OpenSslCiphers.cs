@@ -6,14 +6,15 @@ using Mainstay.Hosts;
 namespace Mainstay.Node;
 
 /// <summary>
-/// Has the host's OpenSSL read a cipher list such as <c>HIGH:!SHA1</c> (ciphers(1)). .NET takes only numbers.
+/// Uses the host's OpenSSL to parse a cipher list such as <c>HIGH:!SHA1</c> (ciphers(1)). .NET accepts only numeric
+/// suite ids.
 /// </summary>
 internal static unsafe class OpenSslCiphers
 {
     private static readonly string[] s_libraries = ["libssl.so.3", "libssl.so.1.1"];
 
     /// <summary>
-    /// The suites of a list in its order, with those of TLS 1.3, about which such a list says nothing.
+    /// Returns the list's cipher suites in order, including the TLS 1.3 suites, which such a list does not control.
     /// </summary>
     /// <exception cref="HostException">The list selects no cipher.</exception>
     public static List<TlsCipherSuite> Of(string list)

@@ -18,7 +18,7 @@ internal enum PamResult
 }
 
 /// <summary>
-/// One conversation with PAM about a user, under pcsd's service name so that a site's rules for it hold.
+/// A PAM transaction for one user. It uses pcsd's service name, so that a site's rules for pcsd apply.
 /// </summary>
 internal sealed unsafe partial class PamTransaction : IDisposable
 {
@@ -38,7 +38,7 @@ internal sealed unsafe partial class PamTransaction : IDisposable
     private GCHandle _self;
     private PamResult _last;
 
-    /// <summary>Begins it.</summary>
+    /// <summary>Starts the transaction.</summary>
     /// <exception cref="HostException">PAM is missing, or does not start.</exception>
     public PamTransaction(string user, string password, string source)
     {
@@ -73,7 +73,8 @@ internal sealed unsafe partial class PamTransaction : IDisposable
     }
 
     /// <summary>
-    /// The pause that PAM asks for after a failure. The caller takes it, so that nobody else has to wait.
+    /// The delay that PAM requests after a failure. The caller waits outside the lock, so that other logins are not
+    /// blocked.
     /// </summary>
     public TimeSpan Delay { get; private set; }
 
@@ -83,7 +84,7 @@ internal sealed unsafe partial class PamTransaction : IDisposable
     /// <summary>Checks whether the account may be used.</summary>
     public PamResult CheckAccount() => _last = CheckAccount(_handle, RefuseEmptyPassword);
 
-    /// <summary>What the modules have said, else PAM's words for the last result.</summary>
+    /// <summary>The modules' error messages, or PAM's text for the last result if there are none.</summary>
     public string Explain() =>
         _errors.Count > 0
             ? string.Join(' ', _errors)

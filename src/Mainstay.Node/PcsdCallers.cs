@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Mainstay.Node;
 
-/// <summary>Knows the caller of one of pcsd's routes by the cookies (spec/pcsd-protocol.md section 4.1).</summary>
+/// <summary>Authenticates the caller of a pcsd route by its cookies (spec/pcsd-protocol.md section 4.1).</summary>
 /// <param name="paths">The host.</param>
 /// <param name="accounts">Its users.</param>
 /// <param name="isUnderAcls">Whether access control lists limit a user now.</param>
@@ -18,20 +18,21 @@ internal sealed class PcsdCallers(
     private readonly Credentials _credentials = new(paths, clock);
 
     /// <summary>
-    /// The first exchange with the other members. Until its end this node may not know of a role that was given while
-    /// it was off.
+    /// Completes after the first synchronization with the other members. Before that, this node may not know a role
+    /// that was assigned while it was down.
     /// </summary>
     public required Task CaughtUp { get; init; }
 
     /// <summary>
-    /// The caller; null for a stranger. Groups, roles and the account are looked up at every request.
+    /// Returns the caller, or null if it is not authenticated. Groups, roles and the account are looked up for every
+    /// request.
     /// </summary>
     public async Task<Principal?> FindAsync(HttpContext context)
     {
         if (_tokens.UserOf(Cookie(context, "token")) is not { } owner) return null;
 
-        // The members know each other as this user, whatever becomes of its password. They must not wait for the
-        // exchange either, because they are a part of it.
+        // Members authenticate to each other as this user, regardless of the state of its password. Their requests must
+        // not wait for the first synchronization, because they are part of it.
         var isDelegated = owner == HostPermissions.Superuser;
         var user = isDelegated ? Cookie(context, "CIB_user") ?? owner : owner;
         if (user == HostPermissions.Superuser) return Principal.Superuser;
@@ -56,7 +57,7 @@ internal sealed class PcsdCallers(
         return Encoding.UTF8.GetString(HostCall.Decode(Uri.UnescapeDataString(text), "CIB_user_groups")).Split(' ');
     }
 
-    // Not the framework's reader: pcs sends base64 unescaped, and pcsd repeats names.
+    // The framework's cookie parser is not used, because pcs sends unescaped base64 and pcsd repeats names.
     private static string? Cookie(HttpContext context, string name) =>
         string.Join(';', context.Request.Headers.Cookie.ToArray()).Split(';')
             .Select(part => part.Split('=', 2, StringSplitOptions.TrimEntries))

@@ -4,7 +4,7 @@ using Mainstay.Reports;
 
 namespace Mainstay.Node;
 
-/// <summary>Passwords and accounts by PAM; groups by the C library.</summary>
+/// <summary>Checks passwords and accounts with PAM, and looks up groups with the C library.</summary>
 internal sealed unsafe partial class SystemAccounts : IAccounts
 {
     private static readonly Message s_locked =

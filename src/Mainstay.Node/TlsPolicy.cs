@@ -5,11 +5,12 @@ using Mainstay.Hosts;
 namespace Mainstay.Node;
 
 /// <summary>
-/// What <c>PCSD_SSL_CIPHERS</c> and <c>PCSD_SSL_OPTIONS</c> ask for. Without them the host's OpenSSL decides.
+/// The TLS settings from <c>PCSD_SSL_CIPHERS</c> and <c>PCSD_SSL_OPTIONS</c>. Without them, the host's OpenSSL defaults
+/// apply.
 /// </summary>
 internal sealed class TlsPolicy
 {
-    // The server always behaves as these ask.
+    // These options are always in effect.
     private static readonly string[] s_alwaysMet =
     [
         "OP_NO_COMPRESSION", "OP_CIPHER_SERVER_PREFERENCE", "OP_SINGLE_DH_USE", "OP_SINGLE_ECDH_USE", "OP_NO_SSLv2",
@@ -22,7 +23,7 @@ internal sealed class TlsPolicy
     private readonly bool _allowsTickets;
 
     /// <summary>Reads the settings, and writes a line for each part that has no effect.</summary>
-    /// <exception cref="HostException">The settings leave nothing to connect with.</exception>
+    /// <exception cref="HostException">The settings allow no protocol version or no cipher.</exception>
     public TlsPolicy(AgentSettings settings, TextWriter log)
     {
         const string NoTickets = "OP_NO_TICKET";

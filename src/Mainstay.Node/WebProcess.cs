@@ -5,10 +5,14 @@ using Mainstay.Hosts;
 
 namespace Mainstay.Node;
 
-/// <summary>The process <c>mainstay-web</c>: started by the first request, ended when nobody has looked for a while.</summary>
+/// <summary>
+/// Manages the <c>mainstay-web</c> process. The first request starts it, and it is stopped after an idle period.
+/// </summary>
 internal sealed class WebProcess : IDisposable
 {
-    /// <summary>The user that the package makes for it. Without that one it is the agent's own.</summary>
+    /// <summary>
+    /// The user that the package creates for the process. If it is missing, the process runs as the agent's user.
+    /// </summary>
     private const string User = "mainstay-web";
     private static readonly TimeSpan s_idleLimit = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_startLimit = TimeSpan.FromSeconds(60);
@@ -22,7 +26,7 @@ internal sealed class WebProcess : IDisposable
     private Task<string?>? _ready;
     private int _requests;
 
-    /// <summary>Starts nothing yet.</summary>
+    /// <summary>Prepares the connection without starting the process.</summary>
     public WebProcess(HostPaths paths, IAccounts accounts, TimeProvider clock)
     {
         (_paths, _accounts, _socket) = (paths, accounts, Path.Combine(paths.RunDir, "web", "web.sock"));
@@ -30,8 +34,10 @@ internal sealed class WebProcess : IDisposable
         _idle = clock.CreateTimer(_ => EndIfIdle(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>A connection to it, once it listens. Whoever gets one calls <see cref="Leave"/>.</summary>
-    /// <exception cref="HostException">It does not start.</exception>
+    /// <summary>
+    /// Returns a connection once the process listens. The caller must call <see cref="Leave"/> afterwards.
+    /// </summary>
+    /// <exception cref="HostException">The process does not start.</exception>
     public async Task<HttpMessageInvoker> EnterAsync()
     {
         Task<string?> ready;

@@ -9,19 +9,20 @@ using Yarp.ReverseProxy.Forwarder;
 namespace Mainstay.Node;
 
 /// <summary>
-/// <c>/ui/</c>: lets who is signed in through to the process of the interface
+/// Serves <c>/ui/</c> by forwarding the requests of signed-in users to the web interface's process
 /// (docs/internals/adr/0007-web-interface.md).
 /// </summary>
 internal sealed class WebProxyEndpoint(
     WebProcess process, Callers callers, Gate gate, EventFeeds feeds, IHttpForwarder forwarder, AgentSettings settings, OpenIdSignIn openId)
 {
-    /// <summary>Where the interface begins, as with pcsd.</summary>
+    /// <summary>The root path of the web interface, which is the same as pcsd's.</summary>
     public const string Root = "/ui/";
 
     /// <summary>The one page that needs no session.</summary>
     public const string SignIn = Root + "sign-in";
 
-    // Only scripts of the node itself run, whatever a page should come to contain. The components set styles in attributes.
+    // Only the node's own scripts may run, even if content is injected into a page. Inline styles are allowed because
+    // the components use style attributes.
     private const string Policy = "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; object-src 'none'; "
         + "base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 

@@ -3,8 +3,9 @@ using System.Runtime.InteropServices;
 namespace Mainstay.Platform;
 
 /// <summary>
-/// Keeps a daemon's limit of open files and its OOM score from its children. A service with a high limit may close every possible
-/// descriptor at each fork, and one with the daemon's score is the last process that the kernel ends when memory runs out.
+/// Prevents children from inheriting a daemon's limit of open files and its OOM score. A service with a high limit may
+/// close every possible descriptor at each fork. A service with the daemon's score would be the last process that the
+/// OOM killer ends.
 /// </summary>
 /// <remarks>
 /// <c>posix_spawn</c> can set neither, so this process takes its children's values for the moment of a spawn. If it has too many
@@ -23,7 +24,7 @@ public static partial class ChildLimits
     private static byte[]? s_ownScore;
     private static int s_scoreFile = -1;
 
-    /// <summary>Starts a program in the caller's way.</summary>
+    /// <summary>Calls the given spawn function with the child's limits in effect.</summary>
     /// <param name="openFiles">The child's soft limit of open files.</param>
     /// <param name="spawn">Starts the program.</param>
     /// <param name="processId">Finds the child's id in the result, or 0 if there is no child.</param>

@@ -2,7 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace Mainstay.Platform;
 
-/// <summary>The soft limit of open files. A native binary keeps the one that it was started with, which is usually 1,024.</summary>
+/// <summary>
+/// The soft limit of open files. A native binary keeps the limit that it inherited, which is usually 1,024.
+/// </summary>
 public static unsafe partial class DescriptorLimit
 {
     /// <summary>This is enough for ten thousand actions at a time.</summary>

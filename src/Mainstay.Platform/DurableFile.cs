@@ -33,8 +33,10 @@ public static partial class DurableFile
     public static void WriteUserFile(string path, string text) =>
         Write(path, Encoding.UTF8.GetBytes(text), new FileWriteOptions { IsUserPath = true });
 
-    /// <summary>Puts on disk what was written to a file. The flushes of .NET do not report a failure.</summary>
-    /// <exception cref="IOException">The content may be lost. A second flush can succeed without it, so write it again.</exception>
+    /// <summary>Flushes a file to disk. The flush methods of .NET do not report a failure.</summary>
+    /// <exception cref="IOException">
+    /// The content may be lost and must be written again. A second flush can succeed without storing it.
+    /// </exception>
     public static void Flush(FileStream file)
     {
         file.Flush();
@@ -63,7 +65,10 @@ public static partial class DurableFile
         FlushDirectory(Path.GetDirectoryName(path) ?? "/");
     }
 
-    /// <summary>Makes a directory and those above it. A flushed file is still lost if its new directory is.</summary>
+    /// <summary>
+    /// Durably creates a directory and its parents. A flushed file can still be lost if its new directory is not on
+    /// disk.
+    /// </summary>
     /// <exception cref="IOException">It may not be on disk.</exception>
     public static void CreateDirectory(string directory, UnixFileMode? mode = null)
     {
@@ -74,11 +79,11 @@ public static partial class DurableFile
         FlushDirectory(parent);
     }
 
-    /// <summary>Puts on disk which names a directory has, after one was added, changed or removed.</summary>
-    /// <exception cref="IOException">They may not be on disk.</exception>
+    /// <summary>Flushes a directory's entries to disk after a file was added, renamed or removed.</summary>
+    /// <exception cref="IOException">The entries may not be on disk.</exception>
     public static void FlushDirectory(string directory)
     {
-        // The runtime opens no directories as files; the kernel does.
+        // The runtime cannot open a directory as a file, so open(2) is called directly.
         var isArm64 = RuntimeInformation.ProcessArchitecture == Architecture.Arm64;
         var asDirectory = isArm64 ? OpenDirectoryOnArm64 : OpenDirectoryOnX64;
         var descriptor = Open(directory, OpenReadOnly | OpenCloseOnExec | asDirectory);

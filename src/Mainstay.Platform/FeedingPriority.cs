@@ -4,7 +4,7 @@ namespace Mainstay.Platform;
 /// Keeps load and paging from delaying the thread that feeds an armed watchdog. Children inherit neither the real-time priority
 /// nor the locked memory.
 /// </summary>
-/// <param name="host">Who grants them.</param>
+/// <param name="host">The system calls that request the priority and the memory lock.</param>
 /// <param name="warn">Takes a warning for each thing that is refused.</param>
 public sealed class FeedingPriority(HostPrivileges host, Action<string> warn)
 {

@@ -47,7 +47,8 @@ internal static partial class FileReplacement
         }
         catch
         {
-            // Half a copy must not keep the last free blocks. A failure to remove it must not hide the first error.
+            // A partial copy must not use up the last free blocks. A failure to remove it must not hide the first
+            // error.
             _ = Unlink(temporary);
             throw;
         }
@@ -69,7 +70,9 @@ internal static partial class FileReplacement
         return RealPath(path, 0) ?? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
     }
 
-    /// <summary>The file is always a new one, because somebody may hold an existing one open, or it may be a link.</summary>
+    /// <summary>
+    /// Always creates a new file, because an existing file may be a link or be open in another process.
+    /// </summary>
     private static FileStream CreateTemporary(string target, bool isPrivate, bool isUserPath)
     {
         var creation = new FileStreamOptions
@@ -95,7 +98,10 @@ internal static partial class FileReplacement
         return new FileStream($"{target}.{Path.GetRandomFileName()}.tmp", creation);
     }
 
-    /// <summary>A writer holds its file until just before the rename. The age covers that last moment.</summary>
+    /// <summary>
+    /// Whether a temporary file is unlocked and old. A writer unlocks its file just before the rename, and the age
+    /// check covers that gap.
+    /// </summary>
     private static bool IsAbandoned(FileInfo temporary)
     {
         if (!temporary.Exists || temporary.LinkTarget is not null) return false;
@@ -110,7 +116,7 @@ internal static partial class FileReplacement
         }
     }
 
-    /// <summary>The owner comes first, so that the mode never applies to the wrong group.</summary>
+    /// <summary>Sets the owner before the mode, so that the mode never applies to the wrong group.</summary>
     private static void SetAccess(SafeFileHandle file, FileStatus? old, UnixFileMode? mode)
     {
         if (old is { } status)
@@ -123,7 +129,9 @@ internal static partial class FileReplacement
         if (mode is { } wanted) File.SetUnixFileMode(file, wanted);
     }
 
-    /// <summary>The members of another group get only what all users had.</summary>
+    /// <summary>
+    /// The mode for a file whose group has changed. The new group gets only the permissions that all users had.
+    /// </summary>
     private static UnixFileMode ForAnotherGroup(UnixFileMode mode) =>
         (mode & ~GroupRights) | ((UnixFileMode)((int)mode << 3) & GroupRights);
 

@@ -3,7 +3,9 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Mainstay.Platform;
 
-/// <summary>Kind, owner and size of a file, by <c>statx</c>: its structure is the same on all machines.</summary>
+/// <summary>
+/// The type, owner and size of a file. It uses <c>statx</c>, whose structure is the same on all architectures.
+/// </summary>
 public readonly partial struct FileStatus
 {
     private const int StructureSize = 256;
@@ -31,7 +33,7 @@ public readonly partial struct FileStatus
         Size = size;
     }
 
-    /// <summary>Bytes.</summary>
+    /// <summary>The size in bytes.</summary>
     public ulong Size { get; }
 
     /// <summary>The user id of its owner.</summary>
@@ -49,13 +51,13 @@ public readonly partial struct FileStatus
     /// <summary>Whether it is a pipe.</summary>
     public bool IsPipe => _kind == Pipe;
 
-    /// <summary>How many names it has.</summary>
+    /// <summary>The number of hard links.</summary>
     public uint LinkCount { get; private init; }
 
     /// <summary>Whether it is neither a folder nor a pipe, socket or device.</summary>
     public bool IsRegular => _kind == Regular;
 
-    /// <summary>What it is, in words.</summary>
+    /// <summary>The file type as text for messages.</summary>
     public string KindText => _kind switch
     {
         Pipe => "a named pipe",
@@ -67,15 +69,15 @@ public readonly partial struct FileStatus
         _ => "something of another kind",
     };
 
-    /// <summary>Of what is behind a name; symbolic links are followed.</summary>
-    /// <exception cref="IOException">There is no such file, or it is out of reach; the message says which.</exception>
+    /// <summary>Reads the status of a path. Symbolic links are followed.</summary>
+    /// <exception cref="IOException">The file is missing or inaccessible. The message says which.</exception>
     public static FileStatus Of(string path) => Find(path) ?? throw LastError();
 
-    /// <summary>The same, but null if there is no such file or it is out of reach.</summary>
+    /// <summary>Reads the status of a path. Returns null if the file is missing or inaccessible.</summary>
     public static FileStatus? Find(string path) => Read(CurrentDirectory, path, 0);
 
-    /// <summary>Of an open file.</summary>
-    /// <exception cref="IOException">The system does not tell; the message says why.</exception>
+    /// <summary>Reads the status of an open file.</summary>
+    /// <exception cref="IOException">The system call failed. The message gives the reason.</exception>
     public static FileStatus Of(SafeFileHandle file) => Read((int)file.DangerousGetHandle(), string.Empty, EmptyPath) ?? throw LastError();
 
     private static IOException LastError() => new(Marshal.GetLastPInvokeErrorMessage());
@@ -85,7 +87,7 @@ public readonly partial struct FileStatus
         Span<byte> status = stackalloc byte[StructureSize];
         if (GetStatus(directory, path, flags, WantedFields, status) != 0) return null;
 
-        // In the machine's own order of bytes.
+        // The fields are in host byte order.
         var mode = MemoryMarshal.Read<ushort>(status[ModeOffset..]);
         var kind = mode & KindMask;
         var major = MemoryMarshal.Read<uint>(status[MajorOffset..]);

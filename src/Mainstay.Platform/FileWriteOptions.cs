@@ -24,6 +24,8 @@ public sealed record FileWriteOptions
     /// <summary>The file's time of modification, if that is not now.</summary>
     public DateTimeOffset? Modified { get; init; }
 
-    /// <summary>Gets the path of the complete new file before it takes its place. An exception leaves the old file.</summary>
+    /// <summary>
+    /// Called with the path of the complete new file before the rename. If it throws, the old file stays.
+    /// </summary>
     public Action<string>? Verify { get; init; }
 }

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace Mainstay.Platform;
 
 /// <summary>
-/// What a daemon asks of its host so that it always runs in time. Each says why it was not granted, or nothing; tests put hosts that refuse
-/// in its place.
+/// Requests the privileges that keep a daemon responsive. Each request returns the reason for a refusal, or null on
+/// success. Tests override the methods to simulate refusals.
 /// </summary>
 public partial class HostPrivileges
 {
@@ -19,10 +19,10 @@ public partial class HostPrivileges
     /// <summary>This host.</summary>
     public static HostPrivileges Host { get; } = new();
 
-    /// <summary>The highest real-time priority, round robin, for the calling thread.</summary>
+    /// <summary>Gives the calling thread the highest round-robin real-time priority.</summary>
     public virtual string? TakeRoundRobin() => ProblemOf(SetScheduler(0, RoundRobin | ResetOnFork, PriorityMax));
 
-    /// <summary>The best of the ordinary priorities.</summary>
+    /// <summary>Sets nice -20, the highest priority that is not real-time.</summary>
     public virtual string? TakeBestNice() => ProblemOf(SetNice(0, 0, BestNice));
 
     /// <summary>Returns the calling thread to the ordinary priority.</summary>
@@ -32,23 +32,27 @@ public partial class HostPrivileges
         _ = SetNice(0, 0, 0);
     }
 
-    /// <summary>Memory that stays in memory, from the first touch on.</summary>
+    /// <summary>Locks each page in memory when it is first touched.</summary>
     /// <remarks>
-    /// The kernel counts the garbage collector's whole reservation against <c>RLIMIT_MEMLOCK</c>. Where that limit applies, this
-    /// call therefore fails at once, and no later allocation does.
+    /// The kernel counts the garbage collector's whole reservation against <c>RLIMIT_MEMLOCK</c>. If that limit
+    /// applies, this call fails at once, so later allocations cannot fail because of it.
     /// </remarks>
     public virtual string? LockMemory() => ProblemOf(LockAll(LockCurrentFutureOnFault));
 
-    /// <summary>Life where memory runs out.</summary>
+    /// <summary>Protects this process from the OOM killer.</summary>
     public virtual string? SpareFromMemoryKiller() => Write("/proc/self/oom_score_adj", NeverKilled);
 
-    /// <summary>A kernel with RT_GROUP_SCHED gives real time only to the root of the processor's control groups.</summary>
+    /// <summary>
+    /// Moves this process to the root CPU control group. A kernel with RT_GROUP_SCHED allows real-time priority only
+    /// there.
+    /// </summary>
     public virtual string? MoveToRootGroup()
     {
         var self = Environment.ProcessId.ToString(System.Globalization.CultureInfo.InvariantCulture);
         if (File.Exists("/sys/fs/cgroup/cpu/cpu.rt_runtime_us")) return Write("/sys/fs/cgroup/cpu/cgroup.procs", self);
 
-        // Only the true root has no type. A container's gives no real time, and the move would take the daemon out of its unit for nothing.
+        // Only the true root group has no cgroup.type. A container's root allows no real-time priority, so the move
+        // would take the daemon out of its unit for nothing.
         return File.Exists("/sys/fs/cgroup/cgroup.procs") && !File.Exists("/sys/fs/cgroup/cgroup.type")
             ? Write("/sys/fs/cgroup/cgroup.procs", self)
             : "the root control group is not accessible";

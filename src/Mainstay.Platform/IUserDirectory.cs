@@ -12,20 +12,20 @@ public sealed record DirectoryUser(uint Id, string Name, uint Group);
 public sealed record DirectoryGroup(uint Id, string Name);
 
 /// <summary>
-/// The host's users and groups. All methods may take long (a directory service answers over the network) and throw
-/// <see cref="IOException"/> where the directory fails, which says nothing of whether a user exists.
+/// The host's users and groups. All methods may be slow, because a directory service answers over the network. They
+/// throw <see cref="IOException"/> if the directory fails, which does not mean that the user is missing.
 /// </summary>
 public interface IUserDirectory
 {
-    /// <summary>The user with a number; null where there is none.</summary>
+    /// <summary>Finds a user by id. Returns null if there is none.</summary>
     DirectoryUser? FindUser(uint id);
 
-    /// <summary>The user with a name; null where there is none.</summary>
+    /// <summary>Finds a user by name. Returns null if there is none.</summary>
     DirectoryUser? FindUser(string name);
 
-    /// <summary>Numbers of all groups of a user, the primary one among them.</summary>
+    /// <summary>The ids of all groups of a user, including the primary group.</summary>
     IReadOnlyList<uint> GroupsOf(DirectoryUser user);
 
-    /// <summary>The name of a group; null where there is none.</summary>
+    /// <summary>The name of a group, or null if there is no such group.</summary>
     string? FindGroupName(uint id);
 }

@@ -11,7 +11,10 @@ public static unsafe class KernelAddress
     private const int Size4 = 16;
     private const int Size6 = 28;
 
-    /// <summary>The address in it, with its scope; <see langword="null"/> where there is none or it is of another family.</summary>
+    /// <summary>
+    /// Reads the IP address with its scope. Returns <see langword="null"/> for a null pointer or another address
+    /// family.
+    /// </summary>
     public static IPAddress? Read(byte* address) => address is null ? null : *(ushort*)address switch
     {
         InternetFamily => new IPAddress(new ReadOnlySpan<byte>(address, Size4).Slice(4, 4)),

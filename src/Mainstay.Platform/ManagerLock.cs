@@ -3,12 +3,14 @@ using System.Text;
 
 namespace Mainstay.Platform;
 
-/// <summary>The lock on a run directory: one manager each. The kernel drops it with the process, however that ends.</summary>
+/// <summary>
+/// The lock that allows one manager per run directory. The kernel releases it when the process ends for any reason.
+/// </summary>
 public static class ManagerLock
 {
     private const int WouldBlock = 11;
 
-    /// <summary>Takes the lock; null where another process has it.</summary>
+    /// <summary>Takes the lock. Returns null if another process holds it.</summary>
     /// <exception cref="IOException">The directory or the file cannot be written.</exception>
     public static FileStream? TryTake(string directory)
     {
@@ -16,7 +18,10 @@ public static class ManagerLock
         return TryLock(Path.Combine(directory, "manager.pid"));
     }
 
-    /// <summary>The file that a ring daemon's one manager locks, whatever directories it was given: it lies beside the socket.</summary>
+    /// <summary>
+    /// The lock file that allows one manager per ring daemon. It is beside the ring's socket, so it does not depend on
+    /// the manager's directories.
+    /// </summary>
     public static string OfRing(string socket) =>
         (File.ResolveLinkTarget(socket, returnFinalTarget: true)?.FullName ?? socket) + ".manager";
 
@@ -35,7 +40,9 @@ public static class ManagerLock
         }
     }
 
-    /// <summary>Locks a file and writes this process's id into it; null where another process has it.</summary>
+    /// <summary>
+    /// Locks a file and writes this process's id into it. Returns null if another process holds the lock.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     public static FileStream? TryLock(string path)
     {

@@ -21,7 +21,7 @@ public static unsafe partial class NameResolution
         return GetHostName(name, NameSizeMax) == 0 ? new string(name) : Environment.MachineName;
     }
 
-    /// <summary>The name of an address; null where it has none.</summary>
+    /// <summary>The host name of an address, or null if it has none.</summary>
     public static string? NameOf(IPAddress address)
     {
         var packed = new IPEndPoint(address, 0).Serialize();
@@ -37,7 +37,9 @@ public static unsafe partial class NameResolution
         return lookup.WaitAsync(cancellationToken);
     }
 
-    /// <summary>The addresses of a name, in the resolver's order; empty where it has none.</summary>
+    /// <summary>
+    /// The addresses of a name in the resolver's order. The list is empty if the name does not resolve.
+    /// </summary>
     public static IReadOnlyList<IPAddress> Resolve(string name)
     {
         var hints = new AddressInfo { SocketType = Datagram };

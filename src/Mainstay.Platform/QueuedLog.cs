@@ -46,7 +46,7 @@ public sealed class QueuedLog : TextWriter
         }
     }
 
-    /// <summary>Writes what still waits, for a second at most.</summary>
+    /// <summary>Writes the queued lines. Waits at most one second.</summary>
     protected override void Dispose(bool disposing)
     {
         lock (_gate) _lines.CompleteAdding();

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Mainstay.Platform;
 
-/// <summary>Repeats a step that has failed for a reason that passes.</summary>
+/// <summary>Retries a step after a transient failure.</summary>
 /// <param name="AttemptsMax">How often the step runs at most.</param>
 /// <param name="PauseMax">The longest pause between two attempts.</param>
 public sealed record RetryPolicy(int AttemptsMax, TimeSpan PauseMax)
@@ -29,7 +29,9 @@ public sealed record RetryPolicy(int AttemptsMax, TimeSpan PauseMax)
         }
     }
 
-    /// <summary>The pause is random, because competitors that repeat in step would collide again.</summary>
+    /// <summary>
+    /// The pause is random, because competing callers that retry at the same time would collide again.
+    /// </summary>
     private TimeSpan PauseAfter(int attempt)
     {
         var longestMs = Math.Min(attempt * PauseGrowthMs, (int)PauseMax.TotalMilliseconds);

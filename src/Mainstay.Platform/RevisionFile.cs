@@ -39,7 +39,7 @@ public sealed record RevisionFile(long Term, long Promised, string Version, stri
         return [.. Encoding.ASCII.GetBytes(header + "\n"), .. body];
     }
 
-    /// <summary>Reads a revision; null with the reason where it is damaged or of a later format.</summary>
+    /// <summary>Reads a revision. Returns null and the reason if it is damaged or has a later format.</summary>
     public static RevisionFile? TryRead(ReadOnlySpan<byte> bytes, out string reason)
     {
         var end = bytes[..Math.Min(bytes.Length, HeaderSizeMax)].IndexOf((byte)'\n');

@@ -3,7 +3,8 @@ using System.Runtime.InteropServices;
 namespace Mainstay.Platform;
 
 /// <summary>
-/// Users and groups as every other program on the host knows them (getpwuid_r(3) and its like): those of a directory service too.
+/// Looks up users and groups with getpwuid_r(3) and related calls, like other programs on the host. This includes the
+/// users of a directory service.
 /// </summary>
 public sealed unsafe partial class SystemUserDirectory : IUserDirectory
 {
@@ -14,7 +15,7 @@ public sealed unsafe partial class SystemUserDirectory : IUserDirectory
     private const int GroupsMin = 64;
     private const int GroupsMax = 1 << 20;
 
-    // The ways of the C library to say "there is none" besides an empty result: ENOENT, ESRCH, EBADF, EPERM.
+    // Besides an empty result, the C library can report "not found" as ENOENT, ESRCH, EBADF or EPERM.
     private static readonly int[] s_absent = [2, 3, 9, 1];
 
     private delegate int Lookup(Entry* entry, byte* buffer, nuint size, out Entry* found);
@@ -37,7 +38,7 @@ public sealed unsafe partial class SystemUserDirectory : IUserDirectory
         (Entry* entry, byte* buffer, nuint size, out Entry* found) => GetGroup(id, entry, buffer, size, out found),
         ReadName);
 
-    /// <summary>The group with a name; null where there is none.</summary>
+    /// <summary>Finds a group by name. Returns null if there is none.</summary>
     public static DirectoryGroup? FindGroup(string name) => Find(
         $"group '{name}'",
         (Entry* entry, byte* buffer, nuint size, out Entry* found) => GetGroup(name, entry, buffer, size, out found),
@@ -107,7 +108,10 @@ public sealed unsafe partial class SystemUserDirectory : IUserDirectory
     [LibraryImport("libc", EntryPoint = "getgrouplist", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int GetGroups(string user, uint group, uint* groups, int* count);
 
-    /// <summary><c>struct passwd</c> and <c>struct group</c> begin alike; this is the longer of them.</summary>
+    /// <summary>
+    /// The layout of <c>struct passwd</c>. It also serves for <c>struct group</c>, which is shorter and begins the same
+    /// way.
+    /// </summary>
     [StructLayout(LayoutKind.Sequential)]
     private struct Entry
     {

@@ -1,6 +1,8 @@
 namespace Mainstay.Platform;
 
-/// <summary>Starts the runtime's threads ahead of their use, so that a daemon goes on working while the host has none to give.</summary>
+/// <summary>
+/// Starts the runtime's threads in advance, so that a daemon keeps working when the host cannot create more threads.
+/// </summary>
 public static class ThreadReserve
 {
     /// <summary>Starts the timer's thread and the pool's minimum of workers. <c>Daemon.targets</c> makes the pool keep them.</summary>

@@ -109,7 +109,8 @@ internal sealed class AgentOperations(
         return await ShareAsync($"{holder}: {role}");
     }
 
-    // Its holders fall back to the role of a group or to the permissions of pcsd, which may be the widest.
+    // This needs all scopes. The role's holders fall back to a group's role or to pcsd's permissions, which may grant
+    // full access.
     private Task<ApiAnswer> RemoveRoleAsync(ApiRequest request)
     {
         var action = Message.Of("api-deleting-role", "deleting a role");
@@ -118,7 +119,7 @@ internal sealed class AgentOperations(
         return ShareAsync();
     }
 
-    // Whoever chooses the provider can sign in with any role that a group has.
+    // This needs all scopes. A user who chooses the provider can sign in with the role of any group.
     private async Task<ApiAnswer> SetOpenIdAsync(ApiRequest request)
     {
         var action = Message.Of("api-setting-provider", "setting the OpenID Connect provider");

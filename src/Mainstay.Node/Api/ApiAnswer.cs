@@ -4,21 +4,21 @@ using Microsoft.AspNetCore.Http;
 
 namespace Mainstay.Node.Api;
 
-/// <summary>What a request is answered with.</summary>
-/// <param name="Json">The body; null where the handler has written the response itself.</param>
+/// <summary>The response to an API request.</summary>
+/// <param name="Json">The body, or null if the handler has written the response itself.</param>
 /// <param name="Status">The HTTP status.</param>
 internal sealed record ApiAnswer(string? Json, int Status = StatusCodes.Status200OK)
 {
-    /// <summary>What the audit log says of a change beside its method and path.</summary>
+    /// <summary>Details that the audit log records after the method and path of a change.</summary>
     public string? AuditDetail { get; init; }
 
     /// <summary>Whether a change gets an entry in the audit log from the endpoint.</summary>
     public bool IsAudited { get; init; } = true;
 
-    /// <summary>A value.</summary>
+    /// <summary>Creates a successful response with a value.</summary>
     public static ApiAnswer Of<T>(T value) => new(ContractJson.Write(value));
 
-    /// <summary>A refusal.</summary>
+    /// <summary>Creates an error response.</summary>
     public static ApiAnswer Of(ApiProblem problem) => new(ContractJson.Write(problem), ApiCodes.StatusOf(problem.Code));
 
     /// <summary>
@@ -35,7 +35,7 @@ internal sealed record ApiAnswer(string? Json, int Status = StatusCodes.Status20
         return new ApiAnswer(body.ToJsonString(), ApiCodes.StatusOf(error.Code));
     }
 
-    /// <summary>Sends it.</summary>
+    /// <summary>Sends the response.</summary>
     public Task WriteAsync(HttpContext context)
     {
         if (Json is null) return Task.CompletedTask;

@@ -10,7 +10,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Mainstay.Node.Api;
 
 /// <summary>
-/// <c>/api/v1</c>: from a request to its operation, with the caller's scope checked and changes written to the audit log.
+/// Serves <c>/api/v1</c>. It routes each request to its operation, checks the caller's scope and writes changes to the
+/// audit log.
 /// </summary>
 internal sealed class ApiEndpoint(
     Callers callers, AgentOperations agent, WorkerPool workers, TaskBoard tasks, EventFeeds feeds, Gate gate,
@@ -101,7 +102,7 @@ internal sealed class ApiEndpoint(
         var isChange = request.Operation.IsChange;
         try
         {
-            // An unknown parameter is refused also where the handler reads none.
+            // An unknown parameter is refused even if the handler reads no parameters.
             _ = request.Arguments;
             var answer = await AnswerAsync(request);
             if (isChange && answer.IsAudited)
@@ -173,7 +174,7 @@ internal sealed class ApiEndpoint(
             order = order with { Body = await request.ReadTextAsync() };
         }
 
-        // A read of the past replays the recording, which takes as long as a plan.
+        // Reading the history replays the recording, which takes as long as a plan.
         var execution = request.Arguments.ContainsKey("at") ? ApiExecution.Plan : request.Operation.Execution;
         var json = await workers.AskAsync(execution, order, request.Aborted);
         if (request.Operation.HasETag) request.SetETag((string?)JsonNode.Parse(json)!["version"]);

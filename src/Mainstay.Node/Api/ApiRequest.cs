@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Mainstay.Node.Api;
 
-/// <summary>A request that has passed the gate.</summary>
+/// <summary>A request that has passed the access check.</summary>
 internal sealed class ApiRequest(HttpContext context, ApiOperation operation, Caller? caller)
 {
     private const int WaitSecondsMax = 300;
@@ -13,17 +13,17 @@ internal sealed class ApiRequest(HttpContext context, ApiOperation operation, Ca
     /// <summary>The HTTP exchange.</summary>
     public HttpContext Context => context;
 
-    /// <summary>What is asked for.</summary>
+    /// <summary>The requested operation.</summary>
     public ApiOperation Operation => operation;
 
-    /// <summary>Who asks. Only operations with a scope have a caller.</summary>
+    /// <summary>The authenticated caller. Only operations with a scope have a caller.</summary>
     public Caller Caller => caller ?? throw new InvalidOperationException($"{operation.Name} has no caller.");
 
-    /// <summary>Ends when the caller goes away.</summary>
+    /// <summary>Cancelled when the caller disconnects.</summary>
     public CancellationToken Aborted => context.RequestAborted;
 
     /// <summary>The parameters of the path and the query.</summary>
-    /// <exception cref="ApiException">The query has one that the operation does not take.</exception>
+    /// <exception cref="ApiException">The query has a parameter that the operation does not accept.</exception>
     public IReadOnlyDictionary<string, string> Arguments => field ??= ReadArguments();
 
     /// <summary>The name in the path.</summary>

@@ -3,7 +3,10 @@ using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Node.Api;
 
-/// <summary>Writes to the audit log and to the agent's own. A full disk must not keep anybody from mending the cluster.</summary>
+/// <summary>
+/// Writes to the audit log and to the agent's log. Write errors are only logged, because a full disk must not prevent
+/// repairs to the cluster.
+/// </summary>
 internal sealed class Auditor(HostPaths paths, TimeProvider clock, TextWriter log)
 {
     private readonly AuditLog _file = new(paths, clock);
@@ -25,7 +28,9 @@ internal sealed class Auditor(HostPaths paths, TimeProvider clock, TextWriter lo
         }
     }
 
-    /// <summary>A line of the agent's log. What a caller has written must not begin a line of its own.</summary>
+    /// <summary>
+    /// Writes a line to the agent's log. Control characters are replaced, so that a caller cannot forge a line.
+    /// </summary>
     public void Log(string message) =>
         log.WriteLine($"{clock.GetUtcNow():s}Z {string.Concat(message.Take(4000).Select(c => char.IsControl(c) ? ' ' : c))}");
 }

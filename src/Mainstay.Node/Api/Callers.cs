@@ -6,14 +6,14 @@ using Microsoft.AspNetCore.Http;
 
 namespace Mainstay.Node.Api;
 
-/// <summary>Who has made a request, with the rights of this moment, and from which address.</summary>
+/// <summary>The sender of a request, with its current rights and its address.</summary>
 internal sealed record Caller(Credential Credential, SessionView View, string Source)
 {
     /// <summary>The caller for the gate. The worker applies the access control lists to each command.</summary>
     public Principal Principal => new(View.Name, View.Scopes, HostRights.None);
 }
 
-/// <summary>Signing in, and knowing a caller again.</summary>
+/// <summary>Signs users in and authenticates their later requests.</summary>
 internal sealed class Callers(
     HostPaths paths, AgentSettings settings, Accounts accounts, LoginThrottle throttle, Auditor auditor,
     TimeProvider clock)
@@ -22,13 +22,14 @@ internal sealed class Callers(
     private readonly Credentials _credentials = new(paths, clock);
 
     /// <summary>
-    /// The first exchange with the other members. Until its end a token might count that was withdrawn while this node was off.
+    /// Completes after the first synchronization with the other members. Before that, a token revoked while this node
+    /// was down could still be accepted.
     /// </summary>
     public Task CaughtUp { get; init; } = Task.CompletedTask;
 
     /// <summary>
-    /// Refuses what a page of another origin sends. A browser names the origin of every request that could change something, and
-    /// a cookie counts only with it.
+    /// Refuses cross-origin requests. A browser sends the Origin header with every request that could change something,
+    /// so a session cookie is accepted only with that header.
     /// </summary>
     public static void RefuseOtherSites(HttpContext context)
     {
@@ -45,7 +46,7 @@ internal sealed class Callers(
             + $"the header Host"));
     }
 
-    /// <summary>The caller of a request; null where there is none.</summary>
+    /// <summary>Authenticates a request. Returns null if it has no valid credential.</summary>
     public Caller? Find(HttpContext context)
     {
         if ((Bearer(context) ?? context.Request.Cookies[ApiOperation.Cookie]) is not { } secret) return null;
@@ -62,7 +63,7 @@ internal sealed class Callers(
         return IsAccountUsable(credential, source) ? new Caller(credential, view, source) : null;
     }
 
-    /// <summary>The same, once this node knows what the other members know.</summary>
+    /// <summary>Authenticates a request after this node has synchronized with the other members.</summary>
     public async Task<Caller?> FindAsync(HttpContext context)
     {
         await CaughtUp;
@@ -205,7 +206,9 @@ internal sealed class Callers(
         }
     }
 
-    /// <summary>Neither session nor token has more than its user has now.</summary>
+    /// <summary>
+    /// Limits a session or token to the current rights of its user. Returns null if the user has none.
+    /// </summary>
     private SessionView? Present(TokenView grant) => _credentials.RightsOf(grant.User, accounts.GroupsOf(grant.User)) is var (role, scopes)
         ? new SessionView(
             grant.Name, grant.User, ApiScopes.Roles.First(one => one == role || one == grant.Role),

@@ -18,10 +18,10 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
     private readonly Dictionary<string, Feed> _feeds = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
 
-    /// <summary>Sends events until the listener goes, or may not listen any more.</summary>
+    /// <summary>Sends events until the listener disconnects or loses its permission.</summary>
     public async Task StreamAsync(HttpResponse response, WorkOrder order, Func<bool> isAllowed, CancellationToken cancellation)
     {
-        // A listener that does not keep up loses events. It never loses the state, of which it gets the latest.
+        // A slow listener loses events, but always receives the latest state.
         var inbox = Channel.CreateBounded<string>(new BoundedChannelOptions(BacklogMax) { FullMode = BoundedChannelFullMode.DropOldest });
         var feed = Join(order, inbox.Writer);
         try

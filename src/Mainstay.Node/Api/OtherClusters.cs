@@ -6,7 +6,10 @@ using Mainstay.Reports;
 
 namespace Mainstay.Node.Api;
 
-/// <summary>Several clusters on one page. The node asks them, so that a browser need not trust all their certificates.</summary>
+/// <summary>
+/// Collects the state of several clusters for one page. The node queries them, so that a browser need not trust all
+/// their certificates.
+/// </summary>
 internal sealed class OtherClusters(HostPaths paths, WorkerPool workers, TimeProvider clock)
 {
     private const string Prefix = "cluster/";
@@ -14,7 +17,7 @@ internal sealed class OtherClusters(HostPaths paths, WorkerPool workers, TimePro
     private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(8);
     private readonly AccessBook _book = new(paths, clock);
 
-    /// <summary>This cluster, and then the others by name.</summary>
+    /// <summary>Summarizes this cluster, and then the other clusters in the order of their names.</summary>
     public async Task<IReadOnlyList<ClusterSummary>> SummariseAsync(WorkOrder state, CancellationToken cancellation)
     {
         var others = Task.WhenAll(_book.All(Prefix).OrderBy(one => one.Name, StringComparer.Ordinal)
@@ -23,7 +26,9 @@ internal sealed class OtherClusters(HostPaths paths, WorkerPool workers, TimePro
         return [Summary(own.Name, address: null, own), .. await others];
     }
 
-    /// <summary>Adds one whose first address answers. Every node will have the token, so it may do nothing but read.</summary>
+    /// <summary>
+    /// Adds a cluster if its first address answers. The token must be read-only, because every node stores it.
+    /// </summary>
     public async Task AddAsync(ClusterLink link, CancellationToken cancellation)
     {
         Credentials.CheckName(link.Name);
@@ -52,7 +57,7 @@ internal sealed class OtherClusters(HostPaths paths, WorkerPool workers, TimePro
         _book.Set(Prefix + link.Name, JsonNode.Parse(ContractJson.Write(link)));
     }
 
-    /// <summary>Forgets one.</summary>
+    /// <summary>Removes a cluster from the list.</summary>
     public void Remove(string name)
     {
         if (_book.All(Prefix).All(one => one.Name != name))
@@ -72,7 +77,7 @@ internal sealed class OtherClusters(HostPaths paths, WorkerPool workers, TimePro
         Verdict = view.Health?.Verdict,
     };
 
-    // A node whose cluster is down is not the last word while another may run.
+    // If a node reports that its cluster is down, the next node is asked, because the cluster may run there.
     private static async Task<ClusterSummary> AskAsync(ClusterLink link, CancellationToken cancellation)
     {
         ClusterSummary? best = null;

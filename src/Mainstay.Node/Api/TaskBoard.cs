@@ -15,7 +15,7 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
     private int _open;
 
     /// <summary>Begins a task, or throws its refusal.</summary>
-    /// <returns>Its first state.</returns>
+    /// <returns>The task's initial state.</returns>
     public Task<TaskView> StartAsync(Caller caller, WorkOrder order)
     {
         var accepted = new TaskCompletionSource<TaskView>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -29,11 +29,11 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
         lock (_gate) return [.. _entries.Where(entry => entry.IsOf(caller)).Select(ViewOf).Reverse()];
     }
 
-    /// <summary>A task, once it does not run any more or the timeout has passed.</summary>
+    /// <summary>Waits until a task stops running or the timeout passes, and returns its state.</summary>
     public Task<TaskView> WaitAsync(Caller caller, string id, TimeSpan timeout, CancellationToken cancellation) =>
         WaitAsync(Find(caller, id), TaskStates.Running, timeout, cancellation);
 
-    /// <summary>Ends a trial.</summary>
+    /// <summary>Confirms or rolls back a commit-confirm change.</summary>
     public async Task<TaskView> DecideAsync(Caller caller, string id, bool keeps, CancellationToken cancellation)
     {
         var entry = Find(caller, id);
@@ -43,12 +43,12 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
             else throw NotOnTrial(entry.View);
         }
 
-        // The deadline may have been the quicker.
+        // The confirmation deadline may have expired first.
         var view = await WaitAsync(entry, TaskStates.OnTrial, TimeSpan.FromMinutes(1), cancellation);
         if (!keeps || view.State == TaskStates.Succeeded) return view;
         if (!view.Reports.Any(report => report.Code == ApiCodes.Kept)) throw NotOnTrial(view);
 
-        // Callers take this answer for the end of the task, so it waits for the actions as long as a request may.
+        // Callers treat this answer as the end of the task, so it waits for the actions as long as a request may.
         view = await WaitAsync(entry, TaskStates.Running, TimeSpan.FromMinutes(4), cancellation);
         if (view.State != TaskStates.Failed) return view;
         throw new ApiException([.. view.Reports.SkipWhile(report => report.Code != ApiCodes.Kept)]);
@@ -125,7 +125,7 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
             if (error is not ApiException) auditor.Log($"task {id}: {error}");
             var reports = Worker.FailureOf(error).Problem.Reports;
 
-            // The progress is all that says how far a dead worker has come.
+            // The progress is the only record of how far a dead worker got.
             var last = ViewOf(entry);
             Note(entry, last with { State = TaskStates.Failed, Reports = [.. last.Reports, .. reports] });
         }
@@ -167,7 +167,8 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
 
         public TaskCompletionSource Changed { get; set; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        // Its output is for who could have made it: a token of the same name may have fewer scopes than the user.
+        // Only a caller with the rights to start the task may read it. A token with the same name may have fewer scopes
+        // than the user.
         public bool IsOf(Caller other) => other.View.Name == caller.View.Name && other.View.User == caller.View.User
             && !caller.View.Scopes.Except(other.View.Scopes, StringComparer.Ordinal).Any();
     }

@@ -3,7 +3,7 @@ using Mainstay.Api;
 
 namespace Mainstay.Node.Api;
 
-/// <summary>What the commands of a task have said since the worker last sent the whole task.</summary>
+/// <summary>The reports and output of a task's commands since the worker last sent the whole task.</summary>
 internal sealed class TaskProgress
 {
     private readonly List<ApiReport> _reports = [];

@@ -5,12 +5,12 @@ using Mainstay.Reports;
 
 namespace Mainstay.Node.Api;
 
-/// <summary>A run of <c>mainstay api serve</c>, which does what an order says (see <see cref="WorkOrder"/>).</summary>
+/// <summary>A <c>mainstay api serve</c> process that executes a <see cref="WorkOrder"/>.</summary>
 internal sealed class Worker : IDisposable
 {
     private readonly Process _process;
 
-    /// <summary>Starts a prepared program as one.</summary>
+    /// <summary>Starts a worker process and sends it the order.</summary>
     public Worker(ProcessStartInfo start, WorkOrder order)
     {
         start.RedirectStandardError = false;
@@ -29,11 +29,11 @@ internal sealed class Worker : IDisposable
         return start;
     }
 
-    /// <summary>The failure of one that has ended without its last word.</summary>
+    /// <summary>The error for a worker that exited without a result.</summary>
     public static ApiException Ended() => new(ApiCodes.Internal, Message.Of(
         "api-worker-ended", "the command has ended without an answer: the node agent's log may say why"));
 
-    /// <summary>The error for a caller whose worker could not be followed. It keeps the cause.</summary>
+    /// <summary>Converts a failure to read from a worker into an API error that keeps the cause.</summary>
     public static ApiException FailureOf(Exception error) => error switch
     {
         ApiException refusal => refusal,
@@ -42,15 +42,15 @@ internal sealed class Worker : IDisposable
             "api-worker-lost", $"the node agent could not follow the command ({error.Message:cause}): check the state of the cluster")),
     };
 
-    /// <summary>Its next line; null at its end.</summary>
-    /// <exception cref="ApiException">It has refused.</exception>
+    /// <summary>Reads the worker's next line. Returns null when its output has ended.</summary>
+    /// <exception cref="ApiException">The worker has reported an error.</exception>
     public async Task<(string Word, string Json)?> ReadAsync(CancellationToken cancellation)
     {
         if ((await _process.StandardOutput.ReadLineAsync(cancellation))?.Split(' ', 2) is not [var word, var json]) return null;
         return word == "problem" ? throw new ApiException(ContractJson.Read<ApiProblem>(json)) : (word, json);
     }
 
-    /// <summary>Gives it a line.</summary>
+    /// <summary>Writes a line to the worker's standard input.</summary>
     public void Send(string line)
     {
         try
@@ -59,11 +59,11 @@ internal sealed class Worker : IDisposable
         }
         catch (IOException)
         {
-            // It has ended, which its reader notices.
+            // The worker has exited. The code that reads its output detects this.
         }
     }
 
-    /// <summary>Ends it.</summary>
+    /// <summary>Kills the worker process.</summary>
     public void Dispose()
     {
         _process.Kill();

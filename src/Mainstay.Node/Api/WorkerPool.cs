@@ -45,13 +45,13 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
                 "too many requests of this kind wait on this node: try again later, or ask another node"));
         }
 
-        // A write that has begun is completed, also when its caller goes away.
+        // A write that has begun is completed even if its caller disconnects.
         return execution == ApiExecution.Write
             ? await RunAsync(order, s_writeTimeout, CancellationToken.None)
             : await RunAsync(order, s_timeout, cancellation);
     }
 
-    /// <summary>Whether access control lists limit a user now. Where the node cannot tell, they do.</summary>
+    /// <summary>Whether ACLs restrict a user now. Returns true if the check fails.</summary>
     public async Task<bool> IsUnderAclsAsync(string user)
     {
         var order =

@@ -28,7 +28,7 @@ public static class HandshakeFormat
     /// <summary>The size of the largest message that the client wants to exchange.</summary>
     public static int WantedMessageSize(ReadOnlySpan<byte> request) => MemoryMarshal.Read<int>(request[WantedSizeOffset..]);
 
-    /// <summary>Writes the answer that tells a client its rings.</summary>
+    /// <summary>Writes the answer that gives a client the paths of its ring buffers.</summary>
     public static void WriteAcceptance(Span<byte> answer, SharedFolder folder, int messageSizeMax)
     {
         WriteHeader(answer, 0);

@@ -6,7 +6,7 @@ public readonly record struct Peer(uint ProcessId, uint UserId, uint GroupId)
     private const int SocketLevel = 1;
     private const int PeerCredentials = 17;
 
-    /// <summary>The peer of a socket, or null if the kernel does not tell.</summary>
+    /// <summary>The peer of a socket, or null if its credentials cannot be read.</summary>
     public static unsafe Peer? Of(int socket)
     {
         var credentials = stackalloc uint[3];

@@ -5,7 +5,7 @@ using System.Security.Cryptography;
 namespace Mainstay.Platform.Libqb;
 
 /// <summary>
-/// The folder with the three rings of one connection. It stays the daemon's, so a client cannot put links into it.
+/// The folder with the three ring buffers of one connection. The daemon owns it, so a client cannot put links into it.
 /// </summary>
 public sealed class SharedFolder : IDisposable
 {

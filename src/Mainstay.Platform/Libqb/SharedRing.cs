@@ -37,7 +37,7 @@ public sealed class SharedRing : IDisposable
     private int _shownPosition;
 
     /// <summary>Names the ring. <see cref="TryCreate"/> makes its files.</summary>
-    /// <param name="path">The path that the client is told.</param>
+    /// <param name="path">The path that is sent to the client.</param>
     /// <param name="messageSizeMax">The size of the largest message.</param>
     public SharedRing(string path, int messageSizeMax)
     {
@@ -48,7 +48,7 @@ public sealed class SharedRing : IDisposable
         Size = (messageSizeMax + 13 + page - 1) / page * page;
     }
 
-    /// <summary>The path that the client is told.</summary>
+    /// <summary>The path that is sent to the client.</summary>
     public string Path => _path;
 
     /// <summary>The size of the data file.</summary>
@@ -118,7 +118,7 @@ public sealed class SharedRing : IDisposable
     {
         Position = (Position + bytes) % Size;
 
-        // The client takes an empty ring for a full one while the semaphore is above 0, so the semaphore comes first.
+        // The client treats an empty ring as full while the semaphore is above 0, so the semaphore is updated first.
         return WordAt(SemaphoreOffset).TryAdd(-messages) && TryShowPosition(ReadPositionOffset);
     }
 

@@ -4,9 +4,9 @@ using System.Runtime.InteropServices;
 namespace Mainstay.Platform.Libqb;
 
 /// <summary>
-/// A word in a mapped file that a client uses at the same time. <c>pread</c> and <c>pwrite</c> can tear such a word,
-/// and an instruction of this process would end it with SIGBUS if the file was truncated. The kernel's futex operations
-/// are atomic, and return an error in that case.
+/// A word in a mapped file that a client uses concurrently. <c>pread</c> and <c>pwrite</c> can tear such a word, and a
+/// direct access would kill this process with SIGBUS if the file was truncated. The kernel's futex operations are
+/// atomic, and return an error in that case.
 /// </summary>
 /// <param name="Address">Where the word is mapped.</param>
 public readonly partial record struct SharedWord(nint Address)
@@ -28,7 +28,7 @@ public readonly partial record struct SharedWord(nint Address)
     /// <summary>Sets the word to zero.</summary>
     public bool TryClear() => TryChange(Set, 0);
 
-    /// <summary>Adds in steps, and wakes those who sleep on the word. The client can see each step.</summary>
+    /// <summary>Adds in steps, and wakes the threads that wait on the word. The client can see each step.</summary>
     public bool TryAdd(int amount)
     {
         while (amount > OperandMax)

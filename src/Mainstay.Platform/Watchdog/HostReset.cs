@@ -7,7 +7,7 @@ public static partial class HostReset
 {
     private const int Restart = 0x01234567;
 
-    /// <summary>The log is written by another thread, which gets this long to pass the reason on.</summary>
+    /// <summary>The time that the log's thread gets to write the reason before the reset.</summary>
     private static readonly TimeSpan LogWait = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Returns only if the kernel refuses.</summary>

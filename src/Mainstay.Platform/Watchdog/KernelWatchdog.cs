@@ -49,7 +49,7 @@ public sealed partial class KernelWatchdog : IWatchdogDevice
 
     /// <summary>Opens a device, which starts its countdown.</summary>
     /// <exception cref="IOException">The device cannot be opened.</exception>
-    /// <exception cref="NotSupportedException">The device is no watchdog.</exception>
+    /// <exception cref="NotSupportedException">The device is not a watchdog.</exception>
     public static KernelWatchdog Open(WatchdogDescription description)
     {
         // Without O_NONBLOCK, a pipe that nobody reads would block the caller for ever.

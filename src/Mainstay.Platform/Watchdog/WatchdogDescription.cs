@@ -12,7 +12,7 @@ public sealed record WatchdogDescription(string Device)
     /// <summary>The name in sysfs, which is the same for /dev/watchdog and /dev/watchdog0.</summary>
     public string Entry { get; init; } = "watchdog0";
 
-    /// <summary>Why the path is no usable watchdog, or null if it is one.</summary>
+    /// <summary>Why the path is not a usable watchdog, or null if it is usable.</summary>
     public Message? Problem { get; init; }
 
     /// <summary>The device is a named pipe that another program watches. It answers no ioctl.</summary>

@@ -13,11 +13,11 @@ public static class WatchdogDrivers
     public const string IntelTco = "iTCO_wdt";
 
     /// <summary>Whether the driver was measured to reset its host, and to do so at its timeout.</summary>
-    /// <param name="identity">The driver's identity; null where it reports none.</param>
+    /// <param name="identity">The driver's identity, or null if it reports none.</param>
     public static bool IsKnownToReset(string? identity) => identity is Softdog or I6300Esb;
 
     /// <summary>The longest time from a feeding to the reset. Some timers, such as Intel's TCO, reset at their second expiry.</summary>
-    /// <param name="identity">The driver's identity; null where it reports none.</param>
+    /// <param name="identity">The driver's identity, or null if it reports none.</param>
     /// <param name="timeoutMs">The timeout that the driver reports.</param>
     public static int LatestResetMs(string? identity, int timeoutMs) => IsKnownToReset(identity) ? timeoutMs : 2 * timeoutMs;
 }

@@ -10,7 +10,7 @@ public static class WatchdogErrors
 {
     private const string ReasonKey = "Mainstay.Reason";
 
-    /// <summary>A failure that may pass.</summary>
+    /// <summary>A failure that may be transient.</summary>
     public static IOException Failure(Message reason, Exception? cause = null) =>
         new(reason.Text, cause) { Data = { [ReasonKey] = reason } };
 

@@ -79,14 +79,18 @@ public sealed partial class WatchdogInspector(string root)
     }
 
     /// <summary>
-    /// Only newer kernels publish a driver's options. On the others the keeper finds out at the open.
+    /// Only newer kernels publish a driver's options. On older kernels, the feature is checked when the device is
+    /// opened.
     /// </summary>
     private static bool LacksMagicClose(string entry) =>
         Attribute(entry, "options") is ['0', 'x', .. var digits]
         && int.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var options)
         && (options & KernelWatchdog.MagicCloseOption) == 0;
 
-    /// <summary>The module does not publish this option, so its sources are read.</summary>
+    /// <summary>
+    /// Whether soft_noboot is set. The module does not publish it, so the kernel command line and the modprobe files
+    /// are read.
+    /// </summary>
     private bool HasSoftNoBoot()
     {
         if (NoBootArgument().IsMatch(Attribute(root, "proc/cmdline") ?? "")) return true;

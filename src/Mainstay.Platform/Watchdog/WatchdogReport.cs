@@ -55,7 +55,7 @@ public sealed record WatchdogTestRun(
 
 /// <summary>What <c>mainstay-manager --watchdog-task</c> prints about the watchdog of its host.</summary>
 /// <param name="Device">The path of the device.</param>
-/// <param name="Standing">Whether it counts.</param>
+/// <param name="Standing">Whether the device counts as a means of fencing.</param>
 /// <param name="Detail">The device and the reason for its standing, for people.</param>
 /// <param name="TimeoutMs">The configured timeout.</param>
 /// <param name="LatestResetMs">The longest time from a feeding to the reset.</param>
