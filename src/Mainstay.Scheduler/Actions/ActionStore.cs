@@ -13,7 +13,10 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
 
     public ConfigReader Config => config;
 
-    /// <summary>Finds the action with this key on this node, or creates it; a requirement, once made, stays.</summary>
+    /// <summary>
+    /// Finds or creates the action with this key on this node. Asking for an optional action does not undo an earlier
+    /// requirement.
+    /// </summary>
     public PlanAction Custom(ClusterResource resource, ActionKey key, ClusterNode? node, bool optional)
     {
         var action = Existing(resource, key, node) ?? Create(resource, key, node, optional);
@@ -34,7 +37,7 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
     public PlanAction Custom(ClusterResource resource, TaskKind task, ClusterNode? node, bool optional) =>
         Custom(resource, new ActionKey(task), node, optional);
 
-    /// <summary>A pseudo-action of a collective resource: created or found without node, runnable.</summary>
+    /// <summary>Finds or creates a pseudo-action of a collective resource. The action has no node.</summary>
     public PlanAction Collective(ClusterResource resource, TaskKind task, bool optional, bool runnable)
     {
         var action = Custom(resource, task, null, optional);
@@ -65,7 +68,9 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
         return action;
     }
 
-    /// <summary>All actions of a resource with a key, oldest first; those without node adopt the node asked for.</summary>
+    /// <summary>
+    /// Returns a resource's actions with this key, oldest first. An action without a node is given the requested node.
+    /// </summary>
     public static List<PlanAction> All(ClusterResource resource, ActionKey key, ClusterNode? node)
     {
         if (resource.Transition.Actions.WithKey(key) is not { } actions) return [];
@@ -206,7 +211,8 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
                 action.Clear(ActionFlags.Runnable);
                 action.SetReason(DueTo.NoQuorum, true);
                 break;
-            // What is active stays as it was found: a restart forced before placement, which has no node yet, cannot run.
+            // Actions of an active resource keep their flag. A restart that was forced before placement had no node
+            // then, so it stays unrunnable.
             case QuorumPolicy.Freeze:
                 if (resource.IsFullyActive() && resource.NextRole <= resource.CurrentRole) break;
                 action.Clear(ActionFlags.Runnable);

@@ -137,7 +137,9 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
         }
     }
 
-    /// <summary>From the current role down to Stopped, and up again on the assigned node.</summary>
+    /// <summary>
+    /// Creates the actions that stop the resource and bring it back to its current role on the assigned node.
+    /// </summary>
     private void Restart(ClusterResource resource, Transition transition)
     {
         resource.Transition.IsRestarting = true;
@@ -252,7 +254,7 @@ internal sealed partial class CreateActionsPass(ClusterState state, ActionStore 
         }
     }
 
-    /// <summary>Section 10.</summary>
+    /// <summary>Creates the actions of a live migration (section 10).</summary>
     private void CreateMigration(ClusterResource resource, ClusterNode source)
     {
         var target = resource.AssignedNode!;

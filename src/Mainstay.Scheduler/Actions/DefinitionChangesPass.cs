@@ -1,6 +1,9 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>Pass 11: what runs with other parameters than configured (spec/scheduler-history.md section 21).</summary>
+/// <summary>
+/// Pass 11: handles resources whose running parameters differ from the configuration (spec/scheduler-history.md section
+/// 21).
+/// </summary>
 internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader config, ActionStore actions, OrderStore orders,
     RecurringActions recurring)
 {
@@ -171,7 +174,7 @@ internal sealed class DefinitionChangesPass(ClusterState state, ConfigReader con
         return true;
     }
 
-    /// <summary>Requires the operation anew; for a start this makes the stop required too.</summary>
+    /// <summary>Requires the operation to run again. A required start also makes the stop required.</summary>
     private void ForceRestart(ClusterResource resource, ClusterNode node, HistoryEntry entry)
     {
         bool isStart = entry.IsProbe || entry.Task is TaskKind.MigrateFrom or TaskKind.Promote;

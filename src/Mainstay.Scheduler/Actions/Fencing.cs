@@ -54,7 +54,9 @@ internal static class Fencing
 
     /// <param name="state">The cluster.</param>
     /// <param name="node">The node.</param>
-    /// <param name="guests">The guests on the way to it: a history can say of two containers that each runs in the other.</param>
+    /// <param name="guests">
+    /// The guest nodes visited so far. The history can claim that two containers run inside each other.
+    /// </param>
     private static bool CanFence(ClusterState state, ClusterNode node, HashSet<ClusterNode> guests)
     {
         if (node.IsGuest)
@@ -99,7 +101,10 @@ internal static class Fencing
         return action;
     }
 
-    /// <summary>The lesser half of a split cluster is given time to shoot first if it runs what matters most.</summary>
+    /// <summary>
+    /// Returns the priority fencing delay. A partition without a majority delays fencing a node of the highest
+    /// priority, so that this node can fence first.
+    /// </summary>
     private static long Delay(ClusterState state, ClusterNode node)
     {
         if (node.Online || node.IsRemoteOrGuest) return 0;

@@ -1,7 +1,8 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// Pass 15: fencing and shutdown of nodes, and resources against them (spec/scheduler-actions.md sections 12.2 to 12.4 and 14).
+/// Pass 15: schedules fencing and shutdown of nodes, and orders resource actions relative to them
+/// (spec/scheduler-actions.md sections 12.2 to 12.4 and 14).
 /// </summary>
 internal sealed class FencingPass(ClusterState state, ActionStore actions, OrderStore orders)
 {

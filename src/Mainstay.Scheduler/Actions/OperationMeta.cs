@@ -9,7 +9,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
 {
     private readonly Dictionary<XElement, List<OperationSettings>> _cache = [];
 
-    // One for all: what it says of an operation is put into another form before the next one.
+    // A table that is reused for all operations. Its values are copied out before the next use.
     private readonly NvTable _scratch = new();
 
     /// <summary>Sets everything an action takes from the configuration of its operation.</summary>
@@ -58,7 +58,10 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
         return settings;
     }
 
-    /// <summary>The attributes of the operation, then its blocks, then the defaults; the first value of a name stays.</summary>
+    /// <summary>
+    /// Collects the operation's XML attributes, its meta-attribute blocks and the defaults, in that order. The first
+    /// value for a name wins.
+    /// </summary>
     private TextMap Configured(ClusterResource resource, ActionKey key, XElement? operation, bool isProbe)
     {
         var meta = new TextMap();
@@ -245,7 +248,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
     }
 }
 
-/// <summary>What the configuration says of one operation of a resource, and of all instances of it.</summary>
+/// <summary>The configured settings of one operation, shared by all instances of the resource.</summary>
 /// <param name="Key">The operation.</param>
 /// <param name="Table">Its meta-attributes, sorted bytewise.</param>
 /// <param name="Pairs">The same, for actions to share.</param>

@@ -1,18 +1,21 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>Pass 13, first part: what runs where is asked where it is not known (spec/scheduler-actions.md section 9).</summary>
+/// <summary>
+/// Pass 13, first part: probes each resource on the nodes where its state is unknown (spec/scheduler-actions.md section
+/// 9).
+/// </summary>
 internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderStore orders)
 {
     private static readonly KeyValuePair<string, string>[] NotRunning = [new("op_target_rc", "7")];
     private static readonly KeyValuePair<string, string>[] Promoted = [new("op_target_rc", "8")];
 
-    // By resource: the ordering of probes before its start that further probes may join.
+    // Each resource's current "probes before start" ordering, to which more probes may be added.
     private readonly Ordering?[] _open = new Ordering?[state.AllResources.Count];
 
-    // How many nodes can be asked.
+    // The number of nodes that can run probes.
     private readonly int _probing = state.NodeList.Count(static n => n is { Online: true, Unclean: false, ProbesAllowed: true });
 
-    // How many of them are members of the ring. Connections are probed on no others.
+    // The number of cluster nodes that can run probes. Remote connections are probed only there.
     private readonly int _probingMembers =
         state.NodeList.Count(static n => n is { Online: true, Unclean: false, ProbesAllowed: true, IsRemoteOrGuest: false });
 
@@ -39,8 +42,9 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
     }
 
     /// <summary>
-    /// The resources that may need a probe, by the number of each remote or guest node; null for a member. With thousands of such
-    /// nodes most resources are connections or have exclusive discovery, and asking each of them about each node takes seconds.
+    /// Returns the resources that may need a probe on each remote or guest node, by node index. The entry of a cluster
+    /// node is null. With thousands of remote nodes, most resources are connections or have exclusive discovery, and
+    /// checking every resource against every node takes seconds.
     /// </summary>
     private List<ClusterResource>?[] CandidatesOnRemotes()
     {
@@ -134,7 +138,7 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
 
     private void CreateProbe(ClusterResource resource, ClusterNode node)
     {
-        // Asking is allowed for unmanaged resources too.
+        // Unmanaged resources are probed too.
         var top = resource.Top;
         if (!top.IsClone) top = resource;
         if (!top.IsClone && !resource.Transition.Actions.MayHaveTask(TaskKind.Monitor))
@@ -154,14 +158,14 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
         open.Probes!.Add(probe);
     }
 
-    /// <summary>How many probes of a resource there will be at most, where that is known.</summary>
+    /// <summary>Estimates the maximum number of probes of a resource.</summary>
     private int Expected(ClusterResource resource)
     {
         if (resource.HasExclusiveProbes || resource.Top.HasExclusiveProbes) return 1;
         return Math.Max(1, (resource.IsRemoteConnection ? _probingMembers : _probing) - resource.Probed.Count);
     }
 
-    // With a start, a stop and a monitor of each.
+    // Estimates the number of actions as the probes, a start, a stop and a monitor per primitive.
     private int ExpectedAtMost()
     {
         const int Others = 3;
@@ -175,8 +179,8 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
     }
 
     /// <summary>
-    /// Other orderings of a resource have their place between those of its probes: what is older counts first. So later probes begin a new
-    /// ordering.
+    /// Makes later probes of the resource begin a new ordering. Orderings are applied oldest first, so an ordering that
+    /// was added between two probes must keep its position.
     /// </summary>
     private void Close(ClusterResource resource) => _open[resource.Index] = null;
 
@@ -207,7 +211,7 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
 
     private static void SortByNumber(ClusterResource clone)
     {
-        // It is sorted after the first node already.
+        // The list is already sorted once the first node has been probed.
         for (int i = 1; i < clone.ChildList.Count; i++)
         {
             if (clone.ChildList[i].InstanceNumber >= clone.ChildList[i - 1].InstanceNumber) continue;

@@ -31,7 +31,9 @@ internal sealed class RecurringActions(ClusterState state, ActionStore actions, 
         }
     }
 
-    /// <summary>Whether an operation is one to repeat; its role is Unknown if none is configured.</summary>
+    /// <summary>
+    /// Whether an operation is a valid recurring operation. The role is Unknown if none is configured.
+    /// </summary>
     public static bool IsUsable(ClusterResource resource, OperationConfig op, out Role role)
     {
         role = Role.Unknown;

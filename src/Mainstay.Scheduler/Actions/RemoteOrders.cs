@@ -10,7 +10,7 @@ internal enum RemoteConnectionState
     Stopped,
 }
 
-/// <summary>What the connection of a remote node is going to be.</summary>
+/// <summary>Determines the planned state and host of a remote node's connection.</summary>
 internal static class RemoteConnections
 {
     public static RemoteConnectionState StateOf(ClusterState state, ClusterNode remote)
@@ -51,7 +51,10 @@ internal static class RemoteConnections
     }
 }
 
-/// <summary>Pass 14: actions on remote and guest nodes against their connections (spec/scheduler-actions.md section 16).</summary>
+/// <summary>
+/// Pass 14: orders actions on remote and guest nodes relative to their connections (spec/scheduler-actions.md section
+/// 16).
+/// </summary>
 internal sealed class RemoteOrdersPass(ClusterState state, ActionStore actions, OrderStore orders)
 {
     private const OrderFlags StartFlags = OrderFlags.GuestAllowed | OrderFlags.UnrunnableFirstBlocks;

@@ -14,7 +14,9 @@ internal static class Unfencing
         }
     }
 
-    /// <summary>Orders an action after unfencing of its node, and requires unfencing if the node never was.</summary>
+    /// <summary>
+    /// Orders an action after the unfencing of its node. Requires the unfencing if the node has never been unfenced.
+    /// </summary>
     public static void OrderAfter(
         ClusterState state, ActionStore actions, OrderStore orders, ClusterResource resource, ClusterNode node, PlanAction action,
             OrderFlags flags)
@@ -29,7 +31,7 @@ internal static class Unfencing
         }
     }
 
-    /// <summary>Requires unfencing of a node. A resource given must be a fence device to matter.</summary>
+    /// <summary>Requires unfencing of a node. Does nothing if the given resource is not a fence device.</summary>
     public static void Trigger(ClusterState state, ActionStore actions, ClusterResource? resource, ClusterNode node, DueTo reason)
     {
         if (!state.IsUnfencingUsed || resource is { Settings.IsFenceDevice: false }) return;

@@ -1,8 +1,8 @@
 namespace Mainstay.Scheduler;
 
 /// <content>
-/// What must be together with something that cannot start cannot start either (spec/scheduler-ordering.md section 11). With a stack of its
-/// own: a chain of colocations may be as long as there are resources.
+/// Blocks resources that have a mandatory colocation with a resource that cannot start (spec/scheduler-ordering.md
+/// section 11). An explicit stack is used, because a colocation chain can include every resource.
 /// </content>
 internal sealed partial class ActionUpdater
 {
@@ -11,7 +11,7 @@ internal sealed partial class ActionUpdater
     /// <summary>Blocks the dependents of an action that is blocked itself.</summary>
     public void Block(PlanAction action)
     {
-        // An update in between may block something else, which then is done first.
+        // Update can call this method again. The nested call finishes its own steps first.
         int floor = _blocks.Count;
         EnterBlocked(action);
         while (_blocks.Count > floor)
@@ -74,13 +74,15 @@ internal sealed partial class ActionUpdater
             return;
         }
 
-        // After the collective's own action: its update may leave instances without a node, and these need no other reason.
+        // Children are blocked after the collective's own action. Updating that action may leave instances without a
+        // node, and those instances need no other reason.
         if (step.NextChild < dependent.ChildList.Count) EnterDependent(dependent.ChildList[step.NextChild++], step.Cause, step.Task);
         else _blocks.Pop();
     }
 
-    /// <summary>A place in the walk: among the colocations of a cause, or among the actions and children of one of its
-    /// dependents.</summary>
+    /// <summary>
+    /// A traversal position, either in the colocations of a cause or in the actions and children of a dependent.
+    /// </summary>
     private sealed class BlockStep(PlanAction cause)
     {
         public PlanAction Cause { get; } = cause;

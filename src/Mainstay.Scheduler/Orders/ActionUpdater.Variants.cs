@@ -120,7 +120,7 @@ internal sealed partial class ActionUpdater
         if (first.IsRequired && !first.IsRunnable) Clear(then, ActionFlags.Runnable, first);
     }
 
-    /// <summary>Clears a flag and says because of which other resource's action.</summary>
+    /// <summary>Clears a flag and records the action that caused it.</summary>
     private void Clear(PlanAction action, ActionFlags flag, PlanAction cause)
     {
         if (!action.Has(flag)) return;
@@ -147,7 +147,8 @@ internal sealed partial class ActionUpdater
             if ((CollectiveFlags.Of(instance, action, node) & ActionFlags.Runnable) == 0) continue;
             var own = UpdateResource(instance, first, action, node, flags, filter, type);
             if ((own & Changed.Then) == 0) continue;
-            // What waits for the collective looks at the instances on its node, also if the collective's own action is as before.
+            // Report a change even if the collective's own action is unchanged, because actions that wait for the
+            // collective depend on the instances on their node.
             changed |= Changed.Then;
             UpdateAfter(action);
         }

@@ -1,7 +1,8 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// The fixed point over relations: which actions are required, runnable and migratable (spec/scheduler-ordering.md section 9).
+/// Propagates the required, runnable and migratable flags along relations until nothing changes
+/// (spec/scheduler-ordering.md section 9).
 /// </summary>
 internal sealed partial class ActionUpdater(ClusterState state, Assigner assigner, ReasonRecorder? reasons)
 {
@@ -13,13 +14,13 @@ internal sealed partial class ActionUpdater(ClusterState state, Assigner assigne
         Then = 2,
     }
 
-    /// <summary>How deep a change is followed at once; what lies further is followed when the way back has been gone.</summary>
+    /// <summary>The maximum recursion depth. Deeper updates are queued until the recursion has unwound.</summary>
     private const int DepthMax = 500;
 
     private readonly Queue<PlanAction> _postponed = new();
     private int _depth;
 
-    /// <summary>Brings an action into line with its inputs, and follows what that changes.</summary>
+    /// <summary>Updates an action's flags from its inputs and propagates the changes.</summary>
     public void Update(PlanAction then)
     {
         if (_depth >= DepthMax)
@@ -101,7 +102,7 @@ internal sealed partial class ActionUpdater(ClusterState state, Assigner assigne
         var first = given;
         if (first.Resource is { } a && then.Resource is { } b)
         {
-            // A plain order between primitives changes nothing but the order, and there is one from every probe.
+            // A plain ordering between primitives changes no flags. It is common, because every probe has one.
             if (a.IsPrimitive && b.IsPrimitive && then.Before[index].Flags == OrderFlags.Ordered) return Changed.None;
             if (a != b && !a.IsAncestorOf(b)) first = Remap(first);
         }
@@ -112,7 +113,9 @@ internal sealed partial class ActionUpdater(ClusterState state, Assigner assigne
         return RelationStore.Relate(first, then, flags) ? Changed.Then : Changed.None;
     }
 
-    /// <summary>Section 9.1: others wait for the completion of a collective, not for its beginning.</summary>
+    /// <summary>
+    /// Maps a collective's action to its completion, which is what other resources wait for (section 9.1).
+    /// </summary>
     private static PlanAction Remap(PlanAction first)
     {
         var resource = first.Resource!;
@@ -124,7 +127,7 @@ internal sealed partial class ActionUpdater(ClusterState state, Assigner assigne
             _ => TaskKind.None,
         };
         if (task == TaskKind.None) return first;
-        // A bundle has no such notifications itself, so that it is not remapped if its contents have (section 9.1).
+        // A bundle has no notifications of its own, so it is not remapped if its contents use them (section 9.1).
         bool isNotified = (resource.Settings.IsNotified && (resource.IsClone || resource.IsInBundle))
             || resource.Bundle?.InnerClone?.Primitives().First().Settings.IsNotified == true;
         var key = isNotified ? new ActionKey(task, 0, NotifyPhase.ConfirmedPost) : new ActionKey(task);
@@ -142,7 +145,7 @@ internal sealed partial class ActionUpdater(ClusterState state, Assigner assigne
         return flags;
     }
 
-    /// <summary>Section 9.3.</summary>
+    /// <summary>Applies one relation to the flags of its two actions (section 9.3).</summary>
     private Changed ApplyRelation(PlanAction then, int index, PlanAction first)
     {
         var firstFlags = FlagsFor(first, NodeOf(then));

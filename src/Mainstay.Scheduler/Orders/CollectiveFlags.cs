@@ -1,13 +1,16 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// Flags of actions of collectives, as their members' actions make them (spec/scheduler-ordering.md sections 10.1 and 10.3).
+/// Derives the flags of a collective's actions from its members' actions (spec/scheduler-ordering.md sections 10.1 and
+/// 10.3).
 /// </summary>
 internal static class CollectiveFlags
 {
     private const ActionFlags Initial = ActionFlags.Optional | ActionFlags.Runnable | ActionFlags.Pseudo;
 
-    /// <summary>The flags of an action; for collectives they are computed, and what is found out is written back.</summary>
+    /// <summary>
+    /// Returns an action's flags. For a collective, they are computed, which may also update the action.
+    /// </summary>
     public static ActionFlags Of(ClusterResource resource, PlanAction action, ClusterNode? node)
     {
         if (resource.IsPrimitive) return action.Flags;

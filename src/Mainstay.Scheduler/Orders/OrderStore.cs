@@ -55,7 +55,7 @@ internal sealed class OrderStore(ClusterState state)
     });
 
     /// <summary>
-    /// An ordering of probes, which are added to it, against the start and the reload of a resource.
+    /// Creates an ordering of probes before a resource's start and reload. The caller adds the probes.
     /// </summary>
     public Ordering AddProbes(ClusterResource then, OrderFlags flags, int expected)
     {

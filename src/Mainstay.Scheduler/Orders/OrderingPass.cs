@@ -19,7 +19,7 @@ internal sealed class OrderingPass(ClusterState state, ActionStore actions, Assi
         for (int i = state.Actions.Count - 1; i >= 0; i--) InvalidOrders.Disable(state, state.Actions[i]);
     }
 
-    /// <summary>Section 6.1.</summary>
+    /// <summary>Turns an ordering into relations between actions (section 6.1).</summary>
     private void Apply(Ordering ordering)
     {
         if (ordering.Probes is { } probes)
@@ -68,7 +68,7 @@ internal sealed class OrderingPass(ClusterState state, ActionStore actions, Assi
         {
             if (model is not null && probe.After.Count == 0)
             {
-                // The outputs are the same for all.
+                // All of these probes have the same outputs, so they share one list.
                 foreach (var relation in model.After.AsSpan()) relation.Action.Before.Add(new Relation(probe, relation.Flags));
                 probe.After.Share(model.After);
                 continue;
@@ -90,7 +90,7 @@ internal sealed class OrderingPass(ClusterState state, ActionStore actions, Assi
         return actions.Custom(first, ordering.FirstKey, null, true);
     }
 
-    /// <summary>Section 6.2.</summary>
+    /// <summary>Relates a "first" action to the ordering's "then" actions (section 6.2).</summary>
     private void RelateThen(Ordering ordering, PlanAction? first, ClusterResource then)
     {
         var flags = ordering.Flags;

@@ -1,16 +1,17 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>What waits for probes (spec/scheduler-ordering.md section 8).</summary>
+/// <summary>Orders actions after the probes that they depend on (spec/scheduler-ordering.md section 8).</summary>
 internal sealed class ProbeOrders(ClusterState state, Assigner assigner)
 {
-    // A stack of structures that begins empty has to have that beginning compiled at every start.
+    // The stack's initial capacity. Without one, the code for an empty stack of structs must be compiled at every
+    // start.
     private const int StepsAtFirst = 16;
 
     private readonly List<PlanAction> _probes = [];
     private readonly List<PlanAction> _marked = [];
     private readonly Stack<Step> _steps = new(StepsAtFirst);
 
-    // By action number: whether anything that waits for the action, at any distance, may have to wait for probes too.
+    // For each action id, whether the action or any transitive successor may need extra orderings after probes.
     private bool[] _matters = [];
 
     public void Run()
@@ -25,9 +26,9 @@ internal sealed class ProbeOrders(ClusterState state, Assigner assigner)
     }
 
     /// <summary>
-    /// Most probes are of clusters in which nothing stops: then nobody need be followed. Backwards from what is affected, so that this
-    /// costs
-    /// as much as there are relations, and not probes times relations.
+    /// Marks the actions that lead to a restart. Most probes run in clusters where nothing stops, and then nothing
+    /// needs traversing. The search runs backwards from the restarts, so its cost is proportional to the relations and
+    /// not to probes times relations.
     /// </summary>
     private void FindWhatMatters()
     {
@@ -83,12 +84,12 @@ internal sealed class ProbeOrders(ClusterState state, Assigner assigner)
         }
     }
 
-    /// <summary>A place in the walk over what waits for a probe: an action and the output that comes next.</summary>
+    /// <summary>A position in the traversal of a probe's successors, given by an action and its next output.</summary>
     private record struct Step(PlanAction After, ClusterResource? Compatible, int Next);
 
     /// <summary>
-    /// What is stopped and started again because of a start that waits for the probe must not be stopped before the answer. With a stack of
-    /// its own, because chains may be as long as there are resources.
+    /// Orders a resource's stop after the probe if the resource restarts because of a start that waits for that probe.
+    /// An explicit stack is used, because a chain can include every resource.
     /// </summary>
     private void RestartAfterProbe(PlanAction probe, PlanAction first)
     {
@@ -142,7 +143,9 @@ internal sealed class ProbeOrders(ClusterState state, Assigner assigner)
         }
     }
 
-    /// <summary>What must wait for a stop must wait for the answer whether there is anything to stop.</summary>
+    /// <summary>
+    /// Makes an action that waits for a resource's stop also wait for its probes, which show whether a stop is needed.
+    /// </summary>
     private static void OrderLikeStops(Ordering ordering)
     {
         if (ordering.Flags == OrderFlags.None || ordering.First is not { } first || first == ordering.Then) return;
