@@ -27,7 +27,10 @@ internal readonly record struct AddedScores(long Sum, long Low, long High, bool 
     /// <summary>Whether a score is at least 0 after each of the additions.</summary>
     public bool KeepsUsable(int score) => !IsBan && (score == Scores.Infinity || score + Low >= 0);
 
-    /// <summary>The score after all additions. It is null if the score passes both limits, because the first of them would stay.</summary>
+    /// <summary>
+    /// Returns the score after all additions. Returns null if the score reaches both INFINITY and -INFINITY, because
+    /// the result then depends on which comes first.
+    /// </summary>
     public int? ApplyTo(int score)
     {
         if (IsBan) return -Scores.Infinity;

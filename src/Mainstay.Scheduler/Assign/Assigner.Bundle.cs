@@ -3,7 +3,8 @@ namespace Mainstay.Scheduler;
 /// <content>Bundles (spec/scheduler-placement.md section 10.4).</content>
 internal sealed partial class Assigner
 {
-    // There is no guard against a second request: it repeats the dump and the changes of tables (section 10.4).
+    // Assigns a bundle. A second call is not prevented, and repeats the score output and the table changes (section
+    // 10.4).
     private ClusterNode? AssignBundle(ClusterResource bundle, bool stopIfFail)
     {
         bundle.Placement.IsAssigning = true;

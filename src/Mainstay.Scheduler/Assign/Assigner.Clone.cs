@@ -55,7 +55,7 @@ internal sealed partial class Assigner
         }
     }
 
-    /// <summary>Where an instance runs and may stay without upsetting the balance, or null.</summary>
+    /// <summary>Returns the instance's current node if staying there keeps the instances balanced, or null.</summary>
     private static ClusterNode? EarlyTarget(ClusterResource collective, ClusterResource instance, int optimal)
     {
         if (!instance.IsPartlyActive() || instance.IsFailed) return null;
@@ -78,7 +78,7 @@ internal sealed partial class Assigner
             state.Reasons?.Rewind(mark);
             if (chosen is null)
             {
-                // Members that found no node stay assigned to none, as in the reference: only the instance is tried again.
+                // As in Pacemaker, only the instance is tried again. Members that found no node stay without one.
                 instance.Placement.IsUnassigned = true;
                 return false;
             }
@@ -185,7 +185,7 @@ internal sealed partial class Assigner
 
         private static int Number(ClusterResource resource) => resource.InstanceNumber;
 
-        /// <summary>What colocations make of the current node.</summary>
+        /// <summary>Returns the score of the instance's current node after colocations are applied.</summary>
         private int Colocated(ClusterResource instance, ClusterNode node)
         {
             NodeTable? table = new NodeTable(node.Index + 1);

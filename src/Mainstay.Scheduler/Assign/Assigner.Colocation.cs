@@ -181,7 +181,10 @@ internal sealed partial class Assigner
         }
     }
 
-    /// <summary>Whether the configured dependent is interleaved; an interleaved clone with another number per node is an error.</summary>
+    /// <summary>
+    /// Whether the configured dependent is interleaved. It is an error if an interleaved dependent and its primary
+    /// allow different numbers of instances per node.
+    /// </summary>
     private static bool Interleaved(ColocationConstraint constraint, out bool isError)
     {
         isError = false;

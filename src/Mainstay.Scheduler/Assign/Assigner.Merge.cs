@@ -1,9 +1,11 @@
 namespace Mainstay.Scheduler;
 
-/// <content>Feeding the wishes of dependents back to their primary (spec/scheduler-placement.md section 8.9).</content>
+/// <content>
+/// Merges the node scores of dependents into their primary (spec/scheduler-placement.md section 8.9).
+/// </content>
 internal sealed partial class Assigner
 {
-    /// <summary>Marks a node that must not become better any more.</summary>
+    /// <summary>Marks a node whose score must not be raised again.</summary>
     private const int Unusable = -100_000_000;
 
     private readonly Stack<MergeStep> _merges = [];
@@ -31,8 +33,8 @@ internal sealed partial class Assigner
     }
 
     /// <summary>
-    /// Adds to a table what a resource and, further and further, those that are colocated with it say. With a stack of its own: a chain
-    /// of colocations may be as long as there are resources.
+    /// Adds the scores of a resource, and of all resources transitively colocated with it, to a table. It uses an
+    /// explicit stack, because a colocation chain can include every resource.
     /// </summary>
     private void Merge(
         ClusterResource source, ClusterResource target, ref NodeTable? nodes, ColocationConstraint? constraint, MergeFactor factor,
@@ -63,7 +65,8 @@ internal sealed partial class Assigner
     }
 
     /// <summary>
-    /// Adds what a resource says; true if others follow it, whose results become the table in the end. False if the table is complete.
+    /// Adds one resource's scores. Returns true if it pushed a step for further colocations, whose result replaces the
+    /// table later. Returns false if the table is complete.
     /// </summary>
     private bool Enter(
         ClusterResource source, ClusterResource target, ref NodeTable? nodes, ColocationConstraint? constraint, MergeFactor factor,

@@ -1,8 +1,8 @@
 namespace Mainstay.Scheduler;
 
 /// <content>
-/// Primitives (spec/scheduler-placement.md section 9.2). What a primitive is to be with is assigned before it; with a stack of its own,
-/// because a chain of colocations may be as long as there are resources.
+/// Assigns primitives (spec/scheduler-placement.md section 9.2). A colocation's primary is assigned before its
+/// dependent. An explicit stack is used, because a colocation chain can include every resource.
 /// </content>
 internal sealed partial class Assigner
 {
@@ -37,7 +37,10 @@ internal sealed partial class Assigner
         _assignments.Push(new Assignment(resource, preferred, stopIfFail));
     }
 
-    /// <summary>Mandatory colocations first, and among them those of the dependent; false if another primitive comes first.</summary>
+    /// <summary>
+    /// Applies mandatory colocations, then optional ones. Within each kind, those in which the resource is the
+    /// dependent come first. Returns false if another primitive must be assigned first.
+    /// </summary>
     private bool Colocate(Assignment assignment)
     {
         for (; assignment.Phase < ColocationPhase.Done; assignment.NextPhase())
@@ -147,10 +150,12 @@ internal sealed partial class Assigner
         /// <summary>The next colocation of the phase.</summary>
         public int Next { get; set; }
 
-        /// <summary>True while the primary of the next colocation is assigned.</summary>
+        /// <summary>True while the primary of the next colocation is being assigned.</summary>
         public bool IsWaiting { get; set; }
 
-        /// <summary>The scores before the next colocation, if that must not leave the resource without a node.</summary>
+        /// <summary>
+        /// The scores to restore if the next colocation leaves no usable node, or null to keep its result.
+        /// </summary>
         public NodeTable? Backup { get; set; }
 
         public void NextPhase()

@@ -24,7 +24,7 @@ internal sealed partial class Assigner
         }
     }
 
-    /// <summary>Section 9.5.1.</summary>
+    /// <summary>Returns the promotion score of an instance on a node (section 9.5.1).</summary>
     private int PromotionScore(ClusterResource instance, ClusterNode node, out bool isDefault)
     {
         isDefault = true;
@@ -90,7 +90,9 @@ internal sealed partial class Assigner
         return set;
     }
 
-    /// <summary>Where corresponding primitives are active and were looked for; assignment does not change it.</summary>
+    /// <summary>
+    /// The nodes on which corresponding primitives are active or were probed. Assignment does not change these.
+    /// </summary>
     private sealed class SiblingSet
     {
         private readonly Dictionary<ClusterNode, ClusterResource> _active = [];
@@ -98,7 +100,7 @@ internal sealed partial class Assigner
 
         public ref NodeMask Probed => ref _probed;
 
-        /// <summary>The first one that is active on a node, or null.</summary>
+        /// <summary>The first sibling that is active on a node, or null.</summary>
         public ClusterResource? ActiveOn(ClusterNode node) => _active.GetValueOrDefault(node);
 
         public void Add(ClusterResource sibling, List<ClusterNode> nodes)
@@ -111,7 +113,7 @@ internal sealed partial class Assigner
         }
     }
 
-    /// <summary>Section 9.5.2.</summary>
+    /// <summary>Chooses the instances to promote (section 9.5.2).</summary>
     private void ChoosePromoted(ClusterResource clone)
     {
         clone.Clone!.RolesStarted = true;
@@ -287,7 +289,9 @@ internal sealed partial class Assigner
         return true;
     }
 
-    /// <summary>Each member by itself: one that got no node stops, also where others of its group run.</summary>
+    /// <summary>
+    /// Sets the role of each member separately. A member without a node stops even if other members of its group run.
+    /// </summary>
     private static void KeepUnpromoted(ClusterResource instance)
     {
         foreach (var resource in instance.SelfAndDescendants())

@@ -186,7 +186,7 @@ internal sealed partial class Assigner
         resource.CurrentNode() is { } node && table.TryScore(node, out int score) ? score : -Scores.Infinity;
 }
 
-/// <summary>The order in which the reference's hash tables of nodes are iterated (section 12.5).</summary>
+/// <summary>The order in which Pacemaker iterates its hash tables of nodes (section 12.5).</summary>
 internal static class TableOrder
 {
     private static readonly int[] Primes = [1, 2, 3, 7, 13, 31, 61, 127, 251, 509, 1021, 2039, 4093, 8191, 16381, 32749];

@@ -6,10 +6,12 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
     /// <summary>Whether the score lines are recorded.</summary>
     public bool RecordsScores { get; init; }
 
-    /// <summary>Whether what dependents say is summed up where it can be; the plan is the same, and tests compare.</summary>
+    /// <summary>
+    /// Whether cached sums of the dependents' scores are used. Tests check that the plan is the same either way.
+    /// </summary>
     public bool UsesSummaries { get; init; } = true;
 
-    /// <summary>Whether capacities and what is taken of them are recorded.</summary>
+    /// <summary>Whether node capacities and their use are recorded.</summary>
     public bool RecordsUtilization { get; init; }
 
     public void Run()
@@ -42,7 +44,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         }
     }
 
-    /// <summary>Assigns a resource if it is not assigned; returns its node where it has a single one.</summary>
+    /// <summary>Assigns a resource unless it is already assigned. Returns its node if it has exactly one.</summary>
     public ClusterNode? Assign(ClusterResource resource, ClusterNode? preferred, bool stopIfFail) => resource.Variant switch
     {
         ResourceVariant.Primitive => AssignPrimitive(resource, preferred, stopIfFail),
@@ -64,7 +66,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         foreach (var child in resource.ChildList) Dump(child, phase, true);
     }
 
-    /// <summary>Section 9.2.1.</summary>
+    /// <summary>Chooses the node for a primitive (section 9.2.1).</summary>
     private void Choose(ClusterResource resource, ClusterNode? preferred, bool stopIfFail)
     {
         var mostCapable = LimitByUtilization(resource);
@@ -85,7 +87,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
             return;
         }
 
-        // Where it runs is as good as the best node: the order puts nodes of equal score by their load.
+        // Prefer the current node if it ties with the best node, because the sort breaks ties by load.
         bool isUniqueInstance = resource.Parent is { IsClone: true, IsUnique: true };
         if (!isUniqueInstance && table.Score(best) > 0 && best.IsAvailable && current is { IsAvailable: true, BaseScore: >= 0 }
             && table.TryScore(current, out int score) && score == table.Score(best))
@@ -184,14 +186,16 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         }
     }
 
-    /// <summary>A connection that has a node makes its own node usable; one that has none takes it down (section 6.5).</summary>
+    /// <summary>
+    /// Marks a remote node as online if its connection will run, and otherwise as shutting down (section 6.5).
+    /// </summary>
     private void UpdateRemoteNode(ClusterResource connection)
     {
         if (connection.RemoteNode is not { } remote) return;
         if (connection.AssignedNode is not null && connection.NextRole != Role.Stopped)
         {
             remote.Online = true;
-            // One that was to be fenced only because its connection was lost need not be if there is a new one.
+            // A node that was unclean only because its connection was lost needs no fencing if it is reconnected.
             if (!remote.Seen) remote.Unclean = false;
         }
         else

@@ -11,7 +11,7 @@ internal sealed class DependentGraph(ClusterState state)
     private readonly Stack<Vertex> _open = [];
     private int _visited;
 
-    /// <summary>The vertex of a resource. All that depends on the resource is explored first.</summary>
+    /// <summary>Returns the vertex of a resource, after exploring all of the resource's dependents.</summary>
     public Vertex this[ClusterResource resource] => _vertices[resource.Index] ?? Explore(resource);
 
     private Vertex Explore(ClusterResource resource)
@@ -37,7 +37,7 @@ internal sealed class DependentGraph(ClusterState state)
 
     private Vertex Begin(ClusterResource resource)
     {
-        // The scores of instances and of what is in bundles change with their collectives.
+        // The scores of clone instances and bundled resources change with their collectives.
         bool isStable = resource.IsPrimitive && resource.Parent is null or { IsGroup: true, Parent: null };
         var vertex = new Vertex(resource, isStable ? EdgesOf(resource) : [], _visited++) { CanBeSummed = isStable };
         _vertices[resource.Index] = vertex;
@@ -85,7 +85,7 @@ internal sealed class DependentGraph(ClusterState state)
     {
         public ClusterResource Resource { get; } = resource;
 
-        /// <summary>The dependents, in the order in which they are heard.</summary>
+        /// <summary>The dependents, in the order in which their scores are merged.</summary>
         public List<Edge> Edges { get; } = edges;
 
         /// <summary>False for collectives, and for members of loops that cross each other.</summary>

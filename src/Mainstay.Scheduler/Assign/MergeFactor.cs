@@ -3,9 +3,10 @@ using System.Numerics;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// The factor by which a dependent's scores count for its primary (spec/scheduler-placement.md section 8.9). Its arithmetic is that of IEEE
-/// 754 binary32 (24 significant bits, ties to even), because the reference rounds so and the rounded results decide; written with
-/// integers, so that it is the same on every machine. Exponents are not bounded: no chain of colocations is that long.
+/// The factor by which a dependent's scores count for its primary (spec/scheduler-placement.md section 8.9). It uses
+/// IEEE 754 binary32 arithmetic (24 significant bits, ties to even), because Pacemaker rounds that way and the rounding
+/// affects placement. It is implemented with integers, so every machine gets the same result. Exponents are not
+/// bounded, because no colocation chain is long enough to need it.
 /// </summary>
 internal readonly struct MergeFactor
 {
@@ -29,7 +30,9 @@ internal readonly struct MergeFactor
 
     public bool IsOne => !_isNegative && _mantissa == One._mantissa && _exponent == One._exponent;
 
-    /// <summary>True if nothing is left of any score here and along all further positive colocations.</summary>
+    /// <summary>
+    /// True if the factor is positive but scales every score to 0, here and along all further positive colocations.
+    /// </summary>
     public bool IsTrace => IsPositive && Apply(Scores.Infinity) == 0;
 
     public bool IsPositive => !_isNegative && _mantissa != 0;

@@ -3,8 +3,9 @@ using System.Numerics;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// The sums of a loop of colocations (spec/scheduler-placement.md section 8.9). A primary that asks one member hears all members,
-/// beginning with that one. A binary tree keeps the sums of neighbours, so neither a question nor a change goes round the loop.
+/// The score sums of a colocation loop (spec/scheduler-placement.md section 8.9). Merging one member into a primary
+/// merges all members, beginning with that one. A binary tree caches the sums of adjacent members, so neither a query
+/// nor an update has to traverse the loop.
 /// </summary>
 internal sealed class MergeLoop
 {
@@ -12,11 +13,11 @@ internal sealed class MergeLoop
     private readonly List<DependentGraph.Vertex> _members;
     private readonly List<int> _stalePlaces;
 
-    // Index i holds the stretch of the indexes 2i and 2i + 1. The members begin at _leaves. Null marks what has to be summed again.
+    // Entry i combines entries 2i and 2i + 1. The members begin at _leaves. A null entry must be recomputed.
     private readonly Stretch?[] _tree;
     private readonly int _leaves;
 
-    /// <summary>The member at which the walk that is under way has entered the loop, as last seen.</summary>
+    /// <summary>The last known member at which the current traversal entered the loop.</summary>
     private int _entry;
 
     public MergeLoop(ClusterState state, List<DependentGraph.Vertex> members)
@@ -29,13 +30,15 @@ internal sealed class MergeLoop
         Array.Fill(_tree, Stretch.Empty, _leaves + members.Count, _leaves - members.Count);
     }
 
-    /// <summary>The members whose own part has to be set before the next question.</summary>
+    /// <summary>The members whose contribution must be recomputed before the next query.</summary>
     public IEnumerable<DependentGraph.Vertex> StaleMembers => _stalePlaces.Select(place => _members[place]);
 
     /// <summary>The members whose sum of the whole loop is kept elsewhere.</summary>
     public List<DependentGraph.Vertex> Askers { get; } = [];
 
-    /// <summary>The scores of a member have changed, or those of its dependents outside the loop.</summary>
+    /// <summary>
+    /// Invalidates a member's sums after its scores, or those of its dependents outside the loop, have changed.
+    /// </summary>
     public void Changed(int place)
     {
         if (_tree[place + _leaves] is not null) _stalePlaces.Add(place);
@@ -48,10 +51,12 @@ internal sealed class MergeLoop
         _stalePlaces.Clear();
     }
 
-    /// <summary>What all members add, beginning with one of them.</summary>
+    /// <summary>Returns the sum of all members, beginning with the given member.</summary>
     public MergeSum SumOfAll(int first) => Sum(first, end: first);
 
-    /// <summary>What the members add that the walk under way has not heard yet, beginning with one of them.</summary>
+    /// <summary>
+    /// Returns the sum of the members that the current traversal has not merged yet, beginning with the given member.
+    /// </summary>
     public MergeSum SumOfRest(int first)
     {
         if (!IsHeard(Before(first))) return SumOfAll(first);
@@ -92,9 +97,9 @@ internal sealed class MergeLoop
     private Stretch Join(Stretch earlier, Stretch later) =>
         new(earlier.Outward.Then(_state, later.Outward), later.Back.Then(_state, earlier.Back));
 
-    /// <summary>What neighbouring members add.</summary>
-    /// <param name="Outward">What is heard before the rest of the loop.</param>
-    /// <param name="Back">The dependents outside the loop that are heard after the rest of the loop.</param>
+    /// <summary>The scores that a range of adjacent members adds.</summary>
+    /// <param name="Outward">The scores that are merged before the rest of the loop.</param>
+    /// <param name="Back">The scores of outside dependents that are merged after the rest of the loop.</param>
     internal sealed record Stretch(MergeSum Outward, MergeSum Back)
     {
         public static Stretch Empty { get; } = new(MergeSum.Nothing, MergeSum.Nothing);

@@ -1,9 +1,9 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>What some dependents, one after the other, add to the scores of a primary. It is immutable.</summary>
+/// <summary>The immutable sum that a sequence of dependents adds to the scores of a primary.</summary>
 internal sealed class MergeSum
 {
-    /// <summary>By the dense number of the node; null if nothing changes on any node.</summary>
+    /// <summary>The changes by node index, or null if no node's score changes.</summary>
     private readonly AddedScores[]? _changes;
 
     private MergeSum(AddedScores[]? changes) => _changes = changes;
@@ -14,7 +14,7 @@ internal sealed class MergeSum
     /// <summary>Stands for dependents that have to be followed one by one.</summary>
     public static MergeSum Unknown { get; } = new(changes: null);
 
-    /// <summary>What one resource adds by itself.</summary>
+    /// <summary>Returns the contribution of one resource without its dependents.</summary>
     public static MergeSum Of(ClusterState state, ClusterResource source, MergeWeight weight)
     {
         state.Work.Scores += state.NodeList.Count;

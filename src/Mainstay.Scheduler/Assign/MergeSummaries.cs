@@ -1,9 +1,10 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// Keeps what a dependent, and all that depends on it, adds to the scores of a primary (spec/scheduler-placement.md section 8.9).
-/// Without that, the first of a chain of n colocations would ask n resources, the second n - 1, and so on. A sum exists only where
-/// it does not depend on the primary: with one <see cref="MergeWeight"/> throughout, and without node attributes.
+/// Caches the scores that a dependent and its own dependents add to a primary (spec/scheduler-placement.md section
+/// 8.9). Without the cache, the first resource in a chain of n colocations would visit n resources, the second n - 1,
+/// and so on. A sum is cached only if it is independent of the primary, which requires the same
+/// <see cref="MergeWeight"/> throughout and no node attributes.
 /// </summary>
 internal sealed class MergeSummaries
 {
@@ -26,7 +27,7 @@ internal sealed class MergeSummaries
     /// <summary>Whether a colocation passes on the dependent's scores as they are, node by node.</summary>
     public static bool PassesOwnScores(ColocationConstraint constraint, ClusterResource dependent)
     {
-        // The later members of a group lend the group's scores to configured colocations.
+        // In an explicit colocation, a group member other than the first also passes on the group's scores.
         bool lendsScores = constraint.IsExplicit && constraint.Dependent == dependent
             && dependent.Parent is { IsGroup: true } group && group.ChildList[0] != dependent;
         return !lendsScores && constraint.NodeAttribute is null;
@@ -47,7 +48,7 @@ internal sealed class MergeSummaries
         _trace.Forget(resource);
     }
 
-    /// <summary>Nodes have become available, or have ceased to be.</summary>
+    /// <summary>Discards all sums after the availability of a node has changed.</summary>
     public void NodesChanged()
     {
         _whole = new MergeSums(_state, _graph, MergeWeight.Whole);

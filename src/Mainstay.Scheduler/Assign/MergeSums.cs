@@ -10,7 +10,9 @@ internal sealed class MergeSums(ClusterState state, DependentGraph graph, MergeW
     private readonly Stack<Vertex> _wanted = [];
     private readonly Stack<ClusterResource> _changed = [];
 
-    /// <summary>What a resource and its dependents add, without those that the walk under way has heard already.</summary>
+    /// <summary>
+    /// Returns the sum of a resource and its dependents, except those that the current traversal has already merged.
+    /// </summary>
     public MergeSum Of(ClusterResource source)
     {
         var vertex = graph[source];
@@ -59,7 +61,7 @@ internal sealed class MergeSums(ClusterState state, DependentGraph graph, MergeW
         }
     }
 
-    /// <summary>Asks for the sums that are missing. It returns false if there are none.</summary>
+    /// <summary>Pushes the dependents whose sums are missing. Returns false if there are none.</summary>
     private bool WantDependents(Vertex vertex)
     {
         int before = _wanted.Count;
@@ -84,7 +86,9 @@ internal sealed class MergeSums(ClusterState state, DependentGraph graph, MergeW
         return loop.SumOfAll(member.Place);
     }
 
-    /// <summary>What a resource adds, with those of its dependents that are not in its loop. Their sums must be known.</summary>
+    /// <summary>
+    /// Returns the contribution of a resource and of its dependents outside its loop. Their sums must be known.
+    /// </summary>
     private MergeLoop.Stretch PartOf(Vertex vertex)
     {
         if (!HasSum(vertex)) return new MergeLoop.Stretch(MergeSum.Unknown, MergeSum.Nothing);

@@ -23,7 +23,7 @@ internal static class NodeOrder
     /// </summary>
     public static ClusterNode? Best(ClusterState state, NodeTable table, ClusterNode? current)
     {
-        // A banned node can be the first only where no other is available.
+        // A banned node can rank first only if no other node is available.
         if (table.NotBanned() is { } candidates)
         {
             var best = BestOf(candidates, state, table, current);
@@ -55,7 +55,7 @@ internal static class NodeOrder
         return OrdinalText.Compare(a.Name, b.Name);
     }
 
-    /// <summary>Negative if <paramref name="a"/> has more left (section 12.2).</summary>
+    /// <summary>Negative if <paramref name="a"/> has more free capacity (section 12.2).</summary>
     public static int CompareCapacity(ClusterNode a, ClusterNode b)
     {
         int result = 0;
@@ -76,7 +76,7 @@ internal static class NodeOrder
         return result;
     }
 
-    /// <summary>available≥0 of section 0.</summary>
+    /// <summary>Whether the node is available and has a score of at least 0 ("available≥0" in section 0).</summary>
     public static bool IsUsable(NodeTable table, ClusterNode node) => node.IsAvailable && table.Contains(node) && table.Score(node) >= 0;
 
     public static bool AnyUsable(ClusterState state, NodeTable table)

@@ -15,7 +15,8 @@ internal static class Colocations
         Insert(constraint.Primary.Constraints.WithThis, constraint, CompareDependent);
         if (constraint.Score > -Scores.Infinity) return;
 
-        // What must not run together must not overlap in time either (spec/scheduler-ordering.md section 5.5).
+        // Anti-colocated resources must not overlap during the transition either (spec/scheduler-ordering.md section
+        // 5.5).
         OrderLossBeforeGain(orders, constraint.Dependent, constraint.DependentRole, constraint.Primary, constraint.PrimaryRole);
         OrderLossBeforeGain(orders, constraint.Primary, constraint.PrimaryRole, constraint.Dependent, constraint.DependentRole);
     }
@@ -68,8 +69,8 @@ internal static class Colocations
             return;
         }
 
-        // As the reference does: into a list that has elements already, only the first of the others is added, as often as
-        // there are others (spec/scheduler-placement.md section 8.3, example E5).
+        // As in Pacemaker, a non-empty target receives only the first element of the list, once for each element of the
+        // list (spec/scheduler-placement.md section 8.3, example E5).
         for (int i = 0; i < list.Count; i++) Insert(target, list[0], compare);
     }
 
@@ -185,7 +186,7 @@ internal static class Colocations
         return origin.Parent == clone && clone.IsPromotable && !origin.Placement.IsUnassigned;
     }
 
-    /// <summary>Whether the dependent's wishes count for the primary (section 8.4).</summary>
+    /// <summary>Whether the dependent's node preferences influence the primary (section 8.4).</summary>
     public static bool Influences(ColocationConstraint constraint, ClusterResource? resource = null)
     {
         resource ??= constraint.Primary;

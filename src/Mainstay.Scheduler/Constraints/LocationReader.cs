@@ -41,7 +41,7 @@ internal sealed class LocationReader(ClusterState state, ConfigReader config)
         Regex regex;
         try
         {
-            // Linear in the length of the ids, whatever the pattern: it comes from the configuration.
+            // The pattern comes from the configuration, so matching must take linear time for any pattern.
             regex = new Regex(isInverted ? pattern[1..] : pattern, RegexOptions.CultureInvariant | RegexOptions.NonBacktracking);
         }
         catch (Exception e) when (e is ArgumentException or NotSupportedException)
@@ -151,7 +151,9 @@ internal sealed class LocationReader(ClusterState state, ConfigReader config)
         return constraint;
     }
 
-    /// <summary>Only Promoted and Stopped limit a constraint; false for text that is no role.</summary>
+    /// <summary>
+    /// Parses a role filter. Only Promoted and Stopped limit a constraint. Returns false for an invalid role.
+    /// </summary>
     private bool TryRole(string? text, out Role role)
     {
         role = Role.Unknown;

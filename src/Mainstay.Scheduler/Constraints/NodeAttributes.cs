@@ -3,7 +3,7 @@ namespace Mainstay.Scheduler;
 /// <summary>Node attributes as a resource sees them (spec/scheduler-placement.md section 8.5).</summary>
 internal static class NodeAttributes
 {
-    /// <summary>The value on the node itself, or on the host of its container where the resource asks for that.</summary>
+    /// <summary>Returns an attribute of the node, or of its container's host if the resource requires that.</summary>
     public static string? Value(ClusterNode node, string name, ClusterResource resource, bool useCurrentHost)
     {
         bool onHost = node.IsBundleNode && resource.IsBundled && !useCurrentHost;
@@ -19,8 +19,8 @@ internal static class NodeAttributes
     }
 
     /// <summary>
-    /// Whether a node is told from others by its name: one of a bundle is where its container is, and remote nodes that nobody has seen
-    /// yet have none, so that they count as the same.
+    /// Whether a node's name distinguishes it in colocations. A bundle node counts as its container's host. Remote
+    /// nodes that have never been seen have no name attribute, so they compare as equal.
     /// </summary>
     public static bool HasName(ClusterNode node) => !node.IsBundleNode && (!node.IsRemoteOrGuest || node.Attributes.ContainsKey("#uname"));
 
