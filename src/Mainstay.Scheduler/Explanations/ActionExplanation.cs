@@ -1,6 +1,6 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>An action of the plan, or one that is not done, with the reasons.</summary>
+/// <summary>An action with its reasons, whether or not the plan executes it.</summary>
 public sealed record ActionExplanation
 {
     /// <summary>Number of the action; the same as in the graph.</summary>
@@ -27,13 +27,15 @@ public sealed record ActionExplanation
     /// <summary>True if it can be done.</summary>
     public required bool IsRunnable { get; init; }
 
-    /// <summary>True if it is a point in the order only.</summary>
+    /// <summary>True for a pseudo-action, which only orders other actions.</summary>
     public required bool IsPseudo { get; init; }
 
     /// <summary>True if it is part of the transition graph.</summary>
     public required bool IsInGraph { get; init; }
 
-    /// <summary>Why it has to be done, the most direct reason first; for an optional action outside the graph none.</summary>
+    /// <summary>
+    /// Why the action is required, most direct reason first. Empty for an optional action outside the graph.
+    /// </summary>
     public required IReadOnlyList<Reason> Reasons { get; init; }
 
     /// <summary>Why it cannot be done; none if it can.</summary>

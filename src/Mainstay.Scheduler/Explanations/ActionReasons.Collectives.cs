@@ -36,7 +36,7 @@ internal sealed partial class ActionReasons
 
         if (reasons.Count > 0) return;
 
-        // The point is in the graph for the sake of the order: its opposite or its parent has something to do.
+        // The pseudo-action is in the graph only for ordering, because its counterpart or its parent has work to do.
         foreach (var relation in action.After.Concat(action.Before))
         {
             if (relation.Action is not { IsRequired: true, Resource: { } other } || !IsRelative(collective, other)) continue;
@@ -164,7 +164,9 @@ internal sealed partial class ActionReasons
         if (reasons.Count == 0) AddBlockingInput(action, reasons);
     }
 
-    /// <summary>What an action waits for in vain, where no change of a flag was recorded.</summary>
+    /// <summary>
+    /// Adds the unrunnable input that blocks an action, for cases in which no flag change was recorded.
+    /// </summary>
     private void AddBlockingInput(PlanAction action, List<Reason> reasons)
     {
         var input = action.Before.Find(r => !r.Action.IsRunnable && r.Flags != OrderFlags.None);
@@ -190,7 +192,7 @@ internal sealed partial class ActionReasons
         }
     }
 
-    /// <summary>A point in the order of a collective cannot be reached because of what its members cannot do.</summary>
+    /// <summary>Explains an unrunnable pseudo-action of a collective by the obstacles of its members.</summary>
     private void AddMembersObstacles(PlanAction action, ClusterResource collective, List<Reason> reasons)
     {
         var task = TaskNames.Base(action.Task);

@@ -7,7 +7,10 @@ internal sealed class OrderPlaces(ReasonRecorder recorder)
 {
     private readonly Dictionary<(int First, int Then), List<(Ordering Ordering, XElement Place)>> _byResources = Index(recorder);
 
-    /// <summary>The constraint behind "first, then then", or null if the order follows from the structure of resources.</summary>
+    /// <summary>
+    /// Returns the constraint that orders the two actions, or null if the order follows from the structure of
+    /// resources.
+    /// </summary>
     public ConfigurationPlace? Find(PlanAction first, PlanAction then)
     {
         (Ordering, XElement Place)? inexact = null;
@@ -37,7 +40,7 @@ internal sealed class OrderPlaces(ReasonRecorder recorder)
         return TaskNames.Base(key.Task) == TaskNames.Base(action.Key.Task);
     }
 
-    /// <summary>The resource of an action and all around it, as indices; -1 for actions of the cluster.</summary>
+    /// <summary>The indices of the action's resource and its ancestors, or -1 for a cluster action.</summary>
     private static IEnumerable<int> Owners(PlanAction action)
     {
         if (action.Resource is null) yield return -1;

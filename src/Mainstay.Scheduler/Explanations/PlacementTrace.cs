@@ -1,6 +1,6 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>A node as it stood when a resource was assigned.</summary>
+/// <summary>The state of a node at the time a resource was assigned.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="Score">Score of the resource there; null if the node is not possible at all.</param>
 /// <param name="IsAvailable">Whether anything may run on the node.</param>
@@ -13,14 +13,14 @@ public sealed record NodeStanding(
     /// <summary>Why nothing may run on the node; null if it is available.</summary>
     public Reason? Unavailability { get; init; }
 
-    /// <summary>Why the node is not even possible; null if it is.</summary>
+    /// <summary>Why the node is not among the resource's allowed nodes, or null if it is.</summary>
     public Reason? Absence { get; init; }
 
     /// <summary>The score that counts: -INFINITY on nodes that are not available; null if the node is not possible.</summary>
     public int? Effective => Score is null ? null : IsAvailable ? Score : -Scores.Infinity;
 }
 
-/// <summary>Everything that made the choice of a node for one primitive.</summary>
+/// <summary>The facts that determined the choice of a node for one primitive.</summary>
 public sealed class PlacementTrace
 {
     internal PlacementTrace(ClusterResource resource) => Resource = resource;
@@ -38,8 +38,8 @@ public sealed class PlacementTrace
     public IReadOnlyList<NodeStanding> Nodes { get; internal set; } = [];
 
     /// <summary>
-    /// The changes of scores up to the choice, in the order in which they happened. For each node they lead, one after the other,
-    /// from nothing to its <see cref="NodeStanding.Score"/>.
+    /// The score changes before the choice, in chronological order. Applying a node's changes in sequence yields its
+    /// <see cref="NodeStanding.Score"/>.
     /// </summary>
     public IReadOnlyList<ScoreChange> Changes { get; internal set; } = [];
 
@@ -50,7 +50,10 @@ public sealed class PlacementTrace
 
     /// <summary>Why the resource may not run on a node.</summary>
     /// <param name="node">The node.</param>
-    /// <returns>The state of the node, or what made the score negative first (and nothing undid it); null if the resource may.</returns>
+    /// <returns>
+    /// The node's state, or the change that made the score negative and was not undone. Null if the resource may run
+    /// there.
+    /// </returns>
     public Reason? Obstacle(ClusterNode node)
     {
         if (Standing(node) is not { } standing) return null;
@@ -73,7 +76,7 @@ public sealed class PlacementTrace
     public NodeStanding? Standing(ClusterNode node) => Nodes.FirstOrDefault(n => n.Node == node);
 }
 
-/// <summary>What made the promotion score of an instance of a promotable clone.</summary>
+/// <summary>How the promotion score of a clone instance was calculated.</summary>
 public sealed class PromotionTrace
 {
     internal PromotionTrace(ClusterResource instance) => Instance = instance;
@@ -87,7 +90,7 @@ public sealed class PromotionTrace
     /// <summary>The final promotion score.</summary>
     public int Score { get; internal set; }
 
-    /// <summary>The changes that lead to what the instance brings along.</summary>
+    /// <summary>The changes that produced the instance's own score.</summary>
     public IReadOnlyList<ScoreChange> Changes { get; internal set; } = [];
 
     /// <summary>

@@ -29,7 +29,7 @@ public sealed class PlanExplanation
 
     /// <summary>The promotion score of an instance of a promotable clone.</summary>
     /// <param name="instance">The instance.</param>
-    /// <returns>The score with what made it, or null if the instance cannot be promoted by its kind.</returns>
+    /// <returns>The score and its calculation, or null if the instance is not promotable.</returns>
     public PromotionTrace? Promotion(ClusterResource instance) => _recorder.PromotionOf(instance);
 
     /// <summary>The changes that the list of changes shows for a primitive.</summary>
@@ -71,7 +71,7 @@ public sealed class PlanExplanation
     /// <returns>In order of their numbers.</returns>
     public IReadOnlyList<ActionExplanation> Actions() => [.. Find(static a => a.Has(ActionFlags.InGraph))];
 
-    /// <summary>All actions that were thought of: those of the graph, optional ones and those that cannot be done.</summary>
+    /// <summary>All actions that the planner created, including optional and unrunnable actions.</summary>
     /// <returns>In order of their numbers.</returns>
     public IReadOnlyList<ActionExplanation> AllActions() => [.. Find(static _ => true)];
 

@@ -3,7 +3,7 @@ using Mainstay.Cib;
 
 namespace Mainstay.Scheduler;
 
-/// <summary>An element of the CIB, as a user finds it.</summary>
+/// <summary>The location of a CIB element, in a form that a user can look up.</summary>
 /// <param name="Element">Name of the element, e.g. <c>rsc_location</c>.</param>
 /// <param name="Id">Its id; if it has none (older forms), the id of the closest element around it that has one.</param>
 /// <param name="Line">Line in the text the CIB was read from, 0 if not known.</param>

@@ -1,12 +1,15 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>What kind of fact is a reason. The numbers are no contract; names are (they appear in JSON output).</summary>
+/// <summary>The kinds of reasons. The names appear in JSON output and are stable, but the numbers may change.</summary>
 public enum ReasonKind
 {
-    /// <summary>A change nobody accounted for. Tests make sure that there is none.</summary>
+    /// <summary>A change without a recorded reason. Tests check that this never occurs.</summary>
     Unattributed,
 
-    /// <summary>Where a resource may run at all: everywhere in a symmetric cluster; with the node's own score if it has one.</summary>
+    /// <summary>
+    /// The initial score of an allowed node, which is the node's own score if it has one. A symmetric cluster allows
+    /// all nodes.
+    /// </summary>
     Start,
 
     /// <summary>A location constraint, perhaps through a rule.</summary>
@@ -30,13 +33,13 @@ public enum ReasonKind
     /// <summary>A colocation of this resource with another one, seen from the dependent.</summary>
     Colocation,
 
-    /// <summary>A colocation of another resource with this one: the wishes of the dependent count for its primary.</summary>
+    /// <summary>Another resource is colocated with this one, so its node preferences influence this resource.</summary>
     DependentWishes,
 
     /// <summary>Members of a group run together.</summary>
     Group,
 
-    /// <summary>What runs in, or belongs to, a container goes where the container is.</summary>
+    /// <summary>A resource that runs in or belongs to a container is placed with the container.</summary>
     Container,
 
     /// <summary><c>target-role</c>.</summary>
@@ -60,7 +63,7 @@ public enum ReasonKind
     /// <summary>Connections and fence devices do not run on remote or guest nodes.</summary>
     NotOnRemoteNodes,
 
-    /// <summary>As many instances as the clone or bundle may have have been assigned.</summary>
+    /// <summary>The maximum number of instances of the clone or bundle has been assigned.</summary>
     InstanceLimit,
 
     /// <summary>The node has as many instances as one node may have.</summary>
@@ -75,7 +78,7 @@ public enum ReasonKind
     /// <summary>The node lacks capacity (<c>placement-strategy</c>).</summary>
     Utilization,
 
-    /// <summary>What runs inside a bundle runs on the node of its replica only.</summary>
+    /// <summary>A resource inside a bundle runs only on the node of its replica.</summary>
     Bundle,
 
     /// <summary>A promotion score that the agent set as node attribute.</summary>
@@ -123,7 +126,10 @@ public enum ReasonKind
     /// <summary>The only node that is possible.</summary>
     OnlyNode,
 
-    /// <summary>A node that was asked for in advance: of the current instance, of a partner, or the most capable one.</summary>
+    /// <summary>
+    /// The node was preferred in advance, as the instance's current node, a partner's node or the node with most
+    /// capacity.
+    /// </summary>
     Preferred,
 
     /// <summary>No node is possible.</summary>
@@ -186,10 +192,10 @@ public enum ReasonKind
     /// <summary>A recurring operation that is no longer wanted there.</summary>
     RecurringEnds,
 
-    /// <summary>A point in the order of a group, clone or bundle whose members have something to do.</summary>
+    /// <summary>A pseudo-action of a group, clone or bundle whose members have actions.</summary>
     MembersAct,
 
-    /// <summary>Instances are told about the actions of others (<c>notify</c>).</summary>
+    /// <summary>Instances are notified of the actions of other instances (<c>notify</c>).</summary>
     Notify,
 
     /// <summary>The agent can move the resource without stopping it.</summary>
@@ -201,16 +207,16 @@ public enum ReasonKind
     /// <summary>History of a resource is of no use any more.</summary>
     HistoryObsolete,
 
-    /// <summary>A node has to be fenced; the text of the reference says why.</summary>
+    /// <summary>A node has to be fenced. The cause is given in Pacemaker's wording.</summary>
     Fencing,
 
     /// <summary>A node has to be given access before resources start there (<c>requires=unfencing</c>).</summary>
     Unfencing,
 
-    /// <summary>A remote or guest node is told about its maintenance.</summary>
+    /// <summary>A remote or guest node is notified of its maintenance state.</summary>
     MaintenanceNotice,
 
-    /// <summary>Load has to be gone from a node before more is put there.</summary>
+    /// <summary>Resources must free a node's capacity before other resources start there.</summary>
     LoadOrder,
 
     /// <summary>At least some of several resources have to be active first (<c>require-all=false</c>, <c>clone-min</c>).</summary>

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 namespace Mainstay.Scheduler;
 
 /// <summary>What happens to a resource, in the words of the list of changes (<c>Move</c>, <c>Restart</c> ...).</summary>
-/// <param name="Change">The word.</param>
+/// <param name="Change">The name of the change.</param>
 /// <param name="From">Where it is now, or null.</param>
 /// <param name="To">Where it will be, or null.</param>
 /// <param name="IsBlocked">True if the change cannot be carried out.</param>
@@ -27,7 +27,7 @@ internal sealed partial class ReasonRecorder
     /// <summary>The configured orderings with the elements they come from.</summary>
     public IReadOnlyList<(Ordering Ordering, XElement Place)> Orderings => _orderings;
 
-    /// <summary>What the failures of a resource on a node ask for.</summary>
+    /// <summary>Records the on-fail policy that applies to a resource's failure on a node.</summary>
     public void OnFailApplies(ClusterResource resource, ClusterNode node, HistoryEntry? failure, OnFail onFail)
     {
         if (onFail == OnFail.Ignore) return;
@@ -44,7 +44,7 @@ internal sealed partial class ReasonRecorder
     /// <summary>The failures that have consequences for a resource, in the order in which history showed them.</summary>
     public IReadOnlyList<Reason> FailuresOf(ClusterResource resource) => _failures.TryGetValue(resource.Index, out var list) ? list : [];
 
-    /// <summary>Fencing of a node was asked for, in Pacemaker's words.</summary>
+    /// <summary>Records a request to fence a node, with the cause in Pacemaker's wording.</summary>
     public void Fenced(ClusterNode node, DueTo reason) =>
         Append(_fencings, node.Index, new Reason(ReasonKind.Fencing) { Node = node, Cause = reason.Message });
 

@@ -185,7 +185,7 @@ internal sealed partial class ReasonRecorder
         trace.Changes = [.. trace.Changes, new ScoreChange(node, operation, amount, old, instance.Priority, reason)];
     }
 
-    /// <summary>The promotion score of an instance begins with what its agent wishes.</summary>
+    /// <summary>Records the initial promotion score of an instance, which normally comes from its agent.</summary>
     public void PromotionBegins(ClusterResource instance, ClusterNode node)
     {
         var reason = instance.State(false) is Role.Unpromoted or Role.Stopped

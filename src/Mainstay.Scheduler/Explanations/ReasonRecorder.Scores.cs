@@ -23,7 +23,9 @@ internal sealed partial class ReasonRecorder
 
     public void Started(ClusterResource resource) => Compare(resource, new Reason(ReasonKind.Start));
 
-    /// <summary>All resources are known: what differs now from their first tables comes from bundles.</summary>
+    /// <summary>
+    /// Called after all resources are read. Any difference from their initial tables is caused by bundles.
+    /// </summary>
     public void ResourcesRead()
     {
         foreach (var resource in state.AllResources) Compare(resource, new Reason(ReasonKind.Bundle));
@@ -32,7 +34,9 @@ internal sealed partial class ReasonRecorder
     public void Removed(ClusterResource resource) =>
         AddBelow(resource, null, -Scores.Infinity, new Reason(ReasonKind.Removed) { Resource = resource });
 
-    /// <summary>An operation found that the resource cannot run on a node, or (without node) nowhere.</summary>
+    /// <summary>
+    /// Records that an operation's result bans the resource from one node, or from all nodes if none is given.
+    /// </summary>
     public void Banned(ClusterResource banned, ClusterNode? where, HistoryEntry entry, ClusterResource resource, ClusterNode node) =>
         AddBelow(banned, where, -Scores.Infinity, OfEntry(ReasonKind.HardError, entry, resource, node));
 
@@ -149,7 +153,7 @@ internal sealed partial class ReasonRecorder
 
     public void TargetRole(ClusterResource resource) => AddBelow(resource, null, -Scores.Infinity, WhyStopped(resource));
 
-    /// <summary>Why a resource is wanted stopped before any node was looked at.</summary>
+    /// <summary>Why a resource must be stopped regardless of node scores.</summary>
     private Reason WhyStopped(ClusterResource resource)
     {
         if (ResourcesPass.TargetRole(resource) == Role.Stopped) return Meta(ReasonKind.TargetRole, resource, "target-role");
@@ -217,7 +221,10 @@ internal sealed partial class ReasonRecorder
         }
     }
 
-    /// <summary>An instance may not be on a node, because of the clone or bundle it belongs to or because nothing may.</summary>
+    /// <summary>
+    /// Records that an instance is banned from a node, because of its clone or bundle or because the node is
+    /// unavailable.
+    /// </summary>
     public void InstanceBanned(ClusterResource collective, ClusterResource instance, NodeTable counts, ClusterNode node, int perNode)
     {
         bool isCollectiveBanned = !counts.Contains(node) || counts.Score(node) < 0;

@@ -4,9 +4,9 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// Keeps what the passes tell about their reasons while they work. It only looks at the state, so planning with and without it gives the
-/// same plan. Each change of a score is checked against the last one known: what does not follow is recorded as
-/// <see cref="ReasonKind.Unattributed"/>, so that no change can be forgotten unseen.
+/// Records the reasons that the passes report. It only reads the state, so it does not affect the plan. Each score
+/// change is checked against the last recorded score. An unexplained difference is recorded as
+/// <see cref="ReasonKind.Unattributed"/>, so that a missing reason is noticed.
 /// </summary>
 internal sealed partial class ReasonRecorder(ClusterState state, CibDocument cib)
 {
@@ -31,8 +31,8 @@ internal sealed partial class ReasonRecorder(ClusterState state, CibDocument cib
     public void Read(TicketConstraint constraint) => _tickets[constraint] = PlaceOf(_constraint);
 
     /// <summary>
-    /// Where an element is in the document: copies (of templates, of what bundles contain) are traced back by their id; elements that the
-    /// scheduler made itself have no place.
+    /// Returns an element's location in the document. Copies of templates and of bundle contents are traced back by
+    /// their id. Elements that the scheduler generated have no location.
     /// </summary>
     public ConfigurationPlace? PlaceOf(XElement? element)
     {
@@ -58,7 +58,7 @@ internal sealed partial class ReasonRecorder(ClusterState state, CibDocument cib
         int? before = trace.Last(node);
         if (before is null && actual is not null)
         {
-            // A new node starts with its own score, or with none where a location constraint alone names it.
+            // A new node starts with its base score, or with 0 if only a location constraint adds it.
             int start = Scores.Add(node.BaseScore, amount) == actual ? node.BaseScore : 0;
             trace.Append(new ScoreChange(node, ScoreOperation.Enter, start, null, start, new Reason(ReasonKind.Start)));
             before = start;
@@ -69,10 +69,10 @@ internal sealed partial class ReasonRecorder(ClusterState state, CibDocument cib
         else if (actual is not null) trace.Append(new ScoreChange(node, ScoreOperation.Add, amount, before, actual, reason));
     }
 
-    /// <summary>A score was replaced; bans of what is banned already are kept as further reasons.</summary>
+    /// <summary>Records that a score was replaced. A repeated ban is kept as an additional reason.</summary>
     private void Replace(ClusterResource resource, ClusterNode node, Reason reason) => Settle(resource, node, reason, true);
 
-    /// <summary>Records the difference between what is known and what is, if there is one.</summary>
+    /// <summary>Records any difference between the last recorded score and the actual score.</summary>
     private void Settle(ClusterResource resource, ClusterNode node, Reason reason, bool always)
     {
         var trace = Trace(resource);
@@ -117,10 +117,10 @@ internal sealed partial class ReasonRecorder(ClusterState state, CibDocument cib
         }
     }
 
-    /// <summary>Nothing must have changed unaccounted for.</summary>
+    /// <summary>Records any unexplained score change of the resource as unattributed.</summary>
     public void Verify(ClusterResource resource) => Compare(resource, new Reason(ReasonKind.Unattributed));
 
-    /// <summary>Remembers how far the traces of a resource and everything below it have come.</summary>
+    /// <summary>Saves the current trace lengths of a resource and its descendants.</summary>
     public ReasonMark Mark(ClusterResource resource) =>
         new([.. resource.SelfAndDescendants().Select(r => (r, Trace(r).Changes.Count))]);
 
@@ -164,6 +164,6 @@ internal sealed partial class ReasonRecorder(ClusterState state, CibDocument cib
     }
 }
 
-/// <summary>How far the traces of some resources had come.</summary>
+/// <summary>The saved trace lengths of some resources.</summary>
 /// <param name="Counts">Number of changes by resource.</param>
 internal sealed record ReasonMark(IReadOnlyList<(ClusterResource Resource, int Count)> Counts);

@@ -8,7 +8,7 @@ public enum GraphActionKind
     /// <summary><c>rsc_op</c>: an agent is run on a node.</summary>
     ResourceOperation,
 
-    /// <summary><c>pseudo_event</c>: a point in the order that needs no work.</summary>
+    /// <summary><c>pseudo_event</c>: an action that does no work and only orders other actions.</summary>
     PseudoEvent,
 
     /// <summary><c>crm_event</c>: done by the cluster itself (fencing, node shutdown, clearing of fail counts and history).</summary>
@@ -23,7 +23,7 @@ public enum GraphActionKind
 /// <param name="Type">Agent name.</param>
 public sealed record GraphResource(string Id, string? LongId, string? Class, string? Provider, string? Type);
 
-/// <summary>Whether a remote or guest node is to be told that it is in maintenance.</summary>
+/// <summary>The maintenance state to send to a remote or guest node.</summary>
 /// <param name="NodeId">Id of the node.</param>
 /// <param name="InMaintenance">The state to be recorded.</param>
 public sealed record MaintenanceChange(string NodeId, bool InMaintenance);
@@ -117,7 +117,8 @@ public sealed class GraphAction
     }
 
     /// <summary>
-    /// Where the attributes come from when somebody asks for them: a plan may have half a million actions, of which nobody looks at most.
+    /// The factory that builds the attributes on demand. A plan can have half a million actions, and most are never
+    /// inspected.
     /// </summary>
     internal GraphActionFactory? Source
     {
@@ -126,7 +127,10 @@ public sealed class GraphAction
 
     internal PlanAction? Planned { get; init; }
 
-    /// <summary>All attributes and numbered parameters, sorted bytewise by name; made anew at each call unless they were given.</summary>
+    /// <summary>
+    /// Builds all attributes and numbered parameters on each call, sorted bytewise by name. Throws if there is no
+    /// factory.
+    /// </summary>
     internal List<KeyValuePair<string, string>> AllAttributes()
     {
         if (_source is not null) return _source.Attributes(Planned!);
@@ -135,7 +139,7 @@ public sealed class GraphAction
 
     internal static bool IsNumbered(KeyValuePair<string, string> attribute) => char.IsAsciiDigit(attribute.Key[0]);
 
-    /// <summary>True if the attributes have still to be made.</summary>
+    /// <summary>True if a factory builds the attributes on demand.</summary>
     internal bool HasSource => _source is not null;
 
     private long Number(string name, long fallback) =>

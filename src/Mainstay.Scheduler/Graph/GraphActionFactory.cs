@@ -44,8 +44,8 @@ internal sealed class GraphActionFactory(ClusterState state, ConfigReader config
     }
 
     /// <summary>
-    /// Looks up the parameters of an action if they depend on rules, because that tells when to look again, and otherwise once for its
-    /// resource.
+    /// Evaluates an action's parameters. Rules are evaluated for every action, because they determine the recheck time.
+    /// Parameters without rules are evaluated once per resource.
     /// </summary>
     public void LookUp(PlanAction action)
     {
@@ -223,7 +223,7 @@ internal sealed class GraphActionFactory(ClusterState state, ConfigReader config
         map.TryAdd("CRM_meta_physical_host", host.Name);
     }
 
-    /// <summary>A dozen attributes, found by comparing names.</summary>
+    /// <summary>A map with linear search, for about a dozen attributes.</summary>
     private sealed class AttributeMap
     {
         private readonly List<KeyValuePair<string, string>> _pairs = new(12);

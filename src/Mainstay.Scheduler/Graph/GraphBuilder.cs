@@ -34,8 +34,9 @@ internal sealed class GraphBuilder(ClusterState state, ConfigReader config, Acti
     }
 
     /// <summary>
-    /// An input that is required and cannot run counts unless its order is a plain one (spec/scheduler-output.md section 2.4), so that
-    /// for example a resource serialized with one that is blocked does not start.
+    /// Returns the inputs that are not in the graph. A required, unrunnable input still counts unless its ordering is a
+    /// plain one (spec/scheduler-output.md section 2.4). For example, a resource that is serialized with a blocked
+    /// resource does not start.
     /// </summary>
     private List<GraphAction> Unattainable()
     {
@@ -125,7 +126,10 @@ internal sealed class GraphBuilder(ClusterState state, ConfigReader config, Acti
         }
     }
 
-    /// <summary>Inputs by ascending id, one per action: kept descending because the rules visit the list from its end.</summary>
+    /// <summary>
+    /// Merges duplicate inputs. They are sorted by descending id, because the rules read the list backwards and need
+    /// ascending ids.
+    /// </summary>
     private static void MergeInputs(PlanAction action)
     {
         if (action.Before.Count < 2) return;

@@ -20,7 +20,9 @@ internal static class GraphRules
 
     private static bool IsRecurring(PlanAction action) => action.Meta.TryGetValue("interval", out string? interval) && interval != "0";
 
-    /// <summary>Whether an input counts; an input found void is disabled.</summary>
+    /// <summary>
+    /// Whether an input belongs in the graph. An input whose same-node condition is not met is also disabled.
+    /// </summary>
     public static bool IsInput(PlanAction action, ref Relation input)
     {
         if (input.IsGraphed) return true;

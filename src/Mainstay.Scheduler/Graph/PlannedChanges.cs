@@ -40,10 +40,10 @@ public sealed record PlannedResourceChange
     /// <summary>Its next role.</summary>
     public required string NewRole { get; init; }
 
-    /// <summary>Whether the roles are worth telling: one of them is more than started.</summary>
+    /// <summary>Whether the roles are displayed, which requires a role above Started.</summary>
     public bool ShowsRoles { get; init; }
 
-    /// <summary>Why; absent if it is plain.</summary>
+    /// <summary>The reason for the change, or null if none was recorded.</summary>
     public string? Reason { get; init; }
 
     /// <summary><see cref="Reason"/> with its code and arguments.</summary>
@@ -80,7 +80,7 @@ public sealed record PlannedResourceChange
     };
 }
 
-/// <summary>What a plan changes, for people (spec/scheduler-output.md section 6).</summary>
+/// <summary>A human-readable summary of a plan's changes (spec/scheduler-output.md section 6).</summary>
 /// <param name="Nodes">Nodes that will be fenced.</param>
 /// <param name="Resources">Resources that will change.</param>
 public sealed record PlannedChanges(IReadOnlyList<PlannedNodeChange> Nodes, IReadOnlyList<PlannedResourceChange> Resources)

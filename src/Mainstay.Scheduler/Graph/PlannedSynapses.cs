@@ -3,8 +3,8 @@ using System.Collections;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// The synapses of a graph, made when somebody looks at them: a plan may have half a million, and who only wants to know what will run
-/// looks at none. Nothing they are made of changes once the graph is built.
+/// The synapses of a graph, created on first access. A plan can have half a million, and a caller that only needs the
+/// placement reads none. Their source data does not change once the graph is built.
 /// </summary>
 /// <param name="actions">The actions of the graph in the order of the synapses.</param>
 /// <param name="factory">Describes actions.</param>
@@ -17,7 +17,7 @@ internal sealed class PlannedSynapses(List<PlanAction> actions, GraphActionFacto
     /// <summary>The same object at each call.</summary>
     public Synapse this[int index] => (_made ??= new Synapse?[Count])[index] ??= Describe(index);
 
-    /// <summary>A synapse that is not kept, for those who look at each once.</summary>
+    /// <summary>Creates a synapse without caching it, for callers that read each synapse once.</summary>
     public Synapse Describe(int index)
     {
         var action = actions[index];
@@ -30,7 +30,7 @@ internal sealed class PlannedSynapses(List<PlanAction> actions, GraphActionFacto
         };
     }
 
-    /// <summary>An action that inputs refer to, by its number; not kept either.</summary>
+    /// <summary>Creates the action with the given id without caching it.</summary>
     public GraphAction Action(int id) => factory.Create(id);
 
     public IEnumerator<Synapse> GetEnumerator()

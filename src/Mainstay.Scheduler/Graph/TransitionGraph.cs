@@ -42,12 +42,14 @@ public sealed class TransitionGraph
     public required IReadOnlyList<Synapse> Synapses { get; init; }
 
     /// <summary>
-    /// Actions that others of the graph wait for but that cannot be carried out, so that they are no part of it: what waits for them
-    /// does not run in this transition.
+    /// Unrunnable actions that are inputs of the graph but not part of it. Actions that wait for them do not run in
+    /// this transition.
     /// </summary>
     public IReadOnlyList<GraphAction> Unattainable { get; init; } = [];
 
-    /// <summary>What the plan changes, for people; null where the graph was not made by <see cref="Planner"/>.</summary>
+    /// <summary>
+    /// A human-readable summary of the changes, or null if the graph was not made by <see cref="Planner"/>.
+    /// </summary>
     public PlannedChanges? Changes { get; internal set; }
 
     /// <summary>True if nothing has to be done.</summary>
@@ -66,6 +68,8 @@ public sealed class Synapse
     /// <summary>The actions of the synapse (exactly one).</summary>
     public required IReadOnlyList<GraphAction> Actions { get; init; }
 
-    /// <summary>Ids of the actions that have to be confirmed before, ascending; of the graph, or unattainable.</summary>
+    /// <summary>
+    /// The ascending ids of the actions that must be confirmed first. Each action is in the graph or is unattainable.
+    /// </summary>
     public required IReadOnlyList<int> Inputs { get; init; }
 }

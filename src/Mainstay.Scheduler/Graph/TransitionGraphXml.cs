@@ -6,7 +6,9 @@ namespace Mainstay.Scheduler;
 /// <summary>Writes a transition graph as XML (spec/scheduler-output.md section 2).</summary>
 public static class TransitionGraphXml
 {
-    /// <summary>Feature set written into each action, that of the reference version whose decisions are reproduced.</summary>
+    /// <summary>
+    /// The feature set written into each action. It is that of the Pacemaker version whose decisions are reproduced.
+    /// </summary>
     public const string FeatureSet = "3.20.5";
 
     /// <summary>Writes the graph in UTF-8, indented by two spaces per level, without XML declaration.</summary>
@@ -59,7 +61,7 @@ public static class TransitionGraphXml
             output.Write(">\n");
             if (graph.Synapses is PlannedSynapses planned)
             {
-                // Each is written once and not needed any more.
+                // Each synapse is written only once, so it is not cached.
                 for (int i = 0; i < planned.Count; i++) WriteSynapse(planned.Describe(i), planned.Action);
             }
             else
@@ -207,7 +209,7 @@ public static class TransitionGraphXml
         /// <summary>The name as XML allows it.</summary>
         private static string Name(string name) => IsPlain(name) ? name : XmlConvert.EncodeLocalName(name);
 
-        // What needs no encoding for certain: nearly all names.
+        // Whether a name certainly needs no encoding, which is true of nearly all names.
         private static bool IsPlain(string name)
         {
             if (name.Length == 0 || !(char.IsAsciiLetter(name[0]) || name[0] == '_')) return false;

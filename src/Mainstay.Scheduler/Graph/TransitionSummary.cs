@@ -6,8 +6,8 @@ internal sealed class TransitionSummary(ClusterState state)
     private readonly List<PlannedResourceChange> _changes = [];
 
     /// <summary>
-    /// The items of the list. Making it changes details of the plan, as in the reference: a resource that is active counts as
-    /// started, and actions without node adopt the one they are asked for. So it is made once, before the graph.
+    /// Builds the list of changes. As in Pacemaker, this modifies the plan: an active resource counts as started, and
+    /// an action without a node is given the requested node. The list is therefore built once, before the graph.
     /// </summary>
     public PlannedChanges Describe()
     {

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Mainstay.Scheduler;
 
-/// <summary>Text on its way into a stream as UTF-8: one buffer, no strings between.</summary>
+/// <summary>Writes UTF-8 text to a stream through one buffer, without intermediate strings.</summary>
 internal sealed class Utf8Text(Stream output)
 {
     private const int BufferSize = 64 * 1024;

@@ -4,7 +4,7 @@ using System.Xml.Linq;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// A page about a transition: what changes, the picture, and every step with what it waits for and why. Needs no network.
+/// A self-contained HTML page with a transition's changes, its diagram, and each step's inputs and reason.
 /// </summary>
 public static class TransitionHtml
 {

@@ -3,7 +3,7 @@ namespace Mainstay.Scheduler;
 /// <summary>What a step of a transition does, for its colour.</summary>
 public enum StepKind
 {
-    /// <summary>Looks whether a resource runs, once.</summary>
+    /// <summary>Checks once whether a resource is running.</summary>
     Probe,
 
     /// <summary>Starts something, or takes a running resource over by live migration.</summary>
@@ -25,7 +25,7 @@ public enum StepKind
     Other,
 }
 
-/// <summary>One thing that is done on one node, as a person would say it: several actions of the graph may be one step.</summary>
+/// <summary>One human-readable step on one node. A step can combine several actions of the graph.</summary>
 public sealed class TransitionStep
 {
     internal TransitionStep(int number, StepKind kind, string? node)
@@ -50,10 +50,10 @@ public sealed class TransitionStep
     /// <summary>What happens along with it, such as <c>then monitor every 10s</c>.</summary>
     public List<string> Details { get; } = [];
 
-    /// <summary>Why, in the words of the summary; null where nothing is known.</summary>
+    /// <summary>The reason as worded in the summary, or null if it is unknown.</summary>
     public string? Reason { get; internal set; }
 
-    /// <summary>Steps that have to be done before, without those that others of them already wait for.</summary>
+    /// <summary>The steps that must finish first, except those that are implied transitively.</summary>
     public List<TransitionStep> After { get; } = [];
 
     /// <summary>The longest chain of steps before this one, from 0.</summary>

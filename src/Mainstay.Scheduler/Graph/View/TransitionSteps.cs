@@ -4,12 +4,13 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// A transition graph made readable: points in the order without work are left out, monitors that follow a start are told with it, probes
-/// of one node are told together, and orders that follow from others are dropped.
+/// Simplifies a transition graph for display. It omits pseudo-actions and redundant orderings, merges a monitor into
+/// the preceding start, and combines the probes of one node.
 /// </summary>
 public static class TransitionSteps
 {
-    // Above this, finding redundant orders costs more than a reader of so large a picture gains.
+    // Redundant orderings are kept above this number of steps, because the search costs more than it helps in so large
+    // a diagram.
     private const int ReductionMax = 3000;
 
     /// <summary>The steps of a plan, in an order in which they may run.</summary>
@@ -40,7 +41,8 @@ public static class TransitionSteps
         return steps;
     }
 
-    // A recurring monitor behind a start, promotion or demotion on its own node is told with that.
+    // Whether the action is a recurring monitor that is shown with the preceding start, promotion or demotion on its
+    // node.
     private static bool IsTold(PlanAction action) =>
         action is { Task: TaskKind.Monitor, Key.IntervalMs: > 0 } && Carrier(action) is not null;
 
@@ -123,7 +125,7 @@ public static class TransitionSteps
         ? string.Create(CultureInfo.InvariantCulture, $"{milliseconds / 1000}s")
         : string.Create(CultureInfo.InvariantCulture, $"{milliseconds}ms");
 
-    // What a step waits for, seen through the points in the order.
+    // Finds the steps that a step waits for, directly or through pseudo-actions.
     private static void Connect(TransitionStep step, Dictionary<PlanAction, TransitionStep> byAction)
     {
         var seen = new HashSet<PlanAction>();
@@ -142,7 +144,7 @@ public static class TransitionSteps
 
     private static void Rank(List<TransitionStep> steps)
     {
-        // Joining actions to one step can close a loop in rare graphs; the bound ends the walk there.
+        // Merging actions into one step can occasionally create a cycle, so the number of rounds is limited.
         bool changed = true;
         for (int round = 0; changed && round <= steps.Count; round++)
         {

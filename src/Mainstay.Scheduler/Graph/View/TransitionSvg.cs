@@ -5,8 +5,8 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// A picture of a transition that a person can read: one lane per node, time from left to right, a line for every order that matters.
-/// Hovering tells the reason of a step.
+/// Draws a transition with one lane per node, time from left to right, and a line for each relevant ordering. A tooltip
+/// shows the reason for each step.
 /// </summary>
 public static class TransitionSvg
 {
@@ -118,7 +118,7 @@ public static class TransitionSvg
             Text(place.X + 7, place.Y + 16, Label(step), null));
     }
 
-    // The step in full.
+    // The tooltip with the full description of a step.
     private static string Tip(TransitionStep step)
     {
         var lines = new List<string> { step.Node is { } node ? $"{step.Text} on {node}" : step.Text };
