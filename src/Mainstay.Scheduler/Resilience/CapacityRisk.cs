@@ -22,7 +22,7 @@ internal sealed class CapacityRisk(ForecastOptions options, ClusterState expecte
     /// <summary>One doubt for each service that a trial has left without room.</summary>
     public IEnumerable<Message> Doubts => _endangered.Select(DoubtAbout);
 
-    /// <summary>Says that a service may find no room.</summary>
+    /// <summary>Creates the warning that a service may lack capacity.</summary>
     public static Message DoubtAbout(string service) => Message.Of(
         "loss-capacity-uncertain",
         $"{service:resource} may find no room, because the nodes are nearly full and the timing of the actions decides");
@@ -31,7 +31,9 @@ internal sealed class CapacityRisk(ForecastOptions options, ClusterState expecte
     public static bool Applies(ClusterState state) => state.Options.Placement != PlacementStrategy.Default
         && state.AllResources.Any(resource => resource.Settings.Utilization.Count > 0);
 
-    /// <summary>Plays the way from a CIB to the rest with new plans on the way, in two orders of the actions.</summary>
+    /// <summary>
+    /// Simulates the cluster from a CIB until it is stable, replanning in mid-transition. It tries two action orders.
+    /// </summary>
     public void Try(CibDocument start)
     {
         Try(start, ActionOrder.Forward);

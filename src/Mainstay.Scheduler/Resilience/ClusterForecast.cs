@@ -4,10 +4,12 @@ namespace Mainstay.Scheduler;
 
 /// <summary>What a forecast needs besides the CIB.</summary>
 /// <param name="Planning">Time and other circumstances.</param>
-/// <param name="Live">What the running cluster tells beyond its CIB; null for a file.</param>
+/// <param name="Live">Facts about the running cluster that are not in its CIB, or null for a CIB file.</param>
 public sealed record ForecastOptions(PlannerOptions Planning, LiveFacts? Live)
 {
-    /// <summary>Nodes that need no fence device, because they stop in order or a person confirms it.</summary>
+    /// <summary>
+    /// Nodes that need no fence device, because they shut down cleanly or an administrator confirms that they are down.
+    /// </summary>
     public IReadOnlyList<string> KnownDown { get; init; } = [];
 
     /// <summary>Whether <see cref="ClusterForecast.Transitions"/> is filled. Each keeps a CIB in memory.</summary>
@@ -72,7 +74,7 @@ public sealed class ClusterForecast
         return forecast;
     }
 
-    /// <summary>Adds the doubts about services that may find no room on the way from a CIB to this end.</summary>
+    /// <summary>Adds doubts about services that may lack capacity between the given CIB and the final state.</summary>
     internal void AddCapacityDoubts(CibDocument start, ForecastOptions options)
     {
         var risk = new CapacityRisk(options, State);
@@ -81,11 +83,14 @@ public sealed class ClusterForecast
         Steps += risk.Steps;
     }
 
-    /// <summary>Adds those of some doubts that the forecast does not have yet.</summary>
+    /// <summary>Adds doubts to the forecast, skipping duplicates.</summary>
     internal void AddDoubts(IEnumerable<Message> doubts) =>
         Doubts = [.. Doubts.Concat(doubts).DistinctBy(doubt => doubt.Text, StringComparer.Ordinal)];
 
-    /// <summary>Leaves out the fencing of some nodes: a remote node is fenced until its connection is back.</summary>
+    /// <summary>
+    /// Returns the remaining actions without the fencing of the given nodes. A remote node is fenced repeatedly until
+    /// its connection is back.
+    /// </summary>
     internal IReadOnlyList<string> RemainingWithout(IReadOnlyList<ClusterNode> fenced) =>
     [
         .. RemainingActions.Where(action => action.Task != "stonith" || !fenced.Any(n => n.Name == action.NodeName))

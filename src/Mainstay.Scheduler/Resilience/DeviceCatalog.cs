@@ -91,7 +91,9 @@ public static class DeviceCatalog
         return values;
     }
 
-    /// <summary>No location constraint on the device (or what it is in) has a negative score for the node.</summary>
+    /// <summary>
+    /// Whether the location scores of the device, its parents and its template add up to at least 0 on the node.
+    /// </summary>
     private static bool IsAllowed(CibDocument configuration, XElement primitive, string node, RuleEvaluator rules, CibDateTime now)
     {
         var names = NamesOf(primitive).ToHashSet(StringComparer.Ordinal);

@@ -10,7 +10,7 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, long no
     // A manager evaluates a device's rules without transient attributes, so it may ban more than the scheduler.
     private readonly HashSet<(string Device, string Node)> _bans = DeviceCatalog.BansByRules(cib, means.Devices, now);
 
-    /// <summary>Why a node is in a gap.</summary>
+    /// <summary>The reason given for a node that cannot be fenced.</summary>
     public static Message Uncovered { get; } =
         Message.Of("loss-node-uncovered", "no fence device that is left covers it");
 
@@ -29,7 +29,7 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, long no
         var usable = means.Devices.Where(device => !gaps.Exists(gap => gap.Device == device.Id)).ToList();
         foreach (var node in state.NodeList)
         {
-            // A guest node is fenced by stopping what it runs in.
+            // A guest node is fenced by stopping the resource that hosts it.
             if (node.IsGuest || !node.Online) continue;
             var covering = usable.Where(device => Covers(device, node.Name) != false).Select(device => device.Id);
             if (Choose(node.Name, covering).Count == 0) gaps.Add(new FencingGap(null, node.Name, Uncovered));
@@ -73,7 +73,10 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, long no
         return new FencingPath(chosen.Count > 0, chosen, [.. reasons]);
     }
 
-    /// <summary>A node can unfence itself, but its watchdog cannot. An unfencing may need every device.</summary>
+    /// <summary>
+    /// Whether a node can certainly be unfenced. A node can unfence itself, but not with its watchdog. Unfencing may
+    /// need every device.
+    /// </summary>
     public bool SurelyUnfences(ClusterState state, ClusterNode node)
     {
         var path = PathTo(state, node, lost: []);
@@ -83,7 +86,7 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, long no
             && means.Devices.All(device => users.TrueForAll(user => Problem(device.Id, user.Name) is null));
     }
 
-    /// <summary>Why the users of a device may fail to fence the target; null if nothing speaks against it.</summary>
+    /// <summary>Why the nodes that use a device may fail to fence the target, or null if no problem is known.</summary>
     private Message? Doubt(
         ClusterState state,
         EnabledFenceDevice device,
@@ -164,14 +167,14 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, long no
     {
         var able = devices.ToList();
 
-        // Where sbd feeds the watchdogs, a running cluster has have-watchdog although it waits for no reset.
+        // If sbd feeds the watchdogs, a running cluster has have-watchdog set even when it does not wait for a reset.
         if (means.ResetsItself(node) && (live is null || means.AllowsWatchdogs)) able.Add(FencingMeans.Watchdog);
         var levels = FencingTopology.LevelsFor(cib, node);
         if (levels.Count == 0) return able;
         return levels.FirstOrDefault(level => level.Devices.All(able.Contains))?.Devices ?? [];
     }
 
-    /// <summary>Null where the device was asked and could not say.</summary>
+    /// <summary>Whether a device can fence a node. Null if the query of the device was inconclusive.</summary>
     private bool? Covers(EnabledFenceDevice device, string node)
     {
         if (device.Covers(node) is { } configured) return configured;

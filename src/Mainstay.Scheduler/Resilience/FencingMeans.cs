@@ -11,7 +11,9 @@ public sealed record EnabledFenceDevice(string Id, string Agent, IReadOnlyDictio
     private static readonly char[] Separators = [' ', ',', ';', '\t', '\n'];
     private static readonly char[] MapSeparators = [':', '='];
 
-    /// <summary>Whether the configuration lets it fence a node; null where only the device itself knows.</summary>
+    /// <summary>
+    /// Whether the configuration lets the device fence a node. Null if the device itself must be queried.
+    /// </summary>
     public bool? Covers(string node)
     {
         var check = Parameters.GetValueOrDefault("pcmk_host_check");
@@ -27,7 +29,7 @@ public sealed record EnabledFenceDevice(string Id, string Agent, IReadOnlyDictio
         Parameters.GetValueOrDefault(name, "").Split(Separators, StringSplitOptions.RemoveEmptyEntries);
 }
 
-/// <summary>What a CIB has to fence nodes with: devices, and the watchdogs of the nodes.</summary>
+/// <summary>The fence devices and node watchdogs that a CIB provides for fencing.</summary>
 public sealed class FencingMeans
 {
     /// <summary>The name of a node's watchdog in a topology, and of the device that limits it to some nodes.</summary>
@@ -67,7 +69,7 @@ public sealed class FencingMeans
     public IReadOnlyList<EnabledFenceDevice> Devices { get; }
 
     /// <summary>
-    /// Whether the node resets itself when it is lost. A CIB of Pacemaker says that for all nodes at once.
+    /// Whether the node resets itself when it is lost. A CIB from Pacemaker has one setting for all nodes.
     /// </summary>
     public bool ResetsItself(string node) =>
         _hasWatchdog

@@ -19,7 +19,8 @@ public static class FencingTopology
     {
         List<XElement> levels = [.. configuration.Configuration?.Elements("fencing-topology").Elements("fencing-level") ?? []];
 
-        // Name, then attribute, then pattern, each in document order; all levels come from one kind of entry.
+        // Match by name, then by attribute, then by pattern, each in document order. All levels come from one kind of
+        // entry.
         Func<XElement, bool>[] kinds =
         [
             level => IsNamed(level, target),

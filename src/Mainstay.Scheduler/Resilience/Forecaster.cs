@@ -39,7 +39,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
         }
     }
 
-    // Some graphs always hold points in the order, such as load_stopped, although there is nothing to be done.
+    // Returns the real actions. Some graphs contain pseudo-actions, such as load_stopped, even if there is no work.
     private static IEnumerable<GraphAction> Work(TransitionGraph graph) =>
         Actions(graph).Where(action => action.Kind != GraphActionKind.PseudoEvent);
 
@@ -49,7 +49,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
     private static bool IsFencing(GraphAction action) =>
         action.Task == "stonith" && action.Attribute("CRM_meta_stonith_action") != "on";
 
-    /// <summary>The changes of which something was done. The others are planned again.</summary>
+    /// <summary>Returns the changes for which at least one action ran. The other changes are planned again.</summary>
     private static IEnumerable<PlannedResourceChange> Begun(Plan plan, SimulatedExecution execution)
     {
         var results = execution.Results.ToDictionary(result => result.Action.Id, result => result.IsSuccess);

@@ -1,6 +1,6 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>What the missing agents, units and secrets of the hosts mean for the actions of a plan.</summary>
+/// <summary>Predicts how missing agents, units and secrets on the hosts affect the actions of a plan.</summary>
 internal sealed class HostDefects(LiveFacts live)
 {
     private const int NotInstalled = 5;
@@ -33,7 +33,7 @@ internal sealed class HostDefects(LiveFacts live)
         }
     }
 
-    /// <summary>The doubt about a node whose agents nobody has seen.</summary>
+    /// <summary>The doubt about a node whose agents were not inspected.</summary>
     public static Message Unchecked(string node, Message reason) =>
         Message.Of("loss-node-unchecked", $"the agents of {node:node} were not inspected: {reason:reason}");
 

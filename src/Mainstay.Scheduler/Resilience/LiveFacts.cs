@@ -12,7 +12,9 @@ public sealed record PresentVotes(IReadOnlyDictionary<string, int> Members, int 
     /// <summary>The nodes to which the quorum device can give its votes after a loss.</summary>
     public IReadOnlyList<string> DeviceVotesFor { get; init; } = [];
 
-    /// <summary>Why nobody knows whether the quorum device would really give them; null where that is known.</summary>
+    /// <summary>
+    /// Why it is uncertain that the quorum device would give its votes, or null if there is no doubt.
+    /// </summary>
     public Message? DeviceDoubt { get; init; }
 
     /// <summary>The node whose half of the cluster wins a tie (<c>auto_tie_breaker</c>), or null.</summary>
@@ -32,9 +34,9 @@ public sealed record PresentVotes(IReadOnlyDictionary<string, int> Members, int 
     }
 }
 
-/// <summary>What a fence device without a list of hosts has said about the nodes that it can fence.</summary>
+/// <summary>The targets reported by a fence device that has no configured host list.</summary>
 /// <param name="Nodes">The nodes that it is known to cover.</param>
-/// <param name="Problem">Why nothing is known of the other nodes; null where it does not cover them.</param>
+/// <param name="Problem">Why coverage of the other nodes is unknown, or null if the device does not cover them.</param>
 public sealed record DeviceTargets(IReadOnlyList<string> Nodes, Message? Problem);
 
 /// <summary>A node lacks the agent, the unit or a secret of a resource.</summary>
@@ -49,10 +51,10 @@ public sealed record UnrunnableResource(string Resource, string Node, Message Re
 /// <param name="Reason">Why it failed.</param>
 public sealed record DeviceFailure(string Device, string Node, Message Reason);
 
-/// <summary>What a running cluster can tell beyond its CIB. For a file there is nothing.</summary>
+/// <summary>Facts about a running cluster that are not in its CIB. A CIB file has none.</summary>
 public sealed record LiveFacts
 {
-    /// <summary>The votes; null where they were not read.</summary>
+    /// <summary>The votes, or null if they were not read.</summary>
     public PresentVotes? Votes { get; init; }
 
     /// <summary>Why the votes could not be read, or null.</summary>
@@ -63,7 +65,8 @@ public sealed record LiveFacts
         new Dictionary<string, DeviceTargets>(StringComparer.Ordinal);
 
     /// <summary>
-    /// Resources that cannot start on a node, and fence devices that a node cannot use. What runs there already stays.
+    /// Resources that cannot start on a node, and fence devices that a node cannot use. Resources already running there
+    /// stay.
     /// </summary>
     public IReadOnlyList<UnrunnableResource> Unrunnable { get; init; } = [];
 

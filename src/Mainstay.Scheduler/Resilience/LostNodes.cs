@@ -4,13 +4,15 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// Marks nodes in a CIB as gone without a farewell. A cluster node leaves the membership (spec/scheduler-history.md section 3.4), so that
-/// it must be fenced. A remote node is lost when its connection fails and can be made nowhere, so that it must be fenced too; a guest node
-/// when the resource it runs in may run nowhere: stopping that is its fencing.
+/// Marks nodes in a CIB as lost without a clean shutdown. A cluster node leaves the membership
+/// (spec/scheduler-history.md section 3.4), so it must be fenced. A remote node's connection fails and is banned
+/// everywhere, so that node must be fenced too. A guest node's hosting resource is banned everywhere, and stopping that
+/// resource fences the guest.
 /// </summary>
 internal static class LostNodes
 {
-    // The failed check of the carrier; any interval above 0 that nothing is configured for means a failure with the default reaction.
+    // The interval of the connection's simulated failed monitor. Any positive interval that is not configured gives the
+    // default failure handling.
     private const long MonitorIntervalMs = 1;
 
     /// <summary>A copy of the CIB in which the nodes are lost.</summary>
@@ -34,7 +36,9 @@ internal static class LostNodes
         return copy;
     }
 
-    /// <summary>What a remote or guest node stands and falls with; null for a cluster node and for the nodes of bundles.</summary>
+    /// <summary>
+    /// Returns a remote node's connection or a guest node's hosting resource. Null for cluster nodes and bundle nodes.
+    /// </summary>
     public static ClusterResource? CarrierOf(ClusterState state, ClusterNode node) => node switch
     {
         { IsRemoteOrGuest: false } or { IsBundleNode: true } => null,

@@ -25,7 +25,7 @@ internal sealed class ManagerBookkeeping(SimulatedStatus status)
         }
     }
 
-    /// <summary>Takes the actions that have succeeded, in their order.</summary>
+    /// <summary>Records the effects of the successful actions, in order.</summary>
     public void Apply(IEnumerable<GraphAction> actions)
     {
         foreach (var action in actions.Where(action => action.Kind != GraphActionKind.PseudoEvent))

@@ -42,7 +42,7 @@ internal static class PartialTransition
         bool hasStopped = false;
         while (ready.TryDequeue(out var synapse, out var rank))
         {
-            // The state in which all stops are done and nothing has started is the one with the fewest ties to the past.
+            // Cut after all stops and before any start, because that state depends least on the previous placement.
             if (rank.Phase == Phase.Change && hasStopped) break;
             if (rank.Phase != Phase.Other && changesLeft == 0) break;
             if (rank.Phase != Phase.Other) changesLeft--;

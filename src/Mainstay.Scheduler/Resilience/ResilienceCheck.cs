@@ -2,12 +2,12 @@ using Mainstay.Cib;
 
 namespace Mainstay.Scheduler;
 
-/// <summary>Whether the rest keeps quorum when nodes are lost.</summary>
+/// <summary>Whether the remaining nodes keep quorum when nodes are lost.</summary>
 public enum QuorumAssumption
 {
     /// <summary>
-    /// By the votes of the running cluster. Without them, by majority of the configured cluster nodes; of two nodes
-    /// one is enough (<c>two_node</c>).
+    /// The votes of the running cluster decide. If they are unknown, quorum needs a majority of the configured cluster
+    /// nodes, or one node out of two (<c>two_node</c>).
     /// </summary>
     Majority,
 
@@ -19,8 +19,9 @@ public enum QuorumAssumption
 }
 
 /// <summary>
-/// Plays the loss of nodes through: the cluster as it is comes to rest, nodes are taken away, everything that the scheduler plans is
-/// carried out, and the result is compared. Pure and reentrant: scenarios may be evaluated on several threads at once.
+/// Simulates the loss of nodes. It lets the cluster settle, removes the nodes, executes all planned actions and
+/// compares the result with the earlier state. It is pure and reentrant, so several threads may evaluate scenarios at
+/// once.
 /// </summary>
 public sealed class ResilienceCheck
 {
@@ -37,7 +38,7 @@ public sealed class ResilienceCheck
     /// <param name="cib">The CIB in the form of the newest schema; not changed.</param>
     /// <param name="options">Time and other circumstances.</param>
     /// <param name="quorum">What is assumed of quorum.</param>
-    /// <param name="live">What the running cluster tells beyond its CIB; null for a file.</param>
+    /// <param name="live">Facts about the running cluster that are not in its CIB, or null for a CIB file.</param>
     public ResilienceCheck(CibDocument cib, PlannerOptions options, QuorumAssumption quorum, LiveFacts? live = null)
     {
         _live = live ?? new LiveFacts();
@@ -49,7 +50,8 @@ public sealed class ResilienceCheck
         _before = ClusterForecast.Of(cib, _options);
         _census = ServiceCensus.Of(_before.State);
 
-        // A running cluster can be idle although a new plan would move resources. A loss meets them where they are.
+        // A running cluster can be idle although a new plan would move resources. A node loss then affects the current
+        // placement.
         if (live is not null && cib != _before.Cib && CapacityRisk.Applies(_before.State))
         {
             _presentCensus = ServiceCensus.Of(Planner.Plan(cib, options).State);
@@ -64,10 +66,10 @@ public sealed class ResilienceCheck
         OtherNodes = [.. online.Select(n => n.Name).Except(Nodes, StringComparer.Ordinal)];
     }
 
-    /// <summary>The nodes whose loss can be played through, in natural order: cluster nodes, remote nodes, guest nodes.</summary>
+    /// <summary>The cluster, remote and guest nodes whose loss can be simulated, in natural order.</summary>
     public IReadOnlyList<string> Nodes { get; }
 
-    /// <summary>The nodes of bundles: their loss is that of a container, and is not played through.</summary>
+    /// <summary>The bundle nodes. Losing one means losing a container, which is not simulated.</summary>
     public IReadOnlyList<string> OtherNodes { get; }
 
     /// <summary>Whether lost nodes are fenced before what ran there is started elsewhere (<c>fencing-enabled</c>).</summary>
@@ -79,23 +81,26 @@ public sealed class ResilienceCheck
     /// <summary>Services that do not run although nothing is lost: they are left out of the scenarios.</summary>
     public IReadOnlyList<string> StoppedBefore => _census.Stopped;
 
-    /// <summary>Nodes that carry too much although nothing is lost.</summary>
+    /// <summary>Nodes that exceed their capacity even before a loss.</summary>
     public IReadOnlyList<NodeOverflow> OverflowsBefore { get; }
 
     /// <summary>Fencing that would not work although nothing is lost.</summary>
     public IReadOnlyList<FencingGap> FencingGapsBefore { get; }
 
     /// <summary>
-    /// Fence devices that have no list of hosts and were not asked: they are taken to cover every node.
+    /// Fence devices that have no host list and were not queried. They are assumed to cover every node.
     /// </summary>
     public IReadOnlyList<string> AssumedDevices { get; }
 
     /// <summary>The work that it took to bring the cluster to rest, as <see cref="WorkCounter"/> counts it.</summary>
     internal long Steps => _before.Steps;
 
-    /// <summary>Plays one scenario through.</summary>
+    /// <summary>Simulates one scenario.</summary>
     /// <param name="lost">Names out of <see cref="Nodes"/>.</param>
-    /// <param name="knownDown">Those of them that need no fencing: they stop in order, or a person confirms it.</param>
+    /// <param name="knownDown">
+    /// The lost nodes that need no fencing, because they shut down cleanly or an administrator confirms that they are
+    /// down.
+    /// </param>
     /// <returns>What would become of the services.</returns>
     public ScenarioOutcome Evaluate(IReadOnlyList<string> lost, IReadOnlyList<string>? knownDown = null)
     {
@@ -135,7 +140,7 @@ public sealed class ResilienceCheck
         var carriers = nodes.Select(n => LostNodes.CarrierOf(state, n)?.Id).OfType<string>().ToList();
         foreach (var (id, had) in _census.Services)
         {
-            // That the connection is gone, or the machine a guest node runs in, is the loss itself.
+            // A lost node's connection or hosting resource is part of the loss, so it is not a lost service.
             if (carriers.Contains(id, StringComparer.Ordinal)) continue;
             var has = left.CountOf(id);
             if (Compare(after.State, id, had, has, nodes) is { } loss) services.Add(loss);
@@ -170,7 +175,8 @@ public sealed class ResilienceCheck
         return after;
     }
 
-    // A new plan may leave room for fewer instances than run now. Counted from that plan, their loss would go unseen.
+    // Returns the services that lose instances compared with the current state. A new plan may have room for fewer
+    // instances than run now, so a comparison with that plan would miss the loss.
     private IEnumerable<string> LosingInstances(
         ServiceCensus present, CibDocument start, List<ClusterNode> lost, ForecastOptions options)
     {
@@ -186,7 +192,8 @@ public sealed class ResilienceCheck
     private static Message FencedToo(ClusterNode node) =>
         Message.Of("loss-further-fencing", $"{node:node} would be fenced too during the recovery");
 
-    // With on-fail=block or ignore, the scheduler takes a resource for active where its start has failed.
+    // Whether a service has failed to start on a node. With on-fail=block or ignore, the scheduler still considers it
+    // active there.
     private bool HasFailedToStart(string service, ClusterNode node) =>
         _live.DefectOf(ResourceStatus.BaseId(service), node.Name) is not null
         && !_census.CountOf(service).Nodes.Exists(earlier => earlier.Name == node.Name);

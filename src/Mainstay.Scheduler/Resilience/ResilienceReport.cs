@@ -3,7 +3,7 @@ namespace Mainstay.Scheduler;
 /// <summary>What becomes of a service when nodes are lost.</summary>
 public enum ServiceLoss
 {
-    /// <summary>Nothing of it runs any more.</summary>
+    /// <summary>No instance of the service runs any more.</summary>
     Stopped,
 
     /// <summary>It runs, but no instance is promoted any more.</summary>
@@ -38,7 +38,7 @@ public enum LossCause
     NoNode,
 }
 
-/// <summary>A service that nodes' loss stops or weakens.</summary>
+/// <summary>A service that is stopped or degraded by the loss of nodes.</summary>
 /// <param name="Resource">Id; of the cloned resource for anonymous clones.</param>
 /// <param name="Loss">What becomes of it.</param>
 /// <param name="Before">Active instances before.</param>
@@ -56,7 +56,7 @@ public sealed record LostService(
 public sealed record NodeOverflow(string Node, string Attribute, int Capacity, int Used);
 
 /// <summary>A fence device that cannot be used after a loss, or a node left that nothing could fence.</summary>
-/// <param name="Device">The device, or null where a node is concerned.</param>
+/// <param name="Device">The device, or null if the gap concerns a node.</param>
 /// <param name="Node">The node that nothing could fence, or null.</param>
 /// <param name="Reason">Why.</param>
 public sealed record FencingGap(string? Device, string? Node, Message Reason);
@@ -70,13 +70,13 @@ public sealed record ScenarioOutcome
     /// <summary>Whether the rest has quorum.</summary>
     public required bool HasQuorum { get; init; }
 
-    /// <summary>Whether the rest needs quorum and has none, so that it recovers nothing any more.</summary>
+    /// <summary>Whether the remaining nodes need quorum and lack it, so that they recover no resources.</summary>
     public bool IsHalted { get; init; }
 
     /// <summary>Services that do not run any more, or less well, in the order of the configuration.</summary>
     public required IReadOnlyList<LostService> Services { get; init; }
 
-    /// <summary>Nodes that carry too much.</summary>
+    /// <summary>Nodes that exceed their capacity.</summary>
     public required IReadOnlyList<NodeOverflow> Overflows { get; init; }
 
     /// <summary>Fencing that would not work for the lost nodes or for a further failure.</summary>
@@ -86,11 +86,11 @@ public sealed record ScenarioOutcome
     public required int Recovered { get; init; }
 
     /// <summary>
-    /// Actions that are planned again and again after the loss, as <c>KEY on NODE</c>; nothing where the cluster comes to rest.
+    /// Actions that are planned repeatedly after the loss, as <c>KEY on NODE</c>. Empty if the cluster settles.
     /// </summary>
     public required IReadOnlyList<string> Unsettled { get; init; }
 
-    /// <summary>What the outcome rests on and could not be found out, each with the reason.</summary>
+    /// <summary>The assumptions behind the outcome that could not be verified, each with its reason.</summary>
     public IReadOnlyList<Message> Doubts { get; init; } = [];
 
     /// <summary>The work that the scenario took, as <see cref="WorkCounter"/> counts it.</summary>

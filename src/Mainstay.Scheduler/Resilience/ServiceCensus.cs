@@ -28,7 +28,7 @@ internal sealed class ServiceCensus
     public List<string> Stopped { get; } = [];
 
     /// <param name="state">The cluster.</param>
-    /// <param name="isDown">Whether a service does not run on a node, although the status says so.</param>
+    /// <param name="isDown">Whether a service is down on a node although the status shows it as active.</param>
     public static ServiceCensus Of(ClusterState state, Func<string, ClusterNode, bool>? isDown = null)
     {
         var census = new ServiceCensus();
@@ -50,7 +50,7 @@ internal sealed class ServiceCensus
 
     private void Add(ClusterResource primitive, Func<string, ClusterNode, bool>? isDown)
     {
-        // A fence device works without running; whether it can be used is a question of its own.
+        // A fence device works without being started, so its usability is checked separately.
         if (primitive.IsRemoved || primitive.IsImplicit || primitive.Settings.IsFenceDevice) return;
         string id = NameOf(primitive);
         if (!_services.TryGetValue(id, out var count))

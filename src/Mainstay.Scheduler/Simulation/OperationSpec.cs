@@ -12,7 +12,7 @@ public sealed record OperationSpec(string Resource, string Task, long IntervalMs
     /// <summary>The form that users write.</summary>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Resource}_{Task}_{IntervalMs}@{Node}={Result}");
 
-    /// <summary>Reads one.</summary>
+    /// <summary>Parses an operation and its result.</summary>
     /// <param name="text">The text.</param>
     /// <param name="problem">What is wrong with it.</param>
     /// <returns>The operation, or <see langword="null"/>.</returns>

@@ -4,8 +4,8 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// Carries a transition out on a CIB, which is changed: every action with the result it should have, or with the one the scenario wants
-/// (spec/scheduler-output.md section 7).
+/// Simulates a transition by modifying a CIB. Each action returns its expected result unless the scenario specifies
+/// another (spec/scheduler-output.md section 7).
 /// </summary>
 internal sealed class SimulatedExecution(CibDocument cib, ClusterState state, long now)
 {
@@ -120,7 +120,7 @@ internal sealed class SimulatedExecution(CibDocument cib, ClusterState state, lo
         };
     }
 
-    /// <summary>The entry of operations that do not go by the usual names.</summary>
+    /// <summary>Returns the history entry id of a notification or migration, or null for other operations.</summary>
     private static string? FixedEntry(GraphAction action, string task, string name)
     {
         if (task == "notify")

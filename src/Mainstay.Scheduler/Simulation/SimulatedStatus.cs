@@ -18,7 +18,9 @@ internal sealed record SimulatedResult
 
     public required int Target { get; init; }
 
-    /// <summary>The id of the entry of a notification or migration; absent: as the task and the result demand.</summary>
+    /// <summary>
+    /// The entry id of a notification or migration. If null, the id follows from the task and the result.
+    /// </summary>
     public string? EntryId { get; init; }
 
     /// <summary>Digest of the parameters, if they are known.</summary>
@@ -32,8 +34,9 @@ internal sealed record SimulatedResult
 }
 
 /// <summary>
-/// Edits the status section as the nodes of a cluster would: node states, operation histories, fail counts, tickets
-/// (spec/scheduler-output.md sections 7.2 and 8; the attributes and their order as observed of the reference's simulator).
+/// Edits node states, operation histories, fail counts and tickets in the status section, as the cluster would
+/// (spec/scheduler-output.md sections 7.2 and 8). The attributes and their order are those observed in Pacemaker's
+/// simulator.
 /// </summary>
 internal sealed class SimulatedStatus(CibDocument cib, long now, WorkCounter work)
 {
@@ -71,7 +74,7 @@ internal sealed class SimulatedStatus(CibDocument cib, long now, WorkCounter wor
         nodeState.SetAttributeValue("crm-debug-origin", Origin);
     }
 
-    /// <summary>Forgets what a node ran and its transient attributes.</summary>
+    /// <summary>Removes a node's resource history and transient attributes.</summary>
     public static void Forget(XElement nodeState)
     {
         nodeState.Elements("lrm").Remove();
@@ -96,7 +99,7 @@ internal sealed class SimulatedStatus(CibDocument cib, long now, WorkCounter wor
     /// <param name="resource">The resource.</param>
     /// <param name="task">The failed operation.</param>
     /// <param name="intervalMs">Its interval.</param>
-    /// <param name="isInfinite">The count becomes INFINITY, not one more.</param>
+    /// <param name="isInfinite">Whether the count is set to INFINITY instead of being incremented.</param>
     /// <returns>The attributes that were set.</returns>
     public IEnumerable<SimulationEvent> CountFailure(XElement nodeState, string resource, string task, long intervalMs, bool isInfinite)
     {
@@ -109,7 +112,9 @@ internal sealed class SimulatedStatus(CibDocument cib, long now, WorkCounter wor
         return [SetAttribute(nodeState, set, countName, newCount), SetAttribute(nodeState, set, "last-failure-" + suffix, time)];
     }
 
-    /// <summary>Records a result; earlier entries of the same id keep what a new result does not set.</summary>
+    /// <summary>
+    /// Records a result. An existing entry with the same id keeps the attributes that the result does not set.
+    /// </summary>
     public static void Record(XElement resourceHistory, SimulatedResult result, int callId, long now)
     {
         bool isFailure = result.Result != result.Target;
@@ -132,8 +137,8 @@ internal sealed class SimulatedStatus(CibDocument cib, long now, WorkCounter wor
     }
 
     /// <summary>
-    /// The history of a resource on a node. Several of one name are folded into the first, as an update of the node's state does; such a
-    /// name is not found by a search for one element, so the numbering of its calls begins again.
+    /// Finds or creates a resource's history on a node. Histories with the same name are merged into the first, as in a
+    /// node state update. Call ids then restart at 1, because a search for a single element fails for such a name.
     /// </summary>
     /// <param name="nodeState">The node.</param>
     /// <param name="name">The name in the history.</param>

@@ -19,7 +19,7 @@ public sealed record SimulationOptions
     public bool Execute { get; init; } = true;
 }
 
-/// <summary>What a simulation came to.</summary>
+/// <summary>The result of a simulation.</summary>
 public sealed class SimulationResult
 {
     private readonly CibDocument _given;
@@ -69,14 +69,14 @@ public sealed class SimulationResult
 /// </summary>
 public static class Simulation
 {
-    /// <summary>What is said on standard error about inputs that switch validation off.</summary>
+    /// <summary>The warning printed on standard error for an input that disables validation.</summary>
     public const string ValidationDisabled = "Schema validation of configuration is disabled "
         + "(support for validate-with set to \"none\" is deprecated and will be removed in a future release)";
 
     /// <summary>Runs a simulation.</summary>
     /// <param name="cib">The CIB in the form of the newest schema.</param>
     /// <param name="options">What to simulate.</param>
-    /// <returns>What came of it.</returns>
+    /// <returns>The result of the simulation.</returns>
     public static SimulationResult Run(CibDocument cib, SimulationOptions options)
     {
         var result = new SimulationResult(cib, options.Planning);

@@ -35,7 +35,7 @@ public abstract record SimulationEvent
     /// <param name="NodeId">The id of the node.</param>
     public sealed record AttributeInjected(string Name, string Value, string NodeId) : SimulationEvent;
 
-    /// <summary>An event was left out; why.</summary>
+    /// <summary>An event of the scenario was rejected.</summary>
     /// <param name="Message">What is wrong with it.</param>
     /// <param name="IsEnd">Whether the simulation ends there, because it would be about another situation than the one asked for.</param>
     public sealed record Refused(string Message, bool IsEnd = false) : SimulationEvent;
@@ -45,7 +45,7 @@ public abstract record SimulationEvent
     /// <param name="Node">Its node, if it has one.</param>
     public sealed record PseudoAction(string Task, string? Node) : SimulationEvent;
 
-    /// <summary>The cluster did something of its own on a node.</summary>
+    /// <summary>A cluster action, such as a shutdown, ran on a node.</summary>
     /// <param name="Task">What.</param>
     /// <param name="Resource">For which resource, if any.</param>
     /// <param name="Node">Where.</param>

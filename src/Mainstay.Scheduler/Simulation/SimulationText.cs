@@ -7,7 +7,7 @@ namespace Mainstay.Scheduler;
 /// <summary>What is shown of a simulation.</summary>
 public sealed record SimulationTextOptions
 {
-    /// <summary>The effective time as the user gave it, if he did.</summary>
+    /// <summary>The effective time as the user entered it, or null.</summary>
     public string? SetDate { get; init; }
 
     /// <summary>Effective time, seconds since 1970.</summary>
@@ -36,7 +36,7 @@ public sealed record SimulationTextOptions
 public static class SimulationText
 {
     /// <summary>The text: status, modifications, scores, changes, execution, status afterwards.</summary>
-    /// <param name="result">What the simulation came to.</param>
+    /// <param name="result">The result of the simulation.</param>
     /// <param name="options">What to show.</param>
     /// <returns>Lines, each ended by a newline.</returns>
     public static string Of(SimulationResult result, SimulationTextOptions options)

@@ -50,7 +50,7 @@ internal sealed class SynapseQueue
         {
             _work.Simulated++;
 
-            // Only completions see a failed action as done.
+            // Only synapses with INFINITY priority, such as completions, treat a failed action as done.
             if (!isSuccess && _synapses[index].Priority < Scores.Infinity) continue;
             _missingInputs[index]--;
             if (_missingInputs[index] > 0) continue;
