@@ -10,7 +10,9 @@ namespace Mainstay.Scheduler;
 /// <param name="Parameters">The element that was digested.</param>
 public sealed record ParameterDigest(string Kind, string Hash, XElement Parameters);
 
-/// <summary>What a resource's agent is given for an action on a node: parameters by their names, and <c>CRM_meta_...</c>.</summary>
+/// <summary>
+/// The parameters and <c>CRM_meta_...</c> values that a resource's agent receives for an action on a node.
+/// </summary>
 public sealed class ActionParameters
 {
     private const string Interval = "CRM_meta_interval";
@@ -35,10 +37,10 @@ public sealed class ActionParameters
     /// <summary>All parameters.</summary>
     public IReadOnlyDictionary<string, string> Values => _all.ToDictionary(p => p.Key, p => p.Value, StringComparer.Ordinal);
 
-    /// <summary>Those of an action by hand.</summary>
+    /// <summary>Returns the parameters for a manually run action.</summary>
     /// <param name="cib">The CIB in the form of the newest schema.</param>
     /// <param name="options">Time and other circumstances.</param>
-    /// <param name="resource">Id of a primitive, or of what is cloned.</param>
+    /// <param name="resource">The id of a primitive or of a cloned resource.</param>
     /// <param name="node">Name of a node; rules may make its parameters differ.</param>
     /// <param name="task">The action.</param>
     /// <param name="overrides">Values instead of the configured ones.</param>
@@ -52,7 +54,9 @@ public sealed class ActionParameters
         IReadOnlyDictionary<string, string> overrides) =>
         Read(cib, options, resource, node, task, overrides);
 
-    /// <summary>Those of the operation that the node's history begins with; of a start where it has none.</summary>
+    /// <summary>
+    /// Returns the parameters for the first operation in the node's history, or for a start if there is no history.
+    /// </summary>
     /// <inheritdoc cref="Of"/>
     public static ActionParameters? OfRecorded(
         CibDocument cib, PlannerOptions options, string resource, string node, IReadOnlyDictionary<string, string> overrides) =>
@@ -98,7 +102,7 @@ public sealed class ActionParameters
 
     private bool NeedsRestart(string name) => _recorded?.ForceRestart is not { } names || OperationDigest.ListContains(names, name);
 
-    // A history without names has none that are private.
+    // Whether the secure digest omits a parameter. The default private names apply only if there is no history entry.
     private bool IsPrivate(string name) => Scheduler.Digests.IsOfCluster(_resource, name)
         || OperationDigest.ListContains(_recorded is null ? Scheduler.Digests.DefaultPrivateNames : _recorded.SecureParameters, name);
 }

@@ -1,6 +1,6 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>Bundles in the words of every status and simulation.</summary>
+/// <summary>Formats bundles for status and simulation output.</summary>
 public static class BundleText
 {
     /// <summary>The resources of a replica, in the order shown.</summary>

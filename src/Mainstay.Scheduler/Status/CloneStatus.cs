@@ -1,8 +1,8 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// How the instances of a clone are shown: those with something to tell one by one, the others as lists of nodes
-/// (spec/scheduler-output.md section 5.2).
+/// Groups the instances of a clone for display. Unique instances and those in an unusual state get their own line, and
+/// the others appear in lists of nodes (spec/scheduler-output.md section 5.2).
 /// </summary>
 public sealed class CloneStatus
 {
@@ -19,7 +19,7 @@ public sealed class CloneStatus
     /// <summary>The clone.</summary>
     public ClusterResource Clone { get; }
 
-    /// <summary>Instances with something to tell, in their order.</summary>
+    /// <summary>The instances that get their own line, in order.</summary>
     public IReadOnlyList<ClusterResource> Single { get; private set; } = [];
 
     /// <summary>Titles with the nodes below them, in the order in which they are shown.</summary>
@@ -79,7 +79,9 @@ public sealed class CloneStatus
             .All(p => p.IsActiveAnywhere);
     }
 
-    /// <summary>The one node everything active below is on, or null.</summary>
+    /// <summary>
+    /// The node on which all active primitives of the instance run, or null if there is no single node.
+    /// </summary>
     private static ClusterNode? CommonNode(ClusterResource instance)
     {
         ClusterNode? common = null;
@@ -126,7 +128,7 @@ public sealed class CloneStatus
 /// <summary>Which instances of a clone are shown, and how.</summary>
 public sealed record CloneStatusOptions
 {
-    /// <summary>Whether actions in flight are told.</summary>
+    /// <summary>Whether pending actions are shown.</summary>
     public bool WithPending { get; init; }
 
     /// <summary>Whether the nodes without an instance are listed.</summary>

@@ -1,12 +1,12 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>What is said of a node in the status (spec/scheduler-output.md section 5.1).</summary>
+/// <summary>Formats nodes for the status output (spec/scheduler-output.md section 5.1).</summary>
 public static class NodeWords
 {
     private static readonly string[] s_hiddenAttributes = ["fail-count", "last-failure", "shutdown", "terminate", "standby", "#"];
     private static readonly string[] s_titles = ["Online", "OFFLINE", "RemoteOnline", "RemoteOFFLINE", "GuestOnline"];
 
-    /// <summary>Whether there is more to tell of a node than whether it is online.</summary>
+    /// <summary>Whether a node has a state to show other than online or offline.</summary>
     /// <param name="node">The node.</param>
     public static bool IsUnusual(ClusterNode node) =>
         node.Unclean || node.Pending || (node.FailStandby && node.Online) || node.Standby || node.Maintenance
@@ -31,8 +31,8 @@ public static class NodeWords
     };
 
     /// <summary>
-    /// The lists of usual nodes: title and names, without empty ones. Guest nodes that are offline are in none: their containers do not
-    /// run.
+    /// Groups nodes in a normal state into titled lists and omits empty lists. Offline guest nodes are not listed,
+    /// because their containers are not running.
     /// </summary>
     /// <param name="nodes">The nodes, in order.</param>
     public static IEnumerable<KeyValuePair<string, IReadOnlyList<string>>> Lists(IEnumerable<ClusterNode> nodes)
@@ -55,7 +55,7 @@ public static class NodeWords
         }
     }
 
-    /// <summary>The attributes of a node that are shown, by name: those of the cluster itself are not.</summary>
+    /// <summary>A node's attributes sorted by name, without the cluster's internal attributes.</summary>
     /// <param name="node">The node.</param>
     public static IEnumerable<KeyValuePair<string, string>> Attributes(ClusterNode node) => node.Attributes
         .Where(a => !Array.Exists(s_hiddenAttributes, prefix => a.Key.StartsWith(prefix, StringComparison.Ordinal)))

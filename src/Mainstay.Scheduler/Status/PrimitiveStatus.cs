@@ -2,16 +2,16 @@ using System.Text;
 
 namespace Mainstay.Scheduler;
 
-/// <summary>What the line of a primitive tells.</summary>
+/// <summary>Options for the status line of a primitive.</summary>
 public sealed record PrimitiveStatusOptions
 {
-    /// <summary>Whether actions in flight are told.</summary>
+    /// <summary>Whether pending actions are shown.</summary>
     public bool WithPending { get; init; }
 
     /// <summary>Whether nodes are named.</summary>
     public bool WithNode { get; init; } = true;
 
-    /// <summary>Whether the description is told.</summary>
+    /// <summary>Whether the description is shown.</summary>
     public bool WithDescription { get; init; }
 }
 
@@ -23,7 +23,7 @@ public static class PrimitiveStatus
     /// <param name="primitive">The primitive.</param>
     /// <param name="name">The name to show.</param>
     /// <param name="location">The node it counts as being on.</param>
-    /// <param name="options">What to tell.</param>
+    /// <param name="options">The details to show.</param>
     public static string Line(
         ClusterState state, ClusterResource primitive, string name, ClusterNode? location, PrimitiveStatusOptions options)
     {

@@ -2,9 +2,7 @@ using Mainstay.Cib;
 
 namespace Mainstay.Scheduler;
 
-/// <summary>
-/// What is said of a resource in the status: one vocabulary for every display (spec/scheduler-output.md section 5).
-/// </summary>
+/// <summary>The status wording for resources that all displays share (spec/scheduler-output.md section 5).</summary>
 public static class ResourceStatus
 {
     /// <summary>The id as shown: anonymous instances without their number.</summary>
@@ -19,13 +17,15 @@ public static class ResourceStatus
     /// <param name="id">Any resource's id.</param>
     public static string BaseId(string id) => ClusterResource.WithoutInstanceNumber(id);
 
-    /// <summary>What an id means: the resource itself, or all instances of what is cloned.</summary>
+    /// <summary>Returns the resource with an id, or all instances if the id names a cloned resource.</summary>
     /// <param name="state">The cluster.</param>
     /// <param name="id">The id.</param>
     public static IReadOnlyList<ClusterResource> Find(ClusterState state, string id) => state.FindResource(id) is { } exact
         ? [exact] : [.. state.ResourceList.SelectMany(r => r.SelfAndDescendants()).Where(r => r.BaseName == id)];
 
-    /// <summary>Where anything in resources is active: the nodes by name, and whether it is promoted there.</summary>
+    /// <summary>
+    /// The nodes on which the resources are active, sorted by name, and whether an instance is promoted on each.
+    /// </summary>
     /// <param name="resources">The resources.</param>
     public static IReadOnlyList<(string Node, bool IsPromoted)> Locations(IEnumerable<ClusterResource> resources) =>
     [
@@ -49,15 +49,18 @@ public static class ResourceStatus
     /// <param name="resource">Any resource.</param>
     public static ClusterNode? Location(ClusterResource resource) => resource.CurrentNode();
 
-    /// <summary>The node to name with a primitive: where it is, where something is being done with it, or where it is locked to.</summary>
+    /// <summary>
+    /// The node shown with a primitive. It is the given location, or else the node of a pending action, or else the
+    /// node of a shutdown lock.
+    /// </summary>
     /// <param name="primitive">The primitive.</param>
-    /// <param name="location">Where it is, or stands for something that is.</param>
+    /// <param name="location">The current node of the primitive, or of the resource that it represents.</param>
     public static ClusterNode? ShownNode(ClusterResource primitive, ClusterNode? location) =>
         location ?? primitive.PendingNode ?? primitive.LockNode;
 
     /// <summary>Role or failure of a primitive, or what is being done with it.</summary>
     /// <param name="primitive">The primitive.</param>
-    /// <param name="withPending">Whether actions in flight are told.</param>
+    /// <param name="withPending">Whether pending actions are shown.</param>
     public static string State(ClusterResource primitive, bool withPending)
     {
         if (primitive.IsFailed) return primitive.CurrentRole > Role.Unpromoted ? "FAILED Promoted" : "FAILED";
@@ -76,7 +79,7 @@ public static class ResourceStatus
         _ => null,
     };
 
-    /// <summary>The role as shown: what is started in a promotable clone is unpromoted.</summary>
+    /// <summary>The displayed role. A started instance of a promotable clone is shown as unpromoted.</summary>
     /// <param name="primitive">The primitive.</param>
     public static string RoleName(ClusterResource primitive) => primitive.CurrentRole switch
     {
@@ -89,7 +92,9 @@ public static class ResourceStatus
     /// <param name="resource">Any resource.</param>
     public static bool IsDisabled(ClusterResource resource) => ConfigReader.ParseRole(resource.Meta["target-role"]) == Role.Stopped;
 
-    /// <summary>Whether a collective is shown as disabled: also one that could be promoted and may not be.</summary>
+    /// <summary>
+    /// Whether a collective is shown as disabled. This includes a promotable clone whose target role is Unpromoted.
+    /// </summary>
     /// <param name="resource">A group or clone.</param>
     public static bool IsHeldBack(ClusterResource resource) =>
         IsDisabled(resource) || (resource.Top.IsPromotable && ConfigReader.ParseRole(resource.Meta["target-role"]) == Role.Unpromoted);
@@ -97,7 +102,7 @@ public static class ResourceStatus
     /// <summary>What is unusual about a primitive, in words.</summary>
     /// <param name="primitive">The primitive.</param>
     /// <param name="node">The node it is shown with, if there is just one.</param>
-    /// <param name="withPending">Whether actions in flight are told.</param>
+    /// <param name="withPending">Whether pending actions are shown.</param>
     public static IReadOnlyList<string> Flags(ClusterResource primitive, ClusterNode? node, bool withPending)
     {
         var flags = new List<string>();
@@ -131,7 +136,7 @@ public static class ResourceStatus
         return flags;
     }
 
-    /// <summary>Words in brackets with a blank before them; nothing for none.</summary>
+    /// <summary>Formats words in parentheses after a space. Returns an empty string if there are no words.</summary>
     /// <param name="words">The words.</param>
     public static string Brackets(IReadOnlyCollection<string> words) => words.Count == 0 ? "" : $" ({string.Join(", ", words)})";
 
@@ -145,7 +150,7 @@ public static class ResourceStatus
         {
             if (!failure.IsMaskableProbe || (node is not null && failure.Node != node)) continue;
 
-            // Anonymous instances are all alike: what the probe of one found stands for those that are nowhere.
+            // Anonymous instances are interchangeable, so one probe result applies to all inactive instances.
             bool isSame = primitive.IsUnique
                 ? failure.ResourceId == primitive.Id : ClusterResource.WithoutInstanceNumber(failure.ResourceId) == primitive.BaseName;
             if (isSame) return ResultText.ExitStatus(failure.ExitStatus);
@@ -155,13 +160,14 @@ public static class ResourceStatus
     }
 
     /// <summary>
-    /// Whether a resource, or anything in it, is active in the eyes of the reader: not on a node that is known to be down.
+    /// Whether a resource or any descendant is shown as active. A managed resource on a node that is known to be down
+    /// does not count.
     /// </summary>
     /// <param name="resource">Any resource.</param>
     public static bool IsActive(ClusterResource resource) =>
         resource.IsPrimitive ? resource.IsFullyActive() : resource.ChildList.Exists(IsActive);
 
-    /// <summary>The same of everything in it.</summary>
+    /// <summary>Whether all primitives of a resource are shown as active.</summary>
     /// <param name="resource">Any resource.</param>
     public static bool IsFullyActive(ClusterResource resource) => resource.IsFullyActive();
 }

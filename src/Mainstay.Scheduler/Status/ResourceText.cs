@@ -1,6 +1,6 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>Resources in the words of every status and simulation (spec/cli-crm.md section 4.1).</summary>
+/// <summary>Formats resources for status and simulation output (spec/cli-crm.md section 4.1).</summary>
 public sealed class ResourceText
 {
     private readonly ClusterState _state;
@@ -16,7 +16,7 @@ public sealed class ResourceText
     }
 
     /// <summary>The lines of top-level resources; inner ones are indented.</summary>
-    /// <param name="belongs">Which of them; <see langword="null"/>: all.</param>
+    /// <param name="belongs">Selects the resources, or <see langword="null"/> for all.</param>
     public IEnumerable<string> Lines(Func<ClusterResource, bool>? belongs = null)
     {
         var all = Listed().Where(r => belongs?.Invoke(r) != false).ToList();
@@ -42,16 +42,18 @@ public sealed class ResourceText
     public IEnumerable<ClusterResource> ActiveOn(ClusterNode node) =>
         node.ActiveResources.Where(r => r.Variant == ResourceVariant.Primitive && _filter.ShowsOnNode(r));
 
-    /// <summary>What stands behind the name of a group, clone or bundle.</summary>
+    /// <summary>The flags and description that follow the name of a group, clone or bundle.</summary>
     public string Remarks(ClusterResource resource, params IEnumerable<string> first) =>
         ResourceStatus.Brackets([.. first, .. ResourceStatus.CollectiveFlags(resource)])
         + (_options.ShowDescription && resource.Description is { } description ? $" ({description})" : "");
 
-    /// <summary>The connections to guests and replicas, which nobody has configured, are details.</summary>
+    /// <summary>
+    /// Whether a resource is listed. Implicit connections to guests and replicas appear only in detailed output.
+    /// </summary>
     private bool HasLine(ClusterResource resource) => _options.ShowDetail
         || resource.AgentType != "remote" || !(resource.IsImplicit || resource.Parent?.Variant == ResourceVariant.Bundle);
 
-    /// <summary>Primitives by agent and node in numbers.</summary>
+    /// <summary>Lines that count primitives by agent and node.</summary>
     private static IEnumerable<string> BriefLines(IEnumerable<ClusterResource> primitives, bool withTotal)
     {
         foreach (var agent in primitives.GroupBy(ResourceStatus.Agent, StringComparer.Ordinal).OrderBy(g => g.Key, StringComparer.Ordinal))
@@ -71,7 +73,7 @@ public sealed class ResourceText
         }
     }
 
-    /// <summary>A node's active primitives by agent in numbers.</summary>
+    /// <summary>Lines that count a node's active primitives by agent.</summary>
     public IEnumerable<string> BriefLinesOn(ClusterNode node) => ActiveOn(node)
         .GroupBy(ResourceStatus.Agent, StringComparer.Ordinal)
         .OrderBy(g => g.Key, StringComparer.Ordinal)
@@ -145,7 +147,7 @@ public sealed class ResourceText
             Shows = instance => _filter.ShowsInstance(clone, instance),
         });
 
-        // A stopped primitive has a line beside the other instances of a clone, a stopped group only if all is asked for.
+        // A stopped primitive instance gets a line. A stopped group gets one only if inactive resources are shown.
         foreach (var line in status.Single.Where(i => i.Variant == ResourceVariant.Primitive || IsShown(i)).SelectMany(LinesOf))
         {
             yield return "  " + line;

@@ -1,6 +1,6 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>How resources are worded; the letters are those of crm_mon.</summary>
+/// <summary>Options for formatting resources. The option letters are those of crm_mon.</summary>
 public record ResourceTextOptions
 {
     /// <summary>Inactive resources too (<c>-r</c>).</summary>

@@ -18,13 +18,13 @@ public sealed record Restraints
     /// <summary>The cluster leaves it alone.</summary>
     public bool IsUnmanaged { get; private init; }
 
-    /// <summary>The node it waits for, which was shut down with it.</summary>
+    /// <summary>The node to which a shutdown lock ties the resource, or null.</summary>
     public ClusterNode? LockedTo { get; private init; }
 
-    /// <summary>The health of the node asked for forbids it.</summary>
+    /// <summary>Whether the health of the given node bans the resource.</summary>
     public bool IsUnhealthy { get; private init; }
 
-    /// <summary>Reads them.</summary>
+    /// <summary>Determines the restraints of a resource.</summary>
     /// <param name="state">The cluster.</param>
     /// <param name="resource">Any resource.</param>
     /// <param name="node">The node whose health counts too, if any.</param>

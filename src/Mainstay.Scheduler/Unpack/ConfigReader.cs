@@ -4,7 +4,7 @@ using Mainstay.Cib;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// What the passes ask of the configuration: name/value blocks with their rules, in the right context (spec/cib-model.md sections 4 and
+/// Evaluates name/value blocks and their rules for the passes, each in its context (spec/cib-model.md sections 4 and
 /// 5).
 /// </summary>
 internal sealed class ConfigReader
@@ -38,7 +38,7 @@ internal sealed class ConfigReader
 
     public RuleEvaluator Rules { get; }
 
-    /// <summary>When a rule may give another result, if by time alone.</summary>
+    /// <summary>The next time at which a time-based rule may change its result, or null.</summary>
     public long? RecheckBy => _recheck.EpochSeconds;
 
     public RuleInput PlainInput { get; }

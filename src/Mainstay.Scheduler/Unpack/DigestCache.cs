@@ -1,8 +1,8 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// The digests calculated for one node, by resource and operation. The few of one resource are a chain: a dictionary of pairs would have
-/// its comparer compiled at every start.
+/// The digests calculated for one node, by resource and operation. Each resource's few digests form a linked list,
+/// because a dictionary keyed by pairs would need its comparer compiled at every start.
 /// </summary>
 internal sealed class DigestCache
 {

@@ -17,7 +17,7 @@ internal sealed class OperationDigests
     /// <summary>The operation.</summary>
     public required ActionKey Key { get; init; }
 
-    /// <summary>Those of another operation of the same resource on the same node, or null.</summary>
+    /// <summary>The digests of another operation of the same resource on the same node, or null.</summary>
     public OperationDigests? Next { get; set; }
 
     /// <summary>The entry whose lists of private and restart parameters were used.</summary>
@@ -27,7 +27,9 @@ internal sealed class OperationDigests
 
     public string? Restart { get; init; }
 
-    /// <summary>Of what is not private; null until somebody asks, as it is only used for sanitized inputs.</summary>
+    /// <summary>
+    /// The digest of the non-private parameters. It is null until first needed, because only sanitized inputs use it.
+    /// </summary>
     public string? Secure { get; set; }
 
     public bool HasExtraParameters { get; set; }
@@ -77,7 +79,8 @@ internal static class Digests
     }
 
     /// <summary>
-    /// Digests of a fence device's parameters as they count for unfencing a node: of all, and of those that are not private.
+    /// Returns a fence device's digests for unfencing a node. One covers all parameters, and one the non-private
+    /// parameters.
     /// </summary>
     public static (string All, string Secure) ForUnfencing(ConfigReader config, ActionStore actions, ClusterResource device,
         ClusterNode node)

@@ -6,8 +6,9 @@ namespace Mainstay.Scheduler;
 internal static class FailCounts
 {
     /// <summary>
-    /// Sum of the recorded failures and the time of the last one (0 if none is recorded). A failure that blocks the resource switches its
-    /// failure timeout off; if <paramref name="only"/> is given, no other entry is asked for that.
+    /// Returns the sum of the recorded failures and the time of the last one (0 if none is recorded). A blocking
+    /// failure disables the resource's failure timeout. If <paramref name="only"/> is given, only that entry is checked
+    /// for a blocking failure.
     /// </summary>
     public static (int Count, long Last) Read(
         ClusterState state, ClusterResource resource, ClusterNode node, HistoryEntry? only = null)
@@ -55,8 +56,8 @@ internal static class FailCounts
     }
 
     /// <summary>
-    /// Whether an attribute is <c>PREFIX NAME[:N]#TASK_INTERVAL</c>. The name counts as a pattern, as in the reference; of what an id may
-    /// hold only the dot means something there: any character.
+    /// Whether an attribute is <c>PREFIX NAME[:N]#TASK_INTERVAL</c>. As in Pacemaker, the name is treated as a pattern.
+    /// The only special character that an id can contain is the dot, which matches any character.
     /// </summary>
     private static bool Matches(string attribute, string prefix, string name, bool isUnique)
     {

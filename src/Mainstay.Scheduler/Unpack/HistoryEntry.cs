@@ -67,12 +67,12 @@ internal sealed class HistoryEntry(RecordedOperation record, TaskKind task, stri
 
     public string? MigrateTarget => record.Text("migrate_target");
 
-    /// <summary>The node that carried the operation out, if the entry says so.</summary>
+    /// <summary>The node that executed the operation, or null if it is not recorded.</summary>
     public string? OnNode => record.Text("on_node");
 
     /// <summary>
-    /// The node in whose history the entry is. Where one of two entries does not say who carried it out, being in the same history
-    /// counts, as observed of the reference.
+    /// The node whose history contains the entry. If either of two entries lacks on_node, they count as being from the
+    /// same node if they are in the same history, as observed in Pacemaker.
     /// </summary>
     public string? RecordedOn { get; } = recordedOn;
 
@@ -90,7 +90,9 @@ internal sealed class HistoryEntry(RecordedOperation record, TaskKind task, stri
 
     private const string StaleDigest = "calculated-failure-timeout";
 
-    /// <summary>Which entry is older: negative if <paramref name="a"/> is (spec/scheduler-history.md section 7).</summary>
+    /// <summary>
+    /// Compares entries by age. Negative if <paramref name="a"/> is older (spec/scheduler-history.md section 7).
+    /// </summary>
     public static int Compare(HistoryEntry a, HistoryEntry b)
     {
         bool sameNode = IsSameNode(a, b);
@@ -109,7 +111,7 @@ internal sealed class HistoryEntry(RecordedOperation record, TaskKind task, stri
         return CompareByTransition(a, b);
     }
 
-    // Without making strings of the text: there are as many comparisons as operations on record.
+    // Compares an attribute without allocating strings, because there is a comparison for every recorded operation.
     private bool HasSame(string attribute, HistoryEntry other) => record.HasSame(attribute, other.Record);
 
     private static bool IsSameNode(HistoryEntry a, HistoryEntry b)

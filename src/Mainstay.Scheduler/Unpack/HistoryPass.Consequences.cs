@@ -1,6 +1,8 @@
 namespace Mainstay.Scheduler;
 
-/// <content>After all entries of a resource on a node: fencing, stops, active nodes (sections 13 and 18).</content>
+/// <content>
+/// Derives fencing, stops and active nodes once a resource's entries on a node are read (sections 13 and 18).
+/// </content>
 internal sealed partial class HistoryPass
 {
     private void ApplyConsequences(ResourceRun run)

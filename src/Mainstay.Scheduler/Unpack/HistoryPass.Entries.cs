@@ -1,6 +1,8 @@
 namespace Mainstay.Scheduler;
 
-/// <content>One entry: remapping, success, pending, failure (sections 9 to 12 and 16).</content>
+/// <content>
+/// Remaps one history entry and handles it as successful, pending or failed (sections 9 to 12 and 16).
+/// </content>
 internal sealed partial class HistoryPass
 {
     private struct Result
@@ -61,7 +63,7 @@ internal sealed partial class HistoryPass
         HandleFailure(run, entry, result);
     }
 
-    /// <summary>Section 10.</summary>
+    /// <summary>Remaps the exit status and execution status of an entry (section 10).</summary>
     private void Remap(ResourceRun run, HistoryEntry entry, ref Result result)
     {
         int original = result.ExitStatus;
@@ -133,7 +135,9 @@ internal sealed partial class HistoryPass
         run.Resource.IsBlocked = true;
     }
 
-    /// <summary>Section 11; <paramref name="recorded"/> is the exit status before remapping.</summary>
+    /// <summary>
+    /// Applies a successful result (section 11). <paramref name="recorded"/> is the exit status before remapping.
+    /// </summary>
     private void ApplySuccess(ResourceRun run, HistoryEntry entry, int exitStatus, int recorded)
     {
         _ = recorded;
@@ -198,7 +202,7 @@ internal sealed partial class HistoryPass
         run.Resource.NextRole = Role.Unknown;
     }
 
-    /// <summary>Section 16.</summary>
+    /// <summary>Applies a pending operation (section 16).</summary>
     private void HandlePending(ResourceRun run, HistoryEntry entry)
     {
         var resource = run.Resource;
@@ -267,7 +271,7 @@ internal sealed partial class HistoryPass
         return (strategy, OperationMeta.FailureRole(run.Resource, entry.Task, strategy));
     }
 
-    /// <summary>Section 12.3.</summary>
+    /// <summary>Applies a failure to the resource's roles, scores and on-fail policy (section 12.3).</summary>
     private void ProcessFailure(ResourceRun run, HistoryEntry entry, Result result, OnFail strategy, Role failRole)
     {
         var resource = run.Resource;

@@ -55,7 +55,10 @@ internal sealed partial class HistoryPass
         return isExpired;
     }
 
-    /// <summary>A probe that has found another state than expected is recorded as a failure, but is none.</summary>
+    /// <summary>
+    /// Whether a probe determined the resource's state. An unexpected state is recorded as a failure, although the
+    /// probe did not fail.
+    /// </summary>
     private static bool IsAnsweredProbe(HistoryEntry entry) => entry.IsProbe && entry.ExitStatus is 0 or 7 or 8 or 190 or 191;
 
     private bool ParametersChanged(ResourceRun run, HistoryEntry entry)
@@ -81,7 +84,9 @@ internal sealed partial class HistoryPass
         state.Orderings.Add(new Ordering { FirstAction = fence, ThenAction = clear, Flags = OrderFlags.Ordered });
     }
 
-    /// <summary>Section 17.4; true if the entry is dealt with.</summary>
+    /// <summary>
+    /// Handles an expired entry (section 17.4). Returns true if the entry needs no further processing.
+    /// </summary>
     private static bool ProcessExpired(ResourceRun run, HistoryEntry entry, Result result)
     {
         if (!run.IsBundled && IsMaskable(entry, entry.Status!.Value, entry.ExitStatus) && entry.ExitStatus != entry.TargetResult)

@@ -7,7 +7,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
 {
     private readonly List<ClusterResource> _containersToStop = [];
 
-    // One for all, because there is one for each resource on each node.
+    // This object is reused, to avoid an allocation for each resource on each node.
     private readonly ResourceRun _run = new();
 
     public void Run(ClusterNode node)
@@ -167,7 +167,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         return instance.Primitives().FirstOrDefault(r => r.BaseName == baseName);
     }
 
-    /// <summary>A resource that only history knows (section 8.2).</summary>
+    /// <summary>Adds a resource that has a history but is no longer configured (section 8.2).</summary>
     private ClusterResource AddRemoved(SortedHistory history)
     {
         var resource = resources.Unpack(history.Record.ToElement("primitive"), null, null)!;

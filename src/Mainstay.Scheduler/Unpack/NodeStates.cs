@@ -109,7 +109,7 @@ internal static class NodeStates
     {
         string? memberText = element.Value("in_ccm");
 
-        // Beside the word, Mainstay's manager keeps the time that node-pending-timeout counts from.
+        // With in_ccm="true", Mainstay's manager stores the start time for node-pending-timeout in member-since.
         if (memberText == "true") memberText = element.Value("member-since") ?? memberText;
         long member = CibBoolean.Parse(memberText) switch
         {

@@ -85,7 +85,7 @@ internal static class OptionsPass
             case "demote":
                 return QuorumPolicy.Demote;
             case "fence" or "suicide":
-                // Only a partition that was quorate before may shoot itself (spec/scheduler-history.md section 3.5).
+                // Only a partition that had quorum before may fence itself (spec/scheduler-history.md section 3.5).
                 bool mayPanic = ConfigReader.Integer(root.Value("no-quorum-panic")) != 0 || state.HasQuorum;
                 return options.FencingEnabled && mayPanic ? QuorumPolicy.Fence : QuorumPolicy.Stop;
             default:

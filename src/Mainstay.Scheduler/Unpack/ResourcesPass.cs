@@ -7,10 +7,16 @@ namespace Mainstay.Scheduler;
 /// <summary>Pass 4: resources with their meta-attributes, flags and first node tables (spec/cib-model.md section 7).</summary>
 internal sealed partial class ResourcesPass(ClusterState state, ConfigReader config)
 {
-    /// <summary>The most instances of a clone, or one per node: more are a mistake, and each costs memory and time.</summary>
+    /// <summary>
+    /// The maximum number of instances of a clone, unless the cluster has more nodes. A higher number is a mistake, and
+    /// each instance costs memory and time.
+    /// </summary>
     private const int InstancesMax = 2_000;
 
-    /// <summary>The most replicas of a bundle, or one per node: each is a container, an address, a connection and a node.</summary>
+    /// <summary>
+    /// The maximum number of replicas of a bundle, unless the cluster has more nodes. Each replica adds a container, an
+    /// address, a connection and a node.
+    /// </summary>
     private const int ReplicasMax = 100;
 
     public void Run()
@@ -63,7 +69,9 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         return resource;
     }
 
-    /// <summary>What was made of a resource that turns out to be unusable must not be found by constraints.</summary>
+    /// <summary>
+    /// Removes the partly unpacked parts of an unusable resource, so that constraints cannot find them.
+    /// </summary>
     private void Forget(int known)
     {
         foreach (var resource in state.AllResources.Skip(known))
@@ -126,7 +134,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
             if (Unpack(element, group, instance) is { } member) group.ChildList.Add(member);
         }
 
-        // Without members (the schema forbids it) there is nothing to be together with.
+        // An empty group, which the schema forbids, has no members to colocate.
         group.Settings.IsColocatedGroup &= group.ChildList.Count > 0;
     }
 
@@ -147,7 +155,10 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
     private static IEnumerable<XElement> AllPrimitives(XElement element) =>
         element.Name.LocalName == "primitive" ? [element] : element.Elements("primitive");
 
-    /// <summary>A primitive that is not unique by its own word, or its group's, forces nothing on its clone.</summary>
+    /// <summary>
+    /// Whether a primitive or its group sets globally-unique=false. Such a primitive does not force its clone to be
+    /// anonymous.
+    /// </summary>
     private bool IsSaidToBeAnonymous(XElement primitive, XElement cloned)
     {
         var meta = new NvTable();
@@ -226,8 +237,9 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
     }
 
     /// <summary>
-    /// In a clone that had to be made anonymous, the reference leaves their numbers to those members of the last instance that could be
-    /// unique. Agents know them by these names, so a cluster that is taken over depends on it.
+    /// If a clone is forced to be anonymous, Pacemaker keeps the instance numbers on those members of the last instance
+    /// that could be unique. Agents know the members by these names, so a cluster migrated from Pacemaker depends on
+    /// this.
     /// </summary>
     private static void KeepNumbersOfLast(ClusterResource clone, ClusterResource last)
     {
