@@ -20,12 +20,14 @@ public sealed record PlannerOptions
     /// <summary>Whether the capacities of nodes and what resources take of them are recorded for display.</summary>
     public bool RecordUtilization { get; init; }
 
-    /// <summary>Whether every colocation is followed for every primary, though sums would do: for tests, which compare the two.</summary>
+    /// <summary>
+    /// Whether every colocation is traversed for every primary instead of using cached sums. Tests compare both modes.
+    /// </summary>
     internal bool FollowsAllColocations { get; init; }
 
     /// <summary>
-    /// Whether <see cref="Planner.ReadState"/> reads the constraints too: what tickets forbid then shows in the resources, and
-    /// <see cref="ClusterState.LocationScores"/> is filled.
+    /// Whether <see cref="Planner.ReadState"/> also reads the constraints. The resources then reflect ticket
+    /// constraints, and <see cref="ClusterState.LocationScores"/> is filled.
     /// </summary>
     public bool ReadsConstraints { get; init; }
 
@@ -71,7 +73,9 @@ public sealed class Plan
 
     /// <summary>Where a primitive will run once the graph is carried out.</summary>
     /// <param name="primitive">A primitive of this plan.</param>
-    /// <returns>The node; null if it will not run. What is not managed stays where it is.</returns>
+    /// <returns>
+    /// The node, or null if the primitive will not run. An unmanaged primitive stays on its current node.
+    /// </returns>
     public static ClusterNode? WillRunOn(ClusterResource primitive)
     {
         if (!primitive.IsManaged) return primitive.CurrentNode();
@@ -164,7 +168,7 @@ public static class Planner
         return (state, config, actions);
     }
 
-    /// <summary>Fail counts of resources that are gone are of no use (spec/scheduler-actions.md section 11).</summary>
+    /// <summary>Clears the fail counts of removed resources (spec/scheduler-actions.md section 11).</summary>
     private static void ClearRemovedFailCounts(ClusterState state, ActionStore actions, OrderStore orders)
     {
         if (!state.Options.StopRemovedResources) return;

@@ -3,12 +3,12 @@ using System.Collections;
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// The actions of one resource, oldest first, and by key: a resource may have one probe per node and a handful of other actions, and
-/// nearly all questions are about one key.
+/// The actions of one resource, oldest first and indexed by key. A resource can have one probe per node and a few other
+/// actions, and nearly all lookups are by key.
 /// </summary>
 internal sealed class ActionList : IReadOnlyList<PlanAction>
 {
-    /// <summary>A start, a stop and monitors, as most resources have them.</summary>
+    /// <summary>Extra capacity for the start, stop and monitors that most resources have.</summary>
     private const int OthersExpected = 4;
 
     private readonly List<PlanAction> _actions = [];
@@ -37,7 +37,10 @@ internal sealed class ActionList : IReadOnlyList<PlanAction>
     /// <summary>The actions with a key, oldest first; null if there are none.</summary>
     public List<PlanAction>? WithKey(ActionKey key) => Find(key)?.Actions;
 
-    /// <summary>Finds the oldest action with a key on a node, if there is one; false if actions without node are to be looked at.</summary>
+    /// <summary>
+    /// Looks up the oldest action with a key on a node. Returns false if some action with that key may lack a node, in
+    /// which case the caller must search the list.
+    /// </summary>
     public bool TryOldest(ActionKey key, ClusterNode node, out PlanAction? oldest)
     {
         var bucket = Find(key);
@@ -112,7 +115,10 @@ internal sealed class ActionList : IReadOnlyList<PlanAction>
             }
         }
 
-        /// <summary>Probes are asked for on one node after the other, and nearly always for the first time.</summary>
+        /// <summary>
+        /// Returns the oldest action on a node. The mask is checked first, because nearly all lookups are for probes
+        /// that do not exist yet.
+        /// </summary>
         public PlanAction? OldestOn(ClusterNode node)
         {
             if (!_nodes.Contains(node)) return null;

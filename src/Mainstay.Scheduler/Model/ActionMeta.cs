@@ -8,7 +8,7 @@ namespace Mainstay.Scheduler;
 /// </summary>
 internal struct ActionMeta : IEnumerable<KeyValuePair<string, string>>
 {
-    // Slots that are not used yet have no key. An array may be shared by many actions, so that a value is never replaced in place.
+    // Unused slots have a null key. Many actions may share an array, so a value is never replaced in place.
     private KeyValuePair<string, string>[]? _own;
     private KeyValuePair<string, string>[]? _shared;
 
@@ -33,10 +33,12 @@ internal struct ActionMeta : IEnumerable<KeyValuePair<string, string>>
         }
     }
 
-    /// <summary>Gives the action the attributes of its operation; what was set already stays.</summary>
+    /// <summary>Gives the action the attributes of its operation. The action's own values take precedence.</summary>
     public void Share(KeyValuePair<string, string>[] attributes) => _shared = attributes;
 
-    /// <summary>Sets the only attribute an action has of its own; the array is never changed and may serve many actions.</summary>
+    /// <summary>
+    /// Sets one attribute from a single-element array. The array is never modified, so many actions may share it.
+    /// </summary>
     public void SetOwn(KeyValuePair<string, string>[] attribute)
     {
         if (_own is null) _own = attribute;

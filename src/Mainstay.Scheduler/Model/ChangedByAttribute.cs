@@ -14,8 +14,8 @@ internal enum Passes
 }
 
 /// <summary>
-/// Which passes may set a property or change the collection in it; all other code only reads. On a class it holds for the properties that
-/// say nothing themselves. <c>OwnershipTests</c> enforces it.
+/// Declares which passes may set a property or modify its collection. All other code only reads it. On a class, it
+/// applies to the properties without their own attribute. <c>OwnershipTests</c> enforces it.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Property)]
 internal sealed class ChangedByAttribute(Passes passes) : Attribute

@@ -95,7 +95,7 @@ public sealed class ClusterNode
 
     internal List<ClusterResource> Running { get; } = [];
 
-    /// <summary>What the node recorded, in document order; null before it was looked for.</summary>
+    /// <summary>The node's resource histories in document order, or null before they are read.</summary>
     internal List<SortedHistory>? Histories { get; set; }
 
     /// <summary>The sum of the priorities of its resources, which <c>priority-fencing-delay</c> compares.</summary>
@@ -124,7 +124,7 @@ public sealed class ClusterNode
         return _historiesById.GetValueOrDefault(id);
     }
 
-    /// <summary>available(n) of spec/scheduler-placement.md section 0.</summary>
+    /// <summary>Whether the node may run resources ("available(n)" in spec/scheduler-placement.md section 0).</summary>
     internal bool IsAvailable => Online && !ShuttingDown && !Unclean && !Standby && !Maintenance;
 
     internal bool IsOnlineAndClean => Online && !Unclean;
@@ -146,13 +146,13 @@ public sealed class ClusterNode
 /// <summary>Health of a node by its <c>#health*</c> attributes.</summary>
 public enum NodeHealth
 {
-    /// <summary>No complaint.</summary>
+    /// <summary>The node is healthy.</summary>
     Green = 0,
 
-    /// <summary>Fading.</summary>
+    /// <summary>The node's health is degraded.</summary>
     Yellow = 1,
 
-    /// <summary>Bad.</summary>
+    /// <summary>The node is unhealthy.</summary>
     Red = 2,
 }
 

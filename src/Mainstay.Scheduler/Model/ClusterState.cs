@@ -76,8 +76,8 @@ public sealed partial class ClusterState
         FindResource(id) ?? FindByHistoryId(id) ?? FindResource(ClusterResource.WithoutInstanceNumber(id) + ":0");
 
     /// <summary>
-    /// What location constraints say of nodes, the last constraint first; empty unless <see cref="PlannerOptions.ReadsConstraints"/> asked
-    /// for it.
+    /// The node scores of location constraints, last constraint first. Empty unless
+    /// <see cref="PlannerOptions.ReadsConstraints"/> is set.
     /// </summary>
     public IEnumerable<LocationScore> LocationScores => Locations.AsEnumerable().Reverse()
         .SelectMany(c => c.Nodes.AsEnumerable().Reverse()
@@ -103,7 +103,7 @@ public sealed partial class ClusterState
 
     internal List<ClusterResource> AllResources { get; } = [];
 
-    /// <summary>The primitives in and below the resources at the top, in their order.</summary>
+    /// <summary>All primitives, in the order of their top-level resources.</summary>
     internal IEnumerable<ClusterResource> Primitives()
     {
         foreach (var resource in ResourceList)
@@ -135,7 +135,7 @@ public sealed partial class ClusterState
     /// <summary>Keeps the reasons of all decisions; null unless asked for.</summary>
     internal ReasonRecorder? Reasons { get; set; }
 
-    /// <summary>Lines the reference prints while it works (changed private parameters, unfencing).</summary>
+    /// <summary>The lines that Pacemaker prints while scheduling (changed private parameters, unfencing).</summary>
     internal List<string> Notices { get; } = [];
 
     /// <summary>Bundle connections whose parameters can be checked only after placement.</summary>
@@ -231,7 +231,7 @@ public sealed partial class ClusterState
     }
 }
 
-/// <summary>What a location constraint says of a node, rules evaluated.</summary>
+/// <summary>The score that a location constraint gives a node after its rules are evaluated.</summary>
 /// <param name="ConstraintId">The constraint, or the rule in it that gave the score.</param>
 /// <param name="Resource">The resource it is about.</param>
 /// <param name="Role">The role it is limited to, or Unknown.</param>

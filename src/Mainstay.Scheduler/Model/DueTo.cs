@@ -1,8 +1,8 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// Why an action is planned, in Pacemaker's words (spec/scheduler-output.md section 6). Most reasons are never shown,
-/// so the message is made only when somebody asks for it.
+/// Why an action is planned, in Pacemaker's wording (spec/scheduler-output.md section 6). Most reasons are never shown,
+/// so the message is built on first use.
 /// </summary>
 internal sealed class DueTo(Func<Message> describe)
 {

@@ -1,15 +1,15 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// A top-level resource with everything below it. What collectives look up in their members again and again is kept as long as these
-/// counters stand still.
+/// Change counters for a top-level resource and its descendants. Collectives cache lookups in their members until these
+/// counters change.
 /// </summary>
 internal sealed class Family
 {
-    /// <summary>Grows with every change of the members' actions that counts for their collective's.</summary>
+    /// <summary>Incremented when a member's action changes in a way that affects the collective's actions.</summary>
     public int ActionChanges { get; set; }
 
-    /// <summary>Grows with every change of where members are assigned.</summary>
+    /// <summary>Incremented when a member's assigned node is set.</summary>
     public int AssignmentChanges { get; set; }
 }
 

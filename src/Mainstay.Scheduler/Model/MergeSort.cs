@@ -1,8 +1,8 @@
 namespace Mainstay.Scheduler;
 
 /// <summary>
-/// The stable merge sort that decides where a comparison is no strict weak order: halves of floor(n/2) and the rest, the left
-/// element wins when it does not compare greater (spec/cib-model.md section 13).
+/// A stable merge sort with a defined result even if the comparison is not a strict weak order. It splits after
+/// floor(n/2) items, and takes the left item unless that compares greater (spec/cib-model.md section 13).
 /// </summary>
 internal static class MergeSort
 {
@@ -16,12 +16,12 @@ internal static class MergeSort
     /// <summary>Sorts an array in place.</summary>
     public static void SortInPlace<T>(T[] items, Comparison<T> compare)
     {
-        // Most histories are that short.
+        // Most histories have at most two entries.
         if (items.Length == 2 && compare(items[0], items[1]) > 0) (items[0], items[1]) = (items[1], items[0]);
         if (items.Length > 2) Sort(items, new T[items.Length], 0, items.Length, compare);
     }
 
-    /// <summary>Sorts the first items of an array in place; what is sorted already costs one look at each.</summary>
+    /// <summary>Sorts the first items of an array in place. Input that is already sorted takes a single pass.</summary>
     public static void Sort<T>(T[] items, int count, Comparison<T> compare)
     {
         int sorted = 1;

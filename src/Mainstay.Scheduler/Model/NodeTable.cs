@@ -50,11 +50,15 @@ internal sealed class NodeTable
     }
 
     /// <summary>
-    /// Nodes among which are all that have a score above -INFINITY, in no order; null if only a look at every node can tell.
+    /// Returns an unordered superset of the nodes with a score above -INFINITY, or null if the caller must check every
+    /// node.
     /// </summary>
     public IEnumerable<ClusterNode>? NotBanned() => _shared?.NotBanned.Concat(ChangedNodes());
 
-    /// <summary>Nodes among which are all with exclusive discovery, in no order; null if only a look at every node can tell.</summary>
+    /// <summary>
+    /// Returns an unordered superset of the nodes with exclusive discovery, or null if the caller must check every
+    /// node.
+    /// </summary>
     public IEnumerable<ClusterNode>? MaybeExclusive() => _shared is null ? null : ChangedNodes();
 
     /// <summary>Inserts a node, or replaces its entry.</summary>

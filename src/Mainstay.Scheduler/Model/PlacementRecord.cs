@@ -13,7 +13,7 @@ public abstract record PlacementRecord
     public abstract string Text { get; }
 
     /// <summary>The score of a resource on a node when its assignment began.</summary>
-    /// <param name="Function">The step of the assignment, in the reference's words.</param>
+    /// <param name="Function">Pacemaker's name for the assignment step.</param>
     /// <param name="Resource">Id of the resource.</param>
     /// <param name="Node">Name of the node.</param>
     /// <param name="Score">The score; saturates at plus and minus 1,000,000.</param>
@@ -35,7 +35,7 @@ public abstract record PlacementRecord
             : $"{Resource} promotion score on {Node}: {Scores.Text(Score)}";
     }
 
-    /// <summary>What a node can carry.</summary>
+    /// <summary>The capacity of a node.</summary>
     /// <param name="Comment"><c>Original</c> or <c>Remaining</c>.</param>
     /// <param name="Node">Name of the node.</param>
     /// <param name="Amounts">Amounts by name.</param>
@@ -45,13 +45,13 @@ public abstract record PlacementRecord
         public override string Text => $"{Comment}: {Node} capacity:{Join(Amounts)}";
     }
 
-    /// <summary>What a resource takes of its node.</summary>
+    /// <summary>The capacity that a resource uses on its node.</summary>
     /// <param name="Resource">Id of the resource.</param>
     /// <param name="Node">Name of the node it was assigned to.</param>
     /// <param name="Amounts">Amounts by name.</param>
     public sealed record Utilization(string Resource, string Node, IReadOnlyList<KeyValuePair<string, int>> Amounts) : PlacementRecord
     {
-        /// <summary>The step of the assignment, in the reference's words.</summary>
+        /// <summary>Pacemaker's name for the assignment step.</summary>
         public const string Function = "pcmk__assign_resource";
 
         /// <inheritdoc/>

@@ -46,12 +46,12 @@ internal enum NotifyPhase : byte
 }
 
 /// <summary>
-/// Identity of an action among those of its resource: the text <c>RSC_TASK_INTERVAL</c>, or <c>RSC_PHASE_notify_TASK_0</c>,
-/// without the text.
+/// Identifies an action within its resource. It is the structured form of <c>RSC_TASK_INTERVAL</c> or
+/// <c>RSC_PHASE_notify_TASK_0</c>.
 /// </summary>
 internal readonly record struct ActionKey(TaskKind Task, uint IntervalMs = 0, NotifyPhase Phase = NotifyPhase.None)
 {
-    // By hand, because the generated ones go through comparers of enums, which have to be compiled at every start.
+    // Equality is explicit because the generated methods use enum comparers, which must be compiled at every start.
 
     /// <summary>Whether both are the same action.</summary>
     public bool Equals(ActionKey other) => Task == other.Task && IntervalMs == other.IntervalMs && Phase == other.Phase;
@@ -104,8 +104,8 @@ internal enum OnFail
 }
 
 /// <summary>
-/// An action of the plan, in the graph or not. Ids count from 1 in the order of creation. A plan may have an action for each resource on
-/// each node, so that what only few of them have is kept apart.
+/// An action of the plan, whether or not it is in the graph. Ids count from 1 in the order of creation. A plan can have
+/// an action for each resource on each node, so rarely used data is kept in a separate object.
 /// </summary>
 internal sealed class PlanAction
 {
@@ -191,7 +191,7 @@ internal sealed class PlanAction
         }
     }
 
-    /// <summary>For actions of collectives: what their flags were found to be.</summary>
+    /// <summary>The cached flags of a collective's action.</summary>
     public CollectiveCache Collective => Rare.Collective ??= new CollectiveCache();
 
     public ActionNeeds Needs { get; set; }
@@ -326,8 +326,8 @@ internal sealed class Ordering
     public OrderFlags Flags { get; set; }
 
     /// <summary>
-    /// Probes, oldest first, that all come before the start (with <see cref="Flags"/>) and the reload (simply before it) of
-    /// <see cref="Then"/>: one ordering for the many. Null for all other orderings.
+    /// The probes that this ordering covers, oldest first, or null for other orderings. Each probe precedes the start
+    /// of <see cref="Then"/> with <see cref="Flags"/>, and precedes its reload with a plain ordering.
     /// </summary>
     public List<PlanAction>? Probes { get; init; }
 }
@@ -348,7 +348,7 @@ internal sealed class TaskNames
 
     public TaskKind Parse(string name)
     {
-        // Nearly all of a history is made of these.
+        // Nearly all history entries have one of these tasks.
         switch (name)
         {
             case "monitor":

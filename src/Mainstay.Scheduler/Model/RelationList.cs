@@ -15,8 +15,8 @@ internal struct Relation(PlanAction action, OrderFlags flags)
 }
 
 /// <summary>
-/// The inputs or outputs of an action, oldest first. Most actions have few or none: an empty list takes no memory. While relations are
-/// followed new ones are added, so that a place in the list is remembered by its number and never by reference.
+/// The inputs or outputs of an action, oldest first. Most actions have few or none, so an empty list allocates nothing.
+/// Relations are added during traversal, so callers must keep an index and never a reference.
 /// </summary>
 [SuppressMessage("Performance", "CA1815", Justification = "lists are not compared")]
 internal struct RelationList : IEnumerable<Relation>
@@ -25,7 +25,7 @@ internal struct RelationList : IEnumerable<Relation>
 
     public int Count { get; private set; }
 
-    /// <summary>True if the next item added moves the list, so that it may be shared until then.</summary>
+    /// <summary>True if the next addition reallocates the array, which makes the list safe to share.</summary>
     public readonly bool IsFull => Count == (_items?.Length ?? 0);
 
     public readonly ref Relation this[int index] => ref _items![index];
@@ -38,8 +38,7 @@ internal struct RelationList : IEnumerable<Relation>
     }
 
     /// <summary>
-    /// Makes a list like that of another action, in the same memory until one of the two grows. Only for outputs: nothing in them ever
-    /// changes.
+    /// Shares another list's array until either list grows. Use it only for outputs, whose items never change.
     /// </summary>
     public void Share(in RelationList other) => this = other;
 

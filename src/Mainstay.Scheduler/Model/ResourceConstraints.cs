@@ -4,7 +4,7 @@ namespace Mainstay.Scheduler;
 [ChangedBy(Passes.Constraints)]
 internal sealed class ResourceConstraints
 {
-    /// <summary>Location constraints, newest first.</summary>
+    /// <summary>Location constraints, oldest first.</summary>
     public List<LocationConstraint> Locations { get; } = [];
 
     public List<ColocationConstraint> ThisWith { get; } = [];

@@ -1,6 +1,6 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>How far the choice of a node and a role has come.</summary>
+/// <summary>The progress of choosing a resource's node and role.</summary>
 [ChangedBy(Passes.Assign)]
 internal sealed class ResourcePlacement
 {

@@ -82,7 +82,7 @@ internal static class ResourceQueries
         return null;
     }
 
-    /// <summary>Whether the resource or anything below it is known to have been looked for on a node.</summary>
+    /// <summary>Whether the resource or any descendant has been probed on a node.</summary>
     public static bool IsProbedBelow(this ClusterResource resource, ClusterNode node)
     {
         if (resource.Probed.Contains(node)) return true;
@@ -149,7 +149,7 @@ internal static class ResourceQueries
         _ => resource.ChildList.Exists(c => c.IsPartlyActive()),
     };
 
-    /// <summary>True if a resource is another or runs, at any remove, inside it.</summary>
+    /// <summary>True if the resource is the other resource, or runs inside it directly or indirectly.</summary>
     public static bool IsLaunchedBy(this ClusterResource resource, ClusterResource other)
     {
         for (var each = resource; each is not null; each = each.Launcher)

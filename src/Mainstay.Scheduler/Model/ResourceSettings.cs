@@ -2,7 +2,7 @@ using Mainstay.Cib;
 
 namespace Mainstay.Scheduler;
 
-/// <summary>What the configuration says of a resource.</summary>
+/// <summary>The configured settings of a resource.</summary>
 [ChangedBy(Passes.Unpack)]
 internal sealed class ResourceSettings
 {

@@ -7,7 +7,7 @@ internal sealed class ResourceTransition
     /// <summary>The resource's actions, oldest first.</summary>
     public ActionList Actions { get; } = new();
 
-    /// <summary>What is known of the operations, shared with all instances; null before it was asked for.</summary>
+    /// <summary>The cached operation settings, shared by all instances. Null before their first use.</summary>
     public List<OperationSettings>? OperationSettings { get; set; }
 
     public bool IsStopUnexpected { get; set; }

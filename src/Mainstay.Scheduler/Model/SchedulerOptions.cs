@@ -8,7 +8,7 @@ public enum QuorumPolicy
     /// <summary>Nothing is started, and resources are stopped.</summary>
     Stop,
 
-    /// <summary>What runs keeps running; nothing new is started.</summary>
+    /// <summary>Running resources keep running, and no other resources are started.</summary>
     Freeze,
 
     /// <summary>As if the partition had quorum.</summary>

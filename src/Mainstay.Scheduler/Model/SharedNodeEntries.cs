@@ -1,6 +1,6 @@
 namespace Mainstay.Scheduler;
 
-/// <summary>What a table says about one node.</summary>
+/// <summary>One node's entry in a node table.</summary>
 internal struct NodeEntry
 {
     public int Score;
@@ -66,7 +66,7 @@ internal sealed class SharedNodeEntries
     }
 }
 
-/// <summary>Nodes that a resource is kept from all at once.</summary>
+/// <summary>Sets of nodes from which a resource can be banned in one step.</summary>
 internal enum NodeBan
 {
     /// <summary>Remote and guest nodes, which run neither connections nor fence devices.</summary>
