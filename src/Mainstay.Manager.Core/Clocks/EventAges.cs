@@ -1,6 +1,6 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>An event of a node whose age decides something.</summary>
+/// <summary>A node event whose age affects a decision.</summary>
 internal enum AgedEvent
 {
     /// <summary>A fencing has succeeded.</summary>
@@ -12,7 +12,7 @@ internal enum AgedEvent
     /// <summary>A remote node has lost the member that held its connection.</summary>
     OwnerLost,
 
-    /// <summary>A remote node has shut down in order.</summary>
+    /// <summary>A remote node has shut down cleanly.</summary>
     Left,
 }
 

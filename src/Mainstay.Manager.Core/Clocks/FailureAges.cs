@@ -23,7 +23,7 @@ internal sealed class FailureAges
         if (!result.IsCancelled && IsFailure(result.Record)) Add(KeyOf(result.NodeId, result.Record), nowMs);
     }
 
-    /// <summary>The cluster is idle, so it has done what it can about all failures.</summary>
+    /// <summary>Marks all failures as handled, because the cluster is idle.</summary>
     public void Rest(ReplicatedState state)
     {
         if (_recent.Count == 0) return;
@@ -32,7 +32,7 @@ internal sealed class FailureAges
         foreach (var key in _seenAtMs.Keys.Except(recorded, StringComparer.Ordinal).ToList()) _seenAtMs.Remove(key);
     }
 
-    /// <summary>Dates the failures by this member's clock in the document that a plan is made from.</summary>
+    /// <summary>Dates the failures by this member's clock in the scheduler's input.</summary>
     public void Date(XElement? status, ReplicatedState state, CoreTime now)
     {
         ILookup<string?, XElement>? elements = null;
@@ -108,8 +108,8 @@ internal sealed class FailureAges
     }
 
     /// <summary>
-    /// A failure has no age until the cluster has acted on it. The result is null for one that was overcome before this member
-    /// learned of it: it may have expired long ago, and must not ban its resource again.
+    /// Returns the age of a failure, which is 0 until the cluster has acted on it. Returns null if it was recovered
+    /// before this member learned of it. Such a failure may have expired long ago, and must not ban its resource again.
     /// </summary>
     private long? AgeMs(NodeRecord node, string resource, OperationRecord failure, long nowMs)
     {

@@ -6,7 +6,7 @@ public sealed partial class ManagerCore
     private readonly FailureAges _failureAges = new();
     private readonly EventAges _eventAges = new();
 
-    /// <summary>Starts to measure the age of what a command has just put into the state.</summary>
+    /// <summary>Starts to measure the age of the failures and events that a command has added to the state.</summary>
     private void NoteTimes(Command command, ReplicatedState state)
     {
         switch (command)
@@ -45,7 +45,10 @@ public sealed partial class ManagerCore
         ResultOrder.CopyTimes(shared, _executor.History.GetValueOrDefault(result.ResourceId));
     }
 
-    /// <summary>The state would compare the dates of two clocks, so this member decides, and sends all or no tolerance.</summary>
+    /// <summary>
+    /// Returns an unlimited tolerance if the last fencing is recent enough, and 0 if it is too old. This member
+    /// decides, because the state would compare the dates of two different clocks.
+    /// </summary>
     private int ToleranceOf(FenceNode request)
     {
         if (request.ToleranceMs <= 0) return 0;

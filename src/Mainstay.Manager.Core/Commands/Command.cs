@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// A message of the agreed order. Every member applies it at the same position with the same result. JSON with named members: a newer
-/// node may add members that an older one ignores.
+/// A message in the agreed order. Every member applies it at the same position with the same result. It is sent as
+/// JSON, so a newer node may add properties that an older node ignores.
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "t")]
 [JsonDerivedType(typeof(SyncStartCommand), "sync")]
@@ -43,18 +43,20 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(RemoteMaintenanceCommand), "rmaint")]
 internal abstract record Command
 {
-    /// <summary>Milliseconds since 1970 by the sender's clock: the only time that applying may use.</summary>
+    /// <summary>
+    /// Milliseconds since 1970 by the sender's clock. Code that applies the command may use no other time.
+    /// </summary>
     public long Time { get; init; }
 
     /// <summary>
-    /// History the command belongs to. Set on what only the coordinator may say: such a command has no effect after a merge has
-    /// put another history in force. Null: valid in any.
+    /// The state history that a command of the coordinator belongs to. The command has no effect after a merge has
+    /// replaced that history. Null makes the command valid in any history.
     /// </summary>
     public string? Lineage { get; init; }
 
     /// <summary>
-    /// The user who asked, with the groups that the node asked knows; access control is applied where the command is. Null: nobody whose
-    /// rights are limited.
+    /// The requesting user, with the groups known on the node that received the request. ACLs are checked when the
+    /// command is applied. Null means unrestricted rights.
     /// </summary>
     public RequestUser? User { get; init; }
 
@@ -62,10 +64,12 @@ internal abstract record Command
     public long Seconds => Time / 1000;
 }
 
-/// <summary>Begins an exchange after processes came: everyone says what it holds at this position.</summary>
+/// <summary>
+/// Begins a state exchange after managers have joined. Each member reports its state at this position.
+/// </summary>
 internal sealed record SyncStartCommand(string Nonce, List<uint>? Absent = null) : Command;
 
-/// <summary>What a member holds at the position of the <see cref="SyncStartCommand"/>.</summary>
+/// <summary>Describes a member's state at the position of the <see cref="SyncStartCommand"/>.</summary>
 internal sealed record HelloCommand : Command
 {
     /// <summary>
@@ -77,7 +81,9 @@ internal sealed record HelloCommand : Command
     /// <summary>The first protocol with roll calls.</summary>
     public const int RollCallProtocol = 1;
 
-    /// <summary>The first protocol in which members store each other's watchdog promises and say whom they have fenced.</summary>
+    /// <summary>
+    /// The first protocol in which members store each other's watchdog promises and report fenced nodes.
+    /// </summary>
     public const int SharedPromisesProtocol = 2;
 
     /// <summary>The first protocol that knows <see cref="ConfigureCommand.SeesWords"/>.</summary>
@@ -97,7 +103,7 @@ internal sealed record HelloCommand : Command
     /// </summary>
     public const int Release4Protocol = 5;
 
-    /// <summary>What the sender understands.</summary>
+    /// <summary>The protocol that the sender understands.</summary>
     public int Protocol { get; init; }
 
     public string Nonce { get; init; } = "";
@@ -108,13 +114,17 @@ internal sealed record HelloCommand : Command
 
     public string Incarnation { get; init; } = "";
 
-    /// <summary>It has applied commands since it started; its state is more than a configuration from disk.</summary>
+    /// <summary>
+    /// Whether the sender has applied commands since its start, and so has more than a configuration from disk.
+    /// </summary>
     public bool IsLive { get; init; }
 
-    /// <summary>Term of the newest configuration it holds, or the lower rank of a <see cref="NewCluster"/>.</summary>
+    /// <summary>
+    /// The term of the sender's newest configuration, or the lower rank of a <see cref="NewCluster"/>.
+    /// </summary>
     public long Term { get; init; }
 
-    /// <summary>Highest term it has taken part in.</summary>
+    /// <summary>The highest term that the sender has taken part in.</summary>
     public long Promised { get; init; }
 
     /// <summary>Version of the newest configuration it holds, prepared ones included.</summary>
@@ -128,7 +138,7 @@ internal sealed record HelloCommand : Command
 
     public string Digest { get; init; } = "";
 
-    /// <summary>What its own executor knows.</summary>
+    /// <summary>The resource histories of the sender's executor.</summary>
     public OrdinalMap<ResourceHistory> History { get; init; } = [];
 
     public List<InFlightAction> Pending { get; init; } = [];
@@ -142,7 +152,7 @@ internal sealed record HelloCommand : Command
     /// <summary>By node, the run of a manager that its partition has declared fenced; null for none.</summary>
     public SortedDictionary<uint, string>? Fenced { get; init; }
 
-    /// <summary>Resources run on its node, or may.</summary>
+    /// <summary>Whether resources may be running on the sender's node.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsBusy { get; init; }
 
@@ -154,7 +164,7 @@ internal sealed record HelloCommand : Command
     public List<HeldConnection>? Connections { get; init; }
 }
 
-/// <summary>The donor's state, taken where the exchange was complete.</summary>
+/// <summary>The donor's state at the position at which the exchange completed.</summary>
 internal sealed record SnapshotCommand(string Nonce, StateSnapshot State) : Command;
 
 /// <summary>Quorum and ring membership as the coordinator's ring reported them.</summary>
@@ -162,8 +172,8 @@ internal sealed record QuorumCommand(
     long MembershipCount, bool IsQuorate, List<uint> RingMembers, uint Votes, uint ExpectedVotes, uint Quorum) : Command
 {
     /// <summary>
-    /// Whether a node of the ring has no manager and may get one in a moment. Null while a member of release 0.3.0 or earlier takes
-    /// part, because it stores changes only with quorum and never without the disks of such nodes.
+    /// Whether a ring node has no manager yet but may start one soon. It is null while a member of release 0.3.0 or
+    /// earlier takes part. That member stores changes only with quorum, and never without the disks of such nodes.
     /// </summary>
     public bool? AwaitsManagers { get; init; }
 
@@ -171,13 +181,15 @@ internal sealed record QuorumCommand(
     public uint? ListedVotes { get; init; }
 }
 
-/// <summary>Somebody waits in vain: every manager that works answers.</summary>
+/// <summary>Asks all managers to reply, because the sender has waited too long for another manager.</summary>
 internal sealed record RollCallCommand(string Nonce) : Command;
 
 /// <summary>A manager's answer to a roll call.</summary>
 internal sealed record PresentCommand(string Nonce) : Command;
 
-/// <summary>A manager has not answered the roll call in time; void where its answer came before.</summary>
+/// <summary>
+/// Reports that a manager has missed the roll call. It is ignored if that manager's reply was delivered first.
+/// </summary>
 internal sealed record AbsentCommand(string Nonce, uint NodeId) : Command;
 
 /// <summary>The coordinator's scheduler failed on the state at this position: another member is to try.</summary>
@@ -196,14 +208,16 @@ internal sealed record ConfigureCommand(string Request, string Origin, List<CibC
     public bool? AllowsRemoteNodes { get; init; }
 }
 
-/// <summary>A member has (or cannot get) the goal's revision on its disk.</summary>
+/// <summary>Reports that a member has stored the requested revision, or has failed to store it.</summary>
 internal sealed record StoredCommand(uint NodeId, long Goal, long Term, string? Error) : Command;
 
 /// <summary>The coordinator has planned (from the state at position Base), or finished.</summary>
 internal sealed record TransitionCommand(
     long Id, long Base, bool IsRunning, int ActionCount, string? Summary = null) : Command
 {
-    /// <summary>What <see cref="Summary"/> says, as values. Earlier releases neither send nor read it.</summary>
+    /// <summary>
+    /// The content of <see cref="Summary"/> as structured data. Earlier releases neither send nor read it.
+    /// </summary>
     public TransitionOutline? Outline { get; init; }
 }
 
@@ -230,7 +244,7 @@ internal sealed record ResultCommand : Command
 
     public string OnFail { get; init; } = "";
 
-    /// <summary>A recurring action was cancelled: its entry goes.</summary>
+    /// <summary>Whether a recurring action was cancelled. Its history entry is then removed.</summary>
     public bool IsCancelled { get; init; }
 
     /// <summary>The coordinator has sent this result, because the node did not answer in time.</summary>
@@ -246,7 +260,8 @@ internal sealed record ResultsCommand(List<ResultCommand> Results) : Command;
 internal sealed record AttributeCommand(string Request, AttributeChange Change, long? DampeningMs = null) : Command;
 
 /// <summary>
-/// The CIB shows attributes as they are. With a name: the dampening of this one is over, unless it has changed since that position.
+/// Writes the current attribute values to the CIB. With a name, it ends the dampening of that attribute only, unless
+/// the attribute has changed since the given position.
 /// </summary>
 internal sealed record WriteAttributesCommand(string Request, string? Name, long ChangedAt) : Command;
 
@@ -280,7 +295,7 @@ internal sealed record FenceStartCommand(
     /// <summary>Digests of the unfencing devices, for an <c>on</c> that the scheduler wants.</summary>
     public string? DigestsAll { get; init; }
 
-    /// <summary>The same without private parameters.</summary>
+    /// <summary>The device digests without private parameters.</summary>
     public string? DigestsSecure { get; init; }
 
     /// <summary>True if the target is a remote node, of which the state may know nothing yet; otherwise null.</summary>
@@ -290,7 +305,7 @@ internal sealed record FenceStartCommand(
 /// <summary>Devices of a member for a fencing operation.</summary>
 internal sealed record FenceOffersCommand(string Id, uint NodeId, List<DeviceOffer> Offers) : Command;
 
-/// <summary>Members that did not answer are not waited for any more.</summary>
+/// <summary>Ends the wait for members that have not answered a device query.</summary>
 internal sealed record FenceQueryOverCommand(string Id) : Command;
 
 /// <summary>A member is to run a device.</summary>
@@ -307,35 +322,41 @@ internal sealed record FenceEndCommand(
     public Message? ReasonDetail { get; init; }
 }
 
-/// <summary>A person says that a node is down.</summary>
+/// <summary>An administrator confirms that a node is down.</summary>
 internal sealed record FenceConfirmCommand(string Id, string Request, string Target, string Origin, string Client) : Command
 {
     /// <inheritdoc cref="FenceStartCommand.IsRemote"/>
     public bool? IsRemote { get; init; }
 }
 
-/// <summary>Forget what is over, of one node or of all.</summary>
+/// <summary>Removes finished operations from the fencing history, for one node or for all.</summary>
 internal sealed record ForgetFencingCommand(string Request, string? Target) : Command;
 
-/// <summary>A node's promise to be down by itself, and what it has heard of the others' (<see cref="SelfFencing"/>).</summary>
+/// <summary>
+/// Carries a node's promise to self-fence, and acknowledges the pulses of other nodes (<see cref="SelfFencing"/>).
+/// </summary>
 /// <param name="Number">Rises with every pulse of the node.</param>
-/// <param name="DownWithinMs">Nothing runs there so long after this was sent, unless a majority answers; 0: no watchdog.</param>
+/// <param name="DownWithinMs">
+/// Unless a majority replies, the sender runs no resources this long after sending. It is 0 without a watchdog.
+/// </param>
 /// <param name="Heard">Number of the last pulse heard, by node.</param>
 /// <param name="IsAsking">The sender needs an answer soon.</param>
 internal sealed record PulseCommand(long Number, int DownWithinMs, SortedDictionary<uint, long> Heard, bool IsAsking) : Command
 {
-    /// <summary>The sender feeds its watchdog by the others' answers, also where it has just withdrawn its promise.</summary>
+    /// <summary>
+    /// Whether the sender's watchdog depends on replies, even if the sender has just withdrawn its promise.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsBound { get; init; }
 
-    /// <summary>The sender's promise, where it has changed.</summary>
+    /// <summary>The sender's promise, if it has changed.</summary>
     public WatchdogPromise? Promise { get; init; }
 
     /// <summary>By node, the generation of its promise that is on the sender's disk; null from earlier releases.</summary>
     public SortedDictionary<uint, long>? Stored { get; init; }
 }
 
-/// <summary>Everyone reports the digest of its state at this position.</summary>
+/// <summary>Asks every member to report the digest of its state at this position.</summary>
 internal sealed record DigestCommand(long Round) : Command;
 
 /// <summary>A member's digest.</summary>

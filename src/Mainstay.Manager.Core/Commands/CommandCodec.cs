@@ -17,7 +17,7 @@ internal sealed class CommandCodec
     private readonly SortedDictionary<uint, Partial> _partial = [];
     private ulong _nextNumber = 1;
 
-    /// <summary>No command has arrived in part.</summary>
+    /// <summary>Whether no partly received command is waiting for more fragments.</summary>
     public bool IsAtRest => _partial.Count == 0;
 
     /// <summary>Whether a message is a part of a packed command, which earlier releases cannot read.</summary>
@@ -53,8 +53,8 @@ internal sealed class CommandCodec
     }
 
     /// <summary>
-    /// Takes a delivered message. True: it was understood; <paramref name="command"/> is the command it completes, or null where more
-    /// fragments are to come.
+    /// Decodes a delivered message and returns whether it was valid. <paramref name="command"/> is the completed
+    /// command, or null if more fragments will follow.
     /// </summary>
     public bool TryDecode(uint sender, ReadOnlySpan<byte> message, out Command? command)
     {
@@ -82,7 +82,7 @@ internal sealed class CommandCodec
         return TryParse(isPacked, partial.Bytes.GetBuffer().AsSpan(0, (int)partial.Bytes.Length), out command);
     }
 
-    /// <summary>A sender is gone: what it has not finished never will be.</summary>
+    /// <summary>Discards the incomplete command of a sender that has left.</summary>
     public void Forget(uint sender) => _partial.Remove(sender);
 
     /// <summary>Saves or restores the numbering.</summary>
@@ -98,7 +98,7 @@ internal sealed class CommandCodec
         catch (Exception exception) when (
             exception is JsonException or FormatException or NotSupportedException or InvalidOperationException or ArgumentException)
         {
-            // Rubbish or a command of a later version: an operating condition, counted by the caller.
+            // Malformed data and commands of later versions can occur in normal operation. The caller counts them.
             command = null;
             return false;
         }

@@ -21,7 +21,7 @@ internal enum ConnectionChange
 
 /// <summary>What the cluster knows of an open connection.</summary>
 /// <param name="Container">The resource that runs a guest node; null for a remote node.</param>
-/// <param name="Daemon">What the daemon has said of itself.</param>
+/// <param name="Daemon">The facts that the daemon has reported about itself.</param>
 /// <param name="SelfResetMs">The time within which the host resets itself when it has lost the cluster; 0 if it does not.</param>
 internal sealed record ConnectionFacts(string? Container, RemoteDaemonFacts Daemon, int SelfResetMs);
 
@@ -34,12 +34,14 @@ internal sealed record ConnectionResultCommand(ResultCommand Result, ConnectionC
 /// <summary>A member has lost its connection to a remote node without having stopped it.</summary>
 internal sealed record ConnectionLostCommand(string Node, uint Owner) : Command;
 
-/// <summary>The daemon of a remote node that has shut down in order listens again.</summary>
+/// <summary>The daemon of a remote node that has shut down cleanly listens again.</summary>
 internal sealed record RemoteBackCommand(string Node) : Command;
 
 /// <summary>A plan has stopped the machine of a guest node, which stands for its fencing.</summary>
 /// <param name="Node">The guest node.</param>
-/// <param name="Base">The position from which the plan was made. A guest that has connected since is not meant.</param>
+/// <param name="Base">
+/// The position from which the plan was made. A guest that has connected since is not affected.
+/// </param>
 internal sealed record GuestFencedCommand(string Node, long Base) : Command;
 
 /// <summary>Remote nodes enter or leave maintenance.</summary>

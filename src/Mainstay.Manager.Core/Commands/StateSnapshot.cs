@@ -26,7 +26,7 @@ internal sealed class StateSnapshot
 
     public List<uint> MemberOrder { get; set; } = [];
 
-    /// <summary>Membership changes so far: says which membership a report of quorum is about.</summary>
+    /// <summary>The number of membership changes so far. It ties a quorum report to a membership.</summary>
     public long MembershipCount { get; set; }
 
     public QuorumState Quorum { get; set; } = new();
@@ -44,7 +44,7 @@ internal sealed class StateSnapshot
 
     public List<FencingEntry> FencingHistory { get; set; } = [];
 
-    /// <summary>What fencing fails at, by <see cref="FencingBackOff.Key"/>.</summary>
+    /// <summary>The current fencing failures, by <see cref="FencingBackOff.Key"/>.</summary>
     public OrdinalMap<FencingFailure> FencingTroubles { get; set; } = [];
 }
 
@@ -74,7 +74,7 @@ internal sealed class QuorumState
     public uint? ListedVotes { get; set; }
 }
 
-/// <summary>Where planning stands.</summary>
+/// <summary>The progress of the latest transition.</summary>
 internal sealed class TransitionState
 {
     public long Id { get; set; } = -1;
@@ -85,10 +85,10 @@ internal sealed class TransitionState
 }
 
 /// <summary>A failure of the scheduler.</summary>
-/// <param name="Node">Where it failed last.</param>
+/// <param name="Node">The node on which the scheduler failed last.</param>
 /// <param name="Reason">Its message.</param>
 /// <param name="Since">When it began (seconds since 1970).</param>
-/// <param name="Count">Failures in a row, on whatever members.</param>
+/// <param name="Count">The number of consecutive failures across all members.</param>
 /// <param name="Base">Position of the state that could not be planned from.</param>
 internal sealed record PlanFailure(string Node, string Reason, long Since, int Count, long Base);
 
@@ -98,7 +98,9 @@ internal sealed class DurabilityState
     /// <summary>Rises with every membership that may write.</summary>
     public long Term { get; set; }
 
-    /// <summary>Term of the configuration members hold or are storing; a revision with a higher one is newer.</summary>
+    /// <summary>
+    /// The term of the configuration that members hold or are storing. A revision with a higher term is newer.
+    /// </summary>
     public long ConfigurationTerm { get; set; }
 
     /// <summary>Enough members have promised the term durably: no other membership can use it. Revisions may be stored in it.</summary>
@@ -116,7 +118,7 @@ internal sealed class DurabilityState
     /// <summary>Members that cannot store it, ascending.</summary>
     public List<uint> Failed { get; set; } = [];
 
-    /// <summary>Changes that are on their way to the disks as one revision; null where none.</summary>
+    /// <summary>The changes that are being stored as one revision; null if there are none.</summary>
     public PreparedChange? Prepared { get; set; }
 
     /// <summary>Changes that wait for the disk.</summary>

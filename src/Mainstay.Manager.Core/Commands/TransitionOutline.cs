@@ -2,7 +2,7 @@ using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>The first steps of a plan. Every member words its own event from them.</summary>
+/// <summary>The first steps of a plan. Every member builds its own event text from them.</summary>
 /// <param name="Steps">The steps that the event names.</param>
 /// <param name="More">The number of further steps.</param>
 internal sealed record TransitionOutline(List<OutlineStep> Steps, int More)
