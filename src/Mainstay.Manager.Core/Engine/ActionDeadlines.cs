@@ -1,7 +1,8 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// When the coordinator gives actions up for lost. A busy node lets actions wait, so each gets more time for those ahead of it.
+/// The deadlines after which the coordinator treats actions as lost. A busy node queues actions, so each action gets
+/// extra time for those ahead of it.
 /// </summary>
 internal sealed class ActionDeadlines
 {
@@ -19,11 +20,13 @@ internal sealed class ActionDeadlines
     /// <summary>The next deadline; the maximum for none.</summary>
     public long EarliestMs => _deadlines.Count == 0 ? long.MaxValue : _deadlines.Values.Min();
 
-    /// <summary>Begins the time of an action.</summary>
+    /// <summary>Sets the deadline of an action.</summary>
     /// <param name="action">The action.</param>
     /// <param name="limitMs">How long its run and the delivery of its result may take.</param>
     /// <param name="nowMs">The monotonic time.</param>
-    /// <param name="place">Its worst place in its node's line, from 1; null if it is behind the actions that were added so far.</param>
+    /// <param name="place">
+    /// Its worst position in the node's queue, from 1; null if it follows all actions added so far.
+    /// </param>
     public void Add(InFlightAction action, long limitMs, long nowMs, int? place = null)
     {
         _deadlines[action.TransitionKey] = nowMs + limitMs;
@@ -39,7 +42,7 @@ internal sealed class ActionDeadlines
         _deadlines.Remove(transitionKey);
         foreach (var line in _limits.Values)
         {
-            // Shortening the deadlines only when the line has halved keeps the work linear.
+            // Shortening the deadlines only when the queue has halved keeps the work linear.
             if (!line.Remove(transitionKey) || !int.IsPow2(line.Count)) continue;
             foreach (var (key, limitMs) in line) _deadlines[key] = Math.Min(_deadlines[key], nowMs + WaitMs(line.Count) + limitMs);
         }

@@ -1,33 +1,42 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Restarts that may turn out to be needless. A plan made while something is being looked for takes it for stopped, and would restart what
-/// depends on it: after a cleanup, the address of a database that has run all the time. What is to start again only after a probe has been
-/// answered is therefore not stopped before it has been, which costs no time: mostly the answer brings a plan that leaves it alone.
+/// Delays restarts that may prove unnecessary. A plan treats a resource as stopped while it is being probed, and would
+/// restart its dependents. An example is the address of a running database after a cleanup. If a resource can start
+/// again only after a probe, its stop therefore waits for that probe too. This costs no time, and the result usually
+/// leads to a plan without the restart.
 /// </summary>
 internal static class AwaitedProbes
 {
-    /// <summary>Whether an action takes down what comes back only after a probe that is still to be answered.</summary>
+    /// <summary>
+    /// Whether an action stops or demotes a resource whose next start or promotion waits for a pending probe.
+    /// </summary>
     public static bool Delay(GraphRun run, Step step, uint nodeId, ReplicatedState state)
     {
         if (!run.HasOpenProbes || step.Action.Task is not ("stop" or "demote") || step.Resource is not { } resource) return false;
         if (step.AwaitedProbe is { } awaited && IsOpen(awaited)) return true;
         if (!IsWell(state, nodeId, resource)) return false;
 
-        // The clients of a clone with notifications have been sent away by now, and those of a migrated service are elsewhere.
+        // A delay gains nothing here. The clients of a clone with notifications have been sent away, and those of a
+        // migrated service are elsewhere.
         if (step.Action.Attribute("CRM_meta_notify") is "true") return false;
         if (step.Inputs.Any(input => run.Find(input)?.Action.Task is "migrate_from")) return false;
         step.AwaitedProbe = FindProbe(run, run.Beginnings(resource));
         return step.AwaitedProbe is not null;
     }
 
-    /// <summary>What has failed is taken down at once, so that it is ready to start when the answer comes.</summary>
+    /// <summary>
+    /// Whether the resource has no failure. A failed resource is stopped at once, so that it is ready to start when the
+    /// probe ends.
+    /// </summary>
     private static bool IsWell(ReplicatedState state, uint nodeId, string resource) =>
         state.Data.Nodes.TryGetValue(nodeId, out var node)
         && node.History.TryGetValue(resource, out var history)
         && !history.Entries.Values.Any(entry => entry is not { Operation: "monitor", IntervalMs: 0 } && ReplicatedState.IsFailed(entry));
 
-    /// <summary>A probe on its way to be answered, whatever else happens: what waits for it cannot be what it waits for.</summary>
+    /// <summary>
+    /// Whether a probe is running or ready. It then depends on no step, so waiting for it cannot deadlock.
+    /// </summary>
     private static bool IsOpen(Step step) => step.State == StepState.Fired || step is { State: StepState.Waiting, Missing: 0 };
 
     private static Step? FindProbe(GraphRun run, IEnumerable<Step> beginnings)

@@ -8,7 +8,7 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 internal static class BegunMigrations
 {
-    /// <summary>Gives each target the least score that breaks a tie, in the document that a plan is made from.</summary>
+    /// <summary>Gives each target the least score that breaks a tie, in the scheduler's input.</summary>
     public static void PreferTargets(XElement? constraints, ReplicatedState state)
     {
         foreach (var migration in state.Data.Nodes.Values.SelectMany(HalfDone))

@@ -4,7 +4,9 @@ using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>What a manager writes into the configuration by itself (spec/manager.md sections 12 and 13).</summary>
+/// <summary>
+/// The changes that a manager makes to the configuration by itself (spec/manager.md sections 12 and 13).
+/// </summary>
 internal static class BootstrapChanges
 {
     /// <summary>The version tools show as that of the DC.</summary>
@@ -12,7 +14,7 @@ internal static class BootstrapChanges
 
     private const string Program = "mainstay-manager";
 
-    /// <summary>What is missing; empty where nothing is.</summary>
+    /// <summary>Returns the changes that the configuration still needs, if any.</summary>
     /// <param name="state">The state.</param>
     /// <param name="identity">The coordinator.</param>
     /// <param name="release">The coordinator's release, such as <c>0.3.0</c>.</param>
@@ -72,7 +74,7 @@ internal static class BootstrapChanges
         var hasName = section?.Descendants("nvpair").Any(pair => pair.Value("name") == "cluster-name") == true;
         if (identity.ClusterName.Length > 0 && !hasName) wanted.Add(("cluster-name", identity.ClusterName));
 
-        // Only once: whoever deletes the option does not want it.
+        // The option is set only once, so that an administrator can delete it.
         if (identity.UsesWatchdog && IsFirstWrite(state, section)) wanted.Add(("stonith-watchdog-timeout", "-1"));
         var missing = wanted.FindAll(option =>
             values?.Elements("nvpair").Any(pair => pair.Value("name") == option.Name && pair.Value("value") == option.Value) != true);

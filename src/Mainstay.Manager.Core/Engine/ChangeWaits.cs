@@ -11,9 +11,9 @@ internal sealed class ChangeWaits
 {
     private readonly List<Wait> _waits = [];
 
-    /// <summary>Notes who has to wait because of a change.</summary>
+    /// <summary>Records which resources must wait because of a change.</summary>
     /// <param name="state">The state with the new configuration.</param>
-    /// <param name="before">The configuration of the last plan; null if the coordinator has begun anew since.</param>
+    /// <param name="before">The configuration of the last plan; null if the engine has been reset since.</param>
     /// <param name="oldFamilies">The families of <paramref name="before"/>.</param>
     /// <param name="families">The families of the new configuration.</param>
     public void Note(ReplicatedState state, CibDocument? before, ResourceFamilies oldFamilies, ResourceFamilies families)
@@ -51,7 +51,9 @@ internal sealed class ChangeWaits
         }
     }
 
-    /// <summary>A stopped resource that is new or changed may replace one that is on its way out, or may need its room.</summary>
+    /// <summary>
+    /// Holds stopped resources that may replace a stopping or deleted resource, or may need its capacity.
+    /// </summary>
     private void HoldSuccessors(List<InFlightAction> running, CibDocument? before, ReplicatedState state)
     {
         var resources = state.Configuration.Section("resources");

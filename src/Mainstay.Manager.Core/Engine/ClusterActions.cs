@@ -6,7 +6,7 @@ namespace Mainstay.Manager.Core;
 /// <summary>A plan's actions as ordered commands.</summary>
 internal static class ClusterActions
 {
-    /// <summary>An agent's call on a node.</summary>
+    /// <summary>Creates the action that runs an agent on a node.</summary>
     public static InFlightAction Dispatch(Step step, ActionRoute route)
     {
         var action = step.Action;
@@ -32,7 +32,9 @@ internal static class ClusterActions
         };
     }
 
-    /// <summary>What the cluster does by itself, done as soon as it is said; null where there is nothing to say.</summary>
+    /// <summary>
+    /// Returns the command for a cluster action, or null if none is needed. The action counts as done when it is sent.
+    /// </summary>
     public static Command? For(Step step, ReplicatedState state, long wallMs)
     {
         var action = step.Action;
@@ -58,7 +60,7 @@ internal static class ClusterActions
         }
     }
 
-    /// <summary>What a pseudo action tells about remote and guest nodes; null for any other.</summary>
+    /// <summary>Returns the command for a pseudo action that concerns remote or guest nodes; otherwise null.</summary>
     public static Command? ForRemoteNodes(GraphAction action, long planBase)
     {
         if (action is { Task: "stonith", NodeName: { } guest }) return new GuestFencedCommand(guest, planBase);

@@ -20,7 +20,7 @@ internal sealed class DeliveredNotifications
     /// <summary>Notes that the agent has received the notification of a step.</summary>
     public void Add(Step step) => _steps.Add(step);
 
-    /// <summary>Whether the agent has received exactly this notification as often as it is sent.</summary>
+    /// <summary>Whether the agent has received this exact notification the maximum number of times.</summary>
     public bool IsExhausted(Step step) => _steps.Count(delivered => IsSame(delivered.Action, step.Action)) >= MostDeliveries;
 
     /// <summary>Forgets the notifications that a new plan does not repeat, except those of resources that it has to leave alone.</summary>

@@ -4,8 +4,7 @@ using Mainstay.Scheduler;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// The real scheduler, run where it is called. Colocations are followed from resource to resource: long chains need a thread with a large
-/// stack.
+/// Runs the real scheduler on the calling thread. Long colocation chains need a thread with a large stack.
 /// </summary>
 public sealed class DirectPlanner : ITransitionPlanner
 {

@@ -6,22 +6,22 @@ namespace Mainstay.Manager.Core;
 /// <summary>Whether the cluster may fence now.</summary>
 internal enum FencingVerdict
 {
-    /// <summary>Yes.</summary>
+    /// <summary>Fencing may begin.</summary>
     Go,
 
-    /// <summary>Not before a grace period, or an earlier fencing of the node, is over.</summary>
+    /// <summary>Fencing must wait until a grace period, or an earlier fencing of the node, is over.</summary>
     Hold,
 
     /// <summary>
-    /// Not in this transition. A later one begins by itself when the pause is over or the node has joined.
+    /// Fencing is not tried in this transition. A new transition begins when the pause is over or the node has joined.
     /// </summary>
     GivenUp,
 }
 
 /// <summary>
-/// Limits on what the engine fires: load (spec/agents.md section 6.6) and the two cases in which fencing waits although the plan wants it:
-/// a node not seen since this cluster's state began (dc-deadtime), and a node that is alive on the ring while only its manager is gone.
-/// A node that is being fenced gets no action until the device has answered.
+/// Limits the actions that the engine fires, by load (spec/agents.md section 6.6). Planned fencing waits if the node
+/// has not been seen since this cluster's state began (dc-deadtime), or if the node is still on the ring and only its
+/// manager is gone. A node that is being fenced gets no action until the device has answered.
 /// </summary>
 internal sealed class FiringPolicy
 {
@@ -58,11 +58,13 @@ internal sealed class FiringPolicy
     private int _total;
     private bool _isCounted;
 
-    /// <summary>The policy of one moment.</summary>
+    /// <summary>Creates the policy for one round of firing.</summary>
     /// <param name="options">The cluster's options.</param>
-    /// <param name="isStartGrace">The cluster has just started: nodes never seen may be on their way.</param>
+    /// <param name="isStartGrace">Whether the cluster has just started, so that unseen nodes may still join.</param>
     /// <param name="recentlyLostManagers">Nodes whose managers may be about to return.</param>
-    /// <param name="pausing">What is not to be tried yet, by <see cref="FencingBackOff.Key"/>.</param>
+    /// <param name="pausing">
+    /// The fencing operations that are in a retry pause, by <see cref="FencingBackOff.Key"/>.
+    /// </param>
     public FiringPolicy(
         ClusterOptionValues options, bool isStartGrace, SortedSet<uint> recentlyLostManagers, SortedSet<string> pausing)
     {
@@ -87,14 +89,15 @@ internal sealed class FiringPolicy
     public int? Processors { get; init; }
 
     /// <summary>
-    /// A remote daemon begins all that it gets, and does not tell the size of its host. Timeouts that were enough under Pacemaker
-    /// allow for two actions for each processor of a member.
+    /// A remote daemon starts every action at once and does not report its processor count. Timeouts that were enough
+    /// under Pacemaker allow for two actions for each processor of a member.
     /// </summary>
     private int ActionsPerRemote => Processors is { } count ? Math.Min(2 * count, ActionsPerRemoteMax) : ActionsPerRemoteMax;
 
     /// <summary>
-    /// Whether a node may get leave to shut down now. The plan stops nothing that is unmanaged, so it does not wait for a
-    /// start that began before the maintenance did. If the node left, the cluster would never learn that the service runs.
+    /// Whether a node may be permitted to shut down now. The plan stops nothing that is unmanaged, so it does not wait
+    /// for a start that began before the maintenance did. If the node left, the cluster would never learn that the
+    /// service runs.
     /// </summary>
     public bool MayShutDown(ReplicatedState state, GraphAction shutdown)
     {
@@ -124,7 +127,7 @@ internal sealed class FiringPolicy
 
         var resource = action.Resource?.Id ?? "";
 
-        // A plan may want two notifications of different events at once: agents get one after the other.
+        // A plan may have two notifications of different events ready at once. The agent must get them in sequence.
         if (IsExclusive(action.Task, action.IntervalMs) && _busy.Contains((node, resource))) return false;
         var ends = Ends(action.Task, action.Attribute);
         if (_batchLimit > 0 && _total >= _batchLimit) return false;
@@ -136,7 +139,7 @@ internal sealed class FiringPolicy
         return true;
     }
 
-    /// <summary>Whether a node may be taken down, or with the action <c>on</c> be let in, now.</summary>
+    /// <summary>Decides whether a node may be fenced now, or unfenced if the action is <c>on</c>.</summary>
     public FencingVerdict JudgeFencing(ReplicatedState state, string target, string action = "reboot")
     {
         if (_pausing.Contains(FencingBackOff.Key(target, action))) return FencingVerdict.GivenUp;
@@ -147,7 +150,8 @@ internal sealed class FiringPolicy
             // a member has, so the node would be unfenced again when its manager joins.
             if (node is not { IsMember: true }) return FencingVerdict.GivenUp;
 
-            // A fenced node stays a member until the ring misses it. A plan from before its fencing must not let it in again.
+            // A fenced node stays a member until the ring notices its loss. A plan from before its fencing must not
+            // unfence it.
             if (node.IsFenced) return FencingVerdict.GivenUp;
 
             // An "off" that the device carries out after the "on" would leave the node without its storage.
@@ -192,7 +196,9 @@ internal sealed class FiringPolicy
         return action.Task == "migrate_to" && state.IsBeingFenced(action.Attribute("CRM_meta_migrate_target") ?? "");
     }
 
-    /// <summary>The nodes that a live migration loads: both, wherever the agent runs.</summary>
+    /// <summary>
+    /// The source and target of a live migration. Both count as loaded, whichever node runs the agent.
+    /// </summary>
     private static string[] Ends(string task, Func<string, string?> attribute) => task is "migrate_to" or "migrate_from"
         ? [attribute("CRM_meta_migrate_source") ?? "", attribute("CRM_meta_migrate_target") ?? ""]
         : [];

@@ -3,7 +3,7 @@ using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Where an action of a plan stands.</summary>
+/// <summary>The execution state of a planned action.</summary>
 internal enum StepState
 {
     /// <summary>Its inputs are not confirmed, or it may not be fired yet.</summary>
@@ -15,7 +15,7 @@ internal enum StepState
     /// <summary>It is done.</summary>
     Confirmed,
 
-    /// <summary>It was done in vain, or could not be done.</summary>
+    /// <summary>The action failed or could not be run.</summary>
     Failed,
 }
 
@@ -24,7 +24,7 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
 {
     public GraphAction Action { get; } = action;
 
-    /// <summary>The action's identity in the cluster; made when it is fired, which most are not.</summary>
+    /// <summary>The action's cluster-wide id. It is created on demand, because most actions are never fired.</summary>
     public string TransitionKey => field ??= new TransitionKey(Action.Id, transition, Action.TargetResult, coordinator).ToString();
 
     public StepState State { get; set; }
@@ -35,24 +35,27 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
     /// <summary>Numbers of the actions it waits for, done or not.</summary>
     public IReadOnlyList<int> Inputs { get; set; } = synapse.Inputs;
 
-    /// <summary>It finds out whether something runs. Told by its key: attributes are made only for what is fired.</summary>
+    /// <summary>
+    /// Whether the action is a probe. This reads the key, because attributes are built only for fired actions.
+    /// </summary>
     public bool IsProbe => Action.Task == "monitor" && Action.Key.EndsWith("_0", StringComparison.Ordinal);
 
     /// <summary>The probe it was last held back for (<see cref="AwaitedProbes"/>).</summary>
     public Step? AwaitedProbe { get; set; }
 
-    /// <summary>It is a probe on a node that waits for the answer to shut down (<see cref="ProbeDependencies"/>).</summary>
+    /// <summary>Whether this is a probe that its node's shutdown waits for (<see cref="ProbeDependencies"/>).</summary>
     public bool IsAwaitedByShutdown { get; set; }
 
     /// <summary>Steps that wait for this one.</summary>
     public List<Step> Dependents { get; } = [];
 
     /// <summary>
-    /// Completes what has begun (notifications after an action): it is done also where its inputs failed, and where the plan was given up.
+    /// Whether the step completes work that has begun, as a post-notification does. Such a step runs even if its inputs
+    /// failed or the plan was aborted.
     /// </summary>
     public bool CompletesWork { get; } = synapse.Priority >= Score.InfinityValue;
 
-    /// <summary>The resource concerned by its id in the history; null where there is none.</summary>
+    /// <summary>The resource's id in the history; null if the action has no resource.</summary>
     public string? Resource => Action.Resource?.Id ?? Action.Task switch
     {
         "clear_failcount" => Without("_clear_failcount_0"),
@@ -65,7 +68,8 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
 }
 
 /// <summary>
-/// A plan in execution: which of its actions are ready (spec/manager.md section 9.2). Steps are taken in the order of their numbers.
+/// Tracks which actions of a running plan are ready (spec/manager.md section 9.2). Steps are taken in the order of
+/// their numbers.
 /// </summary>
 internal sealed class GraphRun
 {
@@ -105,18 +109,18 @@ internal sealed class GraphRun
     /// <summary>The position of the state that the plan was made from.</summary>
     public long Base { get; init; }
 
-    /// <summary>An action of it has failed.</summary>
+    /// <summary>Whether any action of the plan has failed.</summary>
     public bool HasFailed { get; private set; }
 
-    /// <summary>Actions of it are under way.</summary>
+    /// <summary>Whether any action of the plan is running.</summary>
     public bool IsBusy => _fired > 0;
 
-    /// <summary>Something is still being looked for.</summary>
+    /// <summary>Whether any probe has not finished yet.</summary>
     public bool HasOpenProbes => _openProbes > 0;
 
     public IEnumerable<Step> Steps => _steps.Values;
 
-    /// <summary>What may be fired as far as the plan's own order says, ascending by number.</summary>
+    /// <summary>Returns the steps that the plan's ordering allows to fire, sorted by number.</summary>
     public List<Step> TakeReady() => [.. _ready.Select(id => _steps[id])];
 
     /// <summary>Whether the plan's own order lets any action be fired, now or when its node has room.</summary>
@@ -130,7 +134,7 @@ internal sealed class GraphRun
         waiting.Enqueue(probe);
     }
 
-    /// <summary>Leaves a ready step undone. It counts as incomplete, and the next plan decides anew.</summary>
+    /// <summary>Skips a ready step. It counts as incomplete, and the next plan decides again.</summary>
     public void Skip(Step step) => _ready.Remove(step.Action.Id);
 
     /// <summary>Makes as many deferred probes ready again as each node has room for. It returns whether there were any.</summary>
@@ -198,7 +202,7 @@ internal sealed class GraphRun
     {
         foreach (var input in step.Inputs)
         {
-            // An input that is no step is unattainable: what waits for it does not run in this transition.
+            // An input without a step can never be confirmed, so its dependents do not run in this transition.
             step.Missing++;
             if (_steps.TryGetValue(input, out var before)) before.Dependents.Add(step);
         }

@@ -6,7 +6,7 @@ namespace Mainstay.Manager.Core;
 /// <summary>The scheduler as the transition engine uses it: a pure function.</summary>
 public interface ITransitionPlanner
 {
-    /// <summary>Plans what takes the cluster from its present into its wanted state.</summary>
+    /// <summary>Plans the actions that take the cluster from its current to its desired state.</summary>
     /// <param name="cib">Configuration and status.</param>
     /// <param name="now">Effective time, with the offset of local time.</param>
     TransitionGraph Plan(CibDocument cib, CibDateTime now);

@@ -4,8 +4,8 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// This node's side of the agreed order: what it was told to run, and what it knows of its own resources. Survives the loss of the
-/// replicated state (a merge, a ring daemon that restarted); gone with the process.
+/// Tracks the actions dispatched to this node and the history of its resources. This data survives the loss of the
+/// replicated state in a merge or a ring daemon restart, but not the end of the process.
 /// </summary>
 /// <param name="nodeName">The name of this member.</param>
 /// <param name="nodeId">The node on which the actions run: this member, or a remote node that it is connected to.</param>
@@ -106,8 +106,8 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     }
 
     /// <summary>
-    /// Answers for the same recurring action under an earlier key: the agents' queue goes on with it under the new one, so nothing else
-    /// would. Null where nobody waits for that.
+    /// Cancels the earlier key of the same recurring action. The agent queue continues under the new key, so the
+    /// earlier key would never get a result. Returns null if no result is awaited.
     /// </summary>
     public ResultCommand? Supersede(InFlightAction action, long wallMs)
     {
@@ -121,7 +121,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     }
 
     /// <summary>
-    /// Carries out a dispatched action, unless it is under way already. Returns the result where it is known at once.
+    /// Runs a dispatched action, unless it is already running. Returns the result if it is known at once.
     /// </summary>
     public ResultCommand? Start(InFlightAction action, long wallMs, CoreOutbox outbox, ActionPatience patience = default)
     {
@@ -148,8 +148,8 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         return null;
     }
 
-    /// <summary>Turns an outcome into the ordered result; null where it is nobody's business any more.</summary>
-    /// <param name="outcome">What the agent has answered.</param>
+    /// <summary>Converts an outcome into a result command; null if the outcome is no longer relevant.</summary>
+    /// <param name="outcome">The agent's result.</param>
     /// <param name="wallMs">The time.</param>
     public ResultCommand? Finish(ActionOutcome outcome, long wallMs)
     {
@@ -157,7 +157,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         var isFirst = _unanswered.Remove(outcome.TransitionKey);
         if (outcome.Status == 1 && !isFirst) return null;
 
-        // A first result may have been on its way when the action was cancelled: nobody watches the resource any more all the same.
+        // The first result may have been in transit when the action was cancelled. The monitor has ended regardless.
         if (action.IntervalMs > 0 && (outcome.Status == 1 || _cancelled.Contains(outcome.TransitionKey)))
         {
             Drop(outcome.TransitionKey);
@@ -213,7 +213,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// <summary>Forgets the last failure of a resource.</summary>
     public void ForgetFailure(string resource) => _own.History.GetValueOrDefault(resource)?.Entries.Remove($"{resource}_last_failure_0");
 
-    /// <summary>Saves or restores what it knows.</summary>
+    /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint)
     {
         checkpoint.Keep(_own.History);
@@ -272,7 +272,10 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         _cancelled.Remove(transitionKey);
     }
 
-    /// <summary>Forgets actions that are cancelled. One that has not answered yet must: its result (cancelled) ends its synapse.</summary>
+    /// <summary>
+    /// Forgets cancelled actions. An action without a result is kept, because its cancelled result must complete its
+    /// synapse.
+    /// </summary>
     private void DropAnswered(Func<InFlightAction, bool> isMeant)
     {
         foreach (var (key, _) in _known.Where(pair => isMeant(pair.Value)).ToList())
@@ -296,7 +299,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         return Cancelled(action.TransitionKey, action.ResourceId, operation, interval, wallMs);
     }
 
-    /// <summary>The answer where a recurring action has ended without a result of its own.</summary>
+    /// <summary>Creates the result for a recurring action that has ended without a result of its own.</summary>
     private ResultCommand Cancelled(string transitionKey, string resource, string operation, long interval, long wallMs)
     {
         ReplicatedState.RemoveRecurring(_own, resource, operation, interval);

@@ -5,13 +5,15 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// The configuration's list of nodes and the ring's. Configurations of other clusters carry other ids (Heartbeat's UUIDs, ids that
-/// Corosync 2 made from addresses): a node is the one of that name, and takes its entry's attributes along.
+/// Aligns the configuration's node list with the ring's. An imported configuration may have other ids, such as
+/// Heartbeat's UUIDs or ids that Corosync 2 derived from addresses. Nodes are therefore matched by name and keep their
+/// attributes.
 /// </summary>
 internal static class NodeEntries
 {
     /// <summary>
-    /// Gives each entry whose name the ring knows the ring's id, and removes what is left twice. Entries of unknown names stay.
+    /// Gives each entry whose name the ring knows the ring's id, and removes duplicates. Entries with unknown names
+    /// stay.
     /// </summary>
     /// <returns>Whether anything was changed.</returns>
     public static bool Align(XElement? nodes, SortedDictionary<uint, ListedNode> directory)
@@ -24,7 +26,8 @@ internal static class NodeEntries
             List<XElement> named = [.. nodes.Elements("node").Where(node => IsNamed(node, known.Name))];
             if (named.Count == 0) continue;
 
-            // The one with the right id is the one that has been in use; else the last, as with any repeated setting.
+            // Prefer the entry with the right id, which has been in use. Otherwise the last wins, as with any repeated
+            // setting.
             var kept = named.Find(node => node.Id() == id) ?? named[^1];
             foreach (var ghost in named.Where(node => node != kept))
             {
@@ -63,7 +66,7 @@ internal static class NodeEntries
         nodes.Add(new XElement("node", new XAttribute("id", name), new XAttribute("uname", name), new XAttribute("type", "remote")));
     }
 
-    /// <summary>An id that now is another node's: the entry of a name that the ring no longer has.</summary>
+    /// <summary>Removes entries whose name the ring no longer lists and whose id now belongs to another node.</summary>
     private static bool DropStrangers(XElement nodes, SortedDictionary<uint, ListedNode> directory)
     {
         var isChanged = false;

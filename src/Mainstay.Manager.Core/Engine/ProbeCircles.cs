@@ -1,9 +1,9 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Circles in the scheduler's graph that run through the probe of a remote node. The stop of a failed guest waits for probes of its
-/// machine. One of them needs a connection to be started, and that start waits for the guest's fencing, which is the same stop.
-/// Nothing of such a plan could ever run. A stop is safe without the probe, so that order is dropped.
+/// Breaks cycles in the scheduler's graph that run through a probe on a remote node. The stop of a failed guest waits
+/// for probes of its machine. One probe needs a connection to start, and that start waits for the guest's fencing,
+/// which is the same stop. Such a plan would deadlock. A stop is safe without the probe, so that ordering is dropped.
 /// </summary>
 internal static class ProbeCircles
 {

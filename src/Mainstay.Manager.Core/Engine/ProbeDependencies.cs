@@ -33,7 +33,7 @@ internal static class ProbeDependencies
 
     private static void Await(Step step, IEnumerable<Step> probes, IReadOnlyDictionary<int, Step> steps)
     {
-        // An order that closes a circle would keep both actions from ever running.
+        // An ordering that closes a cycle would keep both actions from ever running.
         var awaited = probes.Where(probe => !WaitsFor(probe, step, steps)).Select(probe => probe.Action.Id);
         step.Inputs = [.. step.Inputs, .. awaited];
     }

@@ -4,8 +4,8 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Resources whose places or order depend on one another: members of one group, clone or bundle, and what colocations and orders bind
-/// together. What one family does says nothing about another, so a family with work under way holds up no other family's recovery.
+/// Groups resources into families whose placement or order depend on each other. Groups, clones, bundles, colocations
+/// and orders all join resources. Families are independent, so a busy family does not delay the recovery of another.
 /// </summary>
 internal sealed class ResourceFamilies
 {
@@ -34,7 +34,7 @@ internal sealed class ResourceFamilies
 
         foreach (var primitive in configuration.Section("resources")?.Descendants("primitive") ?? [])
         {
-            // So does a template.
+            // A template also stands for its resources in constraints.
             if (primitive.Value("template") is { } template && named.Contains(template)) families.Join(template, primitive.Id());
         }
 

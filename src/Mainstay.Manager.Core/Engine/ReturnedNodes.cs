@@ -5,8 +5,9 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Nodes that were fenced and are back before the cluster has dealt with their loss. Taken in at once, such a node would hold the others'
-/// recovery up with its own probes and starts, or be given back what it has just lost. It waits until the rest is done, or for a time.
+/// Tracks fenced nodes that rejoin before the cluster has recovered their resources. If admitted at once, such a node
+/// would delay the recovery with its own probes and starts, or get back the resources that it has just lost. It waits
+/// until the recovery ends or a timeout expires.
 /// </summary>
 internal sealed class ReturnedNodes
 {
@@ -15,26 +16,31 @@ internal sealed class ReturnedNodes
     private readonly SortedSet<string> _fenced = new(StringComparer.Ordinal);
     private readonly SortedDictionary<uint, long> _waiting = [];
 
-    /// <summary>Plans are made without some members.</summary>
+    /// <summary>Whether any member is waiting and so left out of plans.</summary>
     public bool IsWaiting => _waiting.Count > 0;
 
-    /// <summary>When the first of them has waited long enough.</summary>
+    /// <summary>The time at which the earliest wait expires.</summary>
     public long DeadlineMs => _waiting.Count > 0 ? _waiting.Values.Min() : long.MaxValue;
 
-    /// <summary>A node is down, and what it ran is to be recovered.</summary>
+    /// <summary>Records that a node was fenced and its resources need recovery.</summary>
     public void Fenced(string node) => _fenced.Add(node);
 
-    /// <summary>Nothing is left to recover, as far as this node knows.</summary>
+    /// <summary>Forgets the fenced nodes once the recovery is complete.</summary>
     public void Rest() => _fenced.Clear();
 
-    /// <summary>This node has not seen what has happened: nodes may have come back and have run something since they were fenced.</summary>
+    /// <summary>
+    /// Clears all records after this node has missed events. Fenced nodes may have rejoined and run resources
+    /// meanwhile.
+    /// </summary>
     public void Forget()
     {
         _fenced.Clear();
         _waiting.Clear();
     }
 
-    /// <summary>A member has come. One that brings anything along is needed in every plan.</summary>
+    /// <summary>
+    /// Handles a joining member. A member with history or pending actions never waits, because every plan needs it.
+    /// </summary>
     public void Join(HelloCommand hello, long nowMs)
     {
         if (_fenced.Remove(hello.NodeName) && hello is { History.Count: 0, Pending.Count: 0 })
@@ -44,10 +50,13 @@ internal sealed class ReturnedNodes
         else _waiting.Remove(hello.NodeId);
     }
 
-    /// <summary>All are taken in. So they are by a new coordinator, which cannot know whether the last one has done so.</summary>
+    /// <summary>
+    /// Admits all waiting nodes. A new coordinator does this too, because it cannot know which nodes its predecessor
+    /// admitted.
+    /// </summary>
     public void Admit() => _waiting.Clear();
 
-    /// <summary>Shows who waits as down in the document that a plan is made from.</summary>
+    /// <summary>Marks the waiting nodes as down in the scheduler's input.</summary>
     public void Hide(XElement? status)
     {
         if (_waiting.Count == 0) return;
@@ -64,7 +73,7 @@ internal sealed class ReturnedNodes
         }
     }
 
-    /// <summary>Saves or restores what it knows.</summary>
+    /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint)
     {
         checkpoint.Keep(_fenced);

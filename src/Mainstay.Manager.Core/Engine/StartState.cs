@@ -4,23 +4,24 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// A node that joins in standby, or online, whatever it was before (<c>PCMK_node_start_state</c>). The wish comes with the node as a
-/// private attribute, so no plan sees the node without it, and ends when the configuration says the same.
+/// Lets a node join in standby or online, regardless of its earlier state (<c>PCMK_node_start_state</c>). The node
+/// joins with the request as a private attribute, so every plan sees it. The attribute is removed once the
+/// configuration matches it.
 /// </summary>
 public static class StartState
 {
     internal const string Attribute = "#start-standby";
 
-    /// <summary>What a manager is told before it joins.</summary>
+    /// <summary>Creates the input that gives a manager its start state before it joins.</summary>
     public static InheritedInput Wish(bool isStandby) => new([new AttributeView(Attribute, "", isStandby ? "on" : "off", true, false)]);
 
-    /// <summary>The attribute that stands for the wish of a remote node.</summary>
+    /// <summary>Creates the attribute for the start state of a remote node.</summary>
     internal static NodeAttribute Value(bool isStandby) => new(isStandby ? "on" : "off", IsPrivate: true);
 
     internal static IEnumerable<NodeRecord> Wishing(ReplicatedState state) =>
         state.Data.Nodes.Values.Where(node => node.IsMember && node.Attributes.ContainsKey(Attribute));
 
-    /// <summary>Writes the wishes into a node list; returns whether that changed it.</summary>
+    /// <summary>Writes the requested start states into a node list, and returns whether the list changed.</summary>
     internal static bool Apply(XElement? nodes, ReplicatedState state)
     {
         var isChanged = false;
@@ -50,7 +51,7 @@ public static class StartState
         set.Add(pair);
         return pair;
 
-        // Entries that were given other numbers keep the ids of their sets.
+        // The id may be taken, because renumbered node entries keep the ids of their attribute sets.
         XAttribute FreeId(string id) => nodes.Descendants().Any(element => element.Id() == id) ? FreeId(id + "-1") : new("id", id);
     }
 }

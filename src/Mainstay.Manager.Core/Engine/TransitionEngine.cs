@@ -4,9 +4,10 @@ using Mainstay.Scheduler;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// The coordinator's execution of plans (spec/manager.md section 9). A change makes a new plan at once. What is under way then is neither
-/// repeated nor undone: its family of resources is held until it has ended, and planned anew from what came of it; all other families go on
-/// by the new plan without waiting. Volatile: a new coordinator plans afresh from the replicated state, which knows every action under way.
+/// Executes plans on the coordinator (spec/manager.md section 9). A change causes a new plan at once. A running action
+/// is neither repeated nor undone. Its resource family is held until it ends, and is then planned again. All other
+/// families follow the new plan without waiting. The engine is not replicated. A new coordinator plans from the
+/// replicated state, which lists every running action.
 /// </summary>
 internal sealed class TransitionEngine
 {
@@ -28,11 +29,11 @@ internal sealed class TransitionEngine
     /// <summary>Number of the transition in execution.</summary>
     public long Id { get; private set; } = -1;
 
-    /// <summary>Position of the state the plan was made from; -1 where there is none.</summary>
+    /// <summary>The position of the state that the plan was made from; -1 without a plan.</summary>
     public long Base { get; private set; } = -1;
 
     /// <summary>
-    /// Nodes that are alive while their managers are gone, which are given time to come back: what may run there is left alone.
+    /// The live nodes whose managers get time to return. Resources that may run on them are left alone.
     /// </summary>
     public SortedSet<uint> Returning { get; set; } = [];
 
@@ -45,7 +46,7 @@ internal sealed class TransitionEngine
     /// <summary>Nothing is being carried out.</summary>
     public bool IsAtRest => _run is null && _givenUp.Count == 0 && _held.Count == 0;
 
-    /// <summary>Nothing of this coordinator's past counts: plan from the state.</summary>
+    /// <summary>Discards all plans of this coordinator and requests a new plan.</summary>
     public void Reset()
     {
         _run = null;
@@ -60,13 +61,15 @@ internal sealed class TransitionEngine
         _isVerified = false;
     }
 
-    /// <summary>The time for a plan has come; where it cannot be made yet, what it waits for brings it.</summary>
+    /// <summary>
+    /// Clears an expired plan deadline. If planning is still blocked, the event that unblocks it triggers the plan.
+    /// </summary>
     public void PassTime(long nowMs)
     {
         if (NextPlanMs <= nowMs) NextPlanMs = long.MaxValue;
     }
 
-    /// <summary>Something the replicated state does not show calls for a new plan.</summary>
+    /// <summary>Requests a new plan for a reason that the replicated state does not show.</summary>
     public void RequestPlan() => _mustPlan = true;
 
     public bool NeedsPlan(ReplicatedState state, long nowMs)
@@ -75,14 +78,15 @@ internal sealed class TransitionEngine
         if (_mustPlan || Base < state.Data.LastTrigger) return true;
         if (!IsHeldInVain(state)) return false;
 
-        // Families are released one by one. A plan takes longer the larger the cluster is, and then waits for more of them.
+        // Families are released one by one. Planning takes longer in a larger cluster, so it waits to batch more of
+        // them.
         var due = _plannedAt + (_size * state.Data.MemberOrder.Count / 100);
         if (due <= nowMs) return true;
         NextPlanMs = due;
         return false;
     }
 
-    /// <summary>Takes a new plan in place of what was being executed.</summary>
+    /// <summary>Replaces the running plan with a new plan.</summary>
     /// <param name="state">The state that the plan was made from.</param>
     /// <param name="graph">The plan.</param>
     /// <param name="coordinator">The incarnation of this manager.</param>
@@ -94,14 +98,14 @@ internal sealed class TransitionEngine
         _plannedAt = nowMs;
         var isFollowUp = Base >= state.Data.LastTrigger && _mustPlan;
 
-        // Fencing under way belongs to the new plan, where that still wants it.
+        // The new plan adopts a running fencing if it still needs it.
         foreach (var step in _byFencing.Values) _run?.Move(step, StepState.Waiting);
         _byFencing.Clear();
         GiveUp(BusyFamilies(state));
         _mustPlan = false;
         _isVerified = isFollowUp && _isVerified;
 
-        // Also where the last plan is announced and the announcement not delivered: an action's key is never given twice.
+        // The last plan's announcement may not be delivered yet. The maximum keeps action keys unique in that case too.
         Id = Math.Max(Id, state.Data.Transition.Id) + 1;
         Base = state.Data.Position;
         RecheckBy = new[] { graph.RecheckBy, graph.ReconnectBy }.Min();
@@ -111,15 +115,15 @@ internal sealed class TransitionEngine
     }
 
     /// <summary>
-    /// Fires what completes begun work: of plans that were given up, as long as the new plan leaves its family alone, and of the present
-    /// one where it is about to be. Returns the commands to multicast, in order.
+    /// Fires the steps that complete work already begun. This covers aborted plans while their families are held, and
+    /// the current plan if it is about to be replaced. Returns the commands to multicast, in order.
     /// </summary>
     public List<Command> FireGivenUp(ReplicatedState state, FiringPolicy policy, bool isPlanDue, long wallMs)
     {
         var firing = new Firing(state, policy, wallMs);
         foreach (var (run, families) in _givenUp) Complete(run, resource => families.Contains(_families.Find(resource)), firing);
 
-        // The end of its last action may be the very reason for the next plan, which would know nothing of the notifications after it.
+        // The end of an action may itself trigger the next plan, which would lack that action's post-notifications.
         if (isPlanDue && _run is { } present) Complete(present, resource => !IsHeld(resource), firing);
         _givenUp.RemoveAll(givenUp => !givenUp.Run.IsBusy);
         return firing.Finish();
@@ -169,8 +173,8 @@ internal sealed class TransitionEngine
         _run = null;
         _notified.Clear();
 
-        // One look whether the state reached is the one wanted; never twice without something new, so that a plan that cannot
-        // be fulfilled does not keep the cluster busy.
+        // Plan once more to verify that the desired state was reached. This is not repeated without a new event, so
+        // that a plan that cannot be fulfilled does not keep the cluster busy.
         if (!run.HasFailed && !_isVerified && (incomplete > 0 || !ReplacesFailedPromotion(run, state)))
         {
             _isVerified = true;
@@ -194,7 +198,8 @@ internal sealed class TransitionEngine
     }
 
     /// <summary>
-    /// The copy that failed is restarted by now and has the best score again: a look would take the role from the one that works.
+    /// Whether the plan promotes a resource after a failed promotion. The failed instance has restarted and has the
+    /// best score again, so a verifying plan would demote the working instance.
     /// </summary>
     private static bool ReplacesFailedPromotion(GraphRun run, ReplicatedState state) => run.Steps.Any(step =>
         step is { Action.Task: "promote", Resource: { } resource }
@@ -227,7 +232,7 @@ internal sealed class TransitionEngine
             .Any(action => _families.Find(action.ResourceId) == family);
     }
 
-    /// <summary>The work that a family was held for has ended: what it wants now is not known yet.</summary>
+    /// <summary>Whether a held family is no longer busy and so needs a new plan.</summary>
     private bool IsHeldInVain(ReplicatedState state)
     {
         if (_held.Count == 0) return false;
@@ -265,10 +270,13 @@ internal sealed class TransitionEngine
         return busy;
     }
 
-    /// <summary>Holds what is busy for the run that made it so: the last one, unless the family has been held before it.</summary>
+    /// <summary>
+    /// Aborts the current run and holds the busy families. A family belongs to that run unless it was already held.
+    /// </summary>
     private void GiveUp(SortedSet<string> busy)
     {
-        // A change of the configuration joins families or parts them: each is named after one of its resources.
+        // A configuration change can merge or split families. Each is named after one of its resources, so look it up
+        // again.
         var earlier = _held.Select(_families.Find).ToHashSet(StringComparer.Ordinal);
         for (var i = 0; i < _givenUp.Count; i++)
         {
@@ -280,7 +288,9 @@ internal sealed class TransitionEngine
         _held.UnionWith(busy);
     }
 
-    /// <summary>A fencing under way is what the plan wants: it is waited for, not repeated.</summary>
+    /// <summary>
+    /// Makes a fencing step wait for a matching operation that is already running, instead of repeating it.
+    /// </summary>
     private void AdoptFencing(Step step, ReplicatedState state)
     {
         var action = step.Action;
@@ -422,14 +432,17 @@ internal sealed class TransitionEngine
         return true;
     }
 
-    /// <summary>A plan that was given up while actions of it were under way.</summary>
+    /// <summary>A plan that was aborted while some of its actions were running.</summary>
     /// <param name="Run">The plan.</param>
     /// <param name="Families">
-    /// Where it still completes what it began: families that have been held for it ever since. One that a later plan got is that plan's.
+    /// The families held for this plan ever since, in which it still completes its work. Families that a later plan has
+    /// taken over are excluded.
     /// </param>
     private sealed record GivenUpRun(GraphRun Run, HashSet<string> Families);
 
-    /// <summary>What one round of firing sends: cluster actions one by one, then all resource actions together.</summary>
+    /// <summary>
+    /// The commands of one round of firing. Cluster actions are sent one by one, then all resource actions together.
+    /// </summary>
     private sealed class Firing(ReplicatedState state, FiringPolicy policy, long wallMs)
     {
         public ReplicatedState State { get; } = state;

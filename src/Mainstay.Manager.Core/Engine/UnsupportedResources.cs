@@ -4,13 +4,13 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// What a cluster cannot run while it has a member of an earlier release (<see cref="UnsupportedResource"/>), in the words of the
-/// scheduler. A resource that would be a guest node is an ordinary one, and a bundle with a resource inside stays stopped. Connections
-/// of remote nodes fail to start by themselves.
+/// Disables, in the scheduler's input, the resources that cannot run with a member of an earlier release
+/// (<see cref="UnsupportedResource"/>). A guest node becomes an ordinary resource, and a bundle with a resource inside
+/// stays stopped. Remote connections need no change, because their starts fail.
 /// </summary>
 internal static class UnsupportedResources
 {
-    /// <summary>Changes the document that a plan is made from.</summary>
+    /// <summary>Changes the scheduler's input.</summary>
     public static void Disable(XElement? resources)
     {
         foreach (var unsupported in UnsupportedResource.Find(resources))
