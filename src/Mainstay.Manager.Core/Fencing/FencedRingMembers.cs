@@ -6,7 +6,7 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 internal sealed class FencedRingMembers
 {
-    /// <summary>The targets of the operations that are under way, by the ids of those.</summary>
+    /// <summary>The targets of the running operations, by operation id.</summary>
     private readonly OrdinalMap<string> _begun = [];
     private readonly SortedSet<string> _fenced = new(StringComparer.Ordinal);
 
@@ -31,14 +31,14 @@ internal sealed class FencedRingMembers
         _fenced.Add(entry.Target);
     }
 
-    /// <summary>The node is in a new ring, or gets its storage back.</summary>
+    /// <summary>Forgets the fencings of a node that has joined a new ring or is being unfenced.</summary>
     public void Forget(string node)
     {
         foreach (var id in _begun.Where(pair => pair.Value == node).Select(pair => pair.Key).ToList()) _begun.Remove(id);
         _fenced.Remove(node);
     }
 
-    /// <summary>This manager may have missed events, or has seen them out of order.</summary>
+    /// <summary>Clears all records, because this manager may have missed events or seen them out of order.</summary>
     public void Clear()
     {
         _begun.Clear();

@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>What the cluster could not do about a node lately. Replicated, and made from the commands' own time only.</summary>
+/// <summary>
+/// The recent fencing failures of a node. The record is replicated, so it uses only the times in commands.
+/// </summary>
 internal sealed record FencingFailure
 {
     /// <summary>Node name.</summary>
@@ -20,14 +22,14 @@ internal sealed record FencingFailure
     /// <summary>When the last attempt failed (milliseconds since 1970, clock of the coordinator).</summary>
     public long Since { get; init; }
 
-    /// <summary>How long the next attempt waits from then; 0: not at all.</summary>
+    /// <summary>The delay from that failure to the next attempt; 0 for none.</summary>
     public int PauseMs { get; init; }
 
-    /// <summary>Why the last one failed.</summary>
+    /// <summary>The reason for the last failure.</summary>
     public string Reason { get; init; } = "";
 
     /// <summary>
-    /// <see cref="Reason"/> with its code and arguments. It is no part of the replicated state, whose format all
+    /// <see cref="Reason"/> with its code and arguments. It is not part of the replicated state, whose format all
     /// releases share, so it is null on a member that has joined since.
     /// </summary>
     [JsonIgnore]
@@ -38,29 +40,27 @@ internal sealed record FencingFailure
 }
 
 /// <summary>
-/// When fencing is tried again: it never ends, because a node whose state is not known keeps its services from everybody. The first
-/// attempts follow each other at once, the next after pauses that double up to a minute.
+/// Decides when fencing is retried. Retries never end, because the services of a node in an unknown state cannot be
+/// recovered. The first attempts follow each other at once. Later pauses double up to a minute.
 /// </summary>
 internal static class FencingBackOff
 {
     public const int PauseMinMs = 1000;
     public const int PauseMaxMs = 60_000;
 
-    /// <summary>
-    /// A failure that nobody has tried to fix for so long after its pause is no part of a row any more.
-    /// </summary>
+    /// <summary>The failure count starts again if the next failure comes more than this long after the pause.</summary>
     private const int MemoryMs = 300_000;
 
     /// <summary>
-    /// Names what a failure is about: taking a node down, or letting it in. A device that cannot do the one says nothing about the other.
+    /// Returns the key of a failure. Fencing and unfencing have separate keys, because they can fail independently.
     /// </summary>
     public static string Key(string target, string action) => (action == "on" ? "on " : "down ") + target.ToLowerInvariant();
 
-    /// <summary>The failure after one more attempt.</summary>
-    /// <param name="last">The one before; null where it is the first.</param>
-    /// <param name="operation">What failed.</param>
-    /// <param name="reason">Why.</param>
-    /// <param name="isNoDevice">No device could be tried: nothing would be different at once.</param>
+    /// <summary>Returns the failure record after another failed attempt.</summary>
+    /// <param name="last">The previous record; null for the first failure.</param>
+    /// <param name="operation">The operation that failed.</param>
+    /// <param name="reason">The reason for the failure.</param>
+    /// <param name="isNoDevice">Whether no device could be tried, which makes an immediate retry pointless.</param>
     /// <param name="attemptsAtOnce">Attempts without a pause (<c>fencing-max-attempts</c>).</param>
     /// <param name="nowMs">The command's time.</param>
     public static FencingFailure Next(

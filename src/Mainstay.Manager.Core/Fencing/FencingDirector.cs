@@ -5,7 +5,7 @@ namespace Mainstay.Manager.Core;
 /// <summary>What a fencing operation does next.</summary>
 internal abstract record FencingStep;
 
-/// <summary>Answers or a running device are waited for.</summary>
+/// <summary>The operation waits for replies or for a running device.</summary>
 internal sealed record FencingWait : FencingStep
 {
     public static FencingWait Instance { get; } = new();
@@ -19,22 +19,22 @@ internal sealed record FencingFinish(
     bool IsSuccess, string? Delegate, string? Device, Message? Reason, bool IsNoDevice) : FencingStep;
 
 /// <summary>
-/// Decides from the replicated facts alone who runs which device next (spec/fencing.md sections 3.3, 4 and 5), so that a new coordinator
-/// goes on where the last one stopped.
+/// Decides which node runs which device next (spec/fencing.md sections 3.3, 4 and 5). It uses only replicated state, so
+/// that a new coordinator can continue its predecessor's work.
 /// </summary>
 internal static class FencingDirector
 {
-    /// <summary>A wait ends early only with the node that waits.</summary>
+    /// <summary>The most waits for a self-reset. A wait ends early only if the waiting node is lost.</summary>
     private const int ResetAttemptsMax = 5;
 
     /// <param name="state">The state.</param>
     /// <param name="operation">The operation.</param>
-    /// <param name="resetWaitMs">How long the target needs to be down by itself; null where it has not promised that.</param>
+    /// <param name="resetWaitMs">The time that the target needs to self-fence; null if it has not promised to.</param>
     public static FencingStep Next(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
     {
         if (operation.Running is not null) return FencingWait.Instance;
 
-        // Which devices let nodes in, and must all do so, is known when everybody has answered.
+        // The set of required unfencing devices is known only after all members have replied.
         if (operation.Action == "on" && !IsQueryComplete(operation)) return FencingWait.Instance;
         var levels = FencingTopology.LevelsFor(state.Configuration, operation.Target);
         var step = levels.Count == 0
@@ -83,8 +83,9 @@ internal static class FencingDirector
     }
 
     /// <summary>
-    /// The target has restarted and joined since an attempt that reported no success. That attempt may well have reset it, and
-    /// another one would do so again. Only a user who wants the node switched off has not got what was asked for.
+    /// Whether the target has restarted and joined since an attempt that reported no success. That attempt may have
+    /// reset it, and another would reset it again. A user's request to switch the node off is exempt, because it is
+    /// still unfulfilled.
     /// </summary>
     private static bool IsOvertaken(ReplicatedState state, FencingOperation operation) =>
         operation is { Action: "reboot" } or { Action: not "on", Waiting.Count: 0 }
@@ -125,8 +126,8 @@ internal static class FencingDirector
     }
 
     /// <summary>
-    /// After the devices that power nodes come all those that keep nodes from shared storage. Each has to let the node in; where there are
-    /// any, it does not matter whether a power switch answered for a node that is running anyway.
+    /// Runs the storage unfencing devices after the power devices. Each must succeed. If there are any, the result of a
+    /// power switch is ignored, because the node is running anyway.
     /// </summary>
     private static FencingStep NextUnfencing(ReplicatedState state, FencingOperation operation, FencingFinish ordinary)
     {
@@ -147,7 +148,7 @@ internal static class FencingDirector
         return last is null ? ordinary : Success(state, operation, last);
     }
 
-    /// <summary>Whether the device lets nodes in by itself: an <c>on</c> needs all such devices.</summary>
+    /// <summary>Whether the device unfences automatically. An <c>on</c> needs all such devices.</summary>
     private static bool Unfences(FencingOperation operation, string device) =>
         operation.Action == "on"
         && operation.Offers.Values.Any(offers => offers.Exists(offer => offer.Device == device && offer.IsRequiredForOn));
@@ -168,10 +169,11 @@ internal static class FencingDirector
         return new FencingFinish(IsSuccess: false, Delegate: null, Device: null, reason, IsNoDevice: operation.Attempts.Count == 0);
     }
 
-    /// <summary>The level's next step; null where the level has failed.</summary>
+    /// <summary>The level's next step; null if the level has failed.</summary>
     private static FencingStep? NextInLevel(ReplicatedState state, FencingOperation operation, TopologyLevel level, long? resetWaitMs)
     {
-        // Redundant power supplies: a reboot is off everywhere, then on everywhere; the second half cannot spoil the result.
+        // For redundant power supplies, a reboot switches all devices off and then on. A failed "on" does not fail the
+        // reboot.
         var isSplit = IsSplit(operation, level);
         FenceAttempt? last = null;
         foreach (var action in (ReadOnlySpan<string>)(isSplit ? ["off", "on"] : [operation.Action]))
@@ -255,7 +257,10 @@ internal static class FencingDirector
         return Run(operation, level.Index, node, offer, action);
     }
 
-    /// <summary>The last resort: the target resets itself, and the coordinator waits until it must have. Null where it does not.</summary>
+    /// <summary>
+    /// Returns an attempt that waits until the target must have reset itself. This is the last resort; null if it is
+    /// not available.
+    /// </summary>
     private static FencingRun? AwaitReset(ReplicatedState state, FencingOperation operation, int level, string action, long? resetWaitMs)
     {
         var attempts = operation.Attempts.FindAll(attempt => attempt.Device == SelfFencing.Device && attempt.Level == level);

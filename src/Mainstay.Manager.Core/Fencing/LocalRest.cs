@@ -9,7 +9,9 @@ internal static class LocalRest
     /// <summary>The action may leave a resource running.</summary>
     public static bool Begins(string task) => task is "start" or "promote" or "migrate_from" or "migrate_to" or "reload" or "reload-agent";
 
-    /// <summary>No resource runs, may run or is on its way. What is not known to have stopped runs.</summary>
+    /// <summary>
+    /// Whether no resource is running or starting. A resource counts as running unless it is known to have stopped.
+    /// </summary>
     public static bool IsAtRest(LocalExecutor executor) =>
         !executor.Pending.Any(action => action.Class != "stonith" && Begins(action.Task))
         && !RunsServices(executor.History.Values);

@@ -2,7 +2,7 @@ using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
 
-/// <content>Fencing: what the coordinator directs, and what every member does about it (spec/fencing.md section 5).</content>
+/// <content>The fencing work of the coordinator and of the other members (spec/fencing.md section 5).</content>
 public sealed partial class ManagerCore
 {
     /// <summary>A negative delay also switches off the delays that are configured on the device.</summary>
@@ -10,7 +10,9 @@ public sealed partial class ManagerCore
 
     private const long FenceGuardPercent = 120;
 
-    /// <summary>How long after its pause a failure is shown: by then the next attempt is under way, or nobody wants it any more.</summary>
+    /// <summary>
+    /// How long a failure is shown after its pause. By then the next attempt is running or is no longer needed.
+    /// </summary>
     private const int TroubleShownMs = 10_000;
 
     /// <summary>How long members that have not answered are waited for when another one can act.</summary>
@@ -23,7 +25,7 @@ public sealed partial class ManagerCore
     /// <summary>Nodes that had joined again when a device reported their fencing, and that have sent nothing since.</summary>
     private readonly SortedSet<uint> _silentSinceHit = [];
 
-    /// <summary>When the coordinator has to look after fencing again, whatever happens until then.</summary>
+    /// <summary>The coordinator's next fencing deadline.</summary>
     private long NextFencingDeadlineMs
     {
         get
@@ -39,14 +41,16 @@ public sealed partial class ManagerCore
         }
     }
 
-    /// <summary>Another member coordinates: deadlines are counted anew, from the replicated facts.</summary>
+    /// <summary>
+    /// Clears the deadlines when the coordinator changes. They are computed again from the replicated state.
+    /// </summary>
     private void ResetFencing()
     {
         _fenceDeadlines.Clear();
         _fencePauses.Clear();
     }
 
-    /// <summary>What the engine may fire at this moment.</summary>
+    /// <summary>Creates the firing policy for the current time.</summary>
     private FiringPolicy PolicyNow(ClusterOptionValues options)
     {
         var pausing = new SortedSet<string>(StringComparer.Ordinal);
@@ -81,7 +85,8 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// Pauses are replicated in wall time; what remains of one is counted by the monotonic clock, so that no jump can make it longer.
+    /// Arms the retry pauses. They are replicated in wall time, but the remainder runs on the monotonic clock, so that
+    /// a clock jump cannot extend it.
     /// </summary>
     private void ArmPauses(ReplicatedState state)
     {
@@ -139,12 +144,13 @@ public sealed partial class ManagerCore
             return new FencingFinish(IsSuccess: false, Delegate: null, Device: null, reason, IsNoDevice: false);
         }
 
-        // A delay only decides which of two live nodes wins. Here it would give the host the time to join and be hit again.
+        // A delay only decides which of two live nodes wins. Here it would give the host time to join and be fenced
+        // again.
         var isHit = state.FindNode(operation.Target) is { } target && _silentSinceHit.Contains(target.Id);
         return isHit && operation.IsWanted ? new FencingRun(run.Attempt with { DelayMs = NoDelayAtAll }) : step;
     }
 
-    /// <summary>A query, or an attempt taken over from another coordinator, has its guard too.</summary>
+    /// <summary>Sets the deadline of a device query, or of an attempt taken over from another coordinator.</summary>
     private void ArmFencing(ReplicatedState state, FencingOperation operation)
     {
         if (!_fenceDeadlines.TryGetValue(operation.Id, out var deadline))
@@ -155,7 +161,7 @@ public sealed partial class ManagerCore
             deadline = _now.MonotonicMs + guard;
         }
 
-        // One member that does not answer does not keep the others from what they can do. An "on" needs the word of all.
+        // A silent member must not block members that can fence. Only an "on" needs the replies of all members.
         var hasOffer = operation.Running is null && operation.Offers.Values.Any(offers => offers.Count > 0);
         var canGoOn = hasOffer && operation.Action != "on" && !FencingDirector.IsLeftToTarget(state, operation);
         if (canGoOn) deadline = Math.Min(deadline, _now.MonotonicMs + QueryTimeoutMs);
@@ -190,7 +196,7 @@ public sealed partial class ManagerCore
         var entry = finished.Entry;
         _fencedMembers.End(finished);
 
-        // About an earlier life of the node: the state has taken no notice either.
+        // A result for an earlier incarnation of the node does not reach the engine. The state has ignored it too.
         var isDown = entry.State == "success" && entry.Action != "on";
         if (_state?.IsCurrent(entry.Target, finished.Incarnation) == true)
         {

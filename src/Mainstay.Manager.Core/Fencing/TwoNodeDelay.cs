@@ -9,10 +9,14 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 public static class TwoNodeDelay
 {
-    /// <summary>Longer than a power switch takes to act on an order, and short for a failover that waits.</summary>
+    /// <summary>
+    /// The delay. It is longer than a power switch needs to act, but short enough for a waiting failover.
+    /// </summary>
     public const int DelayMs = 5000;
 
-    /// <summary>Any delay that the administrator has set takes the place of this one, also a delay of 0.</summary>
+    /// <summary>
+    /// Whether the administrator has configured a delay. Any such delay, even 0, replaces the automatic delay.
+    /// </summary>
     public static bool IsReplaced(CibDocument configuration)
     {
         if (Sets(configuration.Section("crm_config"), "priority-fencing-delay")) return true;
@@ -22,7 +26,7 @@ public static class TwoNodeDelay
             .Any(device => Sets(device, "pcmk_delay_base", "pcmk_delay_max", "delay"));
     }
 
-    /// <summary>How long the coordinator waits before it takes the target down; 0 where there is no race.</summary>
+    /// <summary>How long the coordinator waits before it fences the target; 0 if there is no fence race.</summary>
     internal static int For(ReplicatedState state, string target, int delayMs = DelayMs)
     {
         if (state.Directory.Count != 2) return 0;
@@ -32,7 +36,10 @@ public static class TwoNodeDelay
         return CanFenceBack(state, peer) && !IsReplaced(state.Configuration) ? delayMs : 0;
     }
 
-    /// <summary>A quorum device or a tie breaker leaves quorum to one side, and the other side fences nobody.</summary>
+    /// <summary>
+    /// Whether the peer could fence this node. A quorum device or tie breaker leaves the other side without quorum, so
+    /// that it cannot.
+    /// </summary>
     private static bool CanFenceBack(ReplicatedState state, ListedNode peer)
     {
         var quorum = state.Data.Quorum;

@@ -23,7 +23,7 @@ internal sealed class FencingDeclarations(
 
     private bool HasArmedNode => promises.All.Any(promise => promise.Status == WatchdogStatus.Armed);
 
-    /// <summary>Takes what an earlier manager has stored.</summary>
+    /// <summary>Loads the declarations that an earlier manager has stored.</summary>
     public void Load(StoredPromises stored)
     {
         foreach (var (id, incarnation) in stored.LastRuns?.AsEnumerable() ?? []) _lastRuns[id] = incarnation;
@@ -38,13 +38,13 @@ internal sealed class FencingDeclarations(
         LastRuns = HasArmedNode ? new SortedDictionary<uint, string>(_lastRuns) : null,
     };
 
-    /// <summary>A fencing operation has taken a node down, or says so.</summary>
+    /// <summary>Handles a fencing operation that has reported success.</summary>
     public void NoteFenced(FenceFinished finished, CoreOutbox outbox)
     {
         var entry = finished.Entry;
         if (finished.Incarnation != replica.Identity.Incarnation)
         {
-            // A node that is only cut off from its storage is expected to live on.
+            // A node that is only cut off from its storage is expected to keep running.
             if (finished.IsFabric || replica.State?.FindNode(entry.Target) is not { Remote: null } node) return;
 
             if (node.Incarnation == finished.Incarnation) Declare(node);
@@ -75,7 +75,7 @@ internal sealed class FencingDeclarations(
         {
             if (!hello.IsBusy || choice.Keepers.Contains(hello.NodeId)) continue;
 
-            // Where each side has fenced the other, neither declaration counts.
+            // If each side has fenced the other, neither declaration counts.
             if (!judges.Exists(judge => HasFenced(judge, hello) && !HasFencedBack(hello, judge, hellos))) continue;
             isAwaiting = true;
             if (hello.NodeId == Self)
@@ -93,7 +93,7 @@ internal sealed class FencingDeclarations(
         return isAwaiting;
     }
 
-    /// <summary>The declarations that count become everybody's, except those about the nodes that have now joined.</summary>
+    /// <summary>Adopts the valid declarations, except those about the nodes that have now joined.</summary>
     public void Adopt(ExchangeChoice choice, IReadOnlyCollection<HelloCommand> hellos)
     {
         var before = _declaredFenced.ToList();
@@ -129,7 +129,10 @@ internal sealed class FencingDeclarations(
     private static bool HasFenced(HelloCommand judge, HelloCommand target) =>
         judge.Fenced?.GetValueOrDefault(target.NodeId) == target.Incarnation;
 
-    /// <summary>A judge keeps its declarations across the reboot that its own fencing causes, so any run of it counts.</summary>
+    /// <summary>
+    /// Whether the accused node has also fenced the declaring node. That node keeps its declarations across the
+    /// resulting reboot, so any of its incarnations counts.
+    /// </summary>
     private static bool HasFencedBack(HelloCommand accused, HelloCommand judge, IReadOnlyCollection<HelloCommand> hellos) =>
         hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol)
             ? accused.Fenced?.ContainsKey(judge.NodeId) == true

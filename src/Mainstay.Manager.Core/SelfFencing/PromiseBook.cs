@@ -1,9 +1,9 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// What each node has last promised about its watchdog. The book is kept on disk, so that a restarted manager neither forgets a
-/// lost node's promise nor invents one. A node may rely on a weaker promise of its own only when it is on so many disks that every
-/// future quorum includes one of them. Until then the stricter promise binds it.
+/// The latest watchdog promise of each node. The promises are kept on disk, so that a restarted manager neither forgets
+/// a lost node's promise nor invents one. A node may rely on a weaker promise of its own only when every future quorum
+/// includes a node that has stored it. Until then the stricter promise applies.
 /// </summary>
 /// <param name="self">This node.</param>
 internal sealed class PromiseBook(uint self)
@@ -29,7 +29,7 @@ internal sealed class PromiseBook(uint self)
     /// <summary>The shortest promise of this node that another node may still count on; 0 for none.</summary>
     public int BindingMs => _bindingMs;
 
-    /// <summary>This node's latest promise; null where it has made none.</summary>
+    /// <summary>This node's latest promise; null if it has made none.</summary>
     public WatchdogPromise? Own => _promises.GetValueOrDefault(self);
 
     /// <summary>All promises, ascending by node id.</summary>
@@ -41,10 +41,10 @@ internal sealed class PromiseBook(uint self)
     public WatchdogPromise? Find(string node) =>
         _promises.Values.FirstOrDefault(promise => promise.Node.Equals(node, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>What this node tells the others about its disk.</summary>
+    /// <summary>The generations on this node's disk, as reported to the other nodes.</summary>
     public SortedDictionary<uint, long> OnDisk() => new(_onDisk);
 
-    /// <summary>Takes what an earlier manager has stored.</summary>
+    /// <summary>Loads the promises that an earlier manager has stored.</summary>
     public void Load(StoredPromises stored)
     {
         _bindingMs = stored.BindingMs;
@@ -69,7 +69,7 @@ internal sealed class PromiseBook(uint self)
         _isChanged = true;
     }
 
-    /// <summary>Notes what a node promises now. Returns the entry where that is news, otherwise null.</summary>
+    /// <summary>Records a node's current promise. Returns the entry if it has changed, otherwise null.</summary>
     public WatchdogPromise? Revise(
         uint nodeId, string node, WatchdogStatus status, int downWithinMs, string? detail, Message? reason = null)
     {
@@ -96,7 +96,7 @@ internal sealed class PromiseBook(uint self)
     /// <summary>From now on only this node's latest promise binds it.</summary>
     public void Relax() => Bind(Own?.DownWithinMs ?? 0);
 
-    /// <summary>Another node has said what is on its disk.</summary>
+    /// <summary>Records which generation of this node's promise another node has stored.</summary>
     public void NoteStored(uint nodeId, long generation) => _storedBy[nodeId] = generation;
 
     /// <summary>Whether the node has this node's latest promise on its disk.</summary>
@@ -109,7 +109,7 @@ internal sealed class PromiseBook(uint self)
     /// <summary>Something else that is stored with the promises has changed.</summary>
     public void RequestWrite() => _isChanged = true;
 
-    /// <summary>The write that is due now; null where there is none.</summary>
+    /// <summary>The write that is due now; null if there is none.</summary>
     public StorePromises? TryBeginWrite(long nowMs)
     {
         if (NextWriteMs > nowMs) return null;
@@ -135,7 +135,7 @@ internal sealed class PromiseBook(uint self)
         foreach (var (nodeId, generation) in _writing) _onDisk[nodeId] = generation;
     }
 
-    /// <summary>Saves or restores what it knows.</summary>
+    /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint)
     {
         checkpoint.Keep(_promises);

@@ -1,6 +1,6 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>Works out what this node can promise about its watchdog, and learns the promises of the others.</summary>
+/// <summary>Computes this node's watchdog promise, and records the promises of the other nodes.</summary>
 internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease, PromiseBook promises)
 {
     private RingTimings _timings = RingTimings.Default;
@@ -25,7 +25,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
 
     public void ReadOption(ReplicatedState state) => _watchdogOption = SelfFencing.Option(replica.Options(state));
 
-    /// <summary>Works out what this node can promise now, and has the next pulse say so where that has changed.</summary>
+    /// <summary>Computes this node's current promise. If it has changed, the next pulse announces it.</summary>
     public void Revise(ReplicatedState state, WatchdogFacts watchdog, CoreOutbox outbox)
     {
         var status = StatusOf(watchdog, state);
@@ -33,7 +33,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         _isWatchdogWanted = status == WatchdogStatus.Armed || (status == WatchdogStatus.Unavailable && mayOpen);
         if (status == WatchdogStatus.Armed && watchdog.State != WatchdogState.Armed)
         {
-            // The next order opens the device, and only then its timeout is known. Without a lease there is no such order.
+            // The timeout is known only after the next feed order has opened the device. That order needs a lease.
             if (lease.IsHeld) return;
             status = WatchdogStatus.Unavailable;
         }
@@ -45,7 +45,9 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         lease.Promise(watchdog.State == WatchdogState.Foreign ? SelfFencing.Unpromised : downWithinMs);
     }
 
-    /// <summary>Lets a weaker promise take effect once nobody can count on the stricter one, or where that cannot be kept anyway.</summary>
+    /// <summary>
+    /// Applies a weaker promise once no node can rely on the stricter promise, or if that cannot be kept anyway.
+    /// </summary>
     public void RelaxBinding(WatchdogFacts watchdog)
     {
         if (!lease.HasPromised || promises.BindingMs == (promises.Own?.DownWithinMs ?? 0)) return;
@@ -67,7 +69,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
             return;
         }
 
-        // A manager of an earlier release stores nothing, and says only a number.
+        // A manager of an earlier release stores no promises and sends only a number.
         var status = pulse.DownWithinMs switch
         {
             > 0 => WatchdogStatus.Armed,
@@ -98,7 +100,10 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         return watchdog.IsUnverified ? WatchdogStatus.Unverified : WatchdogStatus.Armed;
     }
 
-    /// <summary>A longer pause counts at once. A shorter one counts when timers that were set before the change have run out.</summary>
+    /// <summary>
+    /// Returns the ring pause to allow for. An increase applies at once. A decrease applies after the timers set before
+    /// the change have expired.
+    /// </summary>
     private long HeldRingPauseMs()
     {
         var pauseMs = RingPauseMs;
@@ -174,7 +179,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
             && SelfFencingBounds.FeedingMs(watchdog, promises.BindingMs) >= SelfFencingBounds.LeastFeedingMs;
     }
 
-    /// <summary>Whether the other nodes cannot have quorum without one of these, even with the vote of a quorum device.</summary>
+    /// <summary>Whether every quorum needs one of the selected nodes, even with the vote of a quorum device.</summary>
     private bool IsPartOfEveryQuorum(Func<uint, bool> isAmongThem)
     {
         if (replica.RingQuorum is not { IsQuorate: true } quorum) return false;

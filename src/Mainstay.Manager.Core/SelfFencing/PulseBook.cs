@@ -1,32 +1,39 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// The pulses this node has sent and who has heard them, and those it has heard itself. From the first follows how long the node may feed
-/// its watchdog, from the second when a lost node is down. Times are on the monotonic scale.
+/// Tracks sent and received pulses. The acknowledgements of sent pulses determine how long this node may feed its
+/// watchdog. The received pulses determine when a lost node is down. All times are monotonic.
 /// </summary>
 /// <param name="self">This node.</param>
 internal sealed class PulseBook(uint self)
 {
     private const int SentMax = 64;
 
-    /// <summary>The last one that a majority has heard, and those after it: any of them may be the last that the others know.</summary>
+    /// <summary>
+    /// The last pulse that a majority has acknowledged, and later pulses. Any of them may be the last that the others
+    /// received.
+    /// </summary>
     private readonly List<Sent> _sent = [];
     private readonly SortedDictionary<uint, Heard> _heard = [];
     private readonly SortedDictionary<uint, long> _answered = [];
     private long _last;
 
-    /// <summary>The last moment to feed the watchdog if nobody hears of this node any more. Maximum: nothing is promised.</summary>
+    /// <summary>
+    /// The last time to feed the watchdog if no further pulse is acknowledged; the maximum if nothing is promised.
+    /// </summary>
     public long DeadlineMs => _sent.Count == 0 ? long.MaxValue : _sent.Min(pulse => pulse.DeadlineMs);
 
-    /// <summary>Whether a majority has heard the newest pulse.</summary>
+    /// <summary>Whether a majority has acknowledged the newest pulse.</summary>
     public bool IsConfirmed => _sent.Count <= 1;
 
-    /// <summary>The manager that ran here before has left a promise.</summary>
+    /// <summary>Takes over the deadline that this node's previous manager has promised.</summary>
     public void Inherit(long deadlineMs) => _sent.Insert(0, new Sent(0, deadlineMs));
 
     /// <summary>Notes a pulse that is about to be sent and numbers it.</summary>
-    /// <param name="wallMs">Numbers begin here, so that those of an earlier manager are lower.</param>
-    /// <param name="deadlineMs">The last moment to feed the watchdog if nobody hears a later one.</param>
+    /// <param name="wallMs">
+    /// The wall time. Numbering starts from it, so that the numbers of an earlier manager are lower.
+    /// </param>
+    /// <param name="deadlineMs">The last time to feed the watchdog if no later pulse is acknowledged.</param>
     public long Send(long wallMs, long deadlineMs)
     {
         _last = Math.Max(_last + 1, _last == 0 ? wallMs : 0);
@@ -35,7 +42,7 @@ internal sealed class PulseBook(uint self)
         return _last;
     }
 
-    /// <summary>What this node has heard of, as it tells the others.</summary>
+    /// <summary>The number of the last pulse received from each node, to be sent as acknowledgements.</summary>
     public SortedDictionary<uint, long> Heards()
     {
         var numbers = new SortedDictionary<uint, long>();
@@ -56,25 +63,30 @@ internal sealed class PulseBook(uint self)
         if (pulse.Heard.TryGetValue(self, out var answered) && answered <= _last) _answered[sender] = answered;
     }
 
-    /// <summary>A member came or went: what it had heard, and what was heard of it, counts no more. When it was heard last does.</summary>
+    /// <summary>
+    /// Discards the pulse numbers from and for a member that joined or left. The time of its last pulse is kept.
+    /// </summary>
     public void Forget(uint node)
     {
         _answered.Remove(node);
         if (_heard.TryGetValue(node, out var heard)) _heard[node] = heard with { Number = 0 };
     }
 
-    /// <summary>Nodes that others may have heard up to now.</summary>
+    /// <summary>
+    /// Treats the selected nodes as last heard now, because other members may have received their pulses until now.
+    /// </summary>
     public void HeardUntilNow(Func<uint, bool> isMeant, long nowMs)
     {
         foreach (var id in _heard.Keys.Where(isMeant).ToList()) _heard[id] = new Heard(0, nowMs);
     }
 
-    /// <summary>When a node was heard last; null: never.</summary>
+    /// <summary>When a node was last heard; null if it never was.</summary>
     public long? HeardAt(uint node) => _heard.TryGetValue(node, out var heard) ? heard.AtMs : null;
 
     /// <summary>
-    /// Finds the newest pulse that a majority has heard. A node on the ring whose manager is not in the group has no say, but passes the
-    /// token: it was there when this node got a pulse of its own that it had sent after another one had come back.
+    /// Finds the newest pulse that a majority has acknowledged. A ring node without a manager cannot acknowledge, but
+    /// it passes the token. It counts for a pulse once this node has received that pulse, sent another and received
+    /// that too.
     /// </summary>
     public void Confirm(RingQuorum quorum, SortedDictionary<uint, ListedNode> directory, SortedSet<uint> group)
     {
@@ -89,7 +101,8 @@ internal sealed class PulseBook(uint self)
             numbers.Add((id == self ? own.Number : _answered.GetValueOrDefault(witness), weight));
         }
 
-        // What remains is the vote of a quorum device. A part that has quorum with fewer votes (auto_tie_breaker) needs all of them.
+        // The remaining votes are the quorum device's. A partition that has quorum with fewer votes (auto_tie_breaker)
+        // needs all of its votes.
         var needed = Math.Min(quorum.Quorum, quorum.Votes);
         foreach (var (number, weight) in numbers.OrderByDescending(item => item.Number))
         {
@@ -100,7 +113,7 @@ internal sealed class PulseBook(uint self)
         }
     }
 
-    /// <summary>Saves or restores what it knows.</summary>
+    /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint)
     {
         checkpoint.Keep(_sent);

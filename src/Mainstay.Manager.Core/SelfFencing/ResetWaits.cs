@@ -22,8 +22,9 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
     private long NowMs => replica.Now.MonotonicMs;
 
     /// <summary>
-    /// Two majorities of nodes share a node, which has heard the lost node's last confirmed pulse. Two sides that each had the vote of
-    /// a quorum device share none. All that is known then is that the other side has lost the vote before this one got it.
+    /// Records when this partition gained quorum. Two majorities share a node, which has received the lost node's last
+    /// confirmed pulse. Two sides that each had a quorum device's vote may share none. It is then only known that the
+    /// other side lost the vote before this side got it.
     /// </summary>
     public void NoticeQuorum(RingQuorum? before, RingQuorum quorum)
     {
@@ -64,10 +65,11 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
 
     private long DownAt(Wait wait)
     {
-        // Without quorum here, the target may be among those that have it, and go on for ever.
+        // If this partition has no quorum, the target may be in the quorate partition and never reset.
         if (replica.RingQuorum is not { IsQuorate: true }) return long.MaxValue;
 
-        // Where this node has never heard the target, it was lost before the wait began: its last pulse cannot be newer.
+        // If this node has never heard the target, the target was lost before the wait began. Its last pulse cannot be
+        // newer than that.
         var heardMs = replica.State?.FindNode(wait.Target) is { } node ? pulses.HeardAt(node.Id) : null;
         return Math.Max(heardMs ?? wait.SinceMs, _quorumSinceMs) + wait.WaitMs;
     }

@@ -27,7 +27,7 @@ internal sealed class SelfFencer
         Declarations = new FencingDeclarations(replica, _feeder, _lease, _promises);
     }
 
-    /// <summary>What each node has last promised.</summary>
+    /// <summary>The latest promise of each node.</summary>
     public PromiseBook Promises => _promises;
 
     /// <summary>The ring's timeouts as they were last reported.</summary>
@@ -98,12 +98,13 @@ internal sealed class SelfFencer
     {
         _waits.NoticeQuorum(before, quorum);
 
-        // The ring also forms again for a node without a manager, of which the group hears nothing.
+        // The ring also forms again for a node without a manager, which causes no change of the process group.
         _lease.Renew();
     }
 
     /// <summary>
-    /// A node is fenced by its watchdog. The target stops feeding if it still hears of this, and one member waits.
+    /// Begins watchdog fencing. The target stops feeding if it receives the command, and one member waits for the
+    /// reset.
     /// </summary>
     public void BeginFencing(FencingOperation operation, FenceAttempt attempt)
     {
@@ -136,7 +137,7 @@ internal sealed class SelfFencer
     /// <inheritdoc cref="ResetWaits.EndDue"/>
     public void EndWaits(CoreOutbox outbox) => _waits.EndDue(outbox);
 
-    /// <summary>An action waits for the lease.</summary>
+    /// <summary>Brings the next pulse forward, because an action waits for the lease.</summary>
     public void HurryPulse() => _lease.Hurry();
 
     /// <summary>A resource is about to start, so from now on the watchdog is fed only within the lease.</summary>

@@ -9,10 +9,10 @@ internal static class SelfFencing
     /// <summary>Id of the pseudo device, as in topologies (spec/fencing.md section 6).</summary>
     public const string Device = "watchdog";
 
-    /// <summary>What a node says that has a watchdog and promises nothing: an sbd feeds it.</summary>
+    /// <summary>The value that a node sends if sbd feeds its watchdog, so that it can promise nothing.</summary>
     public const int Unpromised = -1;
 
-    /// <summary>Why nobody can count on a reset where <see cref="NeedsMajority"/> is false.</summary>
+    /// <summary>The reason why a reset cannot be relied on if <see cref="NeedsMajority"/> is false.</summary>
     public static readonly Message NoMajority =
         Message.Of("event-watchdog-no-majority", "with two_node or no-quorum-policy=ignore a node goes on alone");
 
@@ -33,13 +33,15 @@ internal static class SelfFencing
     }
 
     /// <summary>
-    /// Whether a part of the cluster that has lost the others stops. It does not where quorum is ignored, or where each of two nodes
-    /// has quorum alone.
+    /// Whether a partition without a majority stops. It does not if quorum is ignored, or if each of two nodes has
+    /// quorum alone.
     /// </summary>
     public static bool NeedsMajority(QuorumState quorum, ClusterOptionValues options) =>
         2 * quorum.Needed > quorum.ExpectedVotes && options.Choice("no-quorum-policy") != "ignore";
 
-    /// <summary>Whether lost nodes reset themselves (<c>have-watchdog</c>); null while members have not said yet what they have.</summary>
+    /// <summary>
+    /// Whether lost nodes reset themselves (<c>have-watchdog</c>); null while reports of members are missing.
+    /// </summary>
     public static bool? HasWatchdog(ReplicatedState state)
     {
         if (state.RingNodes.Any(node => IsCountedOn(state, node))) return true;
@@ -47,7 +49,7 @@ internal static class SelfFencing
     }
 
     /// <summary>
-    /// How long to wait for the target to be down by itself; null where it has made no such promise. A device <c>watchdog</c> of type
+    /// How long to wait for the target to self-fence; null if it has not promised to. A device <c>watchdog</c> of type
     /// <c>fence_watchdog</c> limits self-fencing to the nodes of its <c>pcmk_host_list</c>.
     /// </summary>
     public static long? WaitFor(ReplicatedState state, PromiseBook promises, string target)

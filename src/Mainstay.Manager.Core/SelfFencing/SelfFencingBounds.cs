@@ -18,12 +18,12 @@ internal static class SelfFencingBounds
     public const int LeastFeedingMs = 5 * PulseMs;
 
     /// <summary>
-    /// When the ring stops, the newest confirmed pulse is up to two periods old. When it goes on, the next confirmation takes a
-    /// moment more.
+    /// The allowance for confirming a pulse. When the ring stops, the newest confirmed pulse is up to two periods old.
+    /// After the ring resumes, the next confirmation takes a little longer.
     /// </summary>
     private const int ConfirmationMs = 3 * PulseMs;
 
-    /// <summary>From the watchdog's signal to a host that does nothing any more.</summary>
+    /// <summary>The time from the watchdog's signal until the host has stopped.</summary>
     private const int ResetMs = 500;
 
     // Clocks may be wrong by a tenth: the lost node's may run slow, and the waiting node's fast.
@@ -32,7 +32,9 @@ internal static class SelfFencingBounds
 
     private const long LongestMs = int.MaxValue / 2;
 
-    /// <summary>The longest time for which the ring delivers nothing after losses that leave a part with quorum.</summary>
+    /// <summary>
+    /// The longest time for which the ring delivers nothing after node losses that leave a quorate partition.
+    /// </summary>
     public static long RingPauseMs(RingTimings ring, int nodes)
     {
         // The ring waits for the device's vote, and the arbiter may first wait until the lost side's vote has lapsed.
@@ -45,15 +47,16 @@ internal static class SelfFencingBounds
     }
 
     /// <summary>
-    /// What a node can promise. The option says how long the others shall wait. They wait longer where the watchdog needs it, and
-    /// where healthy nodes would otherwise be reset while the ring forms again.
+    /// The reset time that a node can promise. The option sets how long the others wait. They wait longer if the
+    /// watchdog needs it, or if healthy nodes would otherwise be reset while the ring forms again.
     /// </summary>
     /// <param name="watchdog">The node's watchdog.</param>
     /// <param name="ringPauseMs">See <see cref="RingPauseMs"/>.</param>
     /// <param name="optionMs"><c>fencing-watchdog-timeout</c>; negative for the shortest safe time.</param>
     public static int PromiseMs(WatchdogFacts watchdog, long ringPauseMs, long optionMs)
     {
-        // The node outlives a pause as long as its own clock, even a fast one, lets it feed, and then for the watchdog's timeout.
+        // The node survives a ring pause for its feeding time, measured on a possibly fast clock, plus the watchdog's
+        // timeout.
         var unfedMs = ringPauseMs + ConfirmationMs - watchdog.TimeoutMs;
         var feedingMs = Math.Max(LeastFeedingMs, unfedMs * FastClock / 10);
         var leastMs = feedingMs + AfterFeedingMs(watchdog);

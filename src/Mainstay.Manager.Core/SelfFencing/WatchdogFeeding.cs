@@ -16,7 +16,7 @@ internal sealed class WatchdogFeeding(
 
     private long NowMs => replica.Now.MonotonicMs;
 
-    /// <summary>The manager that ran here before has noted whether anything ran.</summary>
+    /// <summary>Takes over the previous manager's record of whether any resource was running.</summary>
     public void Inherit(bool wasIdle) => _isUnsure = !wasIdle;
 
     /// <summary>A cleanup is about to erase the history of a resource, which does not stop that resource.</summary>
@@ -32,7 +32,7 @@ internal sealed class WatchdogFeeding(
         if (_isUnsure && HasBeenProbed(state)) _isUnsure = false;
     }
 
-    /// <summary>Gives the next order, or releases a watchdog that is not needed.</summary>
+    /// <summary>Sends the next feed order to the shell, or releases a watchdog that is not needed.</summary>
     /// <param name="watchdog">The device.</param>
     /// <param name="isWanted">Whether this node wants to promise a reset.</param>
     /// <param name="isStarting">Whether a resource is about to start.</param>
@@ -85,7 +85,10 @@ internal sealed class WatchdogFeeding(
         return state.Data.Nodes.TryGetValue(replica.Identity.NodeId, out var node) && !state.AwaitsUnfencing(node);
     }
 
-    /// <summary>Even where nothing runs, a manager that hangs stops the feeding. It gets as much time as it would have if busy.</summary>
+    /// <summary>
+    /// The feeding time without a lease deadline. A hung manager stops feeding even on an idle node, and gets as much
+    /// time as on a busy node.
+    /// </summary>
     private long UnboundFeedingMs(WatchdogFacts watchdog) =>
         Math.Max(SelfFencingBounds.LeastFeedingMs, SelfFencingBounds.FeedingMs(watchdog, promises.BindingMs));
 

@@ -13,11 +13,15 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
     private long _askedAt = long.MinValue / 2;
     private bool _needsAnswerSoon;
 
-    /// <summary>Another node feeds its watchdog by this node's answers, and has sent a pulse since the last one.</summary>
+    /// <summary>
+    /// Whether a node whose watchdog depends on replies has sent a pulse since this node's last reply.
+    /// </summary>
     private bool _owesAnswer;
     private bool _isCondemned;
 
-    /// <summary>What this node's pulses say (<see cref="PulseCommand.DownWithinMs"/>); null until it has had quorum.</summary>
+    /// <summary>
+    /// The value in this node's pulses (<see cref="PulseCommand.DownWithinMs"/>); null until it has had quorum.
+    /// </summary>
     private int? _promise;
 
     /// <summary>This node's promise has changed, and no pulse has carried the change yet.</summary>
@@ -122,7 +126,7 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         var hasNews = replica.SharesPromises ? _owesAnswer || _isPromiseNew : !pulses.IsConfirmed;
         if (!isBound && !hasNews && OwnRecord?.SelfResetMs == promise)
         {
-            // Where nothing is promised and nobody waits for an answer, one pulse is enough.
+            // If nothing is promised and no node waits for a reply, one pulse is enough.
             _pulseAt = long.MaxValue;
             return;
         }
@@ -155,8 +159,8 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         pulses.Take(sender, pulse, NowMs);
         if (sender == Self) return;
 
-        // A node that promises nothing itself answers all the same. Otherwise the sender would lose its majority and be reset.
-        // Release 0.2.0 does not say whether it is bound.
+        // A node replies even if it promises nothing itself. Otherwise the sender would lose its majority and be reset.
+        // Release 0.2.0 does not report whether it is bound.
         var mayBeBound = replica.SharesPromises && pulse.Stored is null;
         if (pulse.IsBound || pulse.DownWithinMs > 0 || mayBeBound)
         {
@@ -173,7 +177,7 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         foreach (var id in joined) pulses.Forget(id);
         foreach (var departure in left) pulses.Forget(departure.NodeId);
 
-        // The new members may have heard nodes until now that this node lost earlier.
+        // The new members may have received recent pulses from nodes that this node lost earlier.
         if (joined.Count > 0) pulses.HeardUntilNow(id => !replica.Group.Contains(id), NowMs);
         Renew();
         Hurry();
