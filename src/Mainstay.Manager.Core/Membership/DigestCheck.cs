@@ -37,7 +37,7 @@ internal sealed class DigestCheck(IReplicaContext replica, RollCall rollCall)
         if (replica.Mode != ReplicaMode.Member || report.Round != _digestRound) return false;
         if (replica.State?.Coordinator != report.NodeId) return false;
 
-        // Another version keeps other facts beside the common ones.
+        // Another protocol version keeps different fields in its state, so the digests are not comparable.
         if ((rollCall.ProtocolOf(report.NodeId) ?? 0) != replica.Protocol) return false;
         if (string.Equals(report.Digest, _ownDigest, StringComparison.Ordinal)) return false;
         var nonce = report.Round.ToString(CultureInfo.InvariantCulture);

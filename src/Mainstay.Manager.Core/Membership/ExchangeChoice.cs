@@ -1,11 +1,12 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>Who keeps its state after an exchange, and who donates it.</summary>
+/// <summary>The members that keep their state after an exchange, and the donor that sends it to the others.</summary>
 internal sealed record ExchangeChoice(HelloCommand Donor, SortedSet<uint> Keepers)
 {
     /// <summary>
-    /// The newest configuration by (term, version) wins: it holds every acknowledged change. Among equals a running history wins over one
-    /// that only a disk remembers, then the history that more members share, then the longer one, then the lowest node id.
+    /// Chooses the donor. The newest configuration by (term, version) wins, because it holds every acknowledged change.
+    /// Ties go to a live state over a stored configuration, then to the state that more members share, then to the
+    /// longer history, then to the lowest node id.
     /// </summary>
     public static ExchangeChoice Make(IReadOnlyList<HelloCommand> hellos)
     {

@@ -12,7 +12,7 @@ internal sealed class ExchangeRound(string nonce)
 
     public bool IsValid { get; private set; } = nonce.Length > 0;
 
-    /// <summary>The member whose state becomes everyone's; null until that is decided.</summary>
+    /// <summary>The member whose state all members adopt; null until that is decided.</summary>
     public uint? Donor { get; set; }
 
     public bool IsDecided => Donor is not null;

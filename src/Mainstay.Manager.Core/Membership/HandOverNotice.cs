@@ -14,7 +14,7 @@ public static class HandOverNotice
     /// <summary>With <see cref="FiringPolicy.ManagerReturnMs"/>, this gives the new manager 30 s.</summary>
     private const int ExtraWaitMs = 27_000;
 
-    /// <summary>The notice of an upgrade that was given up must not slow a later recovery down.</summary>
+    /// <summary>The notice expires, so that an abandoned upgrade does not delay a later recovery.</summary>
     private const int ValiditySeconds = 60;
 
     /// <summary>How much longer than usual the cluster waits for the manager of this node.</summary>

@@ -18,7 +18,8 @@ internal static class NewCluster
     {
         if (IsNew(term, ancestry, xml)) return ancestry?.Newest is null ? UntouchedRank : ConfiguredRank;
 
-        // Empty nodes that have quorum begin terms and write their names down, but that is no configuration worth keeping.
+        // Empty nodes with quorum begin terms and store their node names, but such a configuration is not worth
+        // keeping.
         var isUntouched = ancestry is { Newest: null, Since: { AdminEpoch: 0, Epoch: 0 } } && !Has(xml, "<primitive ");
         return isUntouched ? UntouchedRank : term;
     }

@@ -8,7 +8,7 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 internal sealed class RollCall(IReplicaContext replica)
 {
-    /// <summary>How long a manager waits for another before it calls the roll.</summary>
+    /// <summary>How long a manager waits for another before it starts a roll call.</summary>
     private const long WaitTimeoutMs = 10_000;
 
     /// <summary>How long the managers have for their answers.</summary>
@@ -42,7 +42,7 @@ internal sealed class RollCall(IReplicaContext replica)
     public bool IsOpen => _call is not null;
 
     /// <summary>
-    /// False while this node may have been given up during a pause, so that the orders it reads may be old.
+    /// False while this node may have been declared absent during a pause, so that the commands it reads may be stale.
     /// </summary>
     public bool IsCaughtUp => _echo is null;
 
@@ -120,9 +120,9 @@ internal sealed class RollCall(IReplicaContext replica)
     }
 
     /// <summary>
-    /// Calls the roll if this node has waited too long, and declares absent the members that have not answered.
+    /// Starts a roll call if this node has waited too long, and declares absent the members that have not replied.
     /// </summary>
-    /// <param name="isWaiting">Whether another member owes this node something.</param>
+    /// <param name="isWaiting">Whether this node is waiting for another member.</param>
     /// <param name="outbox">Receives the outputs.</param>
     public void Watch(bool isWaiting, CoreOutbox outbox)
     {
@@ -145,7 +145,7 @@ internal sealed class RollCall(IReplicaContext replica)
         replica.Send(new RollCallCommand(replica.NextNonce()) { Time = replica.Now.WallMs }, outbox);
     }
 
-    /// <summary>A member has called the roll. This node answers, and notes whose answers it expects.</summary>
+    /// <summary>Replies to a roll call, and records which members must reply.</summary>
     public void TakeCall(RollCallCommand command, CoreOutbox outbox)
     {
         _owedSince = NowMs;
@@ -174,8 +174,8 @@ internal sealed class RollCall(IReplicaContext replica)
     }
 
     /// <summary>
-    /// All members exclude the members that the starter of an exchange excludes, because a node that has just joined
-    /// knows of no earlier roll call.
+    /// Adopts the list of absent members from the starter of an exchange. All members do this, because a node that has
+    /// just joined knows of no earlier roll call.
     /// </summary>
     public void AdoptAbsent(uint starter, SyncStartCommand start)
     {

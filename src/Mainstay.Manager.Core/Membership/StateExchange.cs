@@ -32,9 +32,7 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
     private ExchangeRound? _round;
     private bool _isReceiving;
 
-    /// <summary>
-    /// It is not decided yet whose state will be everyone's. All members agree on this at each position.
-    /// </summary>
+    /// <summary>Whether the donor is still to be chosen. All members agree on this at each position.</summary>
     private bool _isAgreeing;
 
     /// <summary>Whether an exchange is expected or has begun.</summary>
@@ -76,7 +74,7 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
     {
         _isAgreeing = true;
 
-        // A member that has just joined has not heard the postponed changes, so their senders repeat them for all.
+        // A member that has just joined has not received the postponed changes, so their senders send them again.
         foreach (var (sender, command) in _postponed)
         {
             if (sender == replica.Identity.NodeId) replica.Send(command, outbox);
@@ -197,7 +195,7 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
     }
 
     /// <summary>
-    /// Until the donor is chosen, members hold different states. One could refuse a command that another accepts.
+    /// Routes a command before the donor is chosen. The states still differ, so members could disagree on accepting it.
     /// </summary>
     private CommandRoute RouteWhileAgreeing(uint sender, Command command, CoreOutbox outbox)
     {

@@ -3,12 +3,12 @@ using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Where the execution of a plan knows better than its graph when a connection may start, and when it can be used.</summary>
+/// <summary>Corrects a plan's ordering for when a remote connection may start and when it can be used.</summary>
 internal static class ConnectionOrders
 {
     /// <summary>
-    /// A plan starts a connection only after the fencing of other remote nodes, although it can never have run there. Meanwhile
-    /// nobody would watch its healthy node, and one with a watchdog would reset itself.
+    /// Lets a connection start without waiting for the fencing of other remote nodes, on which it can never have run.
+    /// During that wait its healthy node would be unmonitored, and would reset itself if it has a watchdog.
     /// </summary>
     /// <param name="steps">The steps of a plan that has not begun, by their numbers.</param>
     public static void Loosen(IReadOnlyDictionary<int, Step> steps)
@@ -38,8 +38,8 @@ internal static class ConnectionOrders
     }
 
     /// <summary>
-    /// A stop that fails for want of a connection gets the node fenced. If that cannot be done, as for a guest whose machine is
-    /// unmanaged, every plan wants the same stop again.
+    /// Whether the same action has already failed for lack of a connection. Such a failed stop gets the node fenced. If
+    /// that is impossible, as for a guest whose machine is unmanaged, every plan repeats the stop.
     /// </summary>
     private static bool HasFailedUnconnected(Step step, NodeRecord node)
     {

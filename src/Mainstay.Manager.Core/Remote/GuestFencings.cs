@@ -3,8 +3,9 @@ using Mainstay.Scheduler;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// The fencing of a guest is a pseudo action: it states that the guest's machine is down. A plan orders it after one stop of the
-/// machine, or after none if the machine is still to be probed. This class makes it wait for all that could prove it wrong.
+/// The fencing of a guest is a pseudo action that declares the guest's machine down. A plan orders it after one stop of
+/// the machine, or after none if the machine is still to be probed. This class makes it wait for every stop and probe
+/// that could show the machine to be running.
 /// </summary>
 internal static class GuestFencings
 {

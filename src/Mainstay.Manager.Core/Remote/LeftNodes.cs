@@ -5,13 +5,13 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Remote nodes that have shut down in order. An attempt to connect would fail on every member while the host is down, and the node
-/// would then stay out until a cleanup. So it is left alone until its daemon listens again, or until something else causes a plan
-/// (spec/remote.md section 8).
+/// Handles remote nodes that have shut down cleanly. A connection attempt would fail on every member while the host is
+/// down, and the node would then stay offline until a cleanup. No attempt is therefore made until its daemon listens
+/// again or another event causes a plan (spec/remote.md section 8).
 /// </summary>
 internal static class LeftNodes
 {
-    /// <summary>Shows these nodes as still shutting down in the document that a plan is made from.</summary>
+    /// <summary>Shows these nodes as still shutting down in the scheduler's input.</summary>
     public static void KeepDown(XElement? status, ReplicatedState state, EventAges ages, CoreTime now, long recheckMs)
     {
         foreach (var node in state.RemoteNodes)

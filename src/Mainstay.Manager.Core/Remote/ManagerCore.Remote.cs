@@ -10,10 +10,12 @@ public sealed partial class ManagerCore : IRemoteContext
 
     private bool KnowsRemotes => Protocol >= HelloCommand.RemoteProtocol;
 
-    /// <summary>Whether remote nodes can be used: a member of an earlier release would not understand what is said about them.</summary>
+    /// <summary>
+    /// Whether remote nodes can be used. A member of an earlier release would not understand their commands.
+    /// </summary>
     private bool RunsRemotes => KnowsRemotes && _rollCall.AllSpeak(HelloCommand.RemoteProtocol);
 
-    /// <summary>A connection to a remote node has news.</summary>
+    /// <summary>Handles an event on a connection to a remote node.</summary>
     public void HandleRemote(CoreTime now, RemoteInput input, CoreOutbox outbox)
     {
         Advance(now);
@@ -53,7 +55,10 @@ public sealed partial class ManagerCore : IRemoteContext
         }
     }
 
-    /// <summary>The executor keeps the history of a connection as of any resource, but what it orders is done by the core itself.</summary>
+    /// <summary>
+    /// Runs an action of a connection resource. The executor keeps its history as usual, but the core performs the
+    /// action instead of an agent.
+    /// </summary>
     private void RunConnectionAction(InFlightAction action, CoreOutbox outbox)
     {
         var orders = new CoreOutbox();
@@ -79,7 +84,9 @@ public sealed partial class ManagerCore : IRemoteContext
         }
     }
 
-    /// <summary>The node resets itself when nobody answers it any more, so every member lets go of it.</summary>
+    /// <summary>
+    /// Closes the connection on every member, because the remote node resets itself only when no member answers it.
+    /// </summary>
     private void AwaitRemoteReset(FenceOrdered ordered, CoreOutbox outbox)
     {
         _remotes.Sever(ordered.Operation.Target, stopsAttempts: true, outbox);
@@ -92,11 +99,16 @@ public sealed partial class ManagerCore : IRemoteContext
         foreach (var result in _remoteResets.TakeOver(_now)) Send(result, outbox);
     }
 
-    /// <summary>True for a remote or guest node of the configuration; otherwise null, which no command writes out.</summary>
+    /// <summary>
+    /// True for a configured remote or guest node; otherwise null, which is omitted from serialized commands.
+    /// </summary>
     private bool? IsRemoteTarget(ReplicatedState state, string target) =>
         RunsRemotes && state.ConfiguredRemotes.Contains(target) ? true : null;
 
-    /// <summary>The state refuses remote nodes in the words of the earlier releases, which are misleading from this one.</summary>
+    /// <summary>
+    /// Rewords the state's refusal of remote nodes. Its text is that of earlier releases and would mislead in this
+    /// release.
+    /// </summary>
     private RequestAnswer InOwnWords(RequestAnswer answer)
     {
         if (answer is not Refused { Detail: { } detail } refused || !UnsupportedResource.IsRefusal(detail)) return answer;

@@ -1,6 +1,6 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>Where a member stands with a remote node.</summary>
+/// <summary>The phase of a member's connection to a remote node.</summary>
 internal enum LinkPhase
 {
     /// <summary>An attempt to connect is under way.</summary>
@@ -15,14 +15,14 @@ internal enum LinkPhase
     /// <summary>The member is connected, and expects another member to take over.</summary>
     HandingOver,
 
-    /// <summary>Another member has connected. This one passes results on until it is told to stop.</summary>
+    /// <summary>Another member has connected. This member forwards results until its connection is stopped.</summary>
     HandedOver,
 
-    /// <summary>The daemon has shut down in order, and the member waits for it to listen again.</summary>
+    /// <summary>The daemon has shut down cleanly, and the member waits for it to listen again.</summary>
     AwaitingDaemon,
 }
 
-/// <summary>What a daemon has been told about its request to shut down.</summary>
+/// <summary>The answer to a daemon's shutdown request.</summary>
 internal enum ShutdownAnswer
 {
     /// <summary>The daemon has not asked.</summary>
@@ -48,7 +48,7 @@ internal sealed class RemoteLink
     /// <summary>When the start runs out of time, or when the wait for the daemon ends.</summary>
     public long LimitMs { get; set; }
 
-    /// <summary>Until when another member may connect because a plan has told it to.</summary>
+    /// <summary>The time until which a planned takeover by another member is expected.</summary>
     public long TakeoverUntilMs { get; set; }
 
     /// <summary>When the next attempt to connect begins.</summary>
@@ -108,9 +108,9 @@ internal sealed class LinkMonitor
 
     public bool AwaitsAnswer { get; set; }
 
-    /// <summary>The present poke has had its time extended, because this manager was not listening.</summary>
+    /// <summary>Whether the timeout of the current poke was extended, because this manager was busy.</summary>
     public bool IsExtended { get; set; }
 
-    /// <summary>The first success is on record. Later ones are no news.</summary>
+    /// <summary>Whether the first success was reported. Later successes are not reported.</summary>
     public bool HasSucceeded { get; set; }
 }

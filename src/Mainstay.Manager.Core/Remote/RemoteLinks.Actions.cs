@@ -53,7 +53,8 @@ internal sealed partial class RemoteLinks
     }
 
     /// <summary>
-    /// Whether this member serves a node. Another one that has connected for a takeover may be lost before it can say so.
+    /// Whether this member serves a node. A member that has connected for a takeover may be lost before it reports
+    /// that.
     /// </summary>
     private bool IsHeld(RemoteLink link) => link.Phase == LinkPhase.HandedOver
         ? context.State?.FindRemote(link.Session.Node)?.Remote?.Owner == context.Identity.NodeId

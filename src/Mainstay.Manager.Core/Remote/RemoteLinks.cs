@@ -1,8 +1,8 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// This member's connections to remote nodes: the connection resource, for which no agent runs (spec/remote.md section 5). The shell
-/// moves the bytes. All decisions and all deadlines are here, so the simulator and the flight recorder cover them.
+/// Implements the connection resources of this member, for which no agent runs (spec/remote.md section 5). The shell
+/// does only the I/O. All decisions and deadlines are here, so the simulator and the flight recorder cover them.
 /// </summary>
 internal sealed partial class RemoteLinks(IRemoteContext context)
 {
@@ -13,7 +13,9 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
 
     private const int DefaultTimeoutMs = 20_000;
 
-    /// <summary>By then the cluster's own recheck has tried to connect.</summary>
+    /// <summary>
+    /// How long to wait for a daemon to return. By then the cluster's own recheck has tried to connect.
+    /// </summary>
     private const int DaemonWaitMs = 900_000;
 
     /// <summary>A timer that fires later than this shows that the manager was busy, and may not have read an answer yet.</summary>
@@ -25,7 +27,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
 
     private readonly OrdinalMap<RemoteLink> _links = [];
 
-    /// <summary>What runs on the node of each open connection.</summary>
+    /// <summary>The executor for the node of each open connection.</summary>
     private readonly OrdinalMap<LocalExecutor> _executors = [];
 
     private readonly SortedSet<(long DueMs, string Node)> _deadlines = new(Comparer<(long DueMs, string Node)>.Create(Compare));
@@ -75,10 +77,14 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         }
     }
 
-    /// <summary>Another member is going to connect to a node, so that is no failure of this member's connection.</summary>
+    /// <summary>
+    /// Expects another member to connect to a node, so that this does not count as a failure of this member's
+    /// connection.
+    /// </summary>
     /// <param name="node">The node.</param>
     /// <param name="withinMs">
-    /// How long that member tries, even if the ring loses it and the migration is given up. It is 0 until a member has been told to.
+    /// How long that member keeps trying, even if the ring loses it and the migration is abandoned. It is 0 until the
+    /// takeover is dispatched.
     /// </param>
     public void ExpectTakeover(string node, long withinMs)
     {
@@ -100,7 +106,9 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         Schedule(link);
     }
 
-    /// <summary>Takes news from the shell. News of a session that the core has closed is void.</summary>
+    /// <summary>
+    /// Handles a connection event from the shell. Events of a session that the core has closed are ignored.
+    /// </summary>
     public void Take(RemoteInput input, CoreOutbox outbox)
     {
         if (!_links.TryGetValue(input.Session.Node, out var link) || link.Session != input.Session) return;
@@ -254,7 +262,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         context.Finish(Outcome(stop.TransitionKey, RemoteResults.Success), change, facts: null, outbox);
         if (change != ConnectionChange.Closed) return;
 
-        // The connection may have ended before its stop. The node then stays out all the same until its daemon is seen again.
+        // The connection may have ended before its stop. The node still stays offline until its daemon is seen again.
         var isLeaving = link?.Shutdown == ShutdownAnswer.Accepted || context.State?.FindRemote(stop.ResourceId)?.IsShuttingDown == true;
         if (isLeaving) AwaitDaemon(stop, outbox);
     }
@@ -382,11 +390,12 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
             return;
         }
 
-        // In maintenance the daemon may be stopped. The history then shows a stop, so that nobody is fenced afterwards.
+        // In maintenance the daemon may be stopped. The history then shows a stop, so that the node is not fenced
+        // later.
         context.RunUnplanned(UnplannedStop(link), outbox);
     }
 
-    /// <summary>Ends a connection that is no use any more, and fails all that depends on it.</summary>
+    /// <summary>Closes an unusable connection, and fails its monitors and pending actions.</summary>
     private void Fail(RemoteLink link, RemoteResult result, CoreOutbox outbox)
     {
         foreach (var monitor in link.Monitors) context.Finish(Outcome(monitor.TransitionKey, result), outbox);
@@ -397,7 +406,9 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         Tell(new ConnectionLostCommand(node, context.Identity.NodeId), outbox);
     }
 
-    /// <summary>Closes a connection. Nobody would ever answer the actions that are pending behind it, so they fail.</summary>
+    /// <summary>
+    /// Closes a connection, and fails its pending actions because their results can no longer arrive.
+    /// </summary>
     private void Drop(RemoteLink link, CoreOutbox outbox)
     {
         if (_executors.Remove(link.Session.Node, out var executor))
@@ -434,7 +445,9 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         link.ListedMs = null;
     }
 
-    /// <summary>A member that is not connected to the ring says what it knows in its next hello.</summary>
+    /// <summary>
+    /// Sends a command if the ring is connected. Otherwise this member's next hello carries the information.
+    /// </summary>
     private void Tell(Command command, CoreOutbox outbox)
     {
         if (context.Mode != ReplicaMode.Disconnected) context.Send(command with { Time = context.Now.WallMs }, outbox);

@@ -1,18 +1,21 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Waits for remote nodes to reset themselves (spec/remote.md section 12). Such a node has promised at its connection to be down within
-/// a time after it has lost the cluster. Every member closes its connection to the node where the wait begins.
+/// Waits for remote nodes to reset themselves (spec/remote.md section 12). When it is connected, such a node promises
+/// to be down within a given time after losing the cluster. Every member closes its connection to the node when the
+/// wait begins.
 /// </summary>
 internal sealed class RemoteResets
 {
     /// <summary>
-    /// The time to ask for where the cluster property leaves it to Mainstay. The node also loses the cluster when its owner is lost, so
-    /// the time must be long enough to fence that member and to connect again.
+    /// The reset time to request if the cluster property is set to automatic. The node also loses the cluster when its
+    /// owner is lost, so the time must be long enough to fence that member and to connect again.
     /// </summary>
     public const int AutomaticMs = 60_000;
 
-    /// <summary>The members close their connections a little apart, and the clocks of two hosts differ.</summary>
+    /// <summary>
+    /// A margin, because the members close their connections at slightly different times and clocks differ.
+    /// </summary>
     private const int MarginMs = 2000;
 
     private readonly OrdinalMap<Wait> _waits = [];
@@ -31,7 +34,9 @@ internal sealed class RemoteResets
     public static long? WaitMs(RemoteRecord remote) =>
         remote.Facts is { SelfResetMs: > 0 and var promisedMs } ? promisedMs + (promisedMs / 100) + MarginMs : null;
 
-    /// <summary>A lost owner may still tell the node that all is well, so the wait can begin only after that owner is fenced.</summary>
+    /// <summary>
+    /// Whether the wait must follow the fencing of a lost owner, which may still keep the node from resetting itself.
+    /// </summary>
     public static bool MustAwaitOwner(ReplicatedState state, string target) =>
         state.FindRemote(target)?.Remote is { } remote
         && state.Data.Nodes.GetValueOrDefault(remote.LastOwner) is { IsMember: false, IsExpectedDown: false };

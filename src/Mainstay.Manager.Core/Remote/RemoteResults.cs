@@ -1,12 +1,12 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>A result that the owner of a connection makes up itself.</summary>
+/// <summary>A result that the owner of a connection generates itself.</summary>
 /// <param name="ExitCode">The OCF exit code.</param>
 /// <param name="Status">The number of <c>op-status</c>.</param>
 /// <param name="Reason">The exit reason.</param>
 internal sealed record RemoteResult(int ExitCode, int Status, string Reason = "");
 
-/// <summary>These results, with Pacemaker's codes (spec/remote.md section 5).</summary>
+/// <summary>The generated results, with Pacemaker's codes (spec/remote.md section 5).</summary>
 internal static class RemoteResults
 {
     private const int Failed = 1;
