@@ -1,15 +1,15 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// An event that alert agents hear of (spec/manager.md section 19). Each node reports what it observes: node and
-/// fencing events on all members, a resource's where its action ran, an attribute's where it was written to the CIB.
+/// An event for alert agents (spec/manager.md section 19). All members report node and fencing events. A resource event
+/// is reported by the node that ran the action, and an attribute event by the node that wrote it to the CIB.
 /// </summary>
 public abstract record Alert : CoreOutput;
 
-/// <summary>A node came onto the ring or went from it.</summary>
+/// <summary>A node joined or left the ring.</summary>
 /// <param name="NodeId">Its id; 0 for a remote or guest node.</param>
 /// <param name="Node">Its name.</param>
-/// <param name="IsMember">It came.</param>
+/// <param name="IsMember">Whether the node joined.</param>
 public sealed record NodeAlert(uint NodeId, string Node, bool IsMember) : Alert;
 
 /// <summary>A fencing operation ended.</summary>
@@ -47,9 +47,11 @@ public sealed record ResourceAlert : Alert
 /// <param name="NodeId">Id of the attribute's node.</param>
 /// <param name="Node">Its name.</param>
 /// <param name="Name">Attribute name.</param>
-/// <param name="Value">Its value; null where it was deleted.</param>
+/// <param name="Value">Its value; null if it was deleted.</param>
 public sealed record AttributeAlert(uint NodeId, string Node, string Name, string? Value) : Alert;
 
 /// <summary>The alerts to follow from now on.</summary>
-/// <param name="Configuration">The configuration that has them (references lead anywhere in it); null: there are none.</param>
+/// <param name="Configuration">
+/// The whole configuration, because alerts may refer to any part of it; null if it has no alerts.
+/// </param>
 public sealed record ConfigureAlerts(string? Configuration) : CoreOutput;

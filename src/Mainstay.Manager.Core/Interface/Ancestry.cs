@@ -19,8 +19,8 @@ public sealed record ChangeMark(string Run, CibVersion Version)
 }
 
 /// <summary>
-/// The requested changes that have led to a revision. It tells a node that is merely behind from one whose changes are being dropped.
-/// What managers write by themselves leaves no mark, because they write it again when it is missing.
+/// The requested changes that have led to a revision. They distinguish a node that is merely behind from a node whose
+/// changes are being dropped. The managers' automatic changes leave no mark, because they are repeated if missing.
 /// </summary>
 /// <param name="Since">Nothing is known about the changes up to this version.</param>
 /// <param name="Marks">The last change under each coordinator, the oldest first.</param>

@@ -6,7 +6,7 @@ namespace Mainstay.Manager.Core;
 /// <summary>The two clocks and the local time zone, read by the caller.</summary>
 /// <param name="MonotonicMs">Milliseconds of a clock that never goes back; deadlines are on this scale.</param>
 /// <param name="WallMs">Milliseconds since 1970 (UTC); may jump.</param>
-/// <param name="OffsetSeconds">Seconds that local time is ahead of UTC at that moment; rules speak of local time.</param>
+/// <param name="OffsetSeconds">The offset of local time from UTC in seconds. Rules use local time.</param>
 public readonly record struct CoreTime(long MonotonicMs, long WallMs, int OffsetSeconds = 0)
 {
     /// <summary>Seconds since 1970.</summary>
@@ -16,11 +16,11 @@ public readonly record struct CoreTime(long MonotonicMs, long WallMs, int Offset
     public CibDateTime Local => new(EpochSeconds, OffsetSeconds);
 }
 
-/// <summary>Who this replica is; fixed for the life of a core.</summary>
+/// <summary>The identity of this replica, which is fixed for the life of a core.</summary>
 /// <param name="NodeId">Id on the ring, not 0.</param>
 /// <param name="NodeName">Name of the node.</param>
-/// <param name="Incarnation">Unique text of this run of the manager: 36 characters, the form of a UUID.</param>
-/// <param name="ClusterName">Name of the cluster; empty where none is set.</param>
+/// <param name="Incarnation">The unique id of this run of the manager, as a UUID of 36 characters.</param>
+/// <param name="ClusterName">Name of the cluster; empty if none is set.</param>
 public sealed record ManagerIdentity(uint NodeId, string NodeName, string Incarnation, string ClusterName)
 {
     /// <summary>A new cluster begins with <c>stonith-watchdog-timeout</c> set.</summary>
@@ -34,9 +34,11 @@ public sealed record ManagerIdentity(uint NodeId, string NodeName, string Incarn
 /// <summary>A node of the ring's node list.</summary>
 public sealed record ListedNode(uint NodeId, string Name, uint Votes);
 
-/// <summary>What a node found on its disk at start.</summary>
-/// <param name="Term">Term the revision was stored in: of two revisions the one with the higher (term, version) is newer; 0 for an
-/// imported one.</param>
+/// <summary>The configuration that a node found on its disk at start.</summary>
+/// <param name="Term">
+/// The term in which the revision was stored; 0 if it was imported. The revision with the higher (term, version) is
+/// newer.
+/// </param>
 /// <param name="Xml">The document without status.</param>
 /// <param name="Promised">Highest term this node has taken part in; never below <paramref name="Term"/>.</param>
 public sealed record StoredConfiguration(long Term, string Xml, long Promised = 0)
@@ -97,13 +99,13 @@ public sealed record ActionOutcome
     /// <summary>Waiting time in milliseconds.</summary>
     public int QueueTimeMs { get; init; }
 
-    /// <summary>Names of the parameters whose change needs a restart; null where the agent cannot reload.</summary>
+    /// <summary>Names of the parameters whose change needs a restart; null if the agent cannot reload.</summary>
     public IReadOnlyList<string>? RestartParameters { get; init; }
 
-    /// <summary>What the agent announces, <c>reload-agent</c> or <c>reload</c>; null where none is known.</summary>
+    /// <summary>The action that the agent advertises, <c>reload-agent</c> or <c>reload</c>; null if unknown.</summary>
     public string? ReloadAction { get; init; }
 
-    /// <summary>Names of private parameters; null where the meta-data are not known.</summary>
+    /// <summary>Names of private parameters; null if the meta-data are not known.</summary>
     public IReadOnlyList<string>? PrivateParameters { get; init; }
 }
 
@@ -117,7 +119,7 @@ public sealed record ActionOutcome
 public sealed record DeviceOffer(
     string Device, bool IsVerified, bool IsRequiredForOn, int TimeoutMs, int DelayMaxMs, IReadOnlyList<string> Actions);
 
-/// <summary>What came of one run of a fence device.</summary>
+/// <summary>The outcome of one run of a fence device.</summary>
 /// <param name="IsSuccess">Whether the device says it is done.</param>
-/// <param name="Reason">Why not; empty on success.</param>
+/// <param name="Reason">The reason for a failure; empty on success.</param>
 public sealed record DeviceOutcome(bool IsSuccess, string Reason);

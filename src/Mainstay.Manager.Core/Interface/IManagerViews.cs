@@ -3,12 +3,11 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// What may be read from a core between inputs. Whoever has only this cannot change the core: everything returned is a copy or immutable.
-/// So reads need not be recorded.
+/// Read-only access to a core between inputs. Every result is a copy or immutable, so reads need not be recorded.
 /// </summary>
 public interface IManagerViews
 {
-    /// <summary>What this replica is.</summary>
+    /// <summary>The current mode of this replica.</summary>
     ReplicaMode Mode { get; }
 
     /// <summary>Whether this node is a member of a cluster in which nothing runs and nothing is due.</summary>
@@ -36,8 +35,8 @@ public interface IManagerViews
     CibDocument GetCib();
 
     /// <summary>
-    /// The same without the probes that have found nothing, which are most of a large cluster's status. It tells what runs where; a plan
-    /// made from it would probe again.
+    /// The CIB without the probes that found nothing, which are most of a large cluster's status. It shows where
+    /// resources run, but a plan made from it would probe again.
     /// </summary>
     CibDocument GetBriefCib();
 
@@ -47,11 +46,14 @@ public interface IManagerViews
     /// </summary>
     CibDocument GetCibExcerpt(string? resource);
 
-    /// <summary>The configuration in force, without status; null before the first. No copy: it must not be changed.</summary>
+    /// <summary>
+    /// The current configuration, without status; null before there is any. It is not a copy and must not be changed.
+    /// </summary>
     CibDocument? GetConfiguration();
 
     /// <summary>
-    /// The CIB with the private attributes, to judge who may see them: whoever may read a transient attribute of that name and node.
+    /// The CIB with the private attributes, for access checks. A user may see a private attribute if allowed to read a
+    /// transient attribute of the same name and node.
     /// </summary>
     CibDocument GetCibWithPrivateAttributes();
 

@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Something the core is told, as data: with the <see cref="CoreTime"/> it comes at, an input is all that a step of <see
-/// cref="ManagerCore.Handle"/> depends on beside the core's own state. So a sequence of them can be kept and replayed.
+/// An input to the core. A step of <see cref="ManagerCore.Handle"/> depends only on the input, its
+/// <see cref="CoreTime"/> and the core's state. A sequence of inputs can therefore be recorded and replayed.
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "t")]
 [JsonDerivedType(typeof(UnreadableInput), "unreadable")]
@@ -31,13 +31,13 @@ public abstract record CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleMessage"/>.</summary>
 /// <param name="Sender">Node id.</param>
-/// <param name="Payload">The bytes as sent; nobody changes them afterwards.</param>
+/// <param name="Payload">The bytes as sent. They must not be changed afterwards.</param>
 public sealed record MessageInput(uint Sender, ReadOnlyMemory<byte> Payload) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleMembership"/>.</summary>
 /// <param name="Members">Node ids after the change, ascending.</param>
-/// <param name="Joined">Node ids that came.</param>
-/// <param name="Left">Who went, and why.</param>
+/// <param name="Joined">The ids of the nodes that joined.</param>
+/// <param name="Left">The members that left, with the reasons.</param>
 public sealed record MembershipInput(IReadOnlyList<uint> Members, IReadOnlyList<uint> Joined, IReadOnlyList<Departure> Left) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleQuorum"/>.</summary>
@@ -51,7 +51,7 @@ public sealed record DisconnectedInput(string Reason) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleStored"/>.</summary>
 /// <param name="Ticket">The write, as given with <see cref="StoreRevision"/>.</param>
-/// <param name="Error">Why it is not on disk; null where it is.</param>
+/// <param name="Error">The reason why the write failed; null on success.</param>
 public sealed record StoredInput(long Ticket, string? Error) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleActionResult"/>.</summary>
@@ -75,5 +75,5 @@ public sealed record TimeoutInput : CoreInput;
 /// <summary>See <see cref="ManagerCore.Settle"/>.</summary>
 public sealed record SettleInput : CoreInput;
 
-/// <summary>Before the first membership: this node's attributes as the manager had them that this one replaces.</summary>
+/// <summary>This node's attributes from the previous manager. This input comes before the first membership.</summary>
 public sealed record InheritedInput(IReadOnlyList<AttributeView> Attributes) : CoreInput;

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Something the core wants done. The shell carries outputs out in the order given.</summary>
+/// <summary>An instruction from the core to the shell, which carries outputs out in the order given.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "t")]
 [JsonDerivedType(typeof(Multicast), nameof(Multicast))]
 [JsonDerivedType(typeof(StoreRevision), nameof(StoreRevision))]
@@ -48,7 +48,10 @@ public sealed record Multicast(ReadOnlyMemory<byte> Payload) : CoreOutput;
 /// <param name="Xml">The document without status.</param>
 public sealed record StoreRevision(long Ticket, long Term, long Promised, string Version, string Xml) : CoreOutput
 {
-    /// <summary>Only the promise is new. The disk keeps its newest revision, which may be later than the core has heard.</summary>
+    /// <summary>
+    /// Whether only the promised term is new. The disk keeps its newest revision, which may be later than the core
+    /// knows.
+    /// </summary>
     [JsonIgnore]
     public bool IsOnlyPromise { get; init; }
 
@@ -78,7 +81,7 @@ public sealed record RunAction : CoreOutput
     /// <summary>Agent standard.</summary>
     public required string Class { get; init; }
 
-    /// <summary>Agent provider; null where the standard has none.</summary>
+    /// <summary>Agent provider; null if the standard has none.</summary>
     public string? Provider { get; init; }
 
     /// <summary>Agent name.</summary>
@@ -110,7 +113,9 @@ public sealed record RunAction : CoreOutput
 /// <summary>Cancel a recurring action on this node.</summary>
 public sealed record CancelAction(string ResourceId, string Name, int IntervalMs) : CoreOutput;
 
-/// <summary>Forget a resource on this node: cancel what recurs or waits, drop remembered parameters.</summary>
+/// <summary>
+/// Forget a resource on this node. This cancels its recurring and queued actions and drops its stored parameters.
+/// </summary>
 public sealed record ForgetResource(string ResourceId) : CoreOutput;
 
 /// <summary>A fence device this node may use.</summary>
@@ -120,8 +125,8 @@ public sealed record DeviceConfiguration(string Id, string Agent, IReadOnlyDicti
 public sealed record RegisterDevices(IReadOnlyList<DeviceConfiguration> Devices) : CoreOutput;
 
 /// <summary>
-/// Find out which local devices can act on a target; answer with <see cref="ManagerCore.HandleFenceOffers"/>. With AllowSelf this node is
-/// the target and may act on itself: it does so only where nobody else can.
+/// Find the local devices that can act on a target; answer with <see cref="ManagerCore.HandleFenceOffers"/>. With
+/// AllowSelf, this node is the target. It fences itself only if no other node can.
 /// </summary>
 public sealed record FindDevices(string FenceId, string Target, string Action, int TimeoutMs, bool AllowSelf) : CoreOutput;
 
@@ -132,7 +137,7 @@ public sealed record RunFence(
 /// <summary>Answer a request.</summary>
 public sealed record Respond(long RequestId, RequestAnswer Answer) : CoreOutput;
 
-/// <summary>Something happened that people or subscribers want to know.</summary>
+/// <summary>An event for the log and for subscribers.</summary>
 /// <param name="Kind">Kind of event.</param>
 /// <param name="Detail">A sentence with its code and arguments.</param>
 /// <param name="Node">Node concerned, by name.</param>
@@ -171,13 +176,13 @@ public sealed record Trace(
 /// <summary>How important a <see cref="Trace"/> is.</summary>
 public enum TraceLevel
 {
-    /// <summary>The cluster at work.</summary>
+    /// <summary>Normal operation.</summary>
     Information,
 
     /// <summary>Something was lost or has failed; the cluster deals with it.</summary>
     Warning,
 
-    /// <summary>The cluster cannot do what it should; somebody has to look.</summary>
+    /// <summary>The cluster cannot do its work and needs an administrator.</summary>
     Error,
 }
 
@@ -213,7 +218,7 @@ public enum TraceTopic
     /// <summary>A node attribute changed.</summary>
     Attribute,
 
-    /// <summary>The disk refuses or takes writes again.</summary>
+    /// <summary>Disk writes have failed or work again.</summary>
     Storage,
 
     /// <summary>Replication: state transfer, digest check, undecodable message.</summary>
@@ -228,8 +233,10 @@ public sealed class CoreOutbox
     /// <summary>The outputs so far.</summary>
     public IReadOnlyList<CoreOutput> Items => _items;
 
-    /// <summary>The outputs after the first ones: what a step has added. Valid until the next change.</summary>
-    /// <param name="count">Outputs there were before.</param>
+    /// <summary>
+    /// The outputs added after a given count, such as those of one step. The span is valid until the next change.
+    /// </summary>
+    /// <param name="count">The number of outputs to skip.</param>
     public ReadOnlySpan<CoreOutput> After(int count) => CollectionsMarshal.AsSpan(_items)[count..];
 
     /// <summary>Appends an output.</summary>

@@ -2,17 +2,19 @@ namespace Mainstay.Manager.Core;
 
 /// <summary>One attempt to reach the daemon of a remote node, and the connection that comes of it.</summary>
 /// <param name="Node">The name of the remote node, which is also the id of its connection resource.</param>
-/// <param name="Number">Rises with every attempt of this manager, so that late news of an earlier one is recognised.</param>
+/// <param name="Number">
+/// Increases with every attempt of this manager, so that late events of an earlier attempt are recognised.
+/// </param>
 public readonly record struct RemoteSession(string Node, long Number);
 
-/// <summary>What a remote daemon says of itself when it is connected.</summary>
+/// <summary>The facts that a remote daemon reports when it is connected.</summary>
 /// <param name="Description">The program and its version, for people.</param>
 public sealed record RemoteDaemonFacts(string Description)
 {
     /// <summary>How long the daemon has been running. It is null for Pacemaker before 2.1.6.</summary>
     public long? UptimeSeconds { get; init; }
 
-    /// <summary>Whether the node wants to join in standby. It is null if the node has no wish.</summary>
+    /// <summary>Whether the node joins in standby; null if it has no start state.</summary>
     public bool? StartsInStandby { get; init; }
 }
 
@@ -22,14 +24,14 @@ public enum RemoteSignal
     /// <summary>The daemon has answered a poke, or listens again after a shutdown.</summary>
     Alive,
 
-    /// <summary>Somebody else has completed a handshake with the daemon.</summary>
+    /// <summary>Another client has completed a handshake with the daemon.</summary>
     NewClient,
 
     /// <summary>The daemon wants to end, and asks the cluster to stop its resources.</summary>
     ShutdownRequest,
 }
 
-/// <summary>News of a connection to a remote node.</summary>
+/// <summary>An event on a connection to a remote node.</summary>
 public abstract record RemoteInput(RemoteSession Session) : CoreInput;
 
 /// <summary>The daemon has accepted this member, and has passed the check of its watchdog.</summary>
@@ -37,7 +39,7 @@ public sealed record RemoteOpenedInput(RemoteSession Session, RemoteDaemonFacts 
 
 /// <summary>The connection has ended, or has not come about.</summary>
 /// <param name="Session">The connection.</param>
-/// <param name="Reason">Why, for people.</param>
+/// <param name="Reason">The reason, as readable text.</param>
 /// <param name="IsRefusal">Another attempt would fail too: a key is missing or wrong, or the daemon has refused.</param>
 public sealed record RemoteClosedInput(RemoteSession Session, string Reason, bool IsRefusal) : RemoteInput(Session);
 
@@ -51,7 +53,7 @@ public sealed record RemoteSignalInput(RemoteSession Session, RemoteSignal Signa
 public sealed record RemoteResultInput(RemoteSession Session, ActionOutcome Outcome, IReadOnlyDictionary<string, string>? Parameters)
     : RemoteInput(Session);
 
-/// <summary>Something to be done with a connection to a remote node.</summary>
+/// <summary>An instruction for a connection to a remote node.</summary>
 public abstract record RemoteOutput(RemoteSession Session) : CoreOutput;
 
 /// <summary>Connect once. The answer is <see cref="RemoteOpenedInput"/> or <see cref="RemoteClosedInput"/>.</summary>
@@ -67,7 +69,7 @@ public sealed record OpenRemote(RemoteSession Session, string Server, string? Po
 /// </summary>
 public sealed record AwaitRemote(RemoteSession Session, string Server, string? Port) : RemoteOutput(Session);
 
-/// <summary>End the connection, or the attempt. The core wants no more news of it.</summary>
+/// <summary>End the connection or the attempt, and report no further events of it.</summary>
 public sealed record CloseRemote(RemoteSession Session) : RemoteOutput(Session);
 
 /// <summary>Ask the daemon for a sign of life.</summary>

@@ -5,7 +5,7 @@ namespace Mainstay.Manager.Core;
 
 /// <summary>A user whose rights are checked where a request is carried out (spec/manager.md section 6).</summary>
 /// <param name="Name">Name.</param>
-/// <param name="Groups">Names of the user's groups, as the node knows them that was asked.</param>
+/// <param name="Groups">The user's groups, as known on the node that received the request.</param>
 public sealed record RequestUser(string Name, IReadOnlyList<string> Groups);
 
 /// <summary>A request of the API, made on this node.</summary>
@@ -22,7 +22,9 @@ public sealed record RequestUser(string Name, IReadOnlyList<string> Groups);
 [JsonDerivedType(typeof(ShutDown), nameof(ShutDown))]
 public abstract record Request(long Id)
 {
-    /// <summary>Who asks; null: a privileged user, or the manager itself, who may do everything.</summary>
+    /// <summary>
+    /// The requesting user; null for a privileged user or the manager itself, which are unrestricted.
+    /// </summary>
     public RequestUser? User { get; init; }
 }
 
@@ -35,7 +37,9 @@ public sealed record ChangeCib(long Id, CibChange Change, bool IsDryRun) : Reque
 /// <summary>Set or delete node attributes.</summary>
 /// <param name="Id">Request id.</param>
 /// <param name="Change">The change.</param>
-/// <param name="DampeningMs">How long changes wait for further ones before the CIB shows them; null: as it is.</param>
+/// <param name="DampeningMs">
+/// How long changes wait for further changes before the CIB shows them; null keeps the current dampening.
+/// </param>
 public sealed record SetAttribute(long Id, AttributeChange Change, long? DampeningMs) : Request(Id);
 
 /// <summary>Let the CIB show all node attributes as they are now, whatever their dampening.</summary>
@@ -49,16 +53,18 @@ public sealed record CleanUp(
 public sealed record FenceNode(
     long Id, string Target, string Action, int TimeoutMs, int ToleranceMs, int DelayMs, string Client) : Request(Id);
 
-/// <summary>A person says that a node is down.</summary>
+/// <summary>An administrator confirms that a node is down.</summary>
 public sealed record ConfirmFenced(long Id, string Target, bool Force, string Client) : Request(Id);
 
-/// <summary>Forget the fencing history: what has ended, of one node or of all. What is under way stays.</summary>
+/// <summary>
+/// Remove finished operations from the fencing history, for one node or for all. Running operations stay.
+/// </summary>
 public sealed record ForgetFencing(long Id, string? Target) : Request(Id);
 
 /// <summary>Wait until nothing is running or due.</summary>
 public sealed record WaitIdle(long Id, int TimeoutMs) : Request(Id);
 
-/// <summary>Leave the cluster in order.</summary>
+/// <summary>Leave the cluster cleanly.</summary>
 public sealed record ShutDown(long Id) : Request(Id);
 
 /// <summary>An operation on the CIB (spec/manager.md section 2); part of the ordered command.</summary>
@@ -104,13 +110,13 @@ public sealed record AttributeChange
     /// <summary>New value; null deletes.</summary>
     public string? Value { get; init; }
 
-    /// <summary>Never shown in the CIB. Counts where the attribute is new.</summary>
+    /// <summary>Whether the attribute is hidden from the CIB. This applies only if the attribute is new.</summary>
     public bool IsPrivate { get; init; }
 
-    /// <summary>A capacity of the node instead of a plain attribute. Counts where the attribute is new.</summary>
+    /// <summary>Whether the attribute is a capacity of the node. This applies only if the attribute is new.</summary>
     public bool IsUtilization { get; init; }
 
-    /// <summary>What a dampening given with the change is for.</summary>
+    /// <summary>How a dampening given with the change is applied.</summary>
     public DampeningMode DampeningUse { get; init; }
 
     /// <summary><see cref="Name"/> is a regular expression.</summary>
@@ -120,16 +126,16 @@ public sealed record AttributeChange
     public bool AllNodes { get; init; }
 }
 
-/// <summary>What a dampening given with a change of an attribute is for (spec/manager.md section 14.2).</summary>
+/// <summary>How a dampening given with an attribute change is applied (spec/manager.md section 14.2).</summary>
 public enum DampeningMode
 {
-    /// <summary>The attribute has it from now on.</summary>
+    /// <summary>The attribute gets the dampening in every case.</summary>
     Always,
 
     /// <summary>Only an attribute that the change creates gets it.</summary>
     WhereNew,
 
-    /// <summary>It is all that changes: the value stays.</summary>
+    /// <summary>Only the dampening changes, and the value stays.</summary>
     Alone,
 }
 
@@ -144,7 +150,7 @@ public enum DampeningMode
 public abstract record RequestAnswer;
 
 /// <summary>Refused or failed.</summary>
-/// <param name="Code">Exit code as of the reference's tools.</param>
+/// <param name="Code">The exit code that Pacemaker's tools use.</param>
 /// <param name="Message">What is wrong and what to do.</param>
 /// <param name="Problems">Details.</param>
 public sealed record Refused(int Code, string Message, IReadOnlyList<RequestProblem> Problems) : RequestAnswer
@@ -182,7 +188,10 @@ public sealed record Accepted : RequestAnswer;
 /// <summary>The CIB was changed (or would be).</summary>
 public sealed record CibChanged(string Version, bool Changed) : RequestAnswer
 {
-    /// <summary>Of a dry run, which leaves no configuration to look at: the values that would have no effect; null for none.</summary>
+    /// <summary>
+    /// The values that would have no effect; null for none. A dry run returns them, because it leaves no configuration
+    /// to inspect.
+    /// </summary>
     public IReadOnlyList<RequestProblem>? Warnings { get; init; }
 }
 
@@ -216,7 +225,7 @@ public static class AnswerCodes
     /// <summary>Not connected.</summary>
     public const int Disconnected = 102;
 
-    /// <summary>Older than what there is.</summary>
+    /// <summary>The update is older than the current configuration.</summary>
     public const int Old = 103;
 
     /// <summary>No such thing.</summary>

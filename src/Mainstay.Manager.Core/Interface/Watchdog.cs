@@ -2,10 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>What there is on this node to reset it when nobody feeds it.</summary>
+/// <summary>The state of this node's watchdog device.</summary>
 public enum WatchdogState
 {
-    /// <summary>The node has no device that could do that.</summary>
+    /// <summary>The node has no watchdog device.</summary>
     None,
 
     /// <summary>The node has a device that this manager has not opened.</summary>
@@ -14,7 +14,9 @@ public enum WatchdogState
     /// <summary>This manager has opened the device: it resets the node when it is not fed.</summary>
     Armed,
 
-    /// <summary>An sbd daemon feeds the device, also where this manager hangs: the node can promise nothing.</summary>
+    /// <summary>
+    /// An sbd daemon feeds the device even if this manager hangs, so the node cannot promise a reset.
+    /// </summary>
     Foreign,
 
     /// <summary>The device could not be opened. The shell tries again for as long as it gets orders to feed.</summary>
@@ -25,7 +27,7 @@ public enum WatchdogState
 /// <param name="State">Whether there is one.</param>
 /// <param name="TimeoutMs">The device resets the node no sooner than this after the last feeding.</param>
 /// <param name="HeldForMs">How long the manager that ran before could have fed the device; null: it had made no promise.</param>
-/// <param name="WasIdle">That manager had nothing running.</param>
+/// <param name="WasIdle">Whether the previous manager had no resources running.</param>
 public sealed record WatchdogFacts(WatchdogState State, int TimeoutMs, long? HeldForMs = null, bool WasIdle = false)
 {
     /// <summary>No watchdog.</summary>
@@ -40,7 +42,7 @@ public sealed record WatchdogFacts(WatchdogState State, int TimeoutMs, long? Hel
     /// <summary>Nothing shows that the device resets this host, so the node promises nothing with it.</summary>
     public bool IsUnverified { get; init; }
 
-    /// <summary>For people: which device it is and why it counts, or why it does not.</summary>
+    /// <summary>Readable text that names the device and explains why it is trusted or not.</summary>
     public string? Detail { get; init; }
 
     /// <summary><see cref="Detail"/> with its code and arguments. Recordings of earlier releases lack it.</summary>
@@ -84,13 +86,15 @@ public enum WatchdogStatus
     Unsafe,
 }
 
-/// <summary>What a node has last said about its watchdog.</summary>
+/// <summary>A node's latest report about its watchdog.</summary>
 /// <param name="NodeId">The node's id on the ring.</param>
 /// <param name="Node">Its name.</param>
 /// <param name="Generation">Rises with every change. Of two reports of one node, the higher one holds.</param>
 /// <param name="Status">Whether it resets itself.</param>
-/// <param name="DownWithinMs">Nothing runs there this long after its last confirmed pulse; 0 unless it is armed.</param>
-/// <param name="Detail">For people: the device, or the reason.</param>
+/// <param name="DownWithinMs">
+/// The node runs no resources this long after its last confirmed pulse; 0 unless it is armed.
+/// </param>
+/// <param name="Detail">Readable text that names the device or the reason.</param>
 public sealed record WatchdogPromise(
     uint NodeId, string Node, long Generation, WatchdogStatus Status, int DownWithinMs, string? Detail)
 {
@@ -121,27 +125,31 @@ public sealed record WatchdogInput(WatchdogFacts Facts) : CoreInput;
 /// <summary>The ring's timeouts: before the first membership, and after each change.</summary>
 public sealed record RingTimingsInput(RingTimings Timings) : CoreInput;
 
-/// <summary>Before the first membership: what an earlier manager has stored by <see cref="StorePromises"/>.</summary>
+/// <summary>
+/// The data that an earlier manager stored by <see cref="StorePromises"/>. It comes before the first membership.
+/// </summary>
 public sealed record PromisesLoadedInput(StoredPromises Promises) : CoreInput;
 
 /// <summary>The answer to <see cref="StorePromises"/>.</summary>
 /// <param name="Ticket">The write.</param>
-/// <param name="Error">Null where the disk no longer holds older promises; otherwise why it still may.</param>
+/// <param name="Error">Null if the disk no longer holds older promises; otherwise the reason why it still may.</param>
 public sealed record PromisesStoredInput(long Ticket, string? Error) : CoreInput;
 
 /// <summary>
-/// Feed the watchdog until then and no longer, whatever happens; opens the device where it is not open. Replaces the last order.
+/// Feed the watchdog until the given time and no longer, opening the device if necessary. This replaces the previous
+/// order.
 /// </summary>
 /// <param name="UntilMs">On the monotonic scale of the core.</param>
 /// <param name="IsIdle">Nothing runs here that another node must not run too.</param>
 public sealed record FeedWatchdog(long UntilMs, bool IsIdle) : CoreOutput;
 
-/// <summary>See to it that the watchdog does not reset the node, also after this process has ended.</summary>
+/// <summary>Disarm the watchdog, so that it does not reset the node even after this process has ended.</summary>
 public sealed record ReleaseWatchdog : CoreOutput;
 
 /// <summary>
-/// Make the promises durable, off the core's thread, and answer with <see cref="PromisesStoredInput"/>. Where they cannot be
-/// written, remove the older ones: knowing nothing is safe, and knowing something outdated is not. One write is open at a time.
+/// Store the promises durably, off the core's thread, and answer with <see cref="PromisesStoredInput"/>. If the write
+/// fails, remove the older promises, because missing promises are safe and outdated promises are not. Only one write is
+/// pending at a time.
 /// </summary>
 public sealed record StorePromises(long Ticket, StoredPromises Promises) : CoreOutput;
 

@@ -9,20 +9,22 @@ namespace Mainstay.Manager.Core;
 /// The fields of a core as JSON, by name. One list of fields serves for saving and for restoring, so that the two cannot drift apart. A
 /// field that another release did not save, or saved in another form, keeps the value of a new core.
 /// </summary>
-/// <param name="fields">What is saved so far, or is to be restored.</param>
-/// <param name="isRestoring">The direction.</param>
+/// <param name="fields">The fields saved so far, or the fields to restore.</param>
+/// <param name="isRestoring">True to restore, and false to save.</param>
 /// <param name="prefix">The part of the core that the fields belong to.</param>
 internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRestoring, string prefix = "")
 {
     public bool IsRestoring => isRestoring;
 
-    /// <summary>The same for the fields of a part.</summary>
+    /// <summary>Returns a checkpoint for the fields of one part of the core.</summary>
     public Checkpoint Of(string part) => new(fields, isRestoring, $"{prefix}{part}.");
 
     /// <summary>Saves or restores a value.</summary>
     public void Keep<T>(ref T value, [CallerArgumentExpression(nameof(value))] string name = "") => value = Pass(value, name);
 
-    /// <summary>Saves a value and returns it, or returns the saved one: for what is no variable.</summary>
+    /// <summary>
+    /// Saves a value and returns it, or returns the restored value. Use this for properties and other expressions.
+    /// </summary>
     public T Pass<T>(T value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
         List<T> items = [value];
@@ -30,7 +32,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
         return items is [var only] ? only : value;
     }
 
-    /// <summary>Saves or restores the items of a collection, which keeps its own way to compare them.</summary>
+    /// <summary>Saves or restores the items of a collection in place, so that it keeps its comparer.</summary>
     public void Keep<T>(ICollection<T> items, [CallerArgumentExpression(nameof(items))] string name = "")
     {
         var type = CheckpointJson.Default.GetTypeInfo(typeof(T)) as JsonTypeInfo<T>

@@ -48,7 +48,7 @@ internal static class FlightEvents
     private static IOrderedEnumerable<MessageArgument> ByName(Message message) =>
         message.Arguments.OrderBy(argument => argument.Name, StringComparer.Ordinal);
 
-    // A defect is reported with its stack trace, which depends on how the program was built.
+    // Compares only the first lines, because an error includes a stack trace, which depends on the build.
     private static bool BeginAlike(string one, string other) => OutputDigest.FirstLine(one) == OutputDigest.FirstLine(other);
 
     private static void WriteMessage(BinaryWriter writer, Message message)

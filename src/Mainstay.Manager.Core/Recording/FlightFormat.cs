@@ -3,18 +3,19 @@ using System.Numerics;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// A segment: <see cref="Magic"/>, then blocks: packed length, unpacked length, CRC-32C of the packed bytes (4 bytes each, little-endian),
-/// then the bytes, packed with Brotli. The first block is a <see cref="FlightStart"/> as JSON, the others are steps: time (differences to
-/// the step before), input, outputs, failure. Numbers are 7-bit encoded, texts have their length before them.
+/// The file format of a segment, which is <see cref="Magic"/> followed by blocks. A block has the compressed length,
+/// the uncompressed length and the CRC-32C of the compressed bytes (4 bytes each, little-endian), then the Brotli data.
+/// The first block is a <see cref="FlightStart"/> as JSON. The others hold steps, each with its time (relative to the
+/// previous step), input, outputs and failure. Numbers are 7-bit encoded, and strings are length-prefixed.
 /// </summary>
 internal static class FlightFormat
 {
     public const int HeaderSize = 12;
 
-    /// <summary>Unpacked bytes after which a block is written although nobody asked for it.</summary>
+    /// <summary>The uncompressed size at which a block is flushed automatically.</summary>
     public const int BlockSize = 256 * 1024;
 
-    /// <summary>Unpacked bytes of a block at most: a state of the largest clusters.</summary>
+    /// <summary>The largest uncompressed size of a block. It must fit the state of the largest clusters.</summary>
     public const int BlockSizeMax = 512 * 1024 * 1024;
 
     public const int Quality = 1;
@@ -46,10 +47,10 @@ internal static class FlightFormat
 /// <summary>How an output is written.</summary>
 internal enum FlightOutputKind : byte
 {
-    /// <summary>A digest, then a few words.</summary>
+    /// <summary>A digest, then a short description.</summary>
     Plain = 0,
 
-    /// <summary>The same for an output that a replay always shows.</summary>
+    /// <summary>A digest and a description, for an output that a replay always shows.</summary>
     Notable = 1,
 
     /// <summary>See <see cref="FlightEvents"/>.</summary>

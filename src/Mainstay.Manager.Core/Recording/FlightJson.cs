@@ -4,7 +4,9 @@ using System.Text.Json.Serialization;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Source-generated metadata of recordings. Named members: a later version may add some that an older one ignores.</summary>
+/// <summary>
+/// Source-generated JSON metadata for recordings. A later version may add properties, which an older version ignores.
+/// </summary>
 [JsonSourceGenerationOptions(DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, IncludeFields = true)]
 [JsonSerializable(typeof(FlightStart))]
 [JsonSerializable(typeof(CoreInput))]
@@ -14,7 +16,9 @@ internal sealed partial class FlightJsonContext : JsonSerializerContext;
 /// <summary>How the parts of a recording are written as JSON.</summary>
 internal static class FlightJson
 {
-    /// <summary>Configurations are full of characters that are escaped for web pages only.</summary>
+    /// <summary>
+    /// Uses relaxed escaping, because configurations are full of characters that only HTML needs escaped.
+    /// </summary>
     public static FlightJsonContext Plain { get; } = new(new JsonSerializerOptions(FlightJsonContext.Default.Options)
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,

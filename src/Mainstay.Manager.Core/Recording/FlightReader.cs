@@ -21,7 +21,7 @@ public sealed class FlightReader
     /// <summary>Where and why reading ended before the end of the file; null while nothing is wrong.</summary>
     public FlightDamage? Damage { get; private set; }
 
-    /// <summary>Opens a segment; null with the damage where it does not begin as one.</summary>
+    /// <summary>Opens a segment. Returns null and reports the damage if its header is invalid.</summary>
     public static FlightReader? TryOpen(Stream stream, out FlightDamage? damage)
     {
         var reader = new FlightReader(stream);
@@ -200,7 +200,8 @@ public sealed class FlightReader
         return new FlightOutput(Digest: 0, trace.Text) { Event = trace, IsNotable = true };
     }
 
-    // In this format only the words tell the outputs apart. An event is a sentence that begins with a capital letter.
+    // Reads an output of the text-only format, whose kind must be inferred from its text. An event is a sentence that
+    // begins with a capital letter.
     private static FlightOutput ReadTextOutput(BinaryReader reader)
     {
         var digest = reader.ReadUInt64();

@@ -1,9 +1,9 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>What a core answers now to a recorded input.</summary>
+/// <summary>The result of replaying one recorded input.</summary>
 /// <param name="Step">The recorded step.</param>
-/// <param name="Outputs">Outputs of this time.</param>
-/// <param name="Difference">What differs from the recording; null where nothing does.</param>
+/// <param name="Outputs">The outputs of the replay.</param>
+/// <param name="Difference">The difference from the recording; null if there is none.</param>
 public sealed record ReplayedStep(FlightStep Step, IReadOnlyList<CoreOutput> Outputs, FlightDifference? Difference)
 {
     /// <summary>The recorded events. If the recording has only their texts, these are the events of the replay.</summary>
@@ -14,25 +14,25 @@ public sealed record ReplayedStep(FlightStep Step, IReadOnlyList<CoreOutput> Out
         Difference is null || !Step.IsTextOnly || Step.Outputs.Any(output => OutputDigest.MatchesExactly(output, trace));
 }
 
-/// <summary>The first difference between what a recorded core answered and what this one does.</summary>
-/// <param name="Recorded">What it was; null where there was no such output, empty for a multicast.</param>
-/// <param name="Now">What it is; null where there is none.</param>
+/// <summary>The first difference between the recorded and the replayed outputs.</summary>
+/// <param name="Recorded">The recorded output; null if there was none, and empty for a multicast.</param>
+/// <param name="Now">The replayed output; null if there is none.</param>
 /// <param name="SentDigest">Digest of a recorded multicast: see <see cref="FlightReplay.IsSent"/>.</param>
-/// <param name="Sends">A multicast of now.</param>
+/// <param name="Sends">The payload, if the replayed output is a multicast.</param>
 public sealed record FlightDifference(string? Recorded, string? Now, ulong SentDigest = 0, ReadOnlyMemory<byte> Sends = default);
 
-/// <summary>Runs a recording through a core like the one that it was made of, and compares the outputs of every step.</summary>
+/// <summary>Runs a recording through a restored core, and compares the outputs of every step.</summary>
 public sealed class FlightReplay
 {
     private readonly CoreOutbox _outbox = new();
     private readonly ManagerCore _core;
 
-    /// <summary>Makes the core as it was where the segment begins.</summary>
+    /// <summary>Restores the core to its state at the start of the segment.</summary>
     /// <param name="start">The beginning of the segment.</param>
     /// <param name="planner">The scheduler that the recorded core had.</param>
     public FlightReplay(FlightStart start, ITransitionPlanner planner) => _core = ManagerCore.Resume(start, planner);
 
-    /// <summary>What the core knows after the last step.</summary>
+    /// <summary>The core's state after the last step.</summary>
     public IManagerViews Views => _core;
 
     /// <summary>Inputs replayed.</summary>
@@ -41,7 +41,9 @@ public sealed class FlightReplay
     /// <summary>Outputs of the core.</summary>
     public long OutputCount { get; private set; }
 
-    /// <summary>Whether a message is the multicast that a digest was recorded of: what a node sends comes back to it.</summary>
+    /// <summary>
+    /// Whether a message matches the digest of a recorded multicast. A node also receives its own multicasts.
+    /// </summary>
     public static bool IsSent(ulong digest, MessageInput message) =>
         OutputDigest.OfMessage(message.Payload.Span) == digest || OutputDigest.Hash(message.Payload.Span) == digest;
 
@@ -56,7 +58,7 @@ public sealed class FlightReplay
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // The defect that ended the recorded core, or one of today's: compared like an output.
+            // An exception is compared like an output. It may be the recorded failure or a new bug.
             failure = OutputDigest.FirstLine(exception.ToString());
         }
 

@@ -1,8 +1,7 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Where a recording begins, and all that the core's future depends on there beside the inputs: a replay starts from the same state as the
-/// live core had.
+/// The state of the core at the start of a recording. It lets a replay begin in the same state as the live core.
 /// </summary>
 public sealed record FlightStart
 {
@@ -15,13 +14,13 @@ public sealed record FlightStart
     /// <summary>The protocol that the core spoke with the other managers; null in recordings of release 0.2.0.</summary>
     public int? Protocol { get; init; }
 
-    /// <summary>Who the core is.</summary>
+    /// <summary>The identity of the recorded manager.</summary>
     public required ManagerIdentity Identity { get; init; }
 
     /// <summary>The ring's node list.</summary>
     public required IReadOnlyList<ListedNode> Nodes { get; init; }
 
-    /// <summary>What was on the node's disk; null where there was nothing.</summary>
+    /// <summary>The configuration on the node's disk; null if there was none.</summary>
     public StoredConfiguration? Stored { get; init; }
 
     /// <summary>Milliseconds since 1970 (UTC).</summary>
@@ -30,9 +29,9 @@ public sealed record FlightStart
     /// <summary>Inputs handled by this core before.</summary>
     public long Position { get; init; }
 
-    /// <summary>Inputs before this place that are in no recording, because the disk did not keep up or refused them.</summary>
+    /// <summary>The number of earlier inputs that were not recorded, because the disk was too slow or failed.</summary>
     public long Lost { get; init; }
 
-    /// <summary>What the core has come to know since it was made (<see cref="Checkpoint"/>); null for a new one.</summary>
+    /// <summary>The saved fields of the core (<see cref="Checkpoint"/>); null for a new core.</summary>
     public IDictionary<string, string[]>? Fields { get; init; }
 }

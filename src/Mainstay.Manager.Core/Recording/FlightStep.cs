@@ -1,8 +1,10 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>An output as it is kept: enough to tell whether another one is equal, and to say what it was.</summary>
-/// <param name="Digest">Of the values in the output; 0 for a typed event.</param>
-/// <param name="Text">A few words; empty for multicasts, which come back as messages.</param>
+/// <summary>A recorded output, with enough data to compare and describe it.</summary>
+/// <param name="Digest">The digest of the output's values; 0 for a typed event.</param>
+/// <param name="Text">
+/// A short description. It is empty for multicasts, which are recorded when they are delivered.
+/// </param>
 public readonly record struct FlightOutput(ulong Digest, string Text)
 {
     /// <summary>The event with its code and arguments; null for other outputs, and in recordings up to release 0.3.0.</summary>
@@ -18,8 +20,8 @@ public sealed record UnreadableInput(string Reason) : CoreInput;
 /// <summary>One recorded step of a core.</summary>
 /// <param name="Now">The time of the input.</param>
 /// <param name="Input">The input.</param>
-/// <param name="Outputs">What the core answered, in order.</param>
-/// <param name="Failure">The violated invariant or other defect that ended the core here; null where none did.</param>
+/// <param name="Outputs">The core's outputs, in order.</param>
+/// <param name="Failure">The violated invariant or other bug that ended the core in this step; otherwise null.</param>
 public sealed record FlightStep(CoreTime Now, CoreInput Input, IReadOnlyList<FlightOutput> Outputs, string? Failure)
 {
     /// <summary>Whether the recording has its events only as text, as up to release 0.3.0.</summary>
@@ -33,6 +35,6 @@ public sealed record FlightStep(CoreTime Now, CoreInput Input, IReadOnlyList<Fli
 /// <param name="Offset">Byte offset in the file where reading ended.</param>
 /// <param name="Reason">What is wrong there.</param>
 /// <param name="IsCut">
-/// The file ends in the middle of a block, as it does after a crash or while it is written: nothing but the end is missing.
+/// Whether the file is only truncated within a block, as happens after a crash or while it is being written.
 /// </param>
 public sealed record FlightDamage(long Offset, Message Reason, bool IsCut);

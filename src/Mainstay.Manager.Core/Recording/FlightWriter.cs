@@ -6,8 +6,9 @@ using System.Text.Json;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Writes one segment of a recording: <see cref="FlightFormat"/>. Steps are collected; <see cref="Flush"/> writes them as one block. Not
-/// safe for several threads. What the stream throws comes through, and the segment is good up to its last whole block.
+/// Writes one segment of a recording in the <see cref="FlightFormat"/>. Steps are buffered until <see cref="Flush"/>
+/// writes them as one block. The class is not thread-safe. Stream exceptions propagate, and the segment stays valid up
+/// to its last whole block.
 /// </summary>
 public sealed class FlightWriter : IDisposable
 {
@@ -16,7 +17,7 @@ public sealed class FlightWriter : IDisposable
     private readonly BinaryWriter _block;
     private CoreTime _last;
 
-    /// <summary>Begins a segment on an empty stream, which is the writer's from then on.</summary>
+    /// <summary>Begins a segment on an empty stream, and takes ownership of the stream.</summary>
     public FlightWriter(Stream stream, FlightStart start)
     {
         _stream = stream;
@@ -30,11 +31,11 @@ public sealed class FlightWriter : IDisposable
     /// <summary>Bytes written so far.</summary>
     public long Size { get; private set; }
 
-    /// <summary>Adds a step; written at once only where many wait.</summary>
+    /// <summary>Adds a step to the buffer, and flushes the buffer if it is full.</summary>
     /// <param name="now">The time of the input.</param>
     /// <param name="input">The input.</param>
-    /// <param name="outputs">What the core answered to this input alone.</param>
-    /// <param name="failure">What the core threw, or null.</param>
+    /// <param name="outputs">The outputs that this input caused.</param>
+    /// <param name="failure">The exception that the core threw, or null.</param>
     public void Add(CoreTime now, CoreInput input, ReadOnlySpan<CoreOutput> outputs, string? failure = null)
     {
         WriteTime(now);
@@ -45,7 +46,7 @@ public sealed class FlightWriter : IDisposable
         if (_raw.Length >= FlightFormat.BlockSize) Flush();
     }
 
-    /// <summary>Writes what was added since the last time.</summary>
+    /// <summary>Writes the buffered steps as one block.</summary>
     public void Flush()
     {
         if (_raw.Length == 0) return;
@@ -68,7 +69,7 @@ public sealed class FlightWriter : IDisposable
             ArrayPool<byte>.Shared.Return(buffer);
             _raw.SetLength(0);
 
-            // A cluster's whole state went through once: its room is not needed for the steps that follow.
+            // Release a buffer that has grown to hold a cluster's whole state. Ordinary steps do not need that much.
             if (_raw.Capacity > 4 * FlightFormat.BlockSize) _raw.Capacity = 0;
         }
     }
@@ -91,7 +92,7 @@ public sealed class FlightWriter : IDisposable
     {
         _block.Write7BitEncodedInt64(now.MonotonicMs - _last.MonotonicMs);
 
-        // The clocks go together but for jumps: mostly 0.
+        // The two clocks advance together unless the wall clock jumps, so this value is usually 0.
         WriteSigned(now.WallMs - now.MonotonicMs - (_last.WallMs - _last.MonotonicMs));
         WriteSigned(now.OffsetSeconds - _last.OffsetSeconds);
         _last = now;

@@ -2,26 +2,27 @@ using static Mainstay.Manager.Core.OutputText;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>An input in words.</summary>
-/// <param name="Text">The words.</param>
-/// <param name="IsNews">It tells what happens in the cluster, whether or not this node does something about it.</param>
+/// <summary>A readable description of an input.</summary>
+/// <param name="Text">The description.</param>
+/// <param name="IsNews">Whether the input reports a cluster event, regardless of whether this node acts on it.</param>
 public readonly record struct InputWords(string Text, bool IsNews);
 
 /// <summary>
-/// The inputs of one core in words, in their order: large messages come in parts, which are put together as the core does.
+/// Describes the inputs of one core. Inputs must be passed in order, because fragmented messages are reassembled as in
+/// the core.
 /// </summary>
 public sealed class InputText
 {
     private readonly SortedDictionary<uint, string> _names = [];
     private readonly CommandCodec _codec = new();
 
-    /// <summary>For a core that knows these nodes.</summary>
+    /// <summary>Creates an instance with the node list of the recorded core.</summary>
     public InputText(IEnumerable<ListedNode> nodes)
     {
         foreach (var node in nodes) _names[node.NodeId] = node.Name;
     }
 
-    /// <summary>The next input.</summary>
+    /// <summary>Describes the next input.</summary>
     public InputWords Describe(CoreInput input) => input switch
     {
         MessageInput message => Describe(message),
@@ -139,7 +140,7 @@ public sealed class InputText
 
     private string Describe(InFlightAction action)
     {
-        // Results know a remote node only by its number.
+        // Remember the name, because results identify a remote node only by its number.
         if (action.RouterId is not null) _names[action.NodeId] = action.RemoteName;
         return $"{Action(action.Task, action.ResourceId, action.IntervalMs)} on {Name(action.NodeId)}";
     }

@@ -6,7 +6,9 @@ using System.Text.Json;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Digests of the outputs that are no events. They leave out the sentences for people, which a release may reword.</summary>
+/// <summary>
+/// Computes digests of outputs other than events. They exclude readable text, which a release may reword.
+/// </summary>
 internal static class OutputDigest
 {
     private const int TextLengthMax = 300;
@@ -37,7 +39,9 @@ internal static class OutputDigest
         ? recorded.Event is { } before && FlightEvents.AreEquivalent(before, trace)
         : recorded.Event is null && recorded.Digest == Of(output);
 
-    /// <summary>The same for <see cref="FlightFormat.TextVersion"/>, whose digests cover every byte.</summary>
+    /// <summary>
+    /// Whether an output matches a recording in <see cref="FlightFormat.TextVersion"/>, whose digests cover every byte.
+    /// </summary>
     public static bool MatchesExactly(FlightOutput recorded, CoreOutput output) => output switch
     {
         Trace => recorded.Text == FirstLine(Describe(output)),
@@ -59,7 +63,7 @@ internal static class OutputDigest
         return end < 0 ? text : text[..end];
     }
 
-    /// <summary>The words that a recording keeps beside a digest.</summary>
+    /// <summary>The description that a recording stores with a digest.</summary>
     public static string Describe(CoreOutput output)
     {
         var text = output is Multicast ? "" : OutputText.Describe(output);

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Outputs in a few words each, as what the node does; values of parameters are left out.</summary>
+/// <summary>Describes outputs briefly, as actions of the node. Parameter values are omitted.</summary>
 public static class OutputText
 {
-    /// <summary>The words.</summary>
+    /// <summary>Describes an output.</summary>
     public static string Describe(CoreOutput output) => output switch
     {
         Multicast multicast => $"sends {Number(multicast.Payload.Length)} bytes",
