@@ -1,16 +1,16 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Dampening of an attribute (spec/manager.md section 14.2): all members know a change at once; the CIB shows it when no further one has
-/// come for the whole period.
+/// The dampening of an attribute (spec/manager.md section 14.2). All members know a change at once. The CIB shows it
+/// after a whole period without further changes.
 /// </summary>
 internal sealed class Dampening
 {
     public long DelayMs { get; set; }
 
-    /// <summary>Position of the last change that the CIB does not show; 0 where it shows all.</summary>
+    /// <summary>The position of the last change that the CIB does not show yet; 0 if it shows all changes.</summary>
     public long ChangedAt { get; set; }
 
-    /// <summary>What the CIB goes on showing of the nodes whose value has changed; null: nothing.</summary>
+    /// <summary>The old values that the CIB still shows for nodes whose value has changed. Null means unset.</summary>
     public SortedDictionary<uint, NodeAttribute?> Shown { get; set; } = [];
 }

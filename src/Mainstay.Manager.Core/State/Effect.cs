@@ -1,9 +1,9 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>What applying a command means beyond the state: each member carries out what concerns it.</summary>
+/// <summary>A side effect of applying a command. Each member carries out the effects that concern it.</summary>
 internal abstract record Effect;
 
-/// <summary>A request is answered; the member it was made on tells its caller.</summary>
+/// <summary>A request has an answer. The member that received the request responds to its caller.</summary>
 internal sealed record RequestAnswered(string Request, RequestAnswer Answer) : Effect;
 
 /// <summary>Every member stores a revision.</summary>
@@ -12,7 +12,7 @@ internal sealed record GoalChanged : Effect;
 /// <summary>A requested change has taken effect, which every member notes on its disk.</summary>
 internal sealed record ChangeCommitted(ChangeMark Change) : Effect;
 
-/// <summary>The committed configuration is another one.</summary>
+/// <summary>The committed configuration has changed.</summary>
 internal sealed record ConfigurationChanged : Effect;
 
 /// <summary>An action is to be run by its node.</summary>
@@ -43,7 +43,7 @@ internal sealed record FenceQueried(FencingOperation Operation) : Effect;
 /// <summary>A member runs a device.</summary>
 internal sealed record FenceOrdered(FencingOperation Operation, FenceAttempt Attempt) : Effect;
 
-/// <summary>A fencing operation ended; it was about this run of the target's manager.</summary>
+/// <summary>A fencing operation against the given incarnation of the target's manager has ended.</summary>
 internal sealed record FenceFinished(FencingEntry Entry, string Incarnation) : Effect
 {
     /// <summary>The device has cut the node off from its storage and left it running.</summary>
@@ -53,16 +53,18 @@ internal sealed record FenceFinished(FencingEntry Entry, string Incarnation) : E
     public bool IsConfirmation { get; init; }
 }
 
-/// <summary>The CIB shows a new value of an attribute; null: none any more.</summary>
+/// <summary>The CIB shows a new value of an attribute. The value is null if the attribute was deleted.</summary>
 internal sealed record AttributeWritten(uint NodeId, string Node, string Name, string? Value) : Effect;
 
 /// <summary>A remote or guest node has come up or has gone down.</summary>
 internal sealed record RemoteNodeChanged(string Node, uint Owner, bool IsUp) : Effect;
 
-/// <summary>A remote or guest node was fenced: whoever still has a connection to it closes that.</summary>
+/// <summary>
+/// A remote or guest node was fenced. Every member that still has a connection to it closes that connection.
+/// </summary>
 internal sealed record RemoteNodeFenced(string Node) : Effect;
 
-/// <summary>Something to report.</summary>
+/// <summary>An event to report.</summary>
 internal sealed record Noted(TraceTopic Kind, Message Detail, string? Node = null, string? Subject = null) : Effect
 {
     public TraceLevel Level { get; init; }

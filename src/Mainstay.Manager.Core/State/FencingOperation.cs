@@ -5,14 +5,18 @@ namespace Mainstay.Manager.Core;
 /// <summary>A fencing operation that has not ended (spec/fencing.md section 5).</summary>
 internal sealed class FencingOperation
 {
-    /// <summary>Begins the id of an operation that a plan asked for: its success is what the plan goes on from, not news.</summary>
+    /// <summary>
+    /// The id prefix of an operation that a plan requested. Its success continues that plan and triggers no new plan.
+    /// </summary>
     public const string PlannedPrefix = "graph ";
 
     public string Id { get; set; } = "";
 
     public string Target { get; set; } = "";
 
-    /// <summary>Run of the target's manager that this is about; empty where it was not known.</summary>
+    /// <summary>
+    /// The incarnation of the target's manager at the time of the request; empty if it was not known.
+    /// </summary>
     public string Incarnation { get; set; } = "";
 
     /// <summary><c>reboot</c>, <c>off</c> or <c>on</c>.</summary>
@@ -22,7 +26,7 @@ internal sealed class FencingOperation
 
     public string Client { get; set; } = "";
 
-    /// <summary>The cluster needs it, not only a person or program.</summary>
+    /// <summary>Whether the cluster itself needs the operation, and not only a user or program.</summary>
     public bool IsWanted { get; set; }
 
     public int TimeoutMs { get; set; }
@@ -35,19 +39,19 @@ internal sealed class FencingOperation
     /// <summary>Digests of the unfencing devices that an <c>on</c> makes valid for the target (spec/fencing.md section 9).</summary>
     public string? DigestsAll { get; set; }
 
-    /// <summary>The same without private parameters.</summary>
+    /// <summary>The device digests without private parameters.</summary>
     public string? DigestsSecure { get; set; }
 
     /// <summary>Requests of API users that wait for the end.</summary>
     public List<string> Waiting { get; set; } = [];
 
-    /// <summary>Members asked for their devices, and not heard of.</summary>
+    /// <summary>The members that were asked for their devices and have not replied.</summary>
     public List<uint> Asked { get; set; } = [];
 
     /// <summary>Offers by node.</summary>
     public SortedDictionary<uint, List<DeviceOffer>> Offers { get; set; } = [];
 
-    /// <summary>The query took too long: decide with what there is.</summary>
+    /// <summary>Whether the query has timed out, so that only the offers received so far are used.</summary>
     public bool IsQueryOver { get; set; }
 
     /// <summary>Attempts in order; the last one may be running.</summary>
@@ -55,7 +59,9 @@ internal sealed class FencingOperation
 
     public FenceAttempt? Running => Attempts is [.., { IsDone: false } last] ? last : null;
 
-    /// <summary>Whether the device cuts a node off and leaves it running: it lets nodes in again, or cannot reboot them.</summary>
+    /// <summary>
+    /// Whether the device isolates a node and leaves it running. This is assumed if it unfences or cannot reboot.
+    /// </summary>
     public bool IsFabricDevice(string? device) => Offers.Values.SelectMany(offers => offers).Any(offer =>
         offer.Device == device && (offer.IsRequiredForOn || !offer.Actions.Contains("reboot", StringComparer.Ordinal)));
 }
@@ -119,7 +125,7 @@ public sealed record FencingEntry
     public string? Reason { get; init; }
 
     /// <summary>
-    /// <see cref="Reason"/> with its code and arguments. It is no part of the replicated state, whose format all
+    /// <see cref="Reason"/> with its code and arguments. It is not part of the replicated state, whose format all
     /// releases share, so it is null on a member that has joined since.
     /// </summary>
     [JsonIgnore]

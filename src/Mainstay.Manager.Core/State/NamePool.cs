@@ -4,7 +4,7 @@ namespace Mainstay.Manager.Core;
 
 /// <summary>
 /// Lets equal texts share one string. Every node records the same names and digests for a resource, and each result arrives
-/// with copies of its own. The pool changes no value, so it is no part of the replicated state.
+/// with copies of its own. The pool changes no value, so it is not part of the replicated state.
 /// </summary>
 internal sealed class NamePool
 {

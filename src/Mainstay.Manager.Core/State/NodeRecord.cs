@@ -10,7 +10,9 @@ internal sealed class NodeRecord
 
     public string Name { get; set; } = "";
 
-    /// <summary>Run of the manager that joined last; a new one has forgotten everything.</summary>
+    /// <summary>
+    /// The incarnation of the manager that joined last. A new incarnation has lost its predecessor's state.
+    /// </summary>
     public string Incarnation { get; set; } = "";
 
     /// <summary>Since when it is on the ring (seconds since 1970), 0 if it is not.</summary>
@@ -22,37 +24,40 @@ internal sealed class NodeRecord
     /// <summary>Its manager has joined with the replicated state.</summary>
     public bool IsMember { get; set; }
 
-    /// <summary>Its leaving is known: it was fenced or has shut down in order.</summary>
+    /// <summary>Whether the node is expected to be down, because it was fenced or has shut down cleanly.</summary>
     public bool IsExpectedDown { get; set; }
 
-    /// <summary>It was fenced, and the ring has not missed it yet: nobody counts on it.</summary>
+    /// <summary>Whether the node was fenced and the ring has not noticed its loss yet. It is treated as down.</summary>
     public bool IsFenced { get; set; }
 
     /// <summary>Its manager went away while the node stayed on the ring.</summary>
     public bool IsManagerLost { get; set; }
 
     /// <summary>
-    /// What it last promised about being down by itself (<see cref="PulseCommand"/>); 0: no watchdog; null: it has said nothing yet.
+    /// The self-fencing time that the node last promised (<see cref="PulseCommand"/>). It is 0 without a watchdog, and
+    /// null before the first report.
     /// </summary>
     public int? SelfResetMs { get; set; }
 
     /// <summary>Transient attributes by name.</summary>
     public OrdinalMap<NodeAttribute> Attributes { get; set; } = [];
 
-    /// <summary>It is asked to shut down: its resources are to leave it first.</summary>
+    /// <summary>Whether a shutdown was requested. The node's resources must leave it first.</summary>
     [JsonIgnore]
     public bool IsShuttingDown =>
         IsMember && Attributes.TryGetValue("shutdown", out var since) && since.Value is { Length: > 0 } and not "0";
 
-    /// <summary>Live migrations from it of which the target's history says nothing yet, by resource id; null for none.</summary>
+    /// <summary>
+    /// The live migrations from this node that the target's history does not show yet, by resource id; null for none.
+    /// </summary>
     public OrdinalMap<InFlightAction>? OpenMigrations { get; set; }
 
     /// <summary>Operation history by resource id.</summary>
     public OrdinalMap<ResourceHistory> History { get; set; } = [];
 
     /// <summary>
-    /// What is special about a remote or guest node; null for a node of the ring. Such a node counts as a member while a member
-    /// holds a connection to it.
+    /// The additional state of a remote or guest node; null for a ring node. A remote or guest node counts as a member
+    /// while a member holds a connection to it.
     /// </summary>
     public RemoteRecord? Remote { get; set; }
 

@@ -60,7 +60,7 @@ internal sealed class ResourceHistory
 
     public long? ShutdownLock { get; set; }
 
-    /// <summary>Finished entries by id. What is in flight is in <see cref="StateSnapshot.InFlight"/>.</summary>
+    /// <summary>Finished entries by id. Running actions are in <see cref="StateSnapshot.InFlight"/>.</summary>
     public SmallMap<OperationRecord> Entries { get; set; } = [];
 
     /// <summary>The resource is the connection to the remote node of the same name.</summary>
@@ -68,10 +68,10 @@ internal sealed class ResourceHistory
     public bool IsConnection => RemoteNodeList.IsConnectionAgent(Class, Provider, Type);
 }
 
-/// <summary>A transient attribute, private one or capacity.</summary>
+/// <summary>A transient attribute, which may be private or a utilization value.</summary>
 internal sealed record NodeAttribute(string Value, bool IsPrivate, bool IsUtilization = false);
 
-/// <summary>An action sent to a node and not answered: a pending fact for every plan (spec/manager.md section 9.2).</summary>
+/// <summary>A dispatched action without a result. Plans treat it as pending (spec/manager.md section 9.2).</summary>
 internal sealed record InFlightAction
 {
     public string TransitionKey { get; init; } = "";

@@ -27,7 +27,7 @@ internal sealed class RemoteRecord
     /// <summary>When the node was fenced (seconds since 1970); 0 once it is connected, and null before either.</summary>
     public long? FencedAt { get; set; }
 
-    /// <summary>Whether a plan has put the node into maintenance; null if none has ever said.</summary>
+    /// <summary>Whether a plan has put the node into maintenance; null if no plan has set this yet.</summary>
     public bool? IsInMaintenance { get; set; }
 
     /// <summary>The orderly shutdown that has ended the last connection; otherwise null.</summary>
@@ -43,7 +43,7 @@ internal sealed class RemoteRecord
     public OrdinalMap<InFlightAction> Unanswered { get; set; } = [];
 }
 
-/// <summary>When a remote node has left in order.</summary>
+/// <summary>The point at which a remote node shut down cleanly.</summary>
 /// <param name="Position">The position in the agreed order.</param>
 /// <param name="Seconds">Seconds since 1970.</param>
 internal sealed record RemoteLeave(long Position, long Seconds);

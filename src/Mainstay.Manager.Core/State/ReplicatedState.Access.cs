@@ -4,17 +4,17 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <content>
-/// Access control (spec/manager.md section 6). A command is judged where it is applied, on every member alike, by the rules in force at
-/// that point of the order. What changes the status without being an operation on the CIB is judged as if it were one.
+/// Access control (spec/manager.md section 6). Every member checks a command when it applies it, by the ACLs in force
+/// at that position. A command that changes the status indirectly is checked like the equivalent CIB operation.
 /// </content>
 internal sealed partial class ReplicatedState
 {
-    /// <summary>For what has no place in the CIB that a permission could name.</summary>
+    /// <summary>The refusal for operations that have no CIB element to which an ACL could grant access.</summary>
     public static readonly Refused NeedsPrivilege = new(AnswerCodes.Permission, Message.Of(
         "request-needs-privilege",
         "Permission denied: access control is on, and only root and hacluster may do this."));
 
-    /// <summary>Why a change of attributes is not the user's to make; null where it is.</summary>
+    /// <summary>Returns the refusal if the user may not make an attribute change; otherwise null.</summary>
     public Refused? FindRefusal(AttributeCommand command)
     {
         if (LimitedUser(command, _configuration) is not { } user) return null;
@@ -29,11 +29,13 @@ internal sealed partial class ReplicatedState
         });
     }
 
-    /// <summary>The document with private attributes among the others, to judge who may see and change them.</summary>
+    /// <summary>Composes the CIB including private attributes, for access checks.</summary>
     public CibDocument ComposeWithPrivateAttributes() =>
         StatusView.Compose(_configuration, Version, this, forScheduler: false, showsPrivate: true);
 
-    /// <summary>The user whose rights limit a command by the rules of a configuration; null where nothing does.</summary>
+    /// <summary>
+    /// Returns the user whose ACLs restrict a command under a configuration; null if the command is unrestricted.
+    /// </summary>
     private static CibUser? LimitedUser(Command command, CibDocument rules) =>
         command.User is { } user && CibAcl.IsActive(rules, new CibDateTime(command.Seconds)) ? new CibUser(user.Name, user.Groups) : null;
 
@@ -44,7 +46,9 @@ internal sealed partial class ReplicatedState
         return true;
     }
 
-    /// <summary>Why a cleanup is not the user's to make: it deletes histories and fail counts.</summary>
+    /// <summary>
+    /// Returns the refusal if the user may not delete the histories and fail counts that a cleanup affects.
+    /// </summary>
     private Refused? FindRefusal(CleanupCommand command)
     {
         if (LimitedUser(command, _configuration) is not { } user) return null;
@@ -75,7 +79,9 @@ internal sealed partial class ReplicatedState
         return CibAcl.FindRefusal(before, after, user) is { } reason ? new Refused(AnswerCodes.Permission, reason) : null;
     }
 
-    /// <summary>Which attributes a pattern can stand for: to a limited user it tells of none that the user may not read.</summary>
+    /// <summary>
+    /// Selects the attributes that a pattern may match, so that it reveals none that the user may not read.
+    /// </summary>
     private Func<NodeRecord, string, bool> SeenByPattern(AttributeCommand command)
     {
         if (!command.Change.IsPattern || LimitedUser(command, _configuration) is not { } user) return static (_, _) => true;
@@ -83,7 +89,9 @@ internal sealed partial class ReplicatedState
         return (node, name) => readable is not null && PairOf(readable, node, name) is not null;
     }
 
-    /// <summary>Writes an attribute where the CIB shows it. Writing the value that is there is writing, too.</summary>
+    /// <summary>
+    /// Writes an attribute into the status for an access check. Writing an unchanged value must count as a write too.
+    /// </summary>
     private static void Touch(XElement status, NodeRecord node, string name, string? value)
     {
         var pair = PairOf(status, node, name);

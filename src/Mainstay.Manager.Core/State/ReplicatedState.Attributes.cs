@@ -9,10 +9,12 @@ internal sealed partial class ReplicatedState
 {
     private static readonly TimeSpan PatternTimeout = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>What the command being applied has written to the CIB.</summary>
+    /// <summary>The attributes that the current command has written to the CIB.</summary>
     private readonly List<AttributeWritten> _written = [];
 
-    /// <summary>Whether a pattern can be used; checked where a request comes in, so that every member accepts it.</summary>
+    /// <summary>
+    /// Whether a pattern can be used. The node that receives a request checks this, so that every member accepts it.
+    /// </summary>
     public static bool IsValidPattern(string pattern)
     {
         try
@@ -92,8 +94,8 @@ internal sealed partial class ReplicatedState
         Data.Dampenings.ContainsKey(name) || Data.Nodes.Values.Any(node => node.Attributes.ContainsKey(name));
 
     /// <summary>
-    /// The attribute on some member that has it: all members' values of a name are of one kind. A remote node does not count, because it
-    /// could otherwise make a name such as <c>shutdown</c> private for all.
+    /// Finds the attribute on any member, because a name has the same kind on all members. Remote nodes are skipped,
+    /// because they could otherwise make a name such as <c>shutdown</c> private for all.
     /// </summary>
     private NodeAttribute? FindAttribute(string name)
     {
@@ -137,7 +139,7 @@ internal sealed partial class ReplicatedState
         Trigger();
     }
 
-    /// <summary>A change of the dampening ends the wait for what has changed so far.</summary>
+    /// <summary>Changes the dampening of an attribute, and writes its pending changes at once.</summary>
     private void SetDelay(string name, long delayMs)
     {
         var dampening = Data.Dampenings.GetValueOrDefault(name);

@@ -5,16 +5,17 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <content>
-/// Acknowledged means durable. A change is evaluated (prepared), stored by every member, and committed where the members that have it on
-/// disk hold enough votes; only then does it take effect and is it acknowledged. Every membership that may write begins a new term: first
-/// enough members promise it durably (two memberships with enough votes share a member, so no two use one term), then they store the
-/// configuration anew in this term, then changes may be prepared. A revision is newer than another if its (term, version) is higher. So
-/// the newest revision of any majority of disks holds every change that a majority has acknowledged. A change that fewer nodes have
-/// acknowledged can be dropped, which its <see cref="Ancestry"/> reveals.
+/// Makes configuration changes durable before they are acknowledged. A change is evaluated (prepared) and stored by
+/// every member. It is committed, takes effect and is acknowledged when the members that have stored it hold enough
+/// votes. Every membership that may write begins a new term. First, enough members promise the term durably. Two
+/// memberships with enough votes share a member, so they never use the same term. The members then store the
+/// configuration again in this term, after which changes may be prepared. A revision is newer if its (term, version) is
+/// higher. The newest revision of any majority of disks therefore holds every change that a majority has acknowledged.
+/// A change that fewer nodes have acknowledged can be dropped, which its <see cref="Ancestry"/> reveals.
 /// </content>
 internal sealed partial class ReplicatedState
 {
-    /// <summary>The answer where <see cref="CoreLimits.ConfigurationQueueMax"/> changes wait.</summary>
+    /// <summary>The answer if <see cref="CoreLimits.ConfigurationQueueMax"/> changes are already queued.</summary>
     public static readonly Refused TooManyChanges = new(
         AnswerCodes.Error, Message.Of("changes-too-many", "Too many configuration changes wait; try again."));
 
@@ -54,7 +55,9 @@ internal sealed partial class ReplicatedState
         PrepareNext(effects);
     }
 
-    /// <summary>Changes of the status alone (tickets, edits by tools) concern no disk and take effect at once.</summary>
+    /// <summary>
+    /// Applies a change of the status alone (tickets, edits by tools) at once, because it needs no disk write.
+    /// </summary>
     private bool TryApplyStatusOnly(ConfigureCommand command, List<Effect> effects)
     {
         if (!command.Changes.TrueForAll(change =>
@@ -168,7 +171,10 @@ internal sealed partial class ReplicatedState
         set.Insert(index < 0 ? set.Count : index, id);
     }
 
-    /// <summary>A member that has prepared the change itself need not parse it. One that has joined meanwhile has only the text.</summary>
+    /// <summary>
+    /// Returns the prepared document. A member that prepared it can reuse it, and a member that joined since must parse
+    /// it.
+    /// </summary>
     private CibDocument DocumentOf(PreparedChange prepared)
     {
         var own = ReferenceEquals(_lastPrepared.Change, prepared) ? _lastPrepared.Document : null;
@@ -205,9 +211,9 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>
-    /// Too few disks take the revision: what was prepared is given up, the cluster goes on with the last one, in a new term. Until enough
-    /// disks have that term, whoever left the membership before may have the change as its newest revision, and cannot tell whether it was
-    /// acknowledged: it is taken for good then.
+    /// Abandons a revision that too few members can store. The cluster continues with the previous revision in a new
+    /// term. Until enough disks have that term, a node that left earlier may hold the change as its newest revision. It
+    /// cannot know whether the change was acknowledged, so the change may still take effect.
     /// </summary>
     private void GiveUp(List<Effect> effects)
     {
@@ -237,8 +243,7 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>
-    /// Changes that wait for a term are dropped with the node that passed them on: in its own partition they may have been refused
-    /// meanwhile.
+    /// Drops the queued changes that a node submitted, because its own partition may have refused them meanwhile.
     /// </summary>
     private void DropQueueOf(NodeRecord node) => Data.Durability.Queue.RemoveAll(command => command.Origin == node.Name);
 
@@ -292,7 +297,9 @@ internal sealed partial class ReplicatedState
         change is { XPath: null, Operation: "create" or "modify" or "delete" or "replace", Scope: { } scope }
         && (scope == "configuration" || CibDocument.ConfigurationSections.Contains(scope, StringComparer.Ordinal));
 
-    /// <summary>Whether a change brings a configuration from elsewhere: it does not build on one that was read here.</summary>
+    /// <summary>
+    /// Whether a change imports a configuration, instead of building on a version read from this cluster.
+    /// </summary>
     private static bool IsImport(CibChange change) =>
         change.IfVersion is null && string.Equals(change.Operation, nameof(CibOperationKind.Replace), StringComparison.OrdinalIgnoreCase);
 
@@ -318,7 +325,7 @@ internal sealed partial class ReplicatedState
         request = new CibRequest(CibOperationKind.Bump);
         problem = null;
 
-        // Numbers are parsed, too, whether or not there is such an operation.
+        // Enum.TryParse also accepts numbers that name no operation.
         if (!Enum.TryParse<CibOperationKind>(change.Operation, ignoreCase: true, out var kind) || !Enum.IsDefined(kind))
         {
             problem = Message.Of("change-operation-unknown", $"There is no operation '{change.Operation:operation}'.");

@@ -53,8 +53,8 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>
-    /// A running operation that does what the cluster wants. To the cluster every way of taking a node down is as good as another: a node
-    /// that somebody is switching off is not rebooted on top. One that was begun before the node's present life does not count.
+    /// Finds a running operation that meets the cluster's need. Reboot and off are equivalent here, so a node that is
+    /// being switched off is not rebooted too. Operations against an earlier incarnation of the node do not count.
     /// </summary>
     public FencingOperation? FindFencing(string target, string action)
     {
@@ -68,13 +68,13 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>
-    /// Whether a device may still take the node down. This includes operations about an earlier life of the node: a
-    /// host can be back before the device has answered, and nobody knows that the device has finished with it.
+    /// Whether a device may still take the node down. This includes operations against an earlier incarnation, because
+    /// a host can rejoin before the device has finished.
     /// </summary>
     public bool IsBeingFenced(string target) => Data.Fencing.Values.Any(operation =>
         operation.Action != "on" && operation.Target.Equals(target, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Whether no other manager has started on the node since.</summary>
+    /// <summary>Whether the incarnation is that of the node's latest manager.</summary>
     public bool IsCurrent(string target, string incarnation) => (FindNode(target)?.Incarnation ?? "") == incarnation;
 
     private FencingOperation? FindRunning(FenceStartCommand command)
@@ -147,7 +147,7 @@ internal sealed partial class ReplicatedState
         };
     }
 
-    /// <summary>A member is gone: it offers nothing and finishes nothing.</summary>
+    /// <summary>Drops the offers of a departed member, and marks its running attempts as unanswered.</summary>
     private void ForgetFencer(uint nodeId)
     {
         foreach (var operation in Data.Fencing.Values)
@@ -192,10 +192,10 @@ internal sealed partial class ReplicatedState
         Data.FencingTroubles.Remove(FencingBackOff.Key(operation.Target, operation.Action));
         if (command.Device is { } device) TryAgainWith(device);
 
-        // The plan that asked for it goes on by itself.
+        // A plan that requested the fencing continues, so only other requests need a new plan.
         if (!operation.Id.StartsWith(FencingOperation.PlannedPrefix, StringComparison.Ordinal)) Trigger();
 
-        // The node was down and came back before the device has said so: what it has run since is not void.
+        // The node may have rebooted and rejoined before the device reported success. Its new history then stays valid.
         if (!IsCurrent(operation.Target, operation.Incarnation)) return;
         if (operation.Action != "on") MarkFenced(operation.Target, command.Seconds, effects);
         else if (FindNode(operation.Target) is { IsMember: true } node) Admit(node, operation, command, effects);
@@ -235,7 +235,9 @@ internal sealed partial class ReplicatedState
         effects.Add(new Noted(TraceTopic.Fencing, text, operation.Target) { Level = TraceLevel.Error });
     }
 
-    /// <summary>The device has worked: nothing that failed with it waits any longer.</summary>
+    /// <summary>
+    /// Ends the retry pauses of all failures that involved a device, because that device has now worked.
+    /// </summary>
     private void TryAgainWith(string device)
     {
         List<string> waiting = [.. Data.FencingTroubles.Where(pair => pair.Value.Devices.Contains(device)).Select(pair => pair.Key)];
@@ -243,7 +245,7 @@ internal sealed partial class ReplicatedState
         if (waiting.Count > 0) Trigger();
     }
 
-    /// <summary>Something has changed that fencing depends on: every pause is over.</summary>
+    /// <summary>Ends all retry pauses after a change that may let fencing succeed.</summary>
     private void TryFencingAgain()
     {
         if (Data.FencingTroubles.Count == 0) return;
@@ -251,8 +253,10 @@ internal sealed partial class ReplicatedState
         Trigger();
     }
 
-    /// <summary>A node has joined: what the cluster wanted done about its earlier life and nobody has begun is not done any more.
-    /// Nor is its own reset waited for.</summary>
+    /// <summary>
+    /// Withdraws the cluster's own fencing requests for a node that has rejoined, unless a device is already running. A
+    /// wait for its self-reset is withdrawn too.
+    /// </summary>
     private void WithdrawFencing(NodeRecord node, List<Effect> effects)
     {
         foreach (var operation in Data.Fencing.Values.ToList())
@@ -310,7 +314,9 @@ internal sealed partial class ReplicatedState
         Answer(command.Request, new Accepted(), effects);
     }
 
-    /// <summary>What was known of the node is void: its resources are stopped, whatever was in flight on it is over.</summary>
+    /// <summary>
+    /// Marks a node as fenced. Its resources count as stopped, and its actions in flight are dropped.
+    /// </summary>
     private void MarkFenced(string target, long seconds, List<Effect> effects)
     {
         if (FindRemote(target) is { } remote)
@@ -322,13 +328,13 @@ internal sealed partial class ReplicatedState
         StatusChanged();
         if (FindNode(target) is not { } node)
         {
-            // Never seen since the state began (start-up fencing): from now on it is known to be down.
+            // This is start-up fencing of a node that was never seen. Create a record that shows it as down.
             var known = Directory.Values.FirstOrDefault(candidate => candidate.Name.Equals(target, StringComparison.OrdinalIgnoreCase));
             if (known is null) return;
             node = NodeFor(known.NodeId);
         }
 
-        // The ring may take a moment to miss it.
+        // The ring may take a moment to notice that the node is gone.
         node.IsFenced = node.IsMember;
         node.IsExpectedDown = true;
         node.IsManagerLost = false;

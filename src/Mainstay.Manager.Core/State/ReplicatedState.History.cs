@@ -22,13 +22,14 @@ internal sealed partial class ReplicatedState
     {
         foreach (var action in command.Actions)
         {
-            // A node that went away between sending and delivery does not run it; the plan that follows its departure knows.
+            // A node that left between sending and delivery does not run the action. The plan after its departure
+            // handles that.
             if (!IsMember(action.RouterId ?? action.NodeId)) continue;
             var started = action with { Since = command.Seconds };
             if (action.RouterId is not null) started = started with { NodeId = RemoteFor(action.RemoteName).Id };
             Data.InFlight[action.TransitionKey] = started;
 
-            // The source of a connection's migration does nothing that could arrive anywhere.
+            // The migrate_to of a connection moves nothing to the target, so it needs no tracking.
             if (action is { Task: "migrate_to", IsConnection: false }) OpenMigration(started);
             if (action is { Task: "start" or "migrate_from", IsConnection: true }) ExpectNewPromise(action.ResourceId);
             effects.Add(new ActionDispatched(started));
@@ -42,7 +43,8 @@ internal sealed partial class ReplicatedState
         var record = command.Record;
         Data.InFlight.Remove(record.TransitionKey, out var action);
 
-        // What the coordinator gave up on, or a node that is no member: the node's own word comes with its next join.
+        // Ignore a timeout for an action that has already ended, and results of non-members. A node reports its own
+        // history when it joins again.
         if (command.IsLost && action is null) return;
         var isCredible = node.Remote is null ? node.IsMember : action is not null || IsRemoteNews(node, command);
         if (!isCredible) return;
@@ -64,7 +66,7 @@ internal sealed partial class ReplicatedState
         Confirm(node, command);
         StatusChanged();
 
-        // What a plan has asked for may fail uncounted; a later run of a monitor counts whatever is done about it.
+        // With on-fail=ignore, the failure of a planned action is not counted. A later run of a monitor always counts.
         if (isFailed) CountFailure(node, command, isCounted: action is null || !IsIgnored(command), effects);
         if (!isFailed && command.Class == "stonith" && (record.Operation == "start" || record.IntervalMs > 0))
         {
@@ -103,8 +105,9 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>
-    /// A monitor says that a resource runs of which nothing is known: a cleanup has overtaken the result, and has ended the monitor.
-    /// Recorded, it would stand for a probe and for a monitor that goes on, and the service would run unwatched.
+    /// Whether a monitor reports a running resource that has no history. A cleanup has then overtaken the result and
+    /// cancelled the monitor. If recorded, the result would count as a probe and as an active monitor, and the service
+    /// would run unmonitored.
     /// </summary>
     private static bool IsForgottenMonitor(NodeRecord node, ResultCommand command) =>
         command is { IsCancelled: false, Record: { IntervalMs: > 0, ExitCode: not 7 } record }
@@ -168,7 +171,10 @@ internal sealed partial class ReplicatedState
         }
     }
 
-    /// <summary>A reload that the agent has answered stands for a start, good or bad; one without answer for a failed probe.</summary>
+    /// <summary>
+    /// A reload that the agent completed is recorded as a start, even if it failed. Any other reload is recorded as a
+    /// failed probe.
+    /// </summary>
     private static string RecordedAs(OperationRecord record) =>
         record.Operation is not ("reload" or "reload-agent") ? record.Operation : record.Status == 0 ? "start" : "monitor";
 
@@ -274,7 +280,8 @@ internal sealed partial class ReplicatedState
 
             if (command is { IsRefresh: true, Node: not null }) ForgetUnconfirmed(node, names);
 
-            // A node that shuts down is not probed any more: with nothing known of it, it would go with its resources running.
+            // A node that is shutting down is not probed again. Without its history, it would leave with its resources
+            // running.
             if (node.IsShuttingDown && !command.IsHistoryOnly) continue;
             var resources = names is null
                 ? [.. node.History.Keys]
@@ -301,14 +308,14 @@ internal sealed partial class ReplicatedState
         if (!command.IsHistoryOnly && LimitedUser(command, _configuration) is null) TryFencingAgain();
         StatusChanged();
 
-        // What a plan erases is part of it.
+        // An erasure that a plan has ordered needs no new plan.
         if (!command.IsHistoryOnly) Trigger();
         effects.Add(new RequestAnswered(command.Request, new CleanedUp(cleaned)));
     }
 
     /// <summary>
-    /// A node in maintenance shuts down without stopping its resources. Nobody can probe it afterwards, so this record is
-    /// all that keeps a second copy from starting.
+    /// Whether a node has left a resource running, as in a shutdown during maintenance. The node cannot be probed
+    /// afterwards, so only this record keeps a second instance from starting.
     /// </summary>
     private static bool IsLeftRunning(NodeRecord node, ResourceHistory history) =>
         node is { IsMember: false } and ({ IsExpectedDown: true } or { Remote: not null })
@@ -325,7 +332,10 @@ internal sealed partial class ReplicatedState
             .Where(id => names is null || names.Contains(id) || names.Contains(InstanceName.Base(id))),
     ];
 
-    /// <summary>An administrator who names a remote node that cannot be reached knows what runs there.</summary>
+    /// <summary>
+    /// Forgets the unanswered actions of an unreachable remote node. An administrator who names that node is trusted to
+    /// know its state.
+    /// </summary>
     private static void ForgetUnconfirmed(NodeRecord node, HashSet<string>? resources)
     {
         if (node is not { IsMember: false, Remote: { } remote }) return;
@@ -335,7 +345,7 @@ internal sealed partial class ReplicatedState
         }
     }
 
-    /// <summary>Whether a command for one node, or for all where it names none, is for this one.</summary>
+    /// <summary>Whether a command applies to this node. A command without a node name applies to all nodes.</summary>
     private static bool IsMeant(NodeRecord node, string? name) =>
         name is null || string.Equals(node.Name, name, StringComparison.OrdinalIgnoreCase);
 

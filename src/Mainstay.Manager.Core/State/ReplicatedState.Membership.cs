@@ -1,9 +1,9 @@
 namespace Mainstay.Manager.Core;
 
-/// <content>Who is a member, and quorum (spec/manager.md sections 12 and 15).</content>
+/// <content>Membership and quorum (spec/manager.md sections 12 and 15).</content>
 internal sealed partial class ReplicatedState
 {
-    /// <summary>Members are gone. Called on every member at the same position, from the ordered membership.</summary>
+    /// <summary>Removes departed members. Every member calls this at the same position of the agreed order.</summary>
     public void ApplyDepartures(IReadOnlyList<Departure> departures, List<Effect> effects)
     {
         Data.Position++;
@@ -36,13 +36,14 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>
-    /// An exchange is complete: all members hold this state from here on. Called on those that keep their state; the others get the
-    /// result by snapshot. Members that did not hold it bring what their own executors know (spec/manager.md section 12 point 3).
+    /// Completes an exchange, after which all members hold this state. Members that keep their state call this, and the
+    /// others get the result by snapshot. Those others contribute the histories of their own executors (spec/manager.md
+    /// section 12 point 3).
     /// </summary>
     /// <param name="nonce">The exchange.</param>
-    /// <param name="hellos">What everyone held when it began.</param>
+    /// <param name="hellos">Each member's description of its state at the start of the exchange.</param>
     /// <param name="keptDigest">Digest of the state that is kept.</param>
-    /// <param name="since">What has been delivered since it began.</param>
+    /// <param name="since">The commands delivered since the start of the exchange.</param>
     /// <param name="effects">Receives the effects.</param>
     public void ApplyExchange(
         string nonce, IReadOnlyList<HelloCommand> hellos, string keptDigest, IReadOnlyList<Command> since, List<Effect> effects)
@@ -99,7 +100,9 @@ internal sealed partial class ReplicatedState
         _ => Message.Of("event-manager-left", $"The manager of node {node.Name:node} left without permission"),
     };
 
-    /// <summary>What was delivered about nodes that were no members here, after they had said what they hold.</summary>
+    /// <summary>
+    /// Applies a command again for the new members, because it was delivered after they had composed their hellos.
+    /// </summary>
     private void Repeat(Command command, List<NodeRecord> newcomers, List<Effect> effects)
     {
         foreach (var node in newcomers)
@@ -139,13 +142,13 @@ internal sealed partial class ReplicatedState
             effects.Add(new Noted(TraceTopic.Node, joined, node.Name));
         }
 
-        // Every coordinator begins anew after an exchange, so none waits for these actions.
+        // The coordinator resets its engine after an exchange, so no plan waits for these actions.
         DropInFlight(node.Id, effects: null);
         DropQueueOf(node);
         ForgetAttributes(node);
         node.History.Clear();
 
-        // A manager that has just started knows nothing: all its resources are probed again.
+        // A manager that has just started has no history, so all its resources are probed again.
         foreach (var (name, value) in hello.Attributes) node.Attributes[name] = value;
         foreach (var (resource, history) in hello.History) node.History[resource] = history;
         ForgetMigrated();
@@ -155,7 +158,7 @@ internal sealed partial class ReplicatedState
 
     private void ApplyQuorum(QuorumCommand command, List<Effect> effects)
     {
-        // The membership has changed since: what was quorate then says nothing about now.
+        // Ignore a quorum report for an earlier membership.
         if (command.MembershipCount != Data.MembershipCount) return;
         var quorum = Data.Quorum;
         var hadQuorum = quorum.IsQuorate;
@@ -195,8 +198,8 @@ internal sealed partial class ReplicatedState
 
     private void UpdateRingMembership(QuorumCommand command)
     {
-        // A node whose manager was never heard of stays unknown although it is on the ring: its manager may have died and left resources
-        // running. It counts as never seen, and start-up fencing takes care of it.
+        // A ring node whose manager was never seen gets no record, because that manager may have died and left
+        // resources running. Start-up fencing handles the node.
         foreach (var id in command.RingMembers)
         {
             if (Data.Nodes.TryGetValue(id, out var node) && node.RingSince == 0) node.RingSince = command.Seconds;

@@ -8,10 +8,12 @@ namespace Mainstay.Manager.Core;
 /// </content>
 internal sealed partial class ReplicatedState
 {
-    // It is derived from the histories, and null until it is needed. A name too many only costs time.
+    // A cache derived from the histories; null until it is needed. A stale name only costs time.
     private HashSet<string>? _migrated;
 
-    /// <summary>The resources of which a history may hold a migration. A result for any other needs no look at the other nodes.</summary>
+    /// <summary>
+    /// The resources whose histories may hold a migration. Results of other resources need no check of other nodes.
+    /// </summary>
     private HashSet<string> Migrated => _migrated ??= Data.Nodes.Values
         .SelectMany(node => node.History)
         .Where(pair => pair.Value.Entries.Values.Any(NamesMigration))
@@ -26,7 +28,7 @@ internal sealed partial class ReplicatedState
         if (NamesMigration(record)) Migrated.Add(resource);
     }
 
-    /// <summary>Histories were replaced as a whole.</summary>
+    /// <summary>Clears the cache after histories were replaced as a whole.</summary>
     private void ForgetMigrated() => _migrated = null;
 
     private void OpenMigration(InFlightAction migration)
@@ -49,8 +51,8 @@ internal sealed partial class ReplicatedState
     private static bool IsOneOffOnResource(OperationRecord record) => record is { IntervalMs: 0, Operation: not "notify" };
 
     /// <summary>
-    /// Across nodes the scheduler compares times of whole seconds and of two clocks. Where a migration links two nodes, the later result
-    /// gets the later time.
+    /// Gives a result a later time than the earlier results at the other end of its migration. The scheduler orders
+    /// results across nodes by times that have whole seconds and come from different clocks.
     /// </summary>
     private OperationRecord InOrderWithMigrations(NodeRecord node, ResultCommand command)
     {
@@ -71,7 +73,7 @@ internal sealed partial class ReplicatedState
         return record;
     }
 
-    /// <summary>What a result that has just been recorded says about migrations from and to its node.</summary>
+    /// <summary>Updates the migrations from and to a node after one of its results was recorded.</summary>
     private void FollowMigrations(NodeRecord node, ResultCommand command)
     {
         var resource = command.ResourceId;
@@ -87,14 +89,15 @@ internal sealed partial class ReplicatedState
             }
             else if (source == node && IsOrphaned(source, migration))
             {
-                // A node does one thing at a time to a resource: the agent has ended, and nobody knows how.
+                // A node runs one action of a resource at a time, so the migration's agent has ended with an unknown
+                // result.
                 Doubt(source, migration);
                 CloseMigration(source, resource);
             }
         }
     }
 
-    /// <summary>Whether, with this result, the target's history tells what has become of a migration.</summary>
+    /// <summary>Whether, with this result, the target's history shows the outcome of a migration.</summary>
     private bool IsSettled(NodeRecord source, InFlightAction migration, NodeRecord node, OperationRecord result)
     {
         var target = TargetOf(migration);
@@ -102,20 +105,20 @@ internal sealed partial class ReplicatedState
         if (arrival?.MigrateSource == source.Name && arrival.TransitionKey != migration.TransitionKey) return true;
         if (result.Operation == "start" && IsOrphaned(source, migration)) return true;
 
-        // An agent outlives its manager: while its host is on the ring, the service may still arrive after a stop.
+        // An agent can outlive its manager. While the source is on the ring, the service may still arrive after a stop.
         return node == target && (HasEnded(source, migration) || (result.Operation == "stop" && source.RingSince == 0));
     }
 
     private static bool HasEnded(NodeRecord source, InFlightAction migration) =>
         EntryOf(source, migration.ResourceId, "migrate_to")?.TransitionKey == migration.TransitionKey;
 
-    /// <summary>Its result is neither on record nor awaited.</summary>
+    /// <summary>Whether the migration's result is neither recorded nor awaited.</summary>
     private bool IsOrphaned(NodeRecord source, InFlightAction migration) =>
         !Data.InFlight.ContainsKey(migration.TransitionKey) && !HasEnded(source, migration);
 
     /// <summary>
-    /// A target that is probed has lost its half of the story. The source's half alone reads as a migration that broke off, for which a
-    /// healthy service would be restarted.
+    /// Removes the source's record of a finished migration when the target is probed, because the target has lost its
+    /// own record. The source's record alone looks like an aborted migration, and a healthy service would be restarted.
     /// </summary>
     private static void ForgetFinishedMigration(NodeRecord source, NodeRecord probed, string resource)
     {
@@ -132,7 +135,10 @@ internal sealed partial class ReplicatedState
         foreach (var migration in source.OpenMigrations.Values) Doubt(source, migration);
     }
 
-    /// <summary>For a node that comes with its own history, which knows of no arrival, or that is about to leave.</summary>
+    /// <summary>
+    /// Marks orphaned migrations to a node as failed. This is needed if the node joins with its own history, which
+    /// shows no arrival, or is about to leave.
+    /// </summary>
     private void DoubtMigrationsTo(NodeRecord target)
     {
         foreach (var source in Data.Nodes.Values)
@@ -145,7 +151,10 @@ internal sealed partial class ReplicatedState
         }
     }
 
-    /// <summary>A part of the service, or all, may have arrived: the target's own history has it stopped before the next start.</summary>
+    /// <summary>
+    /// Records a failed migrate_from on the target, because the service may have arrived in part or in full. The
+    /// scheduler then stops it there before the next start.
+    /// </summary>
     private void Doubt(NodeRecord source, InFlightAction migration)
     {
         var resource = migration.ResourceId;

@@ -11,7 +11,9 @@ internal sealed partial class ReplicatedState
     /// <summary>Pacemaker allows this much for the time that a daemon needs to start, and for clocks that differ.</summary>
     private const int UptimeToleranceSeconds = 20;
 
-    /// <summary>A departure has no time of its own. The report of quorum that follows it brings one.</summary>
+    /// <summary>
+    /// A placeholder, because a departure has no timestamp. The next quorum report supplies the time.
+    /// </summary>
     private const long LossTimeUnknown = 0;
 
     // These are derived from the state, and null until they are needed.
@@ -63,8 +65,8 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>
-    /// A new connection tells the daemon its time, and can fail before the daemon's answer arrives. Until the answer, the cluster must
-    /// wait for the longer of the two promises. A time of zero ends the promise.
+    /// A new connection sends the daemon a reset time, and can fail before the daemon's answer arrives. Until the
+    /// answer, the cluster must wait for the longer of the two promises. A time of zero ends the promise.
     /// </summary>
     private void ExpectNewPromise(string connection)
     {
@@ -131,7 +133,9 @@ internal sealed partial class ReplicatedState
         node.IsExpectedDown = false;
     }
 
-    /// <summary>Nobody has watched the node for a while, so all its resources are probed again.</summary>
+    /// <summary>
+    /// Marks a remote node as up. It was unmonitored for a while, so all its resources are probed again.
+    /// </summary>
     private void ComeUp(NodeRecord node, List<Effect> effects)
     {
         var remote = node.Remote!;
@@ -151,7 +155,10 @@ internal sealed partial class ReplicatedState
         Trigger();
     }
 
-    /// <summary>Erases a history so that the resource is probed again, and keeps what is needed if the probe never answers.</summary>
+    /// <summary>
+    /// Erases a history so that the resource is probed again. A remote node keeps a copy in case the probe never
+    /// answers.
+    /// </summary>
     private void SetAside(NodeRecord node, string resource)
     {
         if (!node.History.Remove(resource, out var history) || LocalRest.IsStopped(history)) return;
@@ -179,7 +186,8 @@ internal sealed partial class ReplicatedState
     {
         var remote = node.Remote!;
 
-        // If the old owner has not heard of the new one, they may have talked to different daemons, and the host may have rebooted.
+        // If the old owner was not notified of the new owner, they may have reached different daemons, and the host may
+        // have rebooted.
         if (remote.FormerOwner == member && command.Change != ConnectionChange.HandedOver) ComeUp(node, effects);
         if (remote.FormerOwner == member) remote.FormerOwner = 0;
         if (remote.Owner != member && remote.Owner != 0) return;
@@ -208,7 +216,7 @@ internal sealed partial class ReplicatedState
             && !IsFailed(arrival));
     }
 
-    /// <summary>No member reaches the node any more. What runs there is what was last known to run.</summary>
+    /// <summary>Records that no member is connected to the node. Its resources keep their last known state.</summary>
     private void Disconnect(NodeRecord node)
     {
         var remote = node.Remote!;
@@ -247,7 +255,7 @@ internal sealed partial class ReplicatedState
         else if (remote.Owner == command.Owner) Disconnect(node);
     }
 
-    /// <summary>A member is gone or has begun anew, and so are its connections and what it has passed on.</summary>
+    /// <summary>Drops the connections and routed actions of a member that is gone or has rejoined.</summary>
     private void LoseOwner(uint member, List<Effect> effects)
     {
         if (RemotesByName.Count == 0) return;
@@ -285,7 +293,9 @@ internal sealed partial class ReplicatedState
         effects.Add(new ActionEnded(action, IsSuccess: false));
     }
 
-    /// <summary>A member joins with a state of its own. What it has done on its remote nodes meanwhile is found by probes.</summary>
+    /// <summary>
+    /// Adds the connections of a member that joins with its own state. Probes then find the state of its remote nodes.
+    /// </summary>
     private void IntegrateConnections(HelloCommand hello, List<Effect> effects)
     {
         LoseOwner(hello.NodeId, effects);
@@ -310,7 +320,7 @@ internal sealed partial class ReplicatedState
         }
     }
 
-    /// <summary>What a newcomer has said about its connections after its hello.</summary>
+    /// <summary>Applies a command again that a new member sent about its connections after its hello.</summary>
     private void RepeatRemote(Command command, NodeRecord newcomer, List<Effect> effects)
     {
         switch (command)
@@ -331,7 +341,7 @@ internal sealed partial class ReplicatedState
 
     private bool IsRemote(uint id) => Data.Nodes.GetValueOrDefault(id)?.Remote is not null;
 
-    /// <summary>Whether a result that nobody waits for is news, and comes from a member that is connected to the node.</summary>
+    /// <summary>Whether an unrequested result is new, and comes from a member that is connected to the node.</summary>
     private bool IsRemoteNews(NodeRecord node, ResultCommand command)
     {
         var remote = node.Remote!;
@@ -345,7 +355,7 @@ internal sealed partial class ReplicatedState
         return failure?.TransitionKey != record.TransitionKey || failure.ExitCode != record.ExitCode;
     }
 
-    /// <summary>An agent has told the truth about a resource, so older knowledge is no longer needed.</summary>
+    /// <summary>Drops the unconfirmed records of a resource after its agent has returned a result.</summary>
     private void Confirm(NodeRecord node, ResultCommand command)
     {
         if (node.Remote is not { } remote || command.Record.Status != 0 || !IsOneOffOnResource(command.Record)) return;
@@ -355,7 +365,9 @@ internal sealed partial class ReplicatedState
         remote.Unanswered.Remove(command.ResourceId);
     }
 
-    /// <summary>A fencing has ended all that ran on the node. Its owner must close, because a host without power closes nothing.</summary>
+    /// <summary>
+    /// Marks a remote node as fenced. Its owner must close the connection, because a host without power cannot.
+    /// </summary>
     private void MarkRemoteFenced(NodeRecord node, long seconds, List<Effect> effects)
     {
         var remote = node.Remote!;

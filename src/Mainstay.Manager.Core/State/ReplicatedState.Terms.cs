@@ -48,8 +48,8 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>
-    /// A majority of the votes. If the partition may write by other means (two_node, last_man_standing, a quorum device or the policy
-    /// ignore), the votes of all nodes of its ring.
+    /// The votes that should store a revision, normally a majority. If the partition may write by other means
+    /// (two_node, last_man_standing, a quorum device or the policy ignore), the votes of all nodes of its ring suffice.
     /// </summary>
     private uint VotesWanted()
     {
@@ -80,7 +80,9 @@ internal sealed partial class ReplicatedState
         return damaged.Count > 0 && lacksSoundCopy ? ChangeRefusals.LostRevisions(damaged.Select(NodeName)) : null;
     }
 
-    /// <summary>The membership is settled and its quorum known: begin a term, defer it, or refuse what waits.</summary>
+    /// <summary>
+    /// Begins a term, defers it, or refuses the queued changes. The membership and its quorum must be known.
+    /// </summary>
     private void BeginTerm(List<Effect> effects)
     {
         var durability = Data.Durability;

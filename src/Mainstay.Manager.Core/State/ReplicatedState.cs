@@ -5,9 +5,9 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// The replicated state machine: commands in the agreed order in, the same state on every member out. It knows nothing of the node it
-/// runs on; what a member has to do about a command comes out as effects. Invariants: same commands on the same state give the same
-/// bytes (<see cref="ComputeDigest"/>); nothing but the commands' own time is used.
+/// The replicated state machine. Every member applies the same commands in the agreed order and reaches a
+/// byte-identical state (<see cref="ComputeDigest"/>). The class does not know which node it runs on, and returns the
+/// work for members as effects. It must use no time other than that in the commands.
 /// </summary>
 internal sealed partial class ReplicatedState
 {
@@ -43,7 +43,9 @@ internal sealed partial class ReplicatedState
     /// <summary>The committed configuration, without status. Not to be changed by its readers.</summary>
     public CibDocument Configuration => _configuration;
 
-    /// <summary>The options as far as no rule about the time sets them: what applying a command may depend on.</summary>
+    /// <summary>
+    /// The cluster options, with time rules evaluated at a fixed date. Applying a command may depend only on these.
+    /// </summary>
     public ClusterOptionValues TimelessOptions
     {
         get
@@ -56,7 +58,9 @@ internal sealed partial class ReplicatedState
 
     public CibVersion Version => _configuration.Version with { NumUpdates = Data.NumUpdates };
 
-    /// <summary>The coordinator: the member with the longest uninterrupted membership, ties by node id. 0 where none.</summary>
+    /// <summary>
+    /// The member with the longest uninterrupted membership, with ties broken by node id; 0 without members.
+    /// </summary>
     public uint Coordinator => Data.MemberOrder.Count > 0 ? Data.MemberOrder[0] : 0;
 
     /// <summary>Nothing runs and nothing is due, as far as the replicated facts say.</summary>
@@ -68,7 +72,7 @@ internal sealed partial class ReplicatedState
         && Data.Fencing.Count == 0
         && Data.Durability is { Prepared: null, Queue.Count: 0 };
 
-    /// <summary>Restores a state from another member's snapshot; null where it cannot be read.</summary>
+    /// <summary>Restores a state from another member's snapshot; null if it cannot be read.</summary>
     public static ReplicatedState? TryRestore(StateSnapshot data, SortedDictionary<uint, ListedNode> directory)
     {
         var parsed = CibDocument.Parse(data.Configuration);
@@ -156,7 +160,7 @@ internal sealed partial class ReplicatedState
         _written.Clear();
     }
 
-    /// <summary>The scheduler has to look at what is new.</summary>
+    /// <summary>Requests a new plan.</summary>
     private void Trigger() => Data.LastTrigger = Data.Position;
 
     private void StatusChanged() => Data.NumUpdates++;
@@ -181,7 +185,9 @@ internal sealed partial class ReplicatedState
         }
     }
 
-    /// <summary>Another member tries: what failed may lie in the one that tried, its memory or its version.</summary>
+    /// <summary>
+    /// Passes coordination to the next member, because the fault may lie in the sender's memory or version.
+    /// </summary>
     private void ApplyPlanFailed(PlanFailedCommand command, uint sender, List<Effect> effects)
     {
         var since = Data.PlanFailure?.Since ?? command.Seconds;

@@ -1,7 +1,7 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// An <see cref="OrdinalMap{T}"/> for a few entries. It needs half the memory, which counts where there is one map for each
+/// An <see cref="OrdinalMap{T}"/> for a few entries. It needs half the memory, which matters with one map for each
 /// resource on each node.
 /// </summary>
 internal sealed class SmallMap<T> : SortedList<string, T>

@@ -72,7 +72,10 @@ internal static class UnrecordedArrivals
         return isUnfinished ? [source, target] : [];
     }
 
-    /// <summary>Rules and precedence are ignored, because a resource too many only costs a probe.</summary>
+    /// <summary>
+    /// Finds the resources that may migrate. Rules and precedence are ignored, because a false match only costs a
+    /// probe.
+    /// </summary>
     private static HashSet<string> FindMigratable(XElement? resources, XElement? defaults)
     {
         var settings = (resources?.Descendants("nvpair") ?? [])

@@ -8,7 +8,9 @@ namespace Mainstay.Manager.Core;
 /// <param name="Primitives">The primitives whose histories are needed. Null stands for all.</param>
 internal sealed record ConfigurationExcerpt(CibDocument Document, HashSet<string>? Primitives)
 {
-    /// <summary>Takes the excerpt for a resource, or for none. It is the whole configuration where a part could mislead.</summary>
+    /// <summary>
+    /// Takes the excerpt for a resource, or for none. It is the whole configuration if a part could mislead.
+    /// </summary>
     public static ConfigurationExcerpt Of(CibDocument configuration, string? resource)
     {
         var all = configuration.Section("resources")?.Elements() ?? [];
@@ -43,7 +45,7 @@ internal sealed record ConfigurationExcerpt(CibDocument Document, HashSet<string
         return top.DescendantsAndSelf().Any(element => element.Id() is { } id && (id == resource || id == configured));
     }
 
-    /// <summary>Templates complete other resources, and the rest define nodes.</summary>
+    /// <summary>Whether an element is a template, which other resources need, or may define a node.</summary>
     private static bool IsAlwaysNeeded(XElement top) => top.DescendantsAndSelf().Any(element => element.Name.LocalName switch
     {
         "template" or "bundle" => true,

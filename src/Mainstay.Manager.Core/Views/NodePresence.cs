@@ -4,15 +4,17 @@ using System.Xml.Linq;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// The attributes of <c>node_state</c> that say whether a node is there (spec/manager.md section 7). The state holds
-/// times. Every reader accepts words, but DRBD's fence handlers and some agents accept nothing else.
+/// The membership attributes of <c>node_state</c> (spec/manager.md section 7). The state holds timestamps. Every reader
+/// accepts words such as <c>online</c>, but DRBD's fence handlers and some agents accept nothing else.
 /// </summary>
 internal static class NodePresence
 {
-    /// <summary>The cluster property that asks for times.</summary>
+    /// <summary>The cluster property that selects timestamps instead of words.</summary>
     public const string TimesOption = "node-state-times";
 
-    /// <summary>Whether a node has an entry. A remote node gets one when the cluster first has something to say about it.</summary>
+    /// <summary>
+    /// Whether a node has an entry. A remote node has none until the cluster has recorded some state for it.
+    /// </summary>
     public static bool IsShown(NodeRecord node) =>
         node.Remote is not { FencedAt: null, IsInMaintenance: null } || node.History.Count > 0 || node.Attributes.Count > 0;
 

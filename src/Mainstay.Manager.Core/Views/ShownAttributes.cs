@@ -1,6 +1,9 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>A node's attributes as the CIB shows them: none that is private, and dampened ones as they were last written.</summary>
+/// <summary>
+/// A node's attributes as the CIB shows them. Private attributes are hidden, and dampened attributes have their last
+/// written values.
+/// </summary>
 internal static class ShownAttributes
 {
     public static OrdinalMap<NodeAttribute> Of(StateSnapshot data, NodeRecord node)
@@ -21,7 +24,9 @@ internal static class ShownAttributes
         return shown;
     }
 
-    /// <summary>Takes over what somebody has edited. What is as it was shown stays, with the change that may wait behind it.</summary>
+    /// <summary>
+    /// Applies edited attributes. An attribute that was not edited keeps its value and any pending dampened change.
+    /// </summary>
     public static void Replace(StateSnapshot data, NodeRecord node, OrdinalMap<NodeAttribute> edited)
     {
         var shown = Of(data, node);

@@ -4,8 +4,8 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// The operation histories as the CIB shows them. They are most of a large CIB, so the view makes no XML. What it returns does
-/// not change with the state.
+/// The operation histories as the CIB shows them. They are most of a large CIB, so the view builds no XML. Its results
+/// do not change when the state changes.
 /// </summary>
 /// <param name="state">The state.</param>
 /// <param name="forScheduler">See <see cref="StatusView.Compose"/>.</param>
@@ -14,10 +14,13 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     private ILookup<uint, InFlightAction>? _pending;
     private HashSet<string>? _migrated;
 
-    /// <summary>Whether the histories are left out that only say that a probe has found nothing.</summary>
+    /// <summary>Whether to omit histories that contain only probes that found nothing.</summary>
     public bool IsBrief { get; init; }
 
-    /// <summary>Whether a pending reload stands beside the last finished entry, which tells the role, instead of in its place.</summary>
+    /// <summary>
+    /// Whether a pending reload is shown in addition to the last finished entry, which gives the role, instead of
+    /// replacing it.
+    /// </summary>
     public bool KeepsRoles { get; init; } = true;
 
     /// <summary>The only primitives to show, by their configured ids. Null stands for all.</summary>
@@ -74,11 +77,15 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     private bool IsShown(string id, ResourceHistory history) =>
         IsWanted(id) && !IsOfForgottenNode(id, history) && (!IsBrief || !IsNeverSeen(history) || HasMigrated(id));
 
-    /// <summary>The scheduler makes a node for every connection with a history, and would fence one that has no state any more.</summary>
+    /// <summary>
+    /// Whether a history belongs to the connection of a removed node. The scheduler would create a node for it, and
+    /// would fence that node because it has no state.
+    /// </summary>
     private bool IsOfForgottenNode(string id, ResourceHistory history) =>
         history.IsConnection && state.FindRemote(id) is null && !state.ConfiguredRemotes.Contains(id) && LocalRest.IsStopped(history);
 
-    // How a migration has ended is judged by what is known of its other node, so those resources keep all their probes.
+    // Whether a resource has a migration. It then keeps all its probes, because the outcome is judged from both nodes'
+    // histories.
     private bool HasMigrated(string id)
     {
         _migrated ??= state.Data.Nodes.Values.SelectMany(node => node.History)

@@ -53,7 +53,7 @@ internal static class StatusReader
             };
             foreach (var operation in resource.Elements("lrm_rsc_op"))
             {
-                // What is pending is known from the actions in flight.
+                // Pending entries are skipped, because they are derived from the actions in flight.
                 if (operation.Value("op-status") == "-1" || operation.Id() is not { Length: > 0 } entry) continue;
                 history.Entries[entry] = Operation(operation, entry);
             }

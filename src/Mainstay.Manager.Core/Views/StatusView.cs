@@ -15,14 +15,17 @@ internal static class StatusView
     /// <param name="version">Version to show.</param>
     /// <param name="state">The state.</param>
     /// <param name="forScheduler">
-    /// Pending actions beside the finished entries instead of in their place: a plan made while a stop is in flight must still see the
-    /// start.
+    /// Whether pending actions are added to the finished entries instead of replacing them. A plan made during a stop
+    /// must still see the start.
     /// </param>
-    /// <param name="showsPrivate">Private attributes among the others, to judge who may see and change them.</param>
-    /// <param name="isBrief">Without the histories that only say that a probe has found nothing.</param>
-    /// <param name="needsTimes">Times in <c>in_ccm</c> and <c>crmd</c>, whatever the cluster property says.</param>
+    /// <param name="showsPrivate">Whether to include private attributes, for access checks.</param>
+    /// <param name="isBrief">Whether to omit histories that contain only probes that found nothing.</param>
+    /// <param name="needsTimes">
+    /// Whether <c>in_ccm</c> and <c>crmd</c> show timestamps regardless of the cluster property.
+    /// </param>
     /// <param name="keepsRoles">
-    /// See <see cref="StatusHistories.KeepsRoles"/>. It is off where a command is applied, which all releases must do alike.
+    /// See <see cref="StatusHistories.KeepsRoles"/>. It is off when a command is applied, because all releases must get
+    /// the same result.
     /// </param>
     public static CibDocument Compose(
         CibDocument configuration, CibVersion version, ReplicatedState state, bool forScheduler, bool showsPrivate = false,

@@ -20,7 +20,7 @@ internal static class WatchdogView
             element.SetAttributeValue("watchdog", status.ToString().ToLowerInvariant());
             element.SetAttributeValue("watchdog-detail", detail?.Text);
 
-            // Only the reason against a watchdog becomes part of a report, so an armed one needs no code.
+            // Reports show only why a watchdog is unusable, so an armed watchdog needs no message code.
             var needsCode = status != WatchdogStatus.Armed && detail is { Code: not Message.VerbatimCode };
             element.SetAttributeValue("watchdog-reason", needsCode ? MessageJson.Write(detail!) : null);
             var waitMs = SelfFencing.WaitFor(state, promises, name);
