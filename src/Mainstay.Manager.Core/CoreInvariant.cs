@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Checks that stay on in production: a violated one is a programming error and ends the process.</summary>
+/// <summary>Checks that stay enabled in production. A violation is a programming error and ends the process.</summary>
 internal static class CoreInvariant
 {
     public static void Check([DoesNotReturnIf(false)] bool condition, string claim)

@@ -2,9 +2,7 @@ using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>
-/// What the parts of a <see cref="ManagerCore"/> may read of it, and how they reach the other members.
-/// </summary>
+/// <summary>Gives the parts of a <see cref="ManagerCore"/> read access to it, and lets them send commands.</summary>
 internal interface IReplicaContext
 {
     ManagerIdentity Identity { get; }
@@ -26,7 +24,7 @@ internal interface IReplicaContext
     /// <summary>The ring's latest report of quorum; null while there is none.</summary>
     RingQuorum? RingQuorum { get; }
 
-    /// <summary>The protocol of this core, which is an earlier one where it stands for a member of an earlier release.</summary>
+    /// <summary>The protocol of this core. It is older if the core emulates a member of an earlier release.</summary>
     int Protocol { get; }
 
     /// <summary>Whether the protocol lets the members store each other's watchdog promises.</summary>

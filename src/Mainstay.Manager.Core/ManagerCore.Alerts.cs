@@ -1,13 +1,13 @@
 namespace Mainstay.Manager.Core;
 
-/// <content>What alert agents are told, from facts that this node knows at first hand.</content>
+/// <content>Raises alerts for the events that this node observes itself.</content>
 public sealed partial class ManagerCore
 {
     private readonly OrdinalMap<ObservedAction> _observed = [];
     private SortedSet<uint>? _observedNodes;
     private string? _alertSource;
 
-    /// <summary>Tells the shell which alerts there are, where they may have changed.</summary>
+    /// <summary>Sends the alert configuration to the shell if it may have changed.</summary>
     private void ConfigureAlerts(CoreOutbox outbox)
     {
         var source = _state is { } state ? state.Data.Configuration : _stored.Xml;
@@ -18,7 +18,8 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// The nodes that came and went since the last word of the ring; the first one says how things are, not that they changed.
+    /// Raises alerts for the nodes that joined or left since the ring's last report. The first report is only a
+    /// baseline.
     /// </summary>
     private void ObserveNodes(IReadOnlyList<uint> members, CoreOutbox outbox)
     {
@@ -35,7 +36,7 @@ public sealed partial class ManagerCore
     private string NodeName(uint id) =>
         _state?.NodeName(id) ?? (_directory.TryGetValue(id, out var node) ? node.Name : $"node {id}");
 
-    /// <summary>Remembers what this node runs: a result says no more than which action it is of.</summary>
+    /// <summary>Remembers an action that this node runs, because its result identifies it only by key.</summary>
     private void ObserveStart(InFlightAction action)
     {
         if (action.Task == "cancel") return;
@@ -63,7 +64,7 @@ public sealed partial class ManagerCore
         else _observed[outcome.TransitionKey] = observed with { ExitCode = outcome.ExitCode };
         _ = TransitionKey.TryParse(outcome.TransitionKey, out var key);
 
-        // A probe that finds what was expected is no news.
+        // A probe with the expected result raises no alert.
         var isProbe = action is { Task: "monitor", IntervalMs: 0 };
         if (isProbe && outcome.Status == 0 && outcome.ExitCode == key.ExpectedResult) return;
         outbox.Add(new ResourceAlert

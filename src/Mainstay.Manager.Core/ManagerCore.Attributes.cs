@@ -1,8 +1,9 @@
 namespace Mainstay.Manager.Core;
 
 /// <content>
-/// Node attributes. Every change is a command at once, so that any node answers for all; the coordinator says when the dampening of an
-/// attribute is over. All members measure the time: a new coordinator goes on where the last one ended.
+/// Node attributes. Every change is sent as a command at once, so that any node can answer queries for all nodes. The
+/// coordinator announces the end of a dampening. All members measure its time, so that a new coordinator can continue
+/// the wait.
 /// </content>
 public sealed partial class ManagerCore
 {
@@ -16,7 +17,9 @@ public sealed partial class ManagerCore
             ? long.MaxValue
             : _attributeWaits.Values.Min(wait => wait.DeadlineMs);
 
-    /// <summary>The attributes that this node joins with. A wish to leave was the last manager's own.</summary>
+    /// <summary>
+    /// Sets the attributes that this node joins with. The previous manager's shutdown request is not inherited.
+    /// </summary>
     public void HandleInherited(CoreTime now, IReadOnlyList<AttributeView> attributes, CoreOutbox outbox)
     {
         Advance(now);
@@ -73,6 +76,6 @@ public sealed partial class ManagerCore
         }
     }
 
-    /// <summary>How long an attribute that changed at a position of the order still waits.</summary>
+    /// <summary>The end of the dampening for an attribute that changed at a given position.</summary>
     internal readonly record struct AttributeWait(long ChangedAt, long DeadlineMs);
 }

@@ -1,12 +1,15 @@
 namespace Mainstay.Manager.Core;
 
-/// <content>Where a recording can begin: between plans and between exchanges of states, when all that the core holds is data.</content>
+/// <content>
+/// Saves and restores the core for recordings. A recording can begin only between plans and between state exchanges,
+/// when the whole core can be serialized.
+/// </content>
 public sealed partial class ManagerCore
 {
     private long _inputCount;
 
     /// <summary>
-    /// All that the core's future depends on beside its inputs, so that another core can go on from here; null where it cannot be said now.
+    /// Captures the core's state, so that another core can continue from here. Returns null if the core is not at rest.
     /// </summary>
     /// <param name="now">The time.</param>
     public FlightStart? TryDescribeStart(CoreTime now)
@@ -28,7 +31,7 @@ public sealed partial class ManagerCore
         };
     }
 
-    /// <summary>The core as it was where a recording begins.</summary>
+    /// <summary>Restores a core to its state at the start of a recording.</summary>
     internal static ManagerCore Resume(FlightStart start, ITransitionPlanner planner)
     {
         var core = new ManagerCore(start.Identity, start.Nodes, start.Stored, planner)

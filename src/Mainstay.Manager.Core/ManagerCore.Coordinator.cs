@@ -5,8 +5,8 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <content>
-/// What only the coordinator does: report quorum, plan, fire, direct fencing, watch over time limits. All of it follows from the replicated
-/// state, so whoever is the first in the order of membership does it.
+/// The coordinator reports quorum, plans, fires actions, directs fencing and enforces deadlines. All of this follows
+/// from the replicated state, so the first member in the membership order can always take it over.
 /// </content>
 public sealed partial class ManagerCore
 {
@@ -16,7 +16,10 @@ public sealed partial class ManagerCore
     private const long UnfencedReturnMs = 12_000;
     private const long PlanRetryMaxMs = 30_000;
 
-    /// <summary>How long too few managers hold a change back for those that may be starting, and may have a later revision.</summary>
+    /// <summary>
+    /// If too few managers are present, a change waits this long for starting managers, which may have a later
+    /// revision.
+    /// </summary>
     private const long ManagersWaitMs = 10_000;
 
     private readonly TimerTable _timers = new();
@@ -88,8 +91,8 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// Does what the coordinator has to do about everything handled so far. The shell calls it once after a batch of inputs: several
-    /// changes then make one plan.
+    /// Does the work that results from all inputs handled so far. The shell calls it once after a batch of inputs, so
+    /// that several changes cause only one plan.
     /// </summary>
     public void Settle(CoreTime now, CoreOutbox outbox)
     {
@@ -139,7 +142,9 @@ public sealed partial class ManagerCore
         RunTransition(state, outbox);
     }
 
-    /// <summary>Read once, or once a second where rules may depend on the time.</summary>
+    /// <summary>
+    /// Returns the cached cluster options. They are read again each second if rules may depend on the time.
+    /// </summary>
     private ClusterOptionValues Options(ReplicatedState state)
     {
         var now = _now.Local;
@@ -155,7 +160,7 @@ public sealed partial class ManagerCore
         return _options;
     }
 
-    /// <summary>A rule, or a reference that may lead to one.</summary>
+    /// <summary>Whether a section has a rule, or a reference that may lead to a rule.</summary>
     private static bool HasRules(XElement? section) =>
         section?.Descendants().Any(element => element.Name.LocalName == "rule" || element.Value("id-ref") is not null) == true;
 
@@ -228,7 +233,8 @@ public sealed partial class ManagerCore
         if (isPlanDue && !Plan(state, options, outbox)) return;
         foreach (var command in _engine.Fire(state, policy, _now.WallMs)) Send(command, outbox);
 
-        // A plan is complete only when its last commands are delivered. Their delivery brings the turn that announces the end.
+        // A plan is complete only when its last commands are delivered. This method runs again then and announces the
+        // end.
         if (_undelivered > 0) return;
         var outcome = _engine.TryComplete(state);
         if (outcome is not null)
@@ -241,7 +247,7 @@ public sealed partial class ManagerCore
         else if (outcome is null) return;
         if (_undelivered > 0 || _engine.NeedsPlan(state, _now.MonotonicMs))
         {
-            // The follow-up plan says that the transition is over.
+            // The follow-up plan announces the end of the transition.
             if (_undelivered == 0) RunTransition(state, outbox);
             return;
         }
@@ -255,14 +261,14 @@ public sealed partial class ManagerCore
         _engine.RequestPlan();
     }
 
-    /// <summary>Makes a new plan; false where that failed or has to wait.</summary>
+    /// <summary>Makes a new plan. Returns false if planning failed or has to wait.</summary>
     private bool Plan(ReplicatedState state, ClusterOptionValues options, CoreOutbox outbox)
     {
         if (_planRetryMs > _now.MonotonicMs || IsDelayed(state, options)) return false;
         var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: true);
         NodeEntries.Align(document.Section("nodes"), _directory);
 
-        // The scheduler lets only nodes shut down that it knows.
+        // The scheduler shuts down only nodes that are in the node list.
         var leaving = state.Data.Nodes.Values.Where(node => node is { IsShuttingDown: true, Remote: null });
         NodeEntries.Complete(document.Section("nodes"), leaving.Select(node => (node.Id, node.Name)));
         StartState.Apply(document.Section("nodes"), state);
@@ -282,7 +288,8 @@ public sealed partial class ManagerCore
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // No plan is not an empty plan: another member tries on the same facts. Where all have failed there are pauses.
+            // A failure must not count as an empty plan, so another member tries the same input. Once all members have
+            // failed, retries are delayed.
             var count = (state.Data.PlanFailure?.Count ?? 0) + 1;
             var pause = count < state.Data.MemberOrder.Count ? 0 : Math.Min(PlanRetryMaxMs, PlanRetryMs << Math.Min(count, 6));
             _planRetryMs = _now.MonotonicMs + pause;
@@ -302,7 +309,7 @@ public sealed partial class ManagerCore
         return true;
     }
 
-    /// <summary><c>transition-delay</c>: what happens within that time of an event gets the same plan.</summary>
+    /// <summary>Applies <c>transition-delay</c>, so that all events within that time share one plan.</summary>
     private bool IsDelayed(ReplicatedState state, ClusterOptionValues options)
     {
         var delay = _engine.Base < state.Data.LastTrigger ? options.Milliseconds("transition-delay") : 0;
@@ -317,8 +324,8 @@ public sealed partial class ManagerCore
         [.. _lostManagers.Where(pair => pair.Value + withinMs > _now.MonotonicMs).Select(pair => pair.Key)];
 
     /// <summary>
-    /// Nodes on the ring whose managers are gone for a moment. Their resources run on; where nobody can fence such a node, a second copy is
-    /// the greater risk, so that its manager gets more time.
+    /// Returns the ring members whose managers were lost recently. Their resources keep running. Without fencing, a
+    /// second instance is the greater risk, so the manager gets more time.
     /// </summary>
     private SortedSet<uint> ReturningManagers(ReplicatedState state, ClusterOptionValues options)
     {

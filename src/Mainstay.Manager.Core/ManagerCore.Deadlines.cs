@@ -10,7 +10,7 @@ public sealed partial class ManagerCore
 
     private void ArmDeadline(InFlightAction action, int? place = null)
     {
-        // A member that becomes the coordinator begins all deadlines anew, so no other member needs any.
+        // A new coordinator restarts all deadlines, so other members need not track them.
         if (_state is not { } state || !IsCoordinator) return;
         var limitMs = action.TimeoutMs + action.StartDelayMs + DeliveryMs(state, action);
         _deadlines.Add(action, limitMs, _now.MonotonicMs, place);
@@ -24,7 +24,10 @@ public sealed partial class ManagerCore
         foreach (var action in state.Data.InFlight.Values) ArmDeadline(action, byNode[action.NodeId]);
     }
 
-    /// <summary>A result cannot arrive while the ring forms again, and a stop that is given up gets a healthy node fenced.</summary>
+    /// <summary>
+    /// The time allowed for delivering a result. It covers a ring pause, because a stop that is treated as lost gets a
+    /// healthy node fenced.
+    /// </summary>
     private long DeliveryMs(ReplicatedState state, InFlightAction action)
     {
         var deliveryMs = Math.Max(Options(state).Milliseconds("cluster-delay"), _selfFencer.RingPauseMs + SelfFencingBounds.PulseMs);
@@ -40,7 +43,7 @@ public sealed partial class ManagerCore
         if (hasPromisedReset && !state.Data.Quorum.IsQuorate) return default;
         if (_rollCall.AllSpeak(HelloCommand.Release4Protocol)) return new ActionPatience(ActionDeadlines.TurnMs, LimitMs: null);
 
-        // A coordinator of an earlier release allows no time for the wait, which must therefore fit into that for the delivery.
+        // A coordinator of an earlier release allows no time for queueing, so the wait must fit into the delivery time.
         return new ActionPatience(ActionDeadlines.TurnMs, DeliveryMs(state, action) * 3 / 4);
     }
 }

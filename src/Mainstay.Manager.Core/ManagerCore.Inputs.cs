@@ -3,7 +3,7 @@ namespace Mainstay.Manager.Core;
 /// <content>The entry point for inputs that are data.</content>
 public sealed partial class ManagerCore
 {
-    /// <summary>Handles an input: the same as the method that its record names.</summary>
+    /// <summary>Passes an input to the method that handles its type.</summary>
     /// <param name="now">The time; never before that of the last input.</param>
     /// <param name="input">The input.</param>
     /// <param name="outbox">Receives the outputs.</param>

@@ -21,7 +21,7 @@ public sealed partial class ManagerCore
     /// <summary>The group's membership changed (in agreed order with the messages).</summary>
     /// <param name="now">The time.</param>
     /// <param name="members">Node ids after the change, ascending.</param>
-    /// <param name="joined">Node ids that came.</param>
+    /// <param name="joined">The ids of the nodes that joined.</param>
     /// <param name="left">The members that left, and why.</param>
     /// <param name="outbox">Receives the outputs.</param>
     public void HandleMembership(
@@ -60,8 +60,8 @@ public sealed partial class ManagerCore
         _selfFencer.ChangeQuorum(_ringQuorum, quorum);
         _ringQuorum = quorum;
 
-        // The coordinator passes on every report, also a repeated one, so that it does not matter whether two are one
-        // object.
+        // The coordinator forwards every report, even a repeated one, so that its behaviour does not depend on object
+        // identity.
         _reportedQuorum = null;
         ObserveNodes(quorum.Members, outbox);
         foreach (var id in quorum.Members) _fencedMembers.Forget(NameOf(id));
@@ -72,8 +72,8 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// The connection to the ring broke: the node is no member any more. Its resources run on until it is fenced or
-    /// joins again. Callers that wait for an answer do not learn what became of their requests.
+    /// Handles the loss of the ring connection, which ends this node's membership. Its resources keep running until it
+    /// is fenced or joins again. Pending requests fail with an unknown outcome.
     /// </summary>
     public void HandleDisconnected(CoreTime now, string reason, CoreOutbox outbox)
     {
@@ -135,8 +135,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// Whether another member owes this node something: its part of an exchange, a plan, a report of quorum, or the
-    /// result of an action.
+    /// Whether this node waits for another member's part of an exchange, a plan, a quorum report or an action result.
     /// </summary>
     private bool IsWaitingForOthers()
     {
@@ -167,7 +166,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// This node has read its messages too late. It decides nothing until it has the others' state again.
+    /// Rejoins after this node was declared absent. It decides nothing until it has the cluster's state again.
     /// </summary>
     private void ComeBack(CoreOutbox outbox)
     {
@@ -188,7 +187,7 @@ public sealed partial class ManagerCore
     {
         if (start.Absent?.Contains(_identity.NodeId) == true)
         {
-            // The other member sent this message before it heard this node again.
+            // The starter sent this message while it still considered this node absent.
             ComeBack(outbox);
             return;
         }
@@ -244,7 +243,9 @@ public sealed partial class ManagerCore
         ? state?.Rank ?? NewCluster.Rank(_stored.Term, _stored.Ancestry, _stored.Xml)
         : state?.Data.Durability.ConfigurationTerm ?? _stored.Term;
 
-    /// <summary>See <see cref="QuorumCommand.AwaitsManagers"/>. Nobody waits for a manager that has shut down in order.</summary>
+    /// <summary>
+    /// See <see cref="QuorumCommand.AwaitsManagers"/>. A manager that has shut down cleanly is not awaited.
+    /// </summary>
     private bool? AwaitsManagers(ReplicatedState state, RingQuorum quorum, bool isWaitOver)
     {
         // Only the members of the state apply the report. A manager that is still joining receives the state later.
@@ -332,8 +333,8 @@ public sealed partial class ManagerCore
         foreach (var (sender, command) in _exchange.FinishAsKeeper(needsTransfer)) Apply(sender, command, outbox);
         _fencedMembers.Clear();
 
-        // If the donor of an earlier exchange was lost during its transfer, this node begins anew from its disk, and has no record
-        // of what its callers wait for.
+        // If the donor of an earlier exchange was lost during its transfer, this node starts again from its disk. That
+        // state has no record of the pending requests.
         if (!choice.Donor.IsLive) DropOrphanedRequests(outbox);
     }
 
@@ -374,7 +375,9 @@ public sealed partial class ManagerCore
         DropOrphanedRequests(outbox);
     }
 
-    /// <summary>What this node has reported as the coordinator of its old state is not in the new one.</summary>
+    /// <summary>
+    /// Replaces the state. The new state lacks this node's reports as coordinator, so coordination starts again.
+    /// </summary>
     [MemberNotNull(nameof(_state))]
     private void Replace(ReplicatedState state)
     {
@@ -394,7 +397,10 @@ public sealed partial class ManagerCore
         if (_state is { } state) _selfFencer.ReadOption(state);
     }
 
-    /// <summary>Configuration changes of this node that the state in force knows nothing of: a partition's history was given up.</summary>
+    /// <summary>
+    /// Fails this node's requests that the current state does not contain, because their partition's history was
+    /// discarded.
+    /// </summary>
     private void DropOrphanedRequests(CoreOutbox outbox)
     {
         var waiting = new SortedSet<string>(StringComparer.Ordinal);
@@ -423,7 +429,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// A replica that differs from the coordinator's asks for an exchange, in which the majority's state wins.
+    /// Starts an exchange if this replica differs from the coordinator's. The majority's state wins that exchange.
     /// </summary>
     private void CompareDigest(DigestReportCommand report, CoreOutbox outbox)
     {

@@ -3,7 +3,7 @@ using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
 
-/// <content>Requests of the API, and what this node keeps for itself: disk and devices.</content>
+/// <content>Handles API requests, and keeps this node's disk and fence devices up to date.</content>
 public sealed partial class ManagerCore
 {
     private readonly SortedDictionary<long, long> _idleWaiters = [];

@@ -6,7 +6,7 @@ namespace Mainstay.Manager.Core;
 /// <param name="HasFailedStop">Whether the last action of one of them is a failed stop or demotion.</param>
 public sealed record ShutdownProgress(bool IsPermitted, IReadOnlyList<string> Active, bool HasFailedStop);
 
-/// <content>What a manager leaves behind when it ends.</content>
+/// <content>Reports the resources that are still active during a shutdown.</content>
 public sealed partial class ManagerCore
 {
     /// <inheritdoc/>

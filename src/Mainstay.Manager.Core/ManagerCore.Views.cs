@@ -20,14 +20,14 @@ public sealed record NodeView(
 public sealed record PendingView(string Key, string Node, long Since);
 
 /// <summary>The run-time state as tools see it.</summary>
-/// <param name="Mode">What this replica is.</param>
-/// <param name="Coordinator">Name of the coordinator; null where none.</param>
+/// <param name="Mode">The mode of this replica.</param>
+/// <param name="Coordinator">Name of the coordinator; null if there is none.</param>
 /// <param name="IsQuorate">Whether the partition has quorum.</param>
 /// <param name="Votes">Votes present.</param>
 /// <param name="ExpectedVotes">Votes expected.</param>
 /// <param name="Quorum">Votes needed.</param>
 /// <param name="Version">Version of the configuration.</param>
-/// <param name="StorageError">Why this node's disk refuses the configuration.</param>
+/// <param name="StorageError">Why this node cannot store the configuration.</param>
 /// <param name="Nodes">All known nodes, ascending by id.</param>
 /// <param name="TransitionId">Number of the last transition.</param>
 /// <param name="IsIdle">Nothing runs and nothing is due.</param>
@@ -46,10 +46,10 @@ public sealed record CoreStatus(
     bool IsIdle,
     IReadOnlyList<PendingView> Pending)
 {
-    /// <summary>Nodes that the cluster has to fence or let in, and cannot.</summary>
+    /// <summary>The nodes that the cluster fails to fence or unfence.</summary>
     public IReadOnlyList<FencingTrouble> FencingTroubles { get; init; } = [];
 
-    /// <summary>Why there is no plan; null where there is one.</summary>
+    /// <summary>The current scheduler failure; null if planning works.</summary>
     public PlanningTrouble? PlanningTrouble { get; init; }
 
     /// <summary>This node's watchdog.</summary>
@@ -67,19 +67,19 @@ public sealed record CoreStatus(
 /// <param name="SelfResetMs">The time within which it has promised to reset itself; 0 for none.</param>
 public sealed record RemoteNodeView(string Name, RemoteNodeKind Kind, string? Owner, string? Daemon, int SelfResetMs);
 
-/// <summary>The scheduler fails: nothing is recovered.</summary>
-/// <param name="Node">Where it failed last.</param>
+/// <summary>A scheduler failure. No resource is recovered while it lasts.</summary>
+/// <param name="Node">The node on which the scheduler failed last.</param>
 /// <param name="Failures">Failures in a row.</param>
 /// <param name="Since">When it began (seconds since 1970).</param>
-/// <param name="Reason">Why the last one failed.</param>
+/// <param name="Reason">The reason for the last failure.</param>
 public sealed record PlanningTrouble(string Node, int Failures, long Since, string Reason);
 
-/// <summary>Fencing that fails.</summary>
+/// <summary>A fencing operation that keeps failing.</summary>
 /// <param name="Target">Node name.</param>
 /// <param name="Action"><c>reboot</c>, <c>off</c> or <c>on</c>.</param>
 /// <param name="Failures">Failures in a row.</param>
-/// <param name="Reason">Why the last one failed.</param>
-/// <param name="NextTry">When it is tried again (seconds since 1970); null: it is being tried.</param>
+/// <param name="Reason">The reason for the last failure.</param>
+/// <param name="NextTry">The time of the next attempt (seconds since 1970); null while an attempt is running.</param>
 /// <param name="Devices">The devices that were tried; the reason may quote them.</param>
 public sealed record FencingTrouble(
     string Target, string Action, int Failures, string Reason, long? NextTry, IReadOnlyList<string> Devices)
@@ -105,7 +105,7 @@ public sealed partial class ManagerCore
             var self = _identity.NodeName;
             if (state.FindNode(self) is not { IsMember: true, IsFenced: false } || state.IsBeingFenced(self)) return false;
 
-            // Where a part of the cluster goes on without a majority, every absent node may be fencing this one.
+            // If a partition can continue without a majority, any absent node may be fencing this node.
             return SelfFencing.NeedsMajority(quorum, state.TimelessOptions) || _directory.Keys.All(quorum.RingMembers.Contains);
         }
     }
@@ -245,7 +245,7 @@ public sealed partial class ManagerCore
 
     private CibDocument ForTools(CibDocument document, ReplicatedState state)
     {
-        // Until the first quorum lets the cluster write its nodes down, tools see those of the ring.
+        // The cluster cannot store its node list before its first quorum. Until then, tools see the ring's nodes.
         if (state.IsProvisional || (state.Data.Quorum is { IsCurrent: true, WasQuorate: false } && !state.MayWrite))
         {
             NodeEntries.Complete(document.Section("nodes"), _directory.Values.Select(node => (node.NodeId, node.Name)));
@@ -254,13 +254,16 @@ public sealed partial class ManagerCore
         return WatchdogView.Decorate(document, state, _selfFencer.Promises);
     }
 
-    /// <summary>The state keeps the record of a node that was taken out of the ring's list and of the configuration.</summary>
+    /// <summary>
+    /// Returns the ring nodes that still exist. The state also keeps records of nodes that were removed from the ring's
+    /// list and the configuration.
+    /// </summary>
     private IEnumerable<NodeRecord> RemainingNodes(ReplicatedState state) => state.Data.Nodes.Values
         .Where(node => node.Remote is null)
         .Where(node => node.IsMember || _directory.ContainsKey(node.Id)
             || state.Configuration.Section("nodes")?.Elements("node").Any(entry => entry.Value("uname") == node.Name) == true);
 
-    /// <summary>Nodes of the ring's list whose managers have not been heard of since the cluster started.</summary>
+    /// <summary>The nodes in the ring's list whose managers have not been seen since the cluster started.</summary>
     private IEnumerable<NodeView> UnseenNodes(ReplicatedState state) => _directory.Values
         .Where(node => !state.Data.Nodes.ContainsKey(node.NodeId))
         .Select(node => new NodeView(

@@ -8,12 +8,12 @@ public sealed partial class ManagerCore
     private readonly SortedSet<string> _heldBack = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// A node that the others may count as fenced starts nothing, because the order may be old. It goes on as soon as a
-    /// majority answers. Without a watchdog, it goes on as soon as its own message has come back.
+    /// Whether this node may start resources. It must not while the others may consider it fenced, because the dispatch
+    /// may be stale. It resumes when a majority replies or, without a watchdog, when its own message is delivered.
     /// </summary>
     private bool MayStartResources => _selfFencer.HoldsLease && _rollCall.IsCaughtUp;
 
-    /// <summary>The node's watchdog is found, opened, or not to be had.</summary>
+    /// <summary>Handles the report that the watchdog was found, was opened or is unavailable.</summary>
     public void HandleWatchdog(CoreTime now, WatchdogFacts facts, CoreOutbox outbox)
     {
         Advance(now);
@@ -38,7 +38,7 @@ public sealed partial class ManagerCore
         Settle(now, outbox);
     }
 
-    /// <summary>The disk has, or refuses, the promises.</summary>
+    /// <summary>Handles the result of writing the promises to disk.</summary>
     public void HandlePromisesStored(CoreTime now, long ticket, string? error, CoreOutbox outbox)
     {
         Advance(now);
@@ -58,7 +58,7 @@ public sealed partial class ManagerCore
     {
         if (_heldBack.Count == 0 || !MayStartResources) return;
 
-        // This node's hello has listed its actions, so the others would not know of one that begins now.
+        // This node's hello has already listed its actions, so the others would not know of an action that begins now.
         if (_exchange.IsUnderWay) return;
         List<string> keys = [.. _heldBack];
         _heldBack.Clear();

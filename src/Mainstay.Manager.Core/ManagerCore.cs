@@ -4,7 +4,7 @@ using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>What a replica is.</summary>
+/// <summary>The membership state of a replica.</summary>
 public enum ReplicaMode
 {
     /// <summary>Not connected to the ring.</summary>
@@ -18,10 +18,10 @@ public enum ReplicaMode
 }
 
 /// <summary>
-/// One node's manager: a deterministic machine driven by what the ring delivers, by results of local work and by requests; it answers with
-/// outputs. No clock, no I/O, no thread: the caller gives the time with every input and carries the outputs out in their order, which
-/// matters: a stored revision is reported by <see cref="HandleStored"/>, never assumed. After a batch of inputs the caller calls <see
-/// cref="Settle"/>.
+/// One node's manager, as a deterministic state machine. It turns ring messages, local results and requests into
+/// outputs, and has no clock, I/O or threads. The caller passes the time with every input and must carry out the
+/// outputs in order. A revision counts as stored only after <see cref="HandleStored"/>. After a batch of inputs, the
+/// caller calls <see cref="Settle"/>.
 /// </summary>
 public sealed partial class ManagerCore : IManagerViews, IReplicaContext
 {
@@ -38,7 +38,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private readonly SortedDictionary<string, long> _requests = new(StringComparer.Ordinal);
     private readonly List<Effect> _effects = [];
 
-    /// <summary>Results that leave together when the present batch of inputs ends, or before any other command.</summary>
+    /// <summary>
+    /// Results that are sent together when the current batch of inputs ends, or before any other command.
+    /// </summary>
     private readonly List<ResultCommand> _unsentResults = [];
 
     private StoredConfiguration _stored;
@@ -49,9 +51,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private long _nonceCount;
 
     /// <summary>Creates the core.</summary>
-    /// <param name="identity">Who this is.</param>
+    /// <param name="identity">The identity of this manager.</param>
     /// <param name="nodes">The ring's node list.</param>
-    /// <param name="stored">What is on this node's disk; null where there is nothing.</param>
+    /// <param name="stored">The configuration on this node's disk; null if there is none.</param>
     /// <param name="planner">The scheduler.</param>
     public ManagerCore(
         ManagerIdentity identity, IReadOnlyList<ListedNode> nodes, StoredConfiguration? stored, ITransitionPlanner planner)
@@ -79,12 +81,12 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     internal ReplicatedState? State => _state;
 
     /// <summary>
-    /// The protocol that this core speaks. It is an earlier one where the core stands for an older member, as in the simulation
-    /// of an upgrade. It selects only which messages the core sends and understands. It must never bring back a corrected fault.
+    /// The protocol that this core speaks. It is older if the core emulates an older member, as in a simulated upgrade.
+    /// It selects only which messages the core sends and understands. It must never bring back a fixed bug.
     /// </summary>
     internal int Protocol { get; init; } = HelloCommand.CurrentProtocol;
 
-    /// <summary>The release that this core writes into the configuration: the recorded one in a replay.</summary>
+    /// <summary>The release that this core writes into the configuration. A replay uses the recorded release.</summary>
     private string Release { get; init; } = FlightStart.PresentVersion;
 
     private bool SharesPromises => Protocol >= HelloCommand.SharedPromisesProtocol;
@@ -92,14 +94,14 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private bool KnowsBatches => Protocol >= HelloCommand.BatchProtocol;
 
     /// <summary>
-    /// A member that joins before a packed command is delivered does not need it: the state that it receives is taken after
-    /// this node's hello, which follows the command.
+    /// Whether commands may be packed. A member that joins before a packed command is delivered does not need to read
+    /// it. Its snapshot is taken after this node's hello, which follows the command.
     /// </summary>
     private bool MayPack => KnowsBatches && _rollCall.AllSpeak(HelloCommand.BatchProtocol);
 
     private bool IsCoordinator => Mode == ReplicaMode.Member && _state?.Coordinator == _identity.NodeId;
 
-    /// <summary>The state, while it is the one that the other members have too; otherwise null.</summary>
+    /// <summary>The state, while it is shared with the other members; otherwise null.</summary>
     private ReplicatedState? SharedState => Mode == ReplicaMode.Member && !_exchange.IsReceiving ? _state : null;
 
     ManagerIdentity IReplicaContext.Identity => _identity;
@@ -132,7 +134,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     {
         Advance(now);
 
-        // A core that stands for an earlier release, in a replay or a simulation, must be as ignorant as that release.
+        // A core that emulates an earlier release, in a replay or a simulation, must not read newer formats.
         var isReadable = KnowsBatches || !CommandCodec.IsPacked(payload);
         if (!isReadable || !_codec.TryDecode(sender, payload, out var command))
         {
@@ -146,7 +148,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         if (command is not null) Deliver(sender, command, outbox);
     }
 
-    /// <summary>The node's own disk has (or refuses) a revision.</summary>
+    /// <summary>Handles the result of writing a revision to this node's disk.</summary>
     public void HandleStored(CoreTime now, long ticket, string? error, CoreOutbox outbox)
     {
         Advance(now);
@@ -187,8 +189,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     }
 
     /// <summary>
-    /// Actions that this node's last manager began and whose results are still to come. Told before the ring is joined: the cluster then
-    /// waits for them as for any other action under way.
+    /// Adopts the unfinished actions of this node's previous manager. The shell calls this before it joins the ring, so
+    /// that the cluster waits for them like any other running action.
     /// </summary>
     public void HandleAdopted(CoreTime now, IReadOnlyList<RunAction> actions, CoreOutbox outbox)
     {
@@ -249,7 +251,10 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         foreach (var fragment in _codec.Encode(command, MayPack)) outbox.Add(new Multicast(fragment));
     }
 
-    /// <summary>What the coordinator has ordered changes the facts that its next plan is made from; notices about plans do not.</summary>
+    /// <summary>
+    /// Whether planning must wait for the command's delivery. All coordinator commands except transition notices change
+    /// the input of the next plan.
+    /// </summary>
     private static bool HoldsPlans(Command command) => command.Lineage is not null && command is not TransitionCommand;
 
     private void Deliver(uint sender, Command command, CoreOutbox outbox)
@@ -298,8 +303,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     }
 
     /// <summary>
-    /// When partitions merge, a batch can come from a node that knew no member of an earlier release. That member cannot read
-    /// the batch, so all who share its state must skip it too. The sender's hello follows, and has the same results.
+    /// Delivers a batch of results. After a merge, the sender may not have known of a member of an earlier release.
+    /// That member cannot read the batch, so all members that share its state must skip it too. The sender's hello
+    /// follows with the same results.
     /// </summary>
     private void DeliverResults(uint sender, ResultsCommand batch, CoreOutbox outbox)
     {
