@@ -5,7 +5,10 @@ namespace Mainstay.Totem;
 /// <summary>The two configuration changes of extended virtual synchrony (spec/totem.md section 10).</summary>
 public enum ConfigurationKind : byte
 {
-    /// <summary>Those of the old regular configuration who go on together; messages that follow still belong to the old one.</summary>
+    /// <summary>
+    /// The members of the old regular configuration that continue together. The messages that follow still belong to
+    /// the old configuration.
+    /// </summary>
     Transitional = 0,
 
     /// <summary>The new membership.</summary>
@@ -16,8 +19,8 @@ public enum ConfigurationKind : byte
 /// <param name="Kind">Transitional or regular.</param>
 /// <param name="Ring">Id of the new ring.</param>
 /// <param name="Members">Members, ascending.</param>
-/// <param name="Left">Who left (transitional only), ascending.</param>
-/// <param name="Joined">Who joined (regular only), ascending.</param>
+/// <param name="Left">The nodes that left (transitional only), ascending.</param>
+/// <param name="Joined">The nodes that joined (regular only), ascending.</param>
 public sealed record ConfigurationChange(
     ConfigurationKind Kind,
     RingId Ring,

@@ -2,12 +2,12 @@ using Mainstay.Totem.Wire;
 
 namespace Mainstay.Totem;
 
-/// <summary>Who a datagram says it is from, for transports that do not say so themselves (udp, udpu).</summary>
+/// <summary>Reads the sender from a datagram, for transports that do not identify the sender (udp, udpu).</summary>
 public static class DatagramSender
 {
     /// <summary>
-    /// The node that sent a datagram, going by its header; none for data messages, which a member may send again for another, and for what
-    /// cannot be read.
+    /// Returns the sender that the header names. Returns no node for an unreadable datagram. It also returns no node
+    /// for a data message, because any member may retransmit it.
     /// </summary>
     /// <param name="datagram">A Totem packet, unchecked.</param>
     public static NodeId Of(ReadOnlySpan<byte> datagram)
@@ -17,7 +17,7 @@ public static class DatagramSender
             return NodeId.None;
         }
 
-        // A leave names its sender elsewhere.
+        // A leave message names its sender in the body, not in the header.
         return header.Type == PacketType.Join && JoinPacket.TryRead(datagram, header, out var join) ? join.Sender : header.Sender;
     }
 }

@@ -6,10 +6,10 @@ internal enum TotemTimer
     /// <summary>No token for the token timeout.</summary>
     TokenLoss,
 
-    /// <summary>No token for long: only a warning.</summary>
+    /// <summary>Warns that the token is late.</summary>
     TokenWarning,
 
-    /// <summary>No token for the heartbeat timeout, where that is on.</summary>
+    /// <summary>Detects token loss after the heartbeat timeout, if heartbeats are enabled.</summary>
     Heartbeat,
 
     /// <summary>The next node may not have got the token: send it again.</summary>
@@ -34,7 +34,7 @@ internal enum TotemTimer
     Pause,
 }
 
-/// <summary>One deadline per timer. A stale timeout cannot exist: what is not armed does not fire.</summary>
+/// <summary>Holds one deadline per timer. Only an armed timer fires, so there are no stale timeouts.</summary>
 internal sealed class DeadlineTable
 {
     public const int TimerCount = (int)TotemTimer.Pause + 1;
@@ -77,7 +77,7 @@ internal sealed class DeadlineTable
     public void CancelAll() => _deadlines.AsSpan().Fill(Instant.Never);
 
     /// <summary>Disarms the timer if its deadline has come.</summary>
-    /// <returns>Whether it had.</returns>
+    /// <returns>Whether the timer expired.</returns>
     public bool TryExpire(TotemTimer timer, Instant now)
     {
         if (_deadlines[(int)timer] > now || !IsArmed(timer))

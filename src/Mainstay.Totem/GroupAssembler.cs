@@ -15,7 +15,7 @@ public readonly ref struct GroupMessage
         ForeignByteOrder = foreignByteOrder;
     }
 
-    /// <summary>Who sent it.</summary>
+    /// <summary>The sending node.</summary>
     public NodeId Origin { get; }
 
     /// <summary>The groups it is addressed to.</summary>
@@ -25,7 +25,8 @@ public readonly ref struct GroupMessage
     public ReadOnlySpan<byte> Bytes { get; }
 
     /// <summary>
-    /// The same bytes in memory that lives as long as the outbox they came in; empty where the message was put together of parts.
+    /// The same bytes in memory that stays valid until their outbox is cleared. It is empty if the message was
+    /// reassembled from fragments.
     /// </summary>
     public ReadOnlyMemory<byte> Lasting { get; }
 
@@ -38,9 +39,9 @@ public readonly ref struct GroupMessage
 /// reassembly states, one for normal operation and one from a regular configuration change until synchronisation ends.
 /// </summary>
 /// <remarks>
-/// Usage: for <see cref="OutputKind.Deliver"/> call <see cref="Begin"/>, then <see cref="TryRead"/> until it returns false. Whoever handles
-/// the last message of a synchronisation calls <see cref="SynchronisationFinished"/> at once, before reading on: the rest of the
-/// outbox may already belong to normal operation.
+/// For <see cref="OutputKind.Deliver"/>, call <see cref="Begin"/>, then <see cref="TryRead"/> until it returns false.
+/// After the last message of a synchronisation, call <see cref="SynchronisationFinished"/> before reading on, because
+/// the rest of the outbox may already belong to normal operation.
 /// </remarks>
 public sealed class GroupAssembler
 {
@@ -61,13 +62,16 @@ public sealed class GroupAssembler
     /// <summary>Packets dropped because they were malformed.</summary>
     public long PacketsMalformed { get; private set; }
 
-    /// <summary>Parts of messages dropped: the rest was sent before this node joined, or never, because the sender left.</summary>
+    /// <summary>
+    /// The number of fragments dropped because the rest of the message was sent before this node joined, or because the
+    /// sender left before sending it.
+    /// </summary>
     public long FragmentsDropped { get; private set; }
 
     /// <summary>Messages dropped because they are for no known group or have a bad group header.</summary>
     public long MessagesIgnored { get; private set; }
 
-    /// <summary>Takes a delivered packet; what is unread of the previous one is lost.</summary>
+    /// <summary>Starts reading a delivered packet. Unread messages of the previous packet are discarded.</summary>
     public void Begin(in Output deliver)
     {
         _packet = deliver.Bytes;
@@ -82,7 +86,7 @@ public sealed class GroupAssembler
             return;
         }
 
-        // Read once: a packet may hold some hundred messages.
+        // The header is parsed only once, because a packet may hold several hundred messages.
         _count = packet.Count;
         _fragment = packet.Fragment;
         _continuation = packet.Continuation;
@@ -99,7 +103,7 @@ public sealed class GroupAssembler
             return;
         }
 
-        // The end or the beginning of something is missing. A message that starts here is whole, though.
+        // A fragment is missing. Messages that start in this packet are not affected.
         FragmentsDropped++;
         _current.Clear();
         if (packet.Continuation != 0)
@@ -145,7 +149,10 @@ public sealed class GroupAssembler
         return false;
     }
 
-    /// <summary>A configuration change came out of the engine.</summary>
+    /// <summary>
+    /// Drops the fragments of nodes that left. A regular configuration also selects the reassembly states for
+    /// synchronisation.
+    /// </summary>
     public void HandleConfigurationChange(ConfigurationChange change)
     {
         ArgumentNullException.ThrowIfNull(change);
@@ -161,7 +168,7 @@ public sealed class GroupAssembler
         }
     }
 
-    /// <summary>Synchronisation ended: back to the states of normal operation.</summary>
+    /// <summary>Switches back to the reassembly states of normal operation.</summary>
     public void SynchronisationFinished() => _isSynchronising = false;
 
     /// <summary>Reads the group header (spec/ring-wire.md section 3.4).</summary>

@@ -3,19 +3,20 @@ using Mainstay.Totem.Wire;
 namespace Mainstay.Totem;
 
 /// <summary>
-/// Remembers the parts of a cut message that were sent while the rest still waits. When nodes join in between, the message is sent again
-/// from its beginning; otherwise old members would deliver it and new members would not.
+/// Keeps the fragments already sent of a message whose remainder is still queued. If nodes join meanwhile, the message
+/// is sent again from its start. Otherwise only the old members would deliver it.
 /// </summary>
 /// <remarks>
-/// On the wire: one packet with a message to nobody, which makes every receiver drop the part it holds (the reference drops that packet,
-/// too), then the sent parts, numbered so that the waiting rest continues them.
+/// The restart begins with a packet addressed to no group, which makes every receiver drop the fragments it holds.
+/// Corosync drops that packet too. The fragments already sent follow, numbered so that the queued remainder continues
+/// them.
 /// </remarks>
 internal sealed class HalfSentMessage
 {
     private byte[] _sent = new byte[4096];
     private int _count;
 
-    /// <summary>A packet of the lane goes out.</summary>
+    /// <summary>Records the trailing fragment of an outgoing packet, if there is one.</summary>
     public void Note(ReadOnlySpan<byte> payload)
     {
         var isRead = GroupPacket.TryRead(payload, ByteOrder.Little, out var packet);
@@ -34,7 +35,7 @@ internal sealed class HalfSentMessage
         Append(packet.Data[^packet.Length(packet.Count - 1)..]);
     }
 
-    /// <summary>Puts the parts sent so far before what waits.</summary>
+    /// <summary>Puts the fragments sent so far back at the head of the queue.</summary>
     public bool Restart(PacketQueue queue, PacketPool pool, int packetSizeMax)
     {
         if (_count == 0)

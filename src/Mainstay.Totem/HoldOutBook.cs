@@ -1,33 +1,40 @@
 namespace Mainstay.Totem;
 
-/// <summary>A node whose wish to join is not heard for a while, because it disturbed the ring too often.</summary>
+/// <summary>A node whose join messages are ignored for a while, because it disturbed the ring too often.</summary>
 /// <param name="Node">The node.</param>
-/// <param name="Strikes">How often it did.</param>
-/// <param name="Until">When it is heard again.</param>
-/// <param name="Cause">What it did last.</param>
+/// <param name="Strikes">How often the node disturbed the ring.</param>
+/// <param name="Until">When the hold-out ends.</param>
+/// <param name="Cause">The cause of the last strike.</param>
 public readonly record struct HeldOutNode(NodeId Node, int Strikes, Instant Until, HoldOutCause Cause);
 
 /// <summary>
-/// Which nodes have disturbed the ring again and again, and until when each is held out: after three times in a row, for a time that
-/// doubles with every further one up to a limit. A node that was quiet for long enough starts afresh.
+/// Counts how often each node has disturbed the ring (strikes). After three strikes in a row, a node is held out, which
+/// means that it cannot join. Each further strike doubles the hold-out, up to a limit. Strikes expire after a long
+/// enough time without a new strike.
 /// </summary>
 internal sealed class HoldOutBook
 {
-    /// <summary>What anybody may do: fail, come back, and fail once more of the same cause.</summary>
+    /// <summary>The strikes without a hold-out. A node may fail, return, and fail again for the same cause.</summary>
     public const int StrikesAllowed = 2;
 
-    /// <summary>Quiet that clears a node, in first hold-outs; a longer hold-out needs twice its own length.</summary>
+    /// <summary>
+    /// The time after which strikes expire, as a multiple of the first hold-out. It is extended to twice the last
+    /// hold-out if that is longer.
+    /// </summary>
     private const int MemoryInHoldOuts = 8;
 
     private readonly List<Entry> _entries = [];
 
-    /// <summary>A node was lost, stalled the ring or wanted a new one, or no ring could be formed with it.</summary>
+    /// <summary>
+    /// Records a strike against a node that was lost, stalled the ring, demanded a new ring or kept a ring from
+    /// forming.
+    /// </summary>
     /// <param name="node">The node.</param>
-    /// <param name="cause">Which of these.</param>
+    /// <param name="cause">The cause of the strike.</param>
     /// <param name="now">The time.</param>
     /// <param name="first">How long a node is held out at first; positive.</param>
-    /// <param name="longest">How long at most; not less than <paramref name="first"/>.</param>
-    /// <returns>For how long the node is held out from now on; zero = not yet, or no longer.</returns>
+    /// <param name="longest">The longest hold-out; at least <paramref name="first"/>.</param>
+    /// <returns>The length of the hold-out that starts now, or zero if none starts.</returns>
     public TimeSpan Strike(NodeId node, HoldOutCause cause, Instant now, TimeSpan first, TimeSpan longest)
     {
         Invariant.Check(first > TimeSpan.Zero, "a hold-out of no length");
@@ -68,9 +75,7 @@ internal sealed class HoldOutBook
     public bool IsLastStraw(NodeId node, Instant now, TimeSpan first) =>
         Find(node) is { Strikes: >= StrikesAllowed } entry && !IsForgotten(entry, now, first);
 
-    /// <summary>
-    /// Everybody is heard again from now on. What they did is not forgotten: the next time counts as it would have.
-    /// </summary>
+    /// <summary>Ends all hold-outs. The strikes are kept, so the next strike counts as usual.</summary>
     public void EndAll(Instant now)
     {
         foreach (var entry in _entries)
@@ -82,7 +87,7 @@ internal sealed class HoldOutBook
         }
     }
 
-    /// <summary>Nodes held out at a time that are not among some others.</summary>
+    /// <summary>Counts the held-out nodes that are not in the given set.</summary>
     public int CountOutside(NodeSet others, Instant now)
     {
         var count = 0;
@@ -109,14 +114,16 @@ internal sealed class HoldOutBook
     ];
 
     /// <summary>
-    /// Whether what a node did counts no more. The time is counted from the end of what it was held out for: it could do nothing meanwhile.
+    /// Whether a node's strikes have expired. The time counts from the end of its hold-out, because it could not
+    /// disturb the ring before then.
     /// </summary>
     private static bool IsForgotten(Entry entry, Instant now, TimeSpan first) =>
         now - entry.Since > Longer(MemoryInHoldOuts * first, 2 * entry.Duration);
 
     /// <summary>
-    /// Up to a third shorter, each time otherwise. Who is held out looks for others with a period of its own; were each hold-out the same
-    /// multiple of it, both could meet at the one bad moment of that period again and again (simulator seed 2133 of the first version).
+    /// Shortens a hold-out by up to a third, by a different amount for each strike. A held-out node looks for other
+    /// nodes periodically. If all hold-outs were multiples of that period, they could all end at the same bad point in
+    /// it (simulator seed 2133 of the first version).
     /// </summary>
     private static TimeSpan Vary(TimeSpan duration, int strikes) => duration - (duration * (strikes * 3 % 8) / 24);
 
@@ -144,7 +151,7 @@ internal sealed class HoldOutBook
         /// <summary>What the last strike was for.</summary>
         public HoldOutCause Cause { get; set; }
 
-        /// <summary>How long the last hold-out is; zero where there was none.</summary>
+        /// <summary>The length of the last hold-out, or zero if there was none.</summary>
         public TimeSpan Duration { get; set; }
 
         /// <summary>When the last hold-out ends or ended, or the last strike was.</summary>

@@ -1,6 +1,6 @@
 namespace Mainstay.Totem;
 
-/// <summary>What a node did last before it was held out, as far as this member saw.</summary>
+/// <summary>The last disturbance that this member saw from a node before it was held out.</summary>
 public enum HoldOutCause : byte
 {
     /// <summary>It was lost, or did not answer while a ring was formed.</summary>
@@ -9,10 +9,10 @@ public enum HoldOutCause : byte
     /// <summary>The ring had to wait for it.</summary>
     Stalled = 2,
 
-    /// <summary>It demanded a new ring while the token went round and nobody was missing.</summary>
+    /// <summary>The node demanded a new ring although the token circulated and no member was missing.</summary>
     Restless = 3,
 
-    /// <summary>It left the ring without good-bye and was back before it was missed.</summary>
+    /// <summary>The node left without a leave message and returned before its absence was detected.</summary>
     Returned = 4,
 
     /// <summary>No ring could be formed with it: it loses too many packets.</summary>

@@ -1,7 +1,7 @@
 namespace Mainstay.Totem;
 
 /// <summary>A node's id on the ring (spec/totem.md section 1.2). 0 is reserved: "none", and the leave marker in join headers.</summary>
-/// <param name="Value">32-bit id; below 65536 where the transport is knet.</param>
+/// <param name="Value">32-bit id; below 65536 if the transport is knet.</param>
 public readonly record struct NodeId(uint Value) : IComparable<NodeId>
 {
     /// <summary>No node (0).</summary>
@@ -40,6 +40,8 @@ public readonly record struct RingId(NodeId Representative, ulong Sequence)
     /// <summary>Size on the wire, in bytes.</summary>
     public const int Size = 12;
 
-    /// <summary>Representative and sequence in hexadecimal, as the reference prints it (<c>ab.5</c> for node 171).</summary>
+    /// <summary>
+    /// Formats the representative and the sequence in hexadecimal, as Corosync does (<c>ab.5</c> for node 171).
+    /// </summary>
     public override string ToString() => $"{Representative.Value:x}.{Sequence:x}";
 }

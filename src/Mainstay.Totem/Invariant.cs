@@ -3,25 +3,27 @@ namespace Mainstay.Totem;
 /// <summary>The engine found itself in an impossible state. A programming error: the process must end.</summary>
 public sealed class InvariantException : Exception
 {
-    /// <summary>Without a message.</summary>
+    /// <summary>Creates the exception without a message.</summary>
     public InvariantException()
     {
     }
 
-    /// <summary>With what was violated.</summary>
+    /// <summary>Creates the exception with a description of the violation.</summary>
     public InvariantException(string message)
         : base(message)
     {
     }
 
-    /// <summary>With what was violated and a cause.</summary>
+    /// <summary>Creates the exception with a description of the violation and its cause.</summary>
     public InvariantException(string message, Exception innerException)
         : base(message, innerException)
     {
     }
 }
 
-/// <summary>Assertions that stay on in production. For our own mistakes only, never for what a peer sent.</summary>
+/// <summary>
+/// Assertions that stay on in production. Use them for programming errors, never to validate a peer's input.
+/// </summary>
 internal static class Invariant
 {
     public static void Check(bool condition, string message)

@@ -3,7 +3,7 @@ namespace Mainstay.Totem;
 /// <summary>The bounds of the protocol (spec/totem.md section 1.4), and the relations between them.</summary>
 public static class Limits
 {
-    /// <summary>Members in any list.</summary>
+    /// <summary>The maximum number of nodes in any list.</summary>
     public const int NodeCountMax = 384;
 
     /// <summary>Messages kept for one ring; a power of two.</summary>
@@ -37,24 +37,27 @@ public static class Limits
     public const uint TimerMaxMs = 86_400_000;
 
     /// <summary>
-    /// How long after the last message a ring of this implementation alone keeps its token moving, in milliseconds: who sends more often
-    /// need not wake it.
+    /// How long a ring of Mainstay nodes keeps its token moving after the last message, in milliseconds. A node that
+    /// sends at shorter intervals never has to wake the ring.
     /// </summary>
     public const uint StayAwakeMs = 20;
 
     /// <summary>
-    /// A larger ring of Mainstay nodes holds its token as soon as all have all messages. A sender gets a held token about as soon as
-    /// one that goes round such a ring.
+    /// A ring of more Mainstay nodes than this holds its token as soon as every member has every message. In such a
+    /// ring, requesting a held token takes about as long as waiting for a circulating token.
     /// </summary>
     public const int SmallRingMax = 5;
 
     /// <summary>
-    /// A ring of Mainstay nodes holds its token for at most this part of the time for which a member may be silent. Nobody
-    /// notices a failure while the token is held.
+    /// A ring of Mainstay nodes holds its token for at most the peer timeout divided by this number. Failures are not
+    /// detected while the token is held.
     /// </summary>
     public const int HoldsPerPatience = 30;
 
-    /// <summary>How long a node is held out at most, unless losing it once costs more than a quarter of that: five minutes.</summary>
+    /// <summary>
+    /// The longest hold-out, five minutes. It is exceeded only if the timeouts for losing a node add up to more than a
+    /// quarter of it.
+    /// </summary>
     public const uint HoldOutMaxMs = 300_000;
 
     /// <summary>The smallest netmtu that leaves room for data after all headers.</summary>

@@ -11,7 +11,7 @@ internal sealed class MessageWindow(PacketPool pool)
     private readonly Packet[] _slots = new Packet[Limits.WindowSlots];
     private readonly ushort[] _missCounts = new ushort[Limits.WindowSlots];
 
-    /// <summary>All received up to.</summary>
+    /// <summary>The sequence up to which all messages have been received ("all received up to").</summary>
     public MessageSequence Aru { get; private set; }
 
     /// <summary>Highest received.</summary>
@@ -20,7 +20,7 @@ internal sealed class MessageWindow(PacketPool pool)
     /// <summary>Highest delivered (or consumed by recovery).</summary>
     public MessageSequence Delivered { get; private set; }
 
-    /// <summary>Highest released: everybody has it.</summary>
+    /// <summary>The highest sequence that was freed because every member has the message.</summary>
     public MessageSequence Released { get; private set; }
 
     /// <summary>Empties the window for a ring whose first message comes after <paramref name="start"/>.</summary>
@@ -79,7 +79,7 @@ internal sealed class MessageWindow(PacketPool pool)
         Delivered = sequence;
     }
 
-    /// <summary>Frees messages that everybody has.</summary>
+    /// <summary>Frees messages that every member has.</summary>
     public void ReleaseTo(MessageSequence sequence)
     {
         Invariant.Check(sequence <= Delivered, "an undelivered message was released");

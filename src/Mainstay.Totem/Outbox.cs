@@ -1,6 +1,6 @@
 namespace Mainstay.Totem;
 
-/// <summary>What the engine wants done.</summary>
+/// <summary>The action that the engine requests from its caller.</summary>
 public enum OutputKind : byte
 {
     /// <summary>Send <see cref="Output.Bytes"/> to the one node <see cref="Output.Node"/> (to oneself it loops back).</summary>
@@ -40,7 +40,7 @@ public readonly struct Output
     public ReadOnlyMemory<byte> Bytes { get; init; }
 
     /// <summary>
-    /// Whether this node holds the message of a multicast already: bringing it back as a datagram is allowed, but of no effect.
+    /// Whether this node already has the multicast message. Looping it back is then allowed but has no effect.
     /// </summary>
     public bool IsHeldBySelf { get; init; }
 
@@ -63,13 +63,12 @@ public readonly struct Output
 }
 
 /// <summary>
-/// The ordered list of outputs of one or several inputs; owned, drained and cleared by the caller. Carrying the outputs out in their
-/// order, each finished before the next begins, is the ordering contract of the engine: it is what makes a ring sequence durable
-/// before a packet that uses it leaves.
+/// The ordered outputs of one or more inputs. The caller owns, drains and clears the list. It must finish each output
+/// before starting the next, so that a ring sequence is on disk before a packet uses it.
 /// </summary>
 /// <remarks>
-/// Memory grows to the highest need seen and is then reused: no allocation in the steady state. One ring, one outbox: the bytes of outputs
-/// may be the engine's own, which it uses again once it finds the outbox empty. Not thread-safe.
+/// Memory grows to the peak demand and is then reused, so the steady state allocates nothing. Use one outbox per ring,
+/// because outputs may refer to buffers that the engine reuses once the outbox is empty. This class is not thread-safe.
 /// </remarks>
 public sealed class Outbox
 {

@@ -17,12 +17,13 @@ internal readonly struct Packet(byte[] buffer, int length)
 }
 
 /// <summary>
-/// Memory for packets, in two sizes. It grows to the highest need and is then reused: the steady state allocates nothing. What bounds it
-/// are the windows and queues that hold its packets.
+/// A pool of packet buffers in two sizes. It grows to the peak demand, so the steady state allocates nothing. The
+/// windows and queues that hold the packets limit its size.
 /// </summary>
 /// <remarks>
-/// Outputs refer to packets rather than copy them, so one that is given back is not used again before <see cref="Recycle"/>: when all
-/// outputs are carried out. Its memory does not move (pinned), for system calls that are made later than the output is.
+/// Outputs refer to packets without copying them. A returned buffer is therefore reused only after
+/// <see cref="Recycle"/>, when all outputs have been processed. Buffers are pinned, because system calls use them
+/// later.
 /// </remarks>
 internal sealed class PacketPool
 {
@@ -56,7 +57,7 @@ internal sealed class PacketPool
 
     public void Return(Packet packet) => _returned.Add(packet.Buffer);
 
-    /// <summary>No output refers to a packet any more: what was given back can be used again.</summary>
+    /// <summary>Makes returned buffers available again. Call it only when no output refers to a packet.</summary>
     public void Recycle()
     {
         foreach (var buffer in _returned) (buffer.Length == SmallSize ? _small : _large).Push(buffer);

@@ -7,7 +7,7 @@ internal static class GroupHeader
 {
     public const int SizeMax = 8;
 
-    /// <summary>A message to no group: everybody drops it.</summary>
+    /// <summary>The header of a message to no group, which every receiver drops.</summary>
     public static ReadOnlySpan<byte> Nobody => [0, 0];
 
     private static ReadOnlySpan<byte> Services => [1, 0, 1, 0, (byte)'a'];
@@ -27,8 +27,8 @@ internal static class GroupHeader
 }
 
 /// <summary>
-/// Packs messages into packets and cuts long ones (spec/ring-wire.md section 3.2), and queues the packets until the token comes. There are
-/// two: one for ordinary messages, one for those of synchronisation, so that neither gets into the middle of the other's fragments.
+/// Packs messages into packets, fragments long messages (spec/ring-wire.md section 3.2) and queues the packets until
+/// the token arrives. Ordinary and synchronisation messages have separate lanes, so that their fragments do not mix.
 /// </summary>
 internal sealed class PackingLane
 {
@@ -51,7 +51,7 @@ internal sealed class PackingLane
         _staged = new byte[packetSizeMax];
         _lengths = new ushort[packetSizeMax / GroupPacket.LengthSize];
 
-        // Room behind the capacity: a message that starts again takes at most its own size in packets, and one before it.
+        // The extra capacity is for restarting a half-sent message. That needs its fragments and one leading packet.
         Queue = new PacketQueue(pool, _capacity + (Limits.GroupMessageSizeMax / FragmentSizeMax) + 2);
     }
 
@@ -60,7 +60,9 @@ internal sealed class PackingLane
 
     public bool HasPending => Queue.Count > 0 || _lengthCount > 0;
 
-    /// <summary>One slot stays free for the packet that the token's arrival closes.</summary>
+    /// <summary>
+    /// The free queue slots. One slot is reserved for the staged packet, which is queued when the token arrives.
+    /// </summary>
     public int AvailableSlots => Math.Max(0, _capacity - Queue.Count - 1);
 
     /// <summary>The largest part of a message in a packet of its own.</summary>
@@ -91,7 +93,7 @@ internal sealed class PackingLane
         }
     }
 
-    /// <summary>The token is here: what is staged goes into the queue, if there is room.</summary>
+    /// <summary>Queues the staged packet if there is room. It is called when the token arrives.</summary>
     public void Flush()
     {
         if (_lengthCount > 0 && _capacity > Queue.Count)
@@ -109,8 +111,8 @@ internal sealed class PackingLane
     }
 
     /// <summary>
-    /// If the next packet continues a message whose beginning was sent in an earlier configuration, sends that message from its beginning:
-    /// nodes that joined since have not seen it, and must deliver what all deliver.
+    /// Restarts a message whose first fragments were sent in an earlier configuration. Nodes that have joined since
+    /// lack those fragments, but must deliver the same messages as the other members.
     /// </summary>
     public bool RestartHalfSentMessage()
     {
@@ -123,8 +125,8 @@ internal sealed class PackingLane
     }
 
     /// <summary>
-    /// Forgets everything that waits: a synchronisation that was cut short starts again with new messages, and remains of the old one would
-    /// reach some nodes whole and others not.
+    /// Discards all pending messages. An interrupted synchronisation restarts with new messages, and leftovers of the
+    /// old run would be complete on some nodes only.
     /// </summary>
     public void Discard()
     {

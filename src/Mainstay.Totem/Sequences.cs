@@ -25,7 +25,7 @@ internal readonly record struct MessageSequence(uint Value)
     /// <summary>How far <paramref name="to"/> is ahead of this one; huge if it is behind.</summary>
     public uint DistanceTo(MessageSequence to) => to.Value - Value;
 
-    // What a record prints of itself would go on with the next one, and never end.
+    // Replaces the generated method, which would print <c>Next</c> and recurse forever.
     public override string ToString() => $"{Value}";
 }
 

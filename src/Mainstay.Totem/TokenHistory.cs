@@ -1,8 +1,8 @@
 namespace Mainstay.Totem;
 
 /// <summary>
-/// The last tokens of this node (spec/totem.md section 9: what <c>mtt_rx_token</c>, <c>avg_token_workload</c> and <c>avg_backlog_calc</c>
-/// are means of).
+/// Records the latest token visits. <c>mtt_rx_token</c>, <c>avg_token_workload</c> and <c>avg_backlog_calc</c> are
+/// means over these visits (spec/totem.md section 9).
 /// </summary>
 public sealed class TokenHistory
 {
@@ -17,7 +17,9 @@ public sealed class TokenHistory
         ? TimeSpan.Zero
         : (_entries[_last].Received - _entries[(_last + Length - _count + 1) % Length].Received) / (_count - 1);
 
-    /// <summary>Mean time that a token stayed here: next to none, but for those that an idle ring's representative holds.</summary>
+    /// <summary>
+    /// The mean time that a token stayed at this node. It is near zero, except at an idle ring's representative.
+    /// </summary>
     public TimeSpan MeanStay
     {
         get

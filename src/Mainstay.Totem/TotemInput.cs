@@ -1,6 +1,6 @@
 namespace Mainstay.Totem;
 
-/// <summary>What a ring can be told: packets by type, timers, and the wishes of its owner (spec/totem.md section 1.1).</summary>
+/// <summary>The inputs of a ring: packets, timers and requests from its owner (spec/totem.md section 1.1).</summary>
 public enum TotemInput : byte
 {
     /// <summary>A regular token.</summary>
@@ -18,7 +18,7 @@ public enum TotemInput : byte
     /// <summary>A commit token.</summary>
     CommitToken,
 
-    /// <summary>Somebody wakes an idle ring.</summary>
+    /// <summary>A member wakes an idle ring.</summary>
     HoldCancel,
 
     /// <summary>A join message by which a node leaves.</summary>
@@ -45,13 +45,13 @@ public enum TotemInput : byte
     /// <summary>The join is due again.</summary>
     JoinTimer,
 
-    /// <summary>No agreement in time.</summary>
+    /// <summary>The consensus timeout expired.</summary>
     ConsensusTimer,
 
-    /// <summary>Idle for long.</summary>
+    /// <summary>The ring has been idle long enough to look for other rings.</summary>
     MergeDetectTimer,
 
-    /// <summary>The watch over this process's scheduling.</summary>
+    /// <summary>The periodic check for scheduling pauses is due.</summary>
     PauseTimer,
 
     /// <summary>The transport is up.</summary>

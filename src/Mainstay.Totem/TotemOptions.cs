@@ -20,13 +20,15 @@ public sealed record TotemOptions
     /// <summary>Time that the representative keeps the token of an idle ring.</summary>
     public required TimeSpan Hold { get; init; }
 
-    /// <summary>Takes the place of a longer <see cref="Hold"/> where all members run Mainstay. Null keeps Corosync's timing.</summary>
+    /// <summary>
+    /// Replaces a longer <see cref="Hold"/> if all members run Mainstay. Null keeps Corosync's timing.
+    /// </summary>
     public TimeSpan? ShortHold { get; init; }
 
     /// <summary>How long an idle ring of Mainstay nodes keeps its token.</summary>
     public TimeSpan UniformHold => ShortHold < Hold ? ShortHold.Value : Hold;
 
-    /// <summary>When a ring of Mainstay nodes sends its token again. A token that is held for less time is missed sooner.</summary>
+    /// <summary>The retransmit timeout in a ring of Mainstay nodes. A shorter hold allows a shorter timeout.</summary>
     public TimeSpan UniformRetransmit => ShortHold < Hold
         ? Shorter(TokenRetransmit, Longer(2 * UniformHold, Ms(TimerMinimumMs)))
         : TokenRetransmit;
@@ -52,14 +54,14 @@ public sealed record TotemOptions
     public required TimeSpan Consensus { get; init; }
 
     /// <summary>
-    /// How long a node that disturbed the ring three times is held out at first; zero = never. Derived: four times what losing
-    /// a node costs (<see cref="Token"/> and <see cref="Consensus"/>).
+    /// The length of a node's first hold-out, after three disturbances. Zero disables hold-outs. It is derived as four
+    /// times the sum of <see cref="Token"/> and <see cref="Consensus"/>, the time needed to drop a lost node.
     /// </summary>
     public TimeSpan HoldOut { get; init; }
 
     /// <summary>
-    /// How long at most; derived: four times <see cref="HoldOut"/>, five minutes at most, but not less than it. After the last fault this
-    /// is what agreement may have to wait for, besides the timeouts.
+    /// The longest hold-out. It is four times <see cref="HoldOut"/>, capped at five minutes, but never below the first
+    /// hold-out. After the last fault, agreement on the membership may take this long plus the timeouts.
     /// </summary>
     public TimeSpan HoldOutMax { get; init; }
 
@@ -79,7 +81,7 @@ public sealed record TotemOptions
     public required uint SequenceUnchangedLimit { get; init; }
 
     /// <summary>
-    /// How long after the last message the token goes round at least before it is held, where all members run this implementation.
+    /// The minimum time that the token circulates after the last message, if all members run Mainstay.
     /// </summary>
     public TimeSpan StayAwake { get; init; }
 
@@ -90,12 +92,12 @@ public sealed record TotemOptions
     public required uint MaxMessages { get; init; }
 
     /// <summary>
-    /// How many of a visit's messages may go out behind the token, where all members run this implementation; 0 = none. Local: members
-    /// need not agree on it.
+    /// How many messages of a visit may be sent after the token, if all members run Mainstay. Zero disables this.
+    /// Members may use different values.
     /// </summary>
     public uint AcceleratedWindow { get; init; }
 
-    /// <summary>Visits that must see a hole before it is asked for.</summary>
+    /// <summary>The number of token visits at which a message must be missing before it is requested.</summary>
     public required uint MissCountLimit { get; init; }
 
     /// <summary>Whether pending retransmissions end the hold.</summary>
@@ -112,10 +114,10 @@ public sealed record TotemOptions
     /// <summary>
     /// Derives and validates. Every problem is added to <paramref name="problems"/>; the result is <see langword="null"/> if there was one.
     /// </summary>
-    /// <param name="settings">What the operator wrote.</param>
+    /// <param name="settings">The configured settings.</param>
     /// <param name="nodeCount">Nodes in the node list of link 0 (the coefficient counts from the third on).</param>
     /// <param name="isKnet">Whether the transport is knet (decides the default of netmtu).</param>
-    /// <param name="problems">Receives what is wrong.</param>
+    /// <param name="problems">Receives the validation errors.</param>
     public static TotemOptions? TryCreate(TotemSettings settings, int nodeCount, bool isKnet, ICollection<TotemProblem> problems)
     {
         ArgumentNullException.ThrowIfNull(settings);
@@ -185,8 +187,8 @@ public sealed record TotemOptions
         };
     }
 
-    /// <summary>These options for a ring whose members are given up after a silence of this length.</summary>
-    /// <param name="patience">The silence.</param>
+    /// <summary>Returns these options with a short hold that suits the given peer timeout.</summary>
+    /// <param name="patience">The time after which a silent member is declared failed.</param>
     public TotemOptions WithPatience(TimeSpan patience) =>
         this with { ShortHold = Longer(patience / Limits.HoldsPerPatience, Ms(HoldMinimumMs)) };
 

@@ -1,16 +1,19 @@
 namespace Mainstay.Totem;
 
 /// <content>
-/// The accelerated token (A. Babay, Y. Amir: Fast total ordering for modern data centers, ICDCS 2016): the token leaves before the last of
-/// the holder's messages, so that the next member sends while these are still on their way. Where the operator asks for it, and only while
-/// every member is known to run this implementation: others would take the messages on their way for lost.
+/// The accelerated token (A. Babay, Y. Amir: Fast total ordering for modern data centers, ICDCS 2016). The holder
+/// forwards the token before its last messages, so the next member can send while they are in flight. The operator must
+/// enable this, and it applies only while all members run Mainstay. Other implementations would treat the messages in
+/// flight as lost.
 /// </content>
 public sealed partial class TotemRing
 {
-    /// <summary>Own messages that have their place in the order, and go out behind the token.</summary>
+    /// <summary>This node's messages that already have a sequence number and are sent after the token.</summary>
     private readonly List<MessageSequence> _behindToken = [];
 
-    /// <summary>Up to where messages were ordered when the token was last here: all of them must have been sent since.</summary>
+    /// <summary>
+    /// The token's message sequence at its previous visit. All messages up to it must have been sent by now.
+    /// </summary>
     private MessageSequence _orderedBefore;
 
     private bool IsAccelerated =>
@@ -21,7 +24,8 @@ public sealed partial class TotemRing
         IsAccelerated ? planned - Math.Min(planned, _options.AcceleratedWindow) : planned;
 
     /// <summary>
-    /// Up to where a hole is a hole. What was ordered since the last visit may be behind the token and not have arrived for that reason.
+    /// The highest sequence that can count as missing. With acceleration, messages ordered since the last visit may
+    /// still be in flight behind the token.
     /// </summary>
     private MessageSequence MissingUpTo(MessageSequence ordered) =>
         IsAccelerated ? MessageSequence.Min(ordered, _orderedBefore) : ordered;

@@ -50,7 +50,9 @@ public sealed partial class TotemRing
         }
     }
 
-    /// <summary>The token names exactly those we agreed on, is newer than any ring of ours, and waits for our entry.</summary>
+    /// <summary>
+    /// Whether the token lists exactly the agreed members, has a newer ring id, and needs this node's entry next.
+    /// </summary>
     private bool IsForUs(CommitToken token)
     {
         _candidates.SetToDifference(_procSet, _failSet);
@@ -64,8 +66,8 @@ public sealed partial class TotemRing
         token.FilledCount == token.Count && token.Members.SequenceEqual(_newMembers.Nodes);
 
     /// <summary>
-    /// Back at the representative after the second rotation. A copy of the first return, sent again by the last member, is not that:
-    /// originating the regular token on it would leave the others in Commit.
+    /// Whether the token has returned to the representative after its second rotation. A retransmission of the first
+    /// return must not count, because starting the regular token then would leave the other members in Commit.
     /// </summary>
     private bool IsSecondReturn(CommitToken token) =>
         IsRepresentative && token.TokenSequence >= new TokenSequence(_lastCommitSequence.Value + (uint)token.Count - 1);
@@ -93,8 +95,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Reports what this node holds of its old ring, and corrects who has everything (spec/totem.md section 6.1 step 2). The old ring's
-    /// window is not touched by failed attempts, so every attempt reports the state of the installed ring.
+    /// Records which messages of the old ring this node has, and marks the members that lack some (spec/totem.md
+    /// section 6.1 step 2). Failed attempts leave the old window intact, so each attempt reports the installed ring.
     /// </summary>
     private void FillEntry(CommitToken token)
     {
@@ -122,8 +124,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether a member comes along from this node's installed ring. Its entry alone does not tell: a node that lost its storage may have
-    /// named another ring the same.
+    /// Whether a member comes from this node's installed ring (a companion). The ring id in its entry is not enough,
+    /// because a node that lost its storage may have reused the id.
     /// </summary>
     private bool IsCompanion(CommitToken token, int index) =>
         token.Entries[index].Ring == InstalledRing && _members.Contains(token.Members[index]);

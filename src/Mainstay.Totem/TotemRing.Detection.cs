@@ -4,50 +4,54 @@ using Mainstay.Totem.Wire;
 namespace Mainstay.Totem;
 
 /// <content>
-/// What goes beyond the reference, and only where every node concerned is known to run this implementation: acting on evidence that a
-/// node is gone before the timeouts say so, and holding out nodes that make the ring form anew again and again
-/// (docs/internals/totem.md, "Failure detection").
+/// Extensions to Corosync's protocol, used only if all nodes concerned run Mainstay. The ring drops a failed node
+/// before the timeouts expire, and holds out nodes that repeatedly force a new ring (docs/internals/totem.md, "Failure
+/// detection").
 /// </content>
 public sealed partial class TotemRing
 {
     /// <summary>
-    /// A member of this implementation says so as soon as the services have synchronised: so many visits of the token later it has been
-    /// heard, had it to be sent again, too.
+    /// A Mainstay node announces itself right after synchronisation. The announcement arrives within this many token
+    /// visits, even if it is retransmitted.
     /// </summary>
     private const int VisitsToAnnounce = 10;
 
-    /// <summary>Nodes known to run this implementation.</summary>
+    /// <summary>The nodes known to run Mainstay.</summary>
     private readonly NodeSet _mainstayNodes = new();
 
     /// <summary>
-    /// All that were when they were last judged: a process that has just started again has not said so yet. Whoever stays long enough in
-    /// a ring without saying so is of another make now.
+    /// The nodes that ran Mainstay when last classified, including restarted nodes that have not announced themselves
+    /// yet. A node is removed if it stays in a ring for too long without an announcement.
     /// </summary>
     private readonly NodeSet _everMainstay = new();
 
-    /// <summary>Nodes that were members and never said so: what they do is not judged.</summary>
+    /// <summary>The nodes that were members without announcing Mainstay. They get no strikes.</summary>
     private readonly NodeSet _otherMake = new();
 
-    /// <summary>Nodes that said good-bye since the ring was installed: their absence is no trouble.</summary>
+    /// <summary>
+    /// The nodes that sent a leave message since the ring was installed. Their absence is not a disturbance.
+    /// </summary>
     private readonly NodeSet _leavers = new();
 
-    /// <summary>Visits of the token since the services have synchronised, as far as they count.</summary>
+    /// <summary>The token visits since synchronisation, capped at <c>VisitsToAnnounce</c>.</summary>
     private int _visitsSinceSynchronised;
 
     private readonly NodeSet _disturbers = new();
     private readonly HoldOutBook _heldOut = new();
 
-    /// <summary>Members that were noted for something a short while ago: losing them now is part of the same.</summary>
+    /// <summary>The members that got a strike recently. Losing such a member counts as the same incident.</summary>
     private readonly NodeSet _struck = new();
     private Instant _struckAt;
 
-    /// <summary>Whom this node gave up last on the way to the next ring, and why.</summary>
+    /// <summary>
+    /// The last node that this node declared failed on evidence while forming the next ring, and the reason.
+    /// </summary>
     private NodeId _lastGivenUp;
     private GatherReason _lastGivenUpFor;
 
     /// <summary>
-    /// Which nodes are known to run this implementation, this one need not be named. Where others take part, the reference's behaviour is
-    /// kept to the letter.
+    /// Sets the nodes known to run Mainstay. The local node may be omitted. If any other node takes part, the ring
+    /// follows Corosync's behaviour exactly.
     /// </summary>
     public void SetMainstayNodes(ReadOnlySpan<NodeId> nodes)
     {
@@ -57,7 +61,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Once for each ring: who has not said by now that it runs this implementation runs another, whatever it ran before.
+    /// Classifies the members once per ring. A member that has not announced Mainstay by now counts as another
+    /// implementation, whatever it ran before.
     /// </summary>
     private void JudgeMakes()
     {
@@ -77,8 +82,7 @@ public sealed partial class TotemRing
         }
     }
 
-    /// <summary>Whether all members of the present ring, or all that try to form one and have not failed, run this
-    /// implementation.</summary>
+    /// <summary>Whether all nodes of the current or forming ring run Mainstay, apart from failed nodes.</summary>
     public bool IsUniform => IsUniformWithout(NodeId.None);
 
     /// <summary>The nodes that are held out now, ascending; meaningful while <see cref="IsUniform"/>.</summary>
@@ -106,12 +110,13 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// There is evidence that a node's ring process has ended, or that nothing reaches it. The node is given up at once; the others
-    /// follow the join that says so, as they would after the timeouts. Ignored in a mixed ring and about nodes that do not take part.
+    /// Handles evidence that a node's ring process has ended or is unreachable. The node is declared failed at once.
+    /// The other members learn this from the join message, as they would after a timeout. The call is ignored in a
+    /// mixed ring and for nodes that do not take part.
     /// </summary>
     /// <remarks>
-    /// Safe whatever the evidence is worth: Gather may be entered at any time, and failed sets decide only with whom a ring is formed. A
-    /// node given up by mistake forms a ring of its own and merges as after a partition.
+    /// False evidence is safe. Gather may be entered at any time, and the failed set only selects the next ring's
+    /// members. A node excluded by mistake forms its own ring and merges later, as after a partition.
     /// </remarks>
     /// <param name="now">The time.</param>
     /// <param name="node">The other node.</param>
@@ -136,7 +141,9 @@ public sealed partial class TotemRing
         return true;
     }
 
-    /// <summary>The next ring is formed without a node; the others follow the join that says so.</summary>
+    /// <summary>
+    /// Declares a node failed and starts forming a ring without it. The join message informs the other members.
+    /// </summary>
     private void GiveUp(NodeId node, GatherReason reason)
     {
         Statistics.PeersGone++;
@@ -159,21 +166,22 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether a node's wish to join is not to be heard now. One who is named by a node that we do listen to is heard too: else that node
-    /// would wait in vain for our agreement.
+    /// Whether a node's attempts to join are ignored now. A node that an accepted join message has listed is not
+    /// ignored, because that message's sender would never get this node's agreement.
     /// </summary>
     private bool IsHeldOut(NodeId node) => !_procSet.Contains(node) && _heldOut.IsHeldOut(node, _now) && IsUniform;
 
     /// <summary>
-    /// There is evidence that the ring had to wait for a member: the token was late, and of all members this one gave no sign of life, or
-    /// answered too little. Once or twice is forgiven; whoever does it again is given up at once and held out. Between rings it says that
-    /// none can be formed with the node: that one is formed without it, and all who do so note it then, as of everybody who failed.
+    /// Handles evidence that a member stalled the ring: the token was late, and only this member was silent or missed
+    /// many probes. Two stalls are tolerated. At the third, the member is declared failed and held out. During ring
+    /// formation, the evidence means that the node blocks the formation. The ring is then formed without it, and the
+    /// members record a strike at installation, as for any failed node.
     /// </summary>
     /// <remarks>Safe for the same reasons as <see cref="HandlePeerGone"/>.</remarks>
     /// <param name="now">The time.</param>
     /// <param name="node">The other member.</param>
     /// <param name="outbox">Receives outputs.</param>
-    /// <returns>Whether it was noted.</returns>
+    /// <returns>Whether the evidence was accepted.</returns>
     public bool HandlePeerStalled(Instant now, NodeId node, Outbox outbox)
     {
         Enter(now, outbox);
@@ -202,8 +210,9 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether a member's join demands a new ring without need: it names this very ring, all its members and nobody else, while the token
-    /// goes round here, and so has passed its sender not long ago. Clock steps, demands from outside and pauses do that, once or twice.
+    /// Whether a member's join message demands a new ring needlessly. Such a message lists exactly the current ring and
+    /// members, although the token circulates and has recently passed its sender. Clock steps, external requests and
+    /// pauses can cause this once or twice.
     /// </summary>
     private bool IsRestless(in JoinPacket join)
     {
@@ -218,10 +227,10 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether a join shows that its sender has left this ring, though it is a member and did not say good-bye: its process ended and
-    /// started again before it was missed, or it formed another ring. Whoever is still in the ring names all its members. Between rings
-    /// only this node itself can be expected among them: the others may have installed a ring of some of them meanwhile. A join from before
-    /// this ring says nothing: it is late.
+    /// Whether a join message shows that a member left this ring without a leave message. The member either restarted
+    /// unnoticed or formed another ring. A node that is still in the ring lists all its members. During ring formation
+    /// only this node must be listed, because the others may have installed a smaller ring meanwhile. A join message
+    /// older than this ring was delayed and proves nothing.
     /// </summary>
     private bool ShowsThatSenderLeft(in JoinPacket join) =>
         !join.IsLeave
@@ -230,12 +239,13 @@ public sealed partial class TotemRing
         && !(State == TotemState.Operational ? _members.IsSubsetOf(_joinProcessors) : _joinProcessors.Contains(Self));
 
     /// <summary>
-    /// A member has left this ring without good-bye and wants to be in the next one. Twice it is welcome, and what it did is noted, as of
-    /// everybody who is lost, when that ring is installed (<see cref="NoteDisturbers"/>). If that would hold it out the ring is formed
-    /// without it: it is back before it is missed, would be a member in spite of its hold-out, and each of its restarts a new ring.
+    /// Handles a member that left without a leave message and wants to join the next ring. It is admitted twice, and
+    /// gets a strike when that ring is installed (<see cref="NoteDisturbers"/>). If that strike would start a hold-out,
+    /// the ring is formed without the node. Otherwise it would stay a member despite its hold-out, and each of its
+    /// restarts would force a new ring.
     /// </summary>
     /// <remarks>Safe for the same reasons as <see cref="HandlePeerGone"/>.</remarks>
-    /// <returns>Whether it is given up.</returns>
+    /// <returns>Whether the node was declared failed.</returns>
     private bool IsReturningOnceTooOften(NodeId node)
     {
         Rule(TotemRule.MemberCameBack);
@@ -249,7 +259,7 @@ public sealed partial class TotemRing
         return true;
     }
 
-    /// <summary>Whether those who try to form a ring may give up one of them for what it does.</summary>
+    /// <summary>Whether the nodes that form a ring may exclude the given node for disturbing it.</summary>
     private bool CanFormWithout(NodeId node)
     {
         _candidates.SetToDifference(_procSet, _failSet);
@@ -261,19 +271,19 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether a node is, or was, a member and has never made itself known as one of this implementation. One that was never a member may
-    /// be either.
+    /// Whether a current or former member has not announced that it runs Mainstay. The result is false for a node that
+    /// was never a member, because its implementation is unknown.
     /// </summary>
     private bool IsOfOtherMake(NodeId node) => _otherMake.Contains(node) || (_members.Contains(node) && !_everMainstay.Contains(node));
 
-    /// <summary>Whether at least two of those that take part would continue without a third.</summary>
+    /// <summary>Whether hold-outs apply to this ring and at least two nodes would remain after an exclusion.</summary>
     private bool CanJudge()
     {
         _candidates.SetToDifference(_procSet, _failSet);
         return _candidates.Count > 2 && _options.HoldOut > TimeSpan.Zero && IsUniform;
     }
 
-    /// <summary>A member disturbed this ring. Whether it is time to hold it out.</summary>
+    /// <summary>Records a strike against a member and returns whether it is now held out.</summary>
     private bool IsOneTooMany(NodeId node, HoldOutCause cause)
     {
         ForgetStruck();
@@ -289,8 +299,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// What is so old has nothing to do with a member's loss now. Were it not counted, those who did not notice its last deed would not
-    /// hold it out together with the one who did.
+    /// Forgets strikes that are too old to explain a member's loss. The loss must then count as a new strike. Otherwise
+    /// members that missed the last disturbance would not hold the node out together with the member that saw it.
     /// </summary>
     private void ForgetStruck()
     {
@@ -314,9 +324,9 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// A ring is being installed: takes note of the nodes that the old ring lost on the way and of those that all agreed to have failed.
-    /// All that continue together see the same, and so come to the same verdict. Only a small part of the nodes can be at fault: where
-    /// the ring broke into halves, nobody is held out by either.
+    /// At ring installation, records a strike against each node that the old ring lost or that is in the agreed failed
+    /// set. Members that continue together see the same sets and so decide alike. Only a small share of the nodes can
+    /// be blamed. If the ring split in half, neither half holds out the other.
     /// </summary>
     private void NoteDisturbers()
     {
@@ -331,7 +341,7 @@ public sealed partial class TotemRing
         {
             foreach (var node in _candidates.Nodes)
             {
-                // Who was given up for what it did has been noted for that.
+                // A node that was excluded for a disturbance already has its strike.
                 if (node != Self && !_struck.Contains(node) && !_otherMake.Contains(node))
                 {
                     Strike(node, CauseOfLoss(node));
@@ -344,13 +354,15 @@ public sealed partial class TotemRing
         var count = _heldOut.CountOutside(_newMembers, _now);
         if (count > 0 && !CanHoldOut(count, _newMembers.Count))
         {
-            // What is to be protected is gone; nodes that hold each other out one by one would never find together.
+            // The ring is too small to protect. Nodes that hold each other out would never merge.
             Rule(TotemRule.HoldOutsEnded);
             _heldOut.EndAll(_now);
         }
     }
 
-    /// <summary>Why a node that is lost was given up, where it was this node that saw it last.</summary>
+    /// <summary>
+    /// The cause to record for a lost node. Details are known only for the last node that this node excluded.
+    /// </summary>
     private HoldOutCause CauseOfLoss(NodeId node) => node != _lastGivenUp ? HoldOutCause.Lost : _lastGivenUpFor switch
     {
         GatherReason.PeerStalled => HoldOutCause.Obstructing,
@@ -358,6 +370,8 @@ public sealed partial class TotemRing
         _ => HoldOutCause.Lost,
     };
 
-    /// <summary>One node, or a quarter of all, by two at least.</summary>
+    /// <summary>
+    /// Whether the hold-outs are allowed. Two or more members may hold out one node or up to a quarter of all nodes.
+    /// </summary>
     private static bool CanHoldOut(int count, int members) => members >= 2 && (count == 1 || count * 4 <= members + count);
 }

@@ -3,21 +3,22 @@ using Mainstay.Totem.Wire;
 namespace Mainstay.Totem;
 
 /// <content>
-/// Flow control (spec/totem.md section 4.3). Without crypto the token's counts may be damaged or forged, and every member only adds to them
-/// what it did more or less than the last time: a wrong count stays in the token as long as the ring lives. So each is held against what
-/// this node knows, for its own decision; the token is passed on as the reference does it.
+/// Flow control (spec/totem.md section 4.3). Without crypto, the token's counters may be corrupt or forged. Members
+/// only add their difference from the last visit, so a wrong value stays for the life of the ring. This node therefore
+/// checks each counter against its own observations before using it. It still updates and forwards the token as
+/// Corosync does.
 /// </content>
 public sealed partial class TotemRing
 {
-    // What was sent in the last visit; the queue lengths reported before and now.
+    // The number of messages sent at the last visit. The next two fields are the reported queue lengths.
     private uint _sentLastVisit;
     private uint _previousBacklog;
     private uint _currentBacklog;
 
-    /// <summary>Up to where messages were ordered when the token left this node.</summary>
+    /// <summary>The token's message sequence when it last left this node.</summary>
     private MessageSequence _orderedAtDeparture;
 
-    /// <summary>Messages up to there that have come since: sent again by somebody, mostly.</summary>
+    /// <summary>The messages up to that sequence that have arrived since. Most are retransmissions.</summary>
     private uint _repeatsSeen;
 
     private uint AllowedMessages(RegularToken token)
@@ -47,8 +48,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// What was ordered since the token was here last, what this node sent then, and what has come again: no more can have been sent. A
-    /// message sent again that was lost on its way here is not counted, which gives room for as many.
+    /// Returns the token's flow count, capped at the sum of the newly ordered messages, this node's last sends and the
+    /// retransmissions received. A lost retransmission is not counted, which allows one extra message.
     /// </summary>
     private uint SentInLastRotation(RegularToken token)
     {
@@ -63,7 +64,9 @@ public sealed partial class TotemRing
         return seen;
     }
 
-    /// <summary>Packets that wait at other members, 0 where the token names more than their queues can hold.</summary>
+    /// <summary>
+    /// The number of packets queued at other members, or 0 if the token claims more than their queues can hold.
+    /// </summary>
     private uint BacklogOfOthers(RegularToken token)
     {
         var others = token.Backlog - _previousBacklog;
@@ -90,7 +93,7 @@ public sealed partial class TotemRing
         _repeatsSeen = 0;
     }
 
-    /// <summary>A new ring: nothing has been sent on it.</summary>
+    /// <summary>Resets flow control for a new ring.</summary>
     private void ResetFlow()
     {
         _sentLastVisit = _previousBacklog = _currentBacklog = 0;

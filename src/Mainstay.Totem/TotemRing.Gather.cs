@@ -8,8 +8,9 @@ public sealed partial class TotemRing
     private const long ContinuousGatherWarning = 3;
 
     /// <summary>
-    /// No cluster gets so far by itself. Whoever names more is damaged or forged, or has met such a one: it is followed in steps, so that
-    /// no packet can use up the ring ids, and none keeps nodes apart that have formed rings beyond this.
+    /// No cluster reaches this sequence in normal operation, so a higher value originates from a corrupt or forged
+    /// packet. This node follows higher values in limited steps. A single packet then cannot exhaust the ring ids, and
+    /// nodes whose rings are already above this value can still merge.
     /// </summary>
     private const ulong RingSequenceMax = ulong.MaxValue / 2;
     private const ulong RingSequenceStep = uint.MaxValue;
@@ -20,13 +21,15 @@ public sealed partial class TotemRing
     /// <summary>All nodes that take part, the failed ones included (my_proc_list).</summary>
     private readonly NodeSet _procSet = new();
 
-    /// <summary>Those declared failed (my_failed_list).</summary>
+    /// <summary>The nodes declared failed (my_failed_list).</summary>
     private readonly NodeSet _failSet = new();
 
-    /// <summary>Those who are known to have exactly our two sets.</summary>
+    /// <summary>The nodes known to have the same processor set and failed set as this node.</summary>
     private readonly NodeSet _consensus = new();
 
-    /// <summary>Work space: the members-to-be, and the lists of a join being judged.</summary>
+    /// <summary>
+    /// Scratch sets for the prospective members and for the lists of the join message being processed.
+    /// </summary>
     private readonly NodeSet _candidates = new();
     private readonly NodeSet _joinProcessors = new();
     private readonly NodeSet _joinFailed = new();
@@ -34,8 +37,9 @@ public sealed partial class TotemRing
     private uint _joinCounter;
 
     /// <summary>
-    /// From when on a starting node may form a ring of its own. Its own join comes back before anybody can have answered: without this wait
-    /// (one join period) every start would be two configurations, alone and then merged.
+    /// The earliest time at which a starting node may form a ring alone, one join period after its start. Its own join
+    /// message loops back before any reply. Without the wait, every start would install two configurations, first alone
+    /// and then merged.
     /// </summary>
     private Instant _aloneFrom;
 
@@ -91,7 +95,10 @@ public sealed partial class TotemRing
         Multicast(_scratch.AsSpan(0, length));
     }
 
-    /// <summary>A join without a header sender, and ourselves last among the failed (spec/totem.md section 5.2).</summary>
+    /// <summary>
+    /// Sends a leave message, which is a join with no sender in its header and this node last in the failed list
+    /// (spec/totem.md section 5.2).
+    /// </summary>
     private void SendLeave()
     {
         Rule(TotemRule.LeaveAnnounced);
@@ -176,12 +183,13 @@ public sealed partial class TotemRing
         }
     }
 
-    /// <summary>The highest ring sequence that is believed now.</summary>
+    /// <summary>The highest ring sequence that this node currently accepts.</summary>
     private ulong SequenceWithinReach => Math.Max(_highestRingSequence, RingSequenceMax) + RingSequenceStep;
 
     /// <summary>
-    /// Whether a join in this node's name can be the one that it sends now, come back. Else it is a late echo, or another host uses this
-    /// node's id: either has nothing to say about a ring that this node is in (the reference looks for members anew).
+    /// Whether a join with this node's id can be the loopback of its current join. Otherwise it is a late echo or comes
+    /// from another host with the same id. Neither is relevant to this node's ring. Corosync enters Gather again in
+    /// that case.
     /// </summary>
     private bool MayBeOwnEcho(in JoinPacket join) =>
         State == TotemState.Gather && !join.IsLeave && join.RingSequence <= _ring.Sequence;
@@ -235,10 +243,10 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// A member of the ring being formed has given it up (spec/totem.md section 5.3). All members agreed on one failed set; whoever names
-    /// fewer now has installed the ring, which settles that set, and looks for others since. Then this node starts afresh too: its old
-    /// failed set, sent again, would be believed by those who installed the ring and keep two halves apart for ever (the reference keeps
-    /// it).
+    /// Handles a join from a member that has abandoned the forming ring (spec/totem.md section 5.3). All members had
+    /// agreed on one failed set. If the sender now lists fewer failed nodes, it has installed the ring, cleared that
+    /// set and started looking for other nodes. This node then clears its set too, unlike Corosync. Otherwise the
+    /// members that installed the ring would adopt the old set, which could keep two halves apart forever.
     /// </summary>
     private void JoinWhileForming(in JoinPacket join, GatherReason reason)
     {
@@ -278,8 +286,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whoever made us take over all that he knows, and knows all that we do, agrees with us already: waiting for him to repeat
-    /// himself, as the reference does, costs a join period.
+    /// Counts the sender as agreeing if its sets equal this node's sets, even right after a merge. Corosync waits for
+    /// the sender's next join, which costs a join period.
     /// </summary>
     private void NoteAgreement(in JoinPacket join)
     {
@@ -291,10 +299,11 @@ public sealed partial class TotemRing
         }
     }
 
-    /// <summary>Takes over what a join knows beyond our own sets (spec/totem.md section 5.4 B to D).</summary>
+    /// <summary>Merges a join's sets into this node's sets (spec/totem.md section 5.4 B to D).</summary>
     /// <returns>
-    /// Whether our sets changed. The reference enters Gather again even if they did not; two nodes whose failed sets differ for good then
-    /// answer each other's joins at network speed, and restart their consensus timers, without end.
+    /// Whether the sets changed. Corosync enters Gather again even if they did not. Two nodes with permanently
+    /// different failed sets then answer each other's joins at network speed and keep restarting their consensus
+    /// timers.
     /// </returns>
     private bool Merge(in JoinPacket join)
     {
@@ -318,7 +327,7 @@ public sealed partial class TotemRing
         }
         else if (!_joinFailed.IsSubsetOf(_failSet))
         {
-            // Only a member of our own ring can make us give up somebody.
+            // Failed nodes are adopted only from a member of the installed ring.
             var isMember = _members.Contains(join.Sender);
             Rule(isMember ? TotemRule.FailedTakenFromMember : TotemRule.FailedOfStrangerIgnored);
             if (isMember)
@@ -351,7 +360,7 @@ public sealed partial class TotemRing
 
         if (_failedToReceive)
         {
-            // Everyone knows that we lag: go on alone with a fresh ring.
+            // All nodes know that this node failed to receive, so it forms a new ring alone.
             Rule(TotemRule.LaggardGoesOnAlone);
             _failedToReceive = false;
             _procSet.SetTo(Self);

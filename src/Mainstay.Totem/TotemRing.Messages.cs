@@ -16,7 +16,7 @@ public sealed partial class TotemRing
         switch (State)
         {
             case TotemState.Operational when packet.Ring == _ring && !_members.Contains(packet.Origin):
-                // A node that lost its storage named two rings the same: the other one's.
+                // The message belongs to another ring with the same id, which a node reused after losing its storage.
                 HandleForeign(packet.Origin, packet.Ring, GatherReason.ForeignMessageInOperational, GatherReason.ForeignMessageInGather);
                 break;
             case TotemState.Operational when packet.Ring == _ring && !packet.IsEncapsulated:
@@ -30,7 +30,7 @@ public sealed partial class TotemRing
                 HandleForeign(packet.Origin, packet.Ring, GatherReason.ForeignMessageInOperational, GatherReason.ForeignMessageInGather);
                 break;
 
-            // Messages of the ring we come from are still welcome: they need not be recovered.
+            // Messages of the installed ring are still accepted, which saves recovering them.
             case TotemState.Gather when packet.Ring == InstalledRing && !packet.IsEncapsulated && _members.Contains(packet.Origin):
                 Rule(TotemRule.MessageOfOldRingTaken);
                 TryStore(_regular, packet, datagram);
@@ -39,8 +39,8 @@ public sealed partial class TotemRing
                 HandleForeign(packet.Origin, packet.Ring, GatherReason.ForeignMessageInOperational, GatherReason.ForeignMessageInGather);
                 break;
 
-            // Plain messages too: a member that is operational already may send on the new ring. They wait in the new ring's window,
-            // not in the old one's (a departure from the reference, spec/totem.md section 4.10).
+            // Plain messages are accepted too, because a member that is already operational may send on the new ring.
+            // They wait in the new ring's window. Corosync uses the old window (spec/totem.md section 4.10).
             case TotemState.Recovery when packet.Ring == _ring && _newMembers.Contains(packet.Origin):
                 if (!packet.IsEncapsulated)
                 {
@@ -86,7 +86,7 @@ public sealed partial class TotemRing
         return true;
     }
 
-    /// <summary>Delivers in the regular configuration: up to the first hole.</summary>
+    /// <summary>Delivers messages in the regular configuration, up to the first gap.</summary>
     private void DeliverContiguous()
     {
         var window = _regular;
@@ -136,7 +136,7 @@ public sealed partial class TotemRing
         }
     }
 
-    /// <summary>Somebody lives in another ring.</summary>
+    /// <summary>Handles a packet from a node in another ring.</summary>
     private void HandleForeign(NodeId sender, RingId ring, GatherReason operationalReason, GatherReason gatherReason)
     {
         if (sender == Self)
@@ -159,7 +159,7 @@ public sealed partial class TotemRing
                 Drop(DropReason.OtherRing, sender);
                 break;
 
-            // A late packet of a ring that a member of ours was in before: no news (as old joins, spec/totem.md section 5.3).
+            // A late packet from a member's earlier ring is ignored, like an old join (spec/totem.md section 5.3).
             case TotemState.Operational when _members.Contains(sender) && ring.Sequence < _ring.Sequence:
                 Rule(TotemRule.ForeignPacketOfThePastIgnored);
                 Drop(DropReason.OtherRing, sender);

@@ -2,13 +2,13 @@ using Mainstay.Totem.Wire;
 
 namespace Mainstay.Totem;
 
-/// <content>What leaves the engine: packets, traces, and the token that is kept for sending again.</content>
+/// <content>The engine's outputs: packets, traces and the token stored for retransmission.</content>
 public sealed partial class TotemRing
 {
     private readonly byte[] _storedToken = new byte[CommitToken.MaxSize];
     private int _storedTokenLength;
 
-    /// <summary>The next member in ring order: who gets our tokens.</summary>
+    /// <summary>The next member in ring order, which receives this node's tokens.</summary>
     private NodeId _tokenTarget;
 
     private PacketHeader HeaderTo(PacketType type, NodeId target) => new(type, 0, Self, target, ByteOrder.Little);
@@ -38,7 +38,7 @@ public sealed partial class TotemRing
     {
         Statistics.CountDrop(reason);
 
-        // Copies are everyday life on a ring that retransmits: counted, not told.
+        // Duplicates are normal on a ring that retransmits, so they are counted but not traced.
         if (reason is not (DropReason.Duplicate or DropReason.NotInThisState))
         {
             Trace(TraceKind.DatagramDropped, sender, (ulong)reason, 0);

@@ -5,11 +5,13 @@ namespace Mainstay.Totem;
 /// <content>Exchanging the old ring's messages on the new ring, and installing it (spec/totem.md section 7).</content>
 public sealed partial class TotemRing
 {
-    /// <summary>Members of the installed ring that come along into the new one.</summary>
+    /// <summary>The companions, which are the members of the installed ring that are also in the new ring.</summary>
     private readonly NodeSet _transitional = new();
     private readonly NodeSet _difference = new();
 
-    /// <summary>Old messages that somebody has sent on the new ring already, by sequence modulo the window.</summary>
+    /// <summary>
+    /// Marks the old messages that a member has already resent on the new ring, by sequence modulo the window size.
+    /// </summary>
     private readonly bool[] _recovered = new bool[Limits.WindowSlots];
 
     private TokenSequence _lastCommitSequence;
@@ -28,9 +30,10 @@ public sealed partial class TotemRing
     private uint _rotationCount;
 
     /// <summary>
-    /// The token has come back since this node installed the ring, so that every other member has installed it too. Until then nobody from
-    /// outside is heard: this node's next join would make the others give up a ring that it has installed, and a member that runs Corosync
-    /// on transport udp aborts where it reads that join while it handles the ring's token (corosync issue 371).
+    /// Whether the token has returned since this node installed the ring, which proves that all members have installed
+    /// it. Until then, packets from non-members are ignored. A join from this node would make the others abandon a ring
+    /// that it has installed. Also, Corosync on transport udp aborts if it reads that join while handling the ring's
+    /// token (corosync issue 371).
     /// </summary>
     private bool _allInstalled;
 
@@ -59,8 +62,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Decides which messages of the old ring this node sends again: all it holds that some companion lacks. Every holder does; copies are
-    /// dropped by the receivers (spec/totem.md section 7.1 steps 3 and 4).
+    /// Queues the old ring's messages that this node has and a companion may lack. Every holder does this, and
+    /// receivers drop duplicates (spec/totem.md section 7.1 steps 3 and 4).
     /// </summary>
     private void PlanRecovery(CommitToken token)
     {
@@ -82,7 +85,7 @@ public sealed partial class TotemRing
 
         if (lacking > 0)
         {
-            // What was released was received by all, whatever an entry claims.
+            // All members have received the released messages, whatever an entry claims.
             low = MessageSequence.Max(low, _regular.Released);
             for (var sequence = low.Next; sequence <= _regular.High; sequence = sequence.Next)
             {
@@ -97,7 +100,9 @@ public sealed partial class TotemRing
         Trace(TraceKind.RecoveryPlan, NodeId.None, (ulong)_retransmitQueue.Count, lacking);
     }
 
-    /// <summary>A complete old packet behind room for a new header, which is written when it is sent.</summary>
+    /// <summary>
+    /// Copies an old packet and leaves room in front for a new header, which is written at sending time.
+    /// </summary>
     private Packet Encapsulate(ReadOnlySpan<byte> old)
     {
         var packet = _pool.Rent(MessagePacket.HeaderSize + old.Length);
@@ -115,8 +120,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether a message of the retransmit queue is on the new ring already, sent by another holder: then nobody needs our copy (the
-    /// reference sends it all the same).
+    /// Whether another member has already resent a queued message on the new ring. This node then skips its copy,
+    /// whereas Corosync sends it.
     /// </summary>
     private bool IsRecovered(ReadOnlySpan<byte> packet)
     {
@@ -183,8 +188,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Installs the ring. The order is the contract of extended virtual synchrony: what is left of the old regular configuration,
-    /// the transitional change, the rest, the regular change (spec/totem.md section 7.4).
+    /// Installs the ring. Extended virtual synchrony requires this order: the remaining messages of the old regular
+    /// configuration, the transitional change, the messages after gaps, the regular change (spec/totem.md section 7.4).
     /// </summary>
     private void EnterOperational()
     {
@@ -198,7 +203,7 @@ public sealed partial class TotemRing
         _difference.SetToDifference(_newMembers, _transitional);
         Change(new ConfigurationChange(ConfigurationKind.Regular, _ring, installed, [], _difference.ToImmutableArray()));
 
-        // Who joins has not seen the beginning of a message that is half sent.
+        // Joining nodes have not seen the start of a half-sent message.
         if (_difference.Count > 0)
         {
             if (_normalLane.RestartHalfSentMessage())
@@ -231,7 +236,7 @@ public sealed partial class TotemRing
     private void Change(ConfigurationChange change) =>
         _outbox.Add(new Output { Kind = OutputKind.ConfigurationChange, Change = change });
 
-    /// <summary>Moves what companions sent again into the old ring's window.</summary>
+    /// <summary>Copies the messages that companions resent into the old ring's window.</summary>
     private void TakeRecoveredMessages()
     {
         for (var sequence = InitialSequence.Next; sequence <= _recovery.Aru; sequence = sequence.Next)
@@ -254,7 +259,9 @@ public sealed partial class TotemRing
         }
     }
 
-    /// <summary>In the transitional configuration: what companions sent, over messages that nobody here has.</summary>
+    /// <summary>
+    /// Delivers the companions' messages in the transitional configuration, skipping gaps that no member could fill.
+    /// </summary>
     private void DeliverBehindHoles()
     {
         var lost = 0UL;
@@ -288,8 +295,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// The new ring's window goes into service. Its recovery messages are consumed by now; a plain message of a faster member stays, to be
-    /// delivered.
+    /// Makes the new ring's window the regular window. Its recovery messages are already consumed. Plain messages from
+    /// faster members stay for delivery.
     /// </summary>
     private void AdoptRecoveryWindow()
     {

@@ -1,12 +1,12 @@
 namespace Mainstay.Totem;
 
-/// <content>What happens when time passes (spec/totem.md sections 2, 4.8, 4.9, 9.2, 9.6).</content>
+/// <content>Timer handling (spec/totem.md sections 2, 4.8, 4.9, 9.2, 9.6).</content>
 public sealed partial class TotemRing
 {
     /// <summary>When this process was last known to be scheduled.</summary>
     private Instant _lastAlive;
 
-    /// <summary>A pause was noticed by the timer, and no packet has been judged since.</summary>
+    /// <summary>Whether the timer detected a pause and no token or join has been handled since.</summary>
     private bool _pausePending;
 
     private void Fire(TotemTimer timer)
@@ -67,7 +67,9 @@ public sealed partial class TotemRing
     private void ArmTokenRetransmit() =>
         _timers.Arm(TotemTimer.TokenRetransmit, _now + (HasShortTimers ? _options.UniformRetransmit : _options.TokenRetransmit));
 
-    /// <summary>A node that is alone has nobody to miss.</summary>
+    /// <summary>
+    /// Whether the short timers apply. A lone node does not use them, because it has no peer failure to detect.
+    /// </summary>
     private bool HasShortTimers => _options.ShortHold is not null && RingMembers.Count > 1 && IsUniform;
 
     private void WarnAboutToken()
@@ -121,7 +123,7 @@ public sealed partial class TotemRing
         }
     }
 
-    /// <summary>The hold timer, or somebody's wish to send: the parked token goes on.</summary>
+    /// <summary>Forwards the held token when the hold timer fires or a member wants to send.</summary>
     private void ReleaseHeldToken()
     {
         if (State is TotemState.Operational or TotemState.Recovery)
@@ -139,7 +141,10 @@ public sealed partial class TotemRing
         _timers.Arm(TotemTimer.Pause, _now + (_options.Token / 5));
     }
 
-    /// <summary>spec/totem.md section 9.6. The timer may run before the packets that piled up, so it only remembers what it saw.</summary>
+    /// <summary>
+    /// Checks for a scheduling pause (spec/totem.md section 9.6). The timer may fire before the queued packets are
+    /// read, so it only records the pause.
+    /// </summary>
     private void CheckPause()
     {
         var wasPaused = IsOverdue;
@@ -161,8 +166,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether a join message is likely to be old because this process slept: it and all that waits in the socket are then dropped. Those
-    /// who still want to join say so again.
+    /// Whether a join message is probably stale because this process was paused. If so, the message and the socket's
+    /// receive queue are discarded. Nodes that still want to join repeat their message.
     /// </summary>
     private bool IsAfterPause()
     {

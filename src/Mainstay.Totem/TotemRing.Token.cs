@@ -18,13 +18,15 @@ public sealed partial class TotemRing
     /// <summary>Visits in a row at which nothing was new and every member had every message.</summary>
     private int _completeVisits;
 
-    /// <summary>From when nothing new was ordered, as far as <see cref="StaysAwake"/> counts it.</summary>
+    /// <summary>The start of the current idle period, as used by <see cref="StaysAwake"/>.</summary>
     private Instant _quietFrom = Instant.Never;
 
-    /// <summary>The ring is idle: whoever gets something to send must say so.</summary>
+    /// <summary>Whether the ring is idle, so that this node must send a hold-cancel message to get the token.</summary>
     private bool _tokenHeld;
 
-    /// <summary>This representative keeps the token until the hold timer fires or somebody asks.</summary>
+    /// <summary>
+    /// Whether this representative keeps the token until the hold timer fires or a member requests it.
+    /// </summary>
     private bool _tokenParked;
 
     private bool _failedToReceive;
@@ -53,7 +55,7 @@ public sealed partial class TotemRing
         }
 
         var window = CurrentWindow;
-        // Another ring's, or that of a ring which this node, having lost its storage, named the same again.
+        // The token belongs to another ring. The id may match if this node reused it after losing its storage.
         if (token.Ring != _ring || !RingMembers.Contains(header.Sender))
         {
             Rule(TotemRule.TokenOfOtherRingDropped);
@@ -166,10 +168,10 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether a ring of this implementation alone is quiet for too short a time to count its last idle rotations: where the token is fast,
-    /// so many of them are over before the next request comes, which would have to wake the ring. The representative's time begins a
-    /// rotation later, when all have seen what was ordered last, and three rotations are left to count: nobody takes the token for moving
-    /// when it is held.
+    /// Whether a ring of Mainstay nodes has been idle too briefly to count its last idle rotations. A fast token would
+    /// finish them before the next request, which would then have to wake the ring. The representative starts its idle
+    /// time one rotation later, when all members have seen the last message, and then has three rotations left to
+    /// count. So no member assumes that a held token is still circulating.
     /// </summary>
     private bool StaysAwake() =>
         State == TotemState.Operational
@@ -179,8 +181,9 @@ public sealed partial class TotemRing
         && IsUniform;
 
     /// <summary>
-    /// Skips the remaining idle rotations of a large ring once every member has every message. The representative must see that
-    /// on three visits in a row. Each other member has seen it in between, so none takes the token for moving when it is held.
+    /// Skips the remaining idle rotations of a large ring once every member has every message. The representative must
+    /// see that on three visits in a row. The other members have seen it in between, so none of them assumes that the
+    /// held token is still circulating.
     /// </summary>
     private void HoldEarly(RegularToken token)
     {
@@ -216,7 +219,9 @@ public sealed partial class TotemRing
         return retransmitted + SendQueued(token, window, allowed);
     }
 
-    /// <summary>Sends what others ask for and we hold, byte for byte as it was (spec/totem.md section 4.4).</summary>
+    /// <summary>
+    /// Retransmits, unchanged, the requested messages that this node has (spec/totem.md section 4.4).
+    /// </summary>
     private uint AnswerRequests(RegularToken token, MessageWindow window, uint allowed)
     {
         uint count = 0;
@@ -242,7 +247,9 @@ public sealed partial class TotemRing
         return count;
     }
 
-    /// <summary>Adds our own holes to the list once they have been seen often enough (spec/totem.md section 4.4).</summary>
+    /// <summary>
+    /// Requests the messages that this node has lacked for enough token visits (spec/totem.md section 4.4).
+    /// </summary>
     private void RequestMissing(RegularToken token, MessageWindow window)
     {
         var last = MissingUpTo(token.Sequence);
@@ -322,7 +329,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether the place after the token's sequence is ours to fill. Only a forged message can already be there: it is passed over.
+    /// Whether the next free sequence number fits the window. Occupied numbers are skipped. Only a forged message can
+    /// occupy them.
     /// </summary>
     private static bool TryTakePlace(RegularToken token, MessageWindow window)
     {
@@ -356,7 +364,9 @@ public sealed partial class TotemRing
         Invariant.Check(token.Aru <= window.Aru, "a token left with an aru that this node has not reached");
     }
 
-    /// <summary>spec/totem.md section 4.7: this node lags for good and takes itself out.</summary>
+    /// <summary>
+    /// Declares this node failed because it persistently misses messages (spec/totem.md section 4.7).
+    /// </summary>
     private void FailToReceive()
     {
         Trace(TraceKind.FailedToReceive, NodeId.None, CurrentWindow.Aru.Value, 0);
@@ -366,7 +376,9 @@ public sealed partial class TotemRing
         EnterGather(GatherReason.FailedToReceive, NodeId.None);
     }
 
-    /// <summary>spec/totem.md section 4.5: a message stays for two full rotations after everybody has it.</summary>
+    /// <summary>
+    /// Frees the messages that all members have had for two full rotations (spec/totem.md section 4.5).
+    /// </summary>
     private void Release(MessageSequence tokenAru)
     {
         var limit = MessageSequence.Min(MessageSequence.Min(tokenAru, _lastTokenAru), _regular.Delivered);

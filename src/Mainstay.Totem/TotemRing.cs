@@ -8,9 +8,10 @@ namespace Mainstay.Totem;
 /// machine: inputs carry the monotonic time, outputs are appended to the caller's <see cref="Outbox"/>. Not thread-safe: one owner.
 /// </summary>
 /// <remarks>
-/// The caller's duties: carry outputs out in order (<see cref="Outbox"/>); bring multicasts and tokens to oneself back as datagrams; call
-/// <see cref="HandleTimeout"/> when <see cref="NextDeadline"/> has come; feed delivered packets and configuration changes, in order, to
-/// one <see cref="GroupAssembler"/>; call <see cref="SynchronisationFinished"/> when the services have synchronised.
+/// The caller must process outputs in order (<see cref="Outbox"/>) and loop back multicasts and tokens addressed to
+/// this node. It must call <see cref="HandleTimeout"/> at <see cref="NextDeadline"/>. It must pass delivered packets
+/// and configuration changes, in order, to one <see cref="GroupAssembler"/>. It must call
+/// <see cref="SynchronisationFinished"/> when the services have synchronised.
 /// </remarks>
 public sealed partial class TotemRing
 {
@@ -39,7 +40,7 @@ public sealed partial class TotemRing
     /// <summary>Messages of the ring being recovered; becomes <see cref="_regular"/>.</summary>
     private MessageWindow _recovery;
 
-    // The step in progress: set by Enter, so that the leaves need not pass them around.
+    // Enter sets the time and outbox of the current input, so that methods need not pass them around.
     private Instant _now;
     private Outbox _outbox;
 
@@ -108,7 +109,7 @@ public sealed partial class TotemRing
 
     private bool IsRepresentative => _ring.Representative == Self;
 
-    /// <summary>The transport is up: begins to look for others.</summary>
+    /// <summary>Starts looking for other nodes. Call it when the transport is up.</summary>
     public void Start(Instant now, Outbox outbox)
     {
         Enter(now, outbox);
@@ -136,7 +137,7 @@ public sealed partial class TotemRing
             return;
         }
 
-        // A leave carries its sender elsewhere; HandleJoin checks that one.
+        // A leave message names its sender in the body, which HandleJoin checks.
         if (!header.Sender.IsNone && !IsKnown(header.Sender))
         {
             Drop(DropReason.UnknownSender, header.Sender);
@@ -185,16 +186,16 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Queues one message for the ring. While <see cref="IsSynchronising"/>, it goes out ahead of what was queued before; callers
-    /// then submit synchronisation traffic only, and all of it again after the next configuration change: what has not been sent by then
-    /// is discarded.
+    /// Queues a message for the ring. While <see cref="IsSynchronising"/>, it overtakes queued ordinary messages, and
+    /// callers must submit only synchronisation traffic. The next configuration change discards unsent synchronisation
+    /// traffic, so callers must then submit all of it again.
     /// </summary>
     /// <param name="now">The time.</param>
-    /// <param name="group">To which group: exactly one.</param>
+    /// <param name="group">The destination, which must be exactly one group.</param>
     /// <param name="header">First piece.</param>
     /// <param name="payload">Second piece, may be empty; the message is both, back to back.</param>
     /// <param name="guarantee">Carried on the wire only.</param>
-    /// <param name="outbox">Receives a hold-cancel where the idle ring must be woken.</param>
+    /// <param name="outbox">Receives a hold-cancel message if the idle ring must be woken.</param>
     /// <returns>Whether there was room; otherwise nothing happened and the caller tries again after the next token.</returns>
     public bool Submit(
         Instant now,
@@ -261,7 +262,9 @@ public sealed partial class TotemRing
         SetConfigured(configured);
     }
 
-    /// <summary>Says good-bye (the others reconfigure without waiting for a timeout) and stops for good.</summary>
+    /// <summary>
+    /// Sends a leave message and stops permanently. The other members reconfigure without waiting for a timeout.
+    /// </summary>
     public void Leave(Instant now, Outbox outbox)
     {
         Enter(now, outbox);
@@ -296,8 +299,8 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
-    /// Whether a node's packets count: it is configured, or a member of the present ring (a node taken out of the list is still needed
-    /// until it has left: without its messages the order would have holes).
+    /// Whether a node's packets are accepted, because it is configured or a member. A node removed from the
+    /// configuration is accepted until it leaves, since dropping its messages would leave gaps in the order.
     /// </summary>
     private bool IsKnown(NodeId node) =>
         _configured.Count == 0 || node == Self || _configured.Contains(node) || _members.Contains(node) || _newMembers.Contains(node);

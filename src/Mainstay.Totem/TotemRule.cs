@@ -1,8 +1,8 @@
 namespace Mainstay.Totem;
 
 /// <summary>
-/// The named rules of spec/totem.md (sections in the comments), one for each branch that a run can take or not. Counted in
-/// <see cref="TotemStatistics"/>, so that simulations can tell which of them they have reached.
+/// The rules of spec/totem.md, one for each branch of the protocol. "Departure" marks a difference from Corosync.
+/// <see cref="TotemStatistics"/> counts the rules, so that simulations can measure their coverage.
 /// </summary>
 public enum TotemRule : byte
 {
@@ -18,34 +18,34 @@ public enum TotemRule : byte
     /// <summary>Section 8: a token further ahead than the window is dropped.</summary>
     TokenBeyondWindowDropped,
 
-    /// <summary>Section 4.3: what the ring sent in this rotation leaves less than max_messages.</summary>
+    /// <summary>Section 4.3: the window has room for fewer than max_messages in this rotation.</summary>
     WindowLimitsSending,
 
     /// <summary>Section 4.3: a node gets its share of the window by its backlog.</summary>
     ShareLimitsSending,
 
-    /// <summary>Departure: the token counts more messages in the last rotation than can be: what was seen counts.</summary>
+    /// <summary>Departure: an impossibly high flow count in the token is replaced by the observed count.</summary>
     FlowCountDisbelieved,
 
-    /// <summary>Section 4.4: a message that somebody asks for is sent again.</summary>
+    /// <summary>Section 4.4: a requested message is retransmitted.</summary>
     RetransmitAnswered,
 
-    /// <summary>Section 4.4: what this node does not hold stays on the list.</summary>
+    /// <summary>Section 4.4: a request for a message that this node lacks stays on the list.</summary>
     RetransmitNotHeld,
 
-    /// <summary>Section 4.4: a hole is not asked for before it was seen miss_count_const times.</summary>
+    /// <summary>Section 4.4: a message is not requested until it has been missed miss_count_const times.</summary>
     HoleWaits,
 
-    /// <summary>Section 4.4: a hole is put on the list.</summary>
+    /// <summary>Section 4.4: a missing message is put on the retransmit list.</summary>
     HoleRequested,
 
-    /// <summary>Section 4.4: the list takes 30 entries.</summary>
+    /// <summary>Section 4.4: the retransmit list is full at 30 entries.</summary>
     RetransmitListFull,
 
-    /// <summary>Section 4.1 step 10: pending retransmissions end the hold, where configured.</summary>
+    /// <summary>Section 4.1 step 10: pending retransmissions end the hold, if configured.</summary>
     HoldEndedByRetransmit,
 
-    /// <summary>Section 4.1 step 11: nothing is sent that the receivers' windows may not hold.</summary>
+    /// <summary>Section 4.1 step 11: sending stops if the receivers' windows could overflow.</summary>
     SendingStoppedByWindow,
 
     /// <summary>
@@ -60,25 +60,25 @@ public enum TotemRule : byte
     /// <summary>Section 4.1 step 14: the node that lowered the aru raises it again.</summary>
     AruRaisedBySetter,
 
-    /// <summary>Section 4.5: what all have had for two rotations is freed.</summary>
+    /// <summary>Section 4.5: messages that all members have had for two rotations are freed.</summary>
     MessagesReleased,
 
     /// <summary>Section 4.6: the representative of an idle ring keeps the token.</summary>
     TokenHeld,
 
-    /// <summary>Beyond the reference, in a ring of this implementation alone: idle, but not for long enough to keep the token.</summary>
+    /// <summary>Departure: a ring of Mainstay nodes has not been idle long enough to hold the token.</summary>
     HoldPutOff,
 
-    /// <summary>Section 4.6: the hold timer lets it go round.</summary>
+    /// <summary>Section 4.6: the hold timer releases the token.</summary>
     HoldTimerReleasedToken,
 
-    /// <summary>Section 4.6: who gets something to send on an idle ring says so.</summary>
+    /// <summary>Section 4.6: a node that wants to send on an idle ring sends a hold-cancel message.</summary>
     HoldCancelled,
 
     /// <summary>Section 4.6: the representative lets the held token go.</summary>
     HoldCancelReleasedToken,
 
-    /// <summary>Section 4.7: a node that asks for the same message for ever takes itself out.</summary>
+    /// <summary>Section 4.7: a node that keeps missing the same message declares itself failed.</summary>
     FailedToReceive,
 
     /// <summary>Section 4.8: the stored token is sent again.</summary>
@@ -93,16 +93,18 @@ public enum TotemRule : byte
     /// <summary>Section 4.10: a copy is dropped.</summary>
     MessageCopyDropped,
 
-    /// <summary>Section 4.10: what the window cannot hold is dropped.</summary>
+    /// <summary>Section 4.10: a message outside the window is dropped.</summary>
     MessageOutsideWindowDropped,
 
-    /// <summary>Section 4.10, departure: a late packet of an older ring of a member is no news.</summary>
+    /// <summary>Section 4.10, departure: a late packet from a member's earlier ring is ignored.</summary>
     ForeignPacketOfThePastIgnored,
 
-    /// <summary>Departure (docs/internals/totem.md): nobody from outside the ring is heard before all members have installed it.</summary>
+    /// <summary>
+    /// Departure (docs/internals/totem.md): non-members are ignored until all members have installed the ring.
+    /// </summary>
     OutsiderWaitsForInstallation,
 
-    /// <summary>Section 4.10, 9.2: in Gather a foreign packet of a node that takes part is no news.</summary>
+    /// <summary>Section 4.10, 9.2: in Gather, a foreign packet from a known participant is ignored.</summary>
     ForeignKnownSenderIgnored,
 
     /// <summary>Section 5.2, 9.3: a leave is a join that names the leaver failed.</summary>
@@ -124,40 +126,42 @@ public enum TotemRule : byte
     /// <summary>Section 5.4 A1: a join with exactly our sets is agreement.</summary>
     JoinAgreed,
 
-    /// <summary>Section 5.4 A2: agreement with a node that failed to receive: it forms a ring of its own.</summary>
+    /// <summary>Section 5.4 A2: after consensus, a node that failed to receive forms a ring alone.</summary>
     LaggardGoesOnAlone,
 
-    /// <summary>Section 5.4 A3: agreed, the lowest node creates the commit token.</summary>
+    /// <summary>Section 5.4 A3: after consensus, the lowest node creates the commit token.</summary>
     LowestCreatesCommitToken,
 
-    /// <summary>Section 5.4 B: a join that knows less than we do.</summary>
+    /// <summary>Section 5.4 B: a join that adds nothing to this node's sets is ignored.</summary>
     OldNewsIgnored,
 
     /// <summary>Section 5.4 C: a join of a node that we declared failed.</summary>
     JoinOfFailedNodeIgnored,
 
-    /// <summary>Section 5.4 D: who names this node failed becomes failed itself.</summary>
+    /// <summary>Section 5.4 D: a sender that lists this node as failed is declared failed.</summary>
     SenderFailsThisNode,
 
     /// <summary>Section 5.4 D: a member's failed nodes become ours.</summary>
     FailedTakenFromMember,
 
-    /// <summary>Section 5.4 D: a sender outside the installed membership makes nobody fail.</summary>
+    /// <summary>Section 5.4 D: the failed set of a non-member is ignored.</summary>
     FailedOfStrangerIgnored,
 
     /// <summary>Section 5.5: agreed, but no commit token yet.</summary>
     ConsensusWaitsForRepresentative,
 
-    /// <summary>Section 5.5: those without consensus are declared failed.</summary>
+    /// <summary>Section 5.5: nodes that have not agreed are declared failed.</summary>
     ConsensusFailsSilentNodes,
 
-    /// <summary>Section 6.1 step 2: who has less than a companion has not received all.</summary>
+    /// <summary>Section 6.1 step 2: a member with a lower aru than a companion is marked as lacking messages.</summary>
     CommitEntryCorrected,
 
     /// <summary>Section 6.2: a commit token that this state does not wait for is dropped.</summary>
     CommitTokenOutOfPlace,
 
-    /// <summary>Section 7.1 step 4: a companion lacks messages: they are sent again.</summary>
+    /// <summary>
+    /// Section 7.1 step 4: messages that a companion (a member from the same old ring) lacks are resent.
+    /// </summary>
     RecoveryOriginates,
 
     /// <summary>Section 7.1 step 4: every companion has everything.</summary>
@@ -169,13 +173,13 @@ public enum TotemRule : byte
     /// <summary>Section 7.3: a node with messages to recover raises the flag.</summary>
     RetransmitFlagRaised,
 
-    /// <summary>Section 7.3: and lowers it when it has sent them.</summary>
+    /// <summary>Section 7.3: the node lowers the flag after sending its recovery messages.</summary>
     RetransmitFlagLowered,
 
     /// <summary>Section 7.3: no install while the aru is behind the install sequence.</summary>
     InstallWaitsForAru,
 
-    /// <summary>Section 7.1, departure: what another holder has sent is not sent again.</summary>
+    /// <summary>Section 7.1, departure: a message that another member has already resent is skipped.</summary>
     RecoveryCopySpared,
 
     /// <summary>Section 7.4 step 2: a recovered message of the old ring is put in its place.</summary>
@@ -187,7 +191,7 @@ public enum TotemRule : byte
     /// <summary>Section 7.4 step 7: messages behind a hole are delivered in the transitional configuration.</summary>
     DeliveredInTransitional,
 
-    /// <summary>Section 7.4 step 7: messages of a node that does not come along are not delivered behind a hole.</summary>
+    /// <summary>Section 7.4 step 7: after a gap, messages from nodes that left are not delivered.</summary>
     LeaverOutsideDeliverSetSkipped,
 
     /// <summary>Departure: a message half sent when nodes join begins again.</summary>
@@ -202,16 +206,16 @@ public enum TotemRule : byte
     /// <summary>Section 9.2: the representative of an idle ring looks for others.</summary>
     MergeDetectSent,
 
-    /// <summary>Section 9.2: merge detection of the own ring.</summary>
+    /// <summary>Section 9.2: a merge-detect message from this node's own ring is ignored.</summary>
     MergeDetectOfOwnRingIgnored,
 
-    /// <summary>Section 9.6: a join that waited while this process slept is dropped, with all that waits.</summary>
+    /// <summary>Section 9.6: after a scheduling pause, a join and the whole receive queue are dropped.</summary>
     PauseDropsJoin,
 
     /// <summary>Departure: a starting node waits one join period before it forms a ring alone.</summary>
     StartWaitsForAnswers,
 
-    /// <summary>Departure: a member that installed the ring being formed settles the failed set.</summary>
+    /// <summary>Departure: the failed set is cleared because a member has already installed the forming ring.</summary>
     FailedSetForgotten,
 
     /// <summary>Section 11 point 4: a copy of the commit token's first return does not start the regular token.</summary>
@@ -223,31 +227,36 @@ public enum TotemRule : byte
     /// <summary>Departure: evidence is not acted upon in a mixed ring, nor about nodes that do not take part.</summary>
     EvidenceIgnored,
 
-    /// <summary>Departure: members that have not said that they run this implementation are taken for others, whatever they were
-    /// before.</summary>
+    /// <summary>
+    /// Departure: members that have not announced Mainstay count as another implementation, whatever they ran before.
+    /// </summary>
     MembersOfOtherMakeNoted,
 
     /// <summary>Departure: a node that disturbed too often is held out.</summary>
     NodeHeldOut,
 
-    /// <summary>Departure: who is held out is not heard.</summary>
+    /// <summary>Departure: a packet from a held-out node is ignored.</summary>
     HeldOutNodeUnheard,
 
-    /// <summary>Departure: a member for which the ring had to wait is noted.</summary>
+    /// <summary>Departure: a member that stalled the ring gets a strike.</summary>
     StalledMemberNoted,
 
     /// <summary>Departure: a node that keeps a ring from being formed is given up.</summary>
     ObstructingNodeGivenUp,
 
-    /// <summary>Departure: so is a member that wants a new ring while the token goes round and nobody is missing.</summary>
+    /// <summary>
+    /// Departure: a member gets a strike for demanding a new ring while the token circulates and no member is missing.
+    /// </summary>
     RestlessMemberNoted,
 
-    /// <summary>Departure: a member that left the ring without good-bye is back before it was missed.</summary>
+    /// <summary>
+    /// Departure: a member left without a leave message and returned before its absence was detected.
+    /// </summary>
     MemberCameBack,
 
-    /// <summary>Departure: a member that did so too often is given up, to be held out.</summary>
+    /// <summary>Departure: a member that disturbed the ring too often is declared failed and held out.</summary>
     DisturbingMemberGivenUp,
 
-    /// <summary>Departure: a ring that has become too small for it holds nobody out any more.</summary>
+    /// <summary>Departure: all hold-outs end because the ring has become too small.</summary>
     HoldOutsEnded,
 }

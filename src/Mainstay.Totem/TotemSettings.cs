@@ -1,8 +1,8 @@
 namespace Mainstay.Totem;
 
 /// <summary>
-/// The ring's options as an operator writes them in the <c>totem</c> section (spec/totem.md section 2). All times are milliseconds.
-/// <see langword="null"/> means "not set"; 0 means "use the default" too, where 0 has no meaning of its own.
+/// The ring's options as an operator writes them in the <c>totem</c> section (spec/totem.md section 2). All times are
+/// milliseconds. <see langword="null"/> means "not set"; 0 means "use the default" too, if 0 has no meaning of its own.
 /// </summary>
 public sealed record TotemSettings
 {
@@ -57,7 +57,7 @@ public sealed record TotemSettings
     /// <summary><c>max_messages</c>; default 17.</summary>
     public uint? MaxMessages { get; init; }
 
-    /// <summary><c>accelerated_window</c>, an option of this implementation alone; default 0, off.</summary>
+    /// <summary><c>accelerated_window</c>, which only Mainstay has; default 0 (off).</summary>
     public uint? AcceleratedWindow { get; init; }
 
     /// <summary><c>miss_count_const</c>; default 5.</summary>
@@ -70,7 +70,7 @@ public sealed record TotemSettings
     public uint? NetMtu { get; init; }
 }
 
-/// <summary>A complaint about one option.</summary>
+/// <summary>A validation error for one option.</summary>
 /// <param name="Option">The option as operators know it, for example <c>totem.token</c>.</param>
 /// <param name="Message">What is wrong and what is accepted.</param>
 public sealed record TotemProblem(string Option, string Message);

@@ -9,7 +9,7 @@ public enum TotemState : byte
     /// <summary>A ring is installed and its token circulates.</summary>
     Operational = 1,
 
-    /// <summary>Agreeing on who forms the next ring.</summary>
+    /// <summary>The nodes agree on the members of the next ring.</summary>
     Gather = 2,
 
     /// <summary>The commit token collects what each member holds.</summary>
@@ -25,7 +25,9 @@ public enum DeliveryGuarantee : byte
     /// <summary>Total order.</summary>
     Agreed = 0,
 
-    /// <summary>Total order after all hold the message; delivered as agreed, as the reference does.</summary>
+    /// <summary>
+    /// Total order after all members have the message. As in Corosync, it is treated as agreed delivery.
+    /// </summary>
     Safe = 1,
 }
 

@@ -1,6 +1,6 @@
 namespace Mainstay.Totem;
 
-/// <summary>What a <see cref="TraceEvent"/> tells.</summary>
+/// <summary>The kind of a <see cref="TraceEvent"/>.</summary>
 public enum TraceKind : byte
 {
     /// <summary>Nothing (default value).</summary>
@@ -9,7 +9,9 @@ public enum TraceKind : byte
     /// <summary>The membership state changed: First = old <see cref="TotemState"/>, Second = new one.</summary>
     StateChanged = 1,
 
-    /// <summary>Gather was entered: First = <see cref="GatherReason"/>; Node = who caused it, if anyone.</summary>
+    /// <summary>
+    /// Gather was entered: First = <see cref="GatherReason"/>; Node = the node that caused it, if any.
+    /// </summary>
     GatherEntered = 2,
 
     /// <summary>The token did not come within the token timeout: First = the <see cref="TotemState"/>.</summary>
@@ -18,16 +20,16 @@ public enum TraceKind : byte
     /// <summary>No token for the warning share of the timeout: First = milliseconds since the last token.</summary>
     TokenWarning = 4,
 
-    /// <summary>The stored token was sent again: First = its token sequence.</summary>
+    /// <summary>The stored token was sent again: Node = its recipient.</summary>
     TokenRetransmitted = 5,
 
-    /// <summary>This node asked for nothing else for too long: it declares itself failed. First = aru.</summary>
+    /// <summary>This node declares itself failed after missing the same message for too long: First = aru.</summary>
     FailedToReceive = 6,
 
     /// <summary>This process was not scheduled: First = milliseconds.</summary>
     PauseDetected = 7,
 
-    /// <summary>A datagram was dropped: First = <see cref="DropReason"/>; Node = its sender, where known.</summary>
+    /// <summary>A datagram was dropped: First = <see cref="DropReason"/>; Node = its sender, if known.</summary>
     DatagramDropped = 8,
 
     /// <summary>A node announced that it leaves: Node.</summary>
@@ -50,7 +52,7 @@ public enum TraceKind : byte
     HeldOut = 14,
 }
 
-/// <summary>Why Gather was entered (spec/totem.md section 5.1; the numbers are those of the reference's log).</summary>
+/// <summary>Why Gather was entered (spec/totem.md section 5.1). The numbers match Corosync's log.</summary>
 public enum GatherReason : byte
 {
     /// <summary>Consensus timer expired without agreement.</summary>
@@ -95,16 +97,18 @@ public enum GatherReason : byte
     /// <summary>A join message in Recovery.</summary>
     JoinInRecovery = 14,
 
-    /// <summary>The interface came up: the start.</summary>
+    /// <summary>The interface came up and the ring started.</summary>
     InterfaceChange = 15,
 
-    /// <summary>Evidence that a member is gone, before any timeout; no such reason in the reference.</summary>
+    /// <summary>A member was found to have failed before any timeout. Corosync lacks this reason.</summary>
     PeerGone = 64,
 
-    /// <summary>A member that stalled the ring or wanted new rings too often is given up; no such reason in the reference.</summary>
+    /// <summary>A member stalled the ring or demanded a new ring too often. Corosync lacks this reason.</summary>
     PeerStalled = 65,
 
-    /// <summary>A member that left the ring without good-bye too often is back and is given up; no such reason in the reference.</summary>
+    /// <summary>
+    /// A member returned too often after leaving without a leave message. Corosync lacks this reason.
+    /// </summary>
     PeerReturned = 66,
 }
 

@@ -28,7 +28,7 @@ internal readonly ref struct JoinPacket
 
     public PacketHeader Header { get; }
 
-    /// <summary>Who says it; the real leaver in a leave, where the header has no sender.</summary>
+    /// <summary>The sending node. It is also set in a leave message, whose header has no sender.</summary>
     public NodeId Sender { get; }
 
     public bool IsLeave => Header.Sender.IsNone;

@@ -2,7 +2,7 @@ namespace Mainstay.Totem.Wire;
 
 /// <summary>The header of a data message (spec/ring-wire.md section 2.2); the payload follows it.</summary>
 /// <param name="Header">Common header; its sender is the originator.</param>
-/// <param name="Origin">The originator again (<c>system_from</c>), or for encapsulated messages who sends it again.</param>
+/// <param name="Origin">The originator (<c>system_from</c>), or the resending node for an encapsulated message.</param>
 /// <param name="Sequence">Place in the ring's order.</param>
 /// <param name="LocalCounter">The originator's own count; for people who read traces.</param>
 /// <param name="Ring">The ring in which it is ordered.</param>
@@ -19,7 +19,9 @@ internal readonly record struct MessagePacket(
 {
     public const int HeaderSize = Limits.MessageHeaderSize;
 
-    /// <summary>Where the guarantee stands: written when a packet is queued, before the rest is known.</summary>
+    /// <summary>
+    /// The offset of the guarantee, which is written at queueing time, before the rest of the header is known.
+    /// </summary>
     public const int GuaranteeOffset = 41;
 
     public bool IsEncapsulated => Header.Encapsulation == PacketHeader.Encapsulated;

@@ -16,7 +16,7 @@ internal enum PacketType : byte
 /// <param name="Encapsulation">Messages: <see cref="Encapsulated"/> or <see cref="Plain"/>; 0 for other types.</param>
 /// <param name="Sender">Sender of this hop (none in a leave); for messages the originator.</param>
 /// <param name="Target">knet's destination, 0 for all; on udp and udpu without meaning.</param>
-/// <param name="Order">The sender's byte order, told by the magic number.</param>
+/// <param name="Order">The sender's byte order, derived from the magic number.</param>
 internal readonly record struct PacketHeader(PacketType Type, byte Encapsulation, NodeId Sender, NodeId Target, ByteOrder Order)
 {
     public const int Size = 13;

@@ -21,10 +21,12 @@ internal sealed class RegularToken
 
     public TokenSequence TokenSequence { get; set; }
 
-    /// <summary>All received up to: what every member has, as far as this rotation knows.</summary>
+    /// <summary>
+    /// The sequence up to which every member has all messages ("all received up to"), as known in this rotation.
+    /// </summary>
     public MessageSequence Aru { get; set; }
 
-    /// <summary>Who lowered <see cref="Aru"/>; none when all have everything.</summary>
+    /// <summary>The node that lowered <see cref="Aru"/>, or none if no member lacks a message.</summary>
     public NodeId AruNode { get; set; }
 
     public RingId Ring { get; set; }
