@@ -11,7 +11,7 @@ public sealed record LinkStatus
     /// <summary>Number of the link, from 0.</summary>
     public required int Link { get; init; }
 
-    /// <summary>Protocol below it as the reference names it: <c>udp</c> with knet, empty with udp and udpu.</summary>
+    /// <summary>The underlying protocol as Corosync names it: <c>udp</c> with knet, empty with udp and udpu.</summary>
     public required string Protocol { get; init; }
 
     /// <summary>This node's address.</summary>
@@ -23,7 +23,7 @@ public sealed record LinkStatus
     /// <summary>Whether the link is configured and in use.</summary>
     public required bool IsEnabled { get; init; }
 
-    /// <summary>Whether the other node is heard of through it.</summary>
+    /// <summary>Whether the other node responds on this link.</summary>
     public required bool IsConnected { get; init; }
 
     /// <summary>Whether the link is not connected yet, but has answered its first pings.</summary>
@@ -33,8 +33,8 @@ public sealed record LinkStatus
     public required int Mtu { get; init; }
 
     /// <summary>
-    /// Counters by their name in <c>stats.knet.nodeN.linkL</c>, other than <c>enabled</c>, <c>connected</c> and <c>mtu</c>; empty where the
-    /// transport keeps none.
+    /// Counters by their name in <c>stats.knet.nodeN.linkL</c>, other than <c>enabled</c>, <c>connected</c> and
+    /// <c>mtu</c>; empty if the transport keeps none.
     /// </summary>
     public IReadOnlyList<KeyValuePair<string, MapValue>> Counters { get; init; } = [];
 }

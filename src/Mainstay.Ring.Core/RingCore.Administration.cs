@@ -8,7 +8,9 @@ namespace Mainstay.Ring.Core;
 /// <content>Requests of administrators and of the quorum device: services cmap, cfg and votequorum.</content>
 public sealed partial class RingCore
 {
-    /// <summary>How long clients may take to answer a shutdown request where <c>cfg.shutdown_timeout</c> says nothing.</summary>
+    /// <summary>
+    /// How long clients may take to answer a shutdown request if <c>cfg.shutdown_timeout</c> is not set.
+    /// </summary>
     private const uint ShutdownTimeoutDefault = 5000;
 
     private readonly SortedSet<int> _shutdownWatchers = [];
@@ -33,11 +35,13 @@ public sealed partial class RingCore
     /// <summary>Brings keys that count messages up to date; call it before the map is read.</summary>
     public void RefreshMap() => _map.PublishTraffic(_traffic);
 
-    /// <summary>What votequorum knows of a node, 0 for this one; <see langword="null"/> where it knows nothing.</summary>
+    /// <summary>
+    /// Returns a node's votequorum state, or <see langword="null"/> if it is unknown. Id 0 means this node.
+    /// </summary>
     public VoteNodeView? VotesOf(uint nodeId) => _options.Quorum.IsEnabled ? _votes.View(nodeId) : null;
 
     /// <summary>Sets expected votes on all members.</summary>
-    /// <returns>Whether they make sense; <paramref name="problem"/> says why not.</returns>
+    /// <returns>Whether the value is accepted. If not, <paramref name="problem"/> gives the reason.</returns>
     public bool TrySetExpectedVotes(Instant now, uint value, RingOutbox outbox, out string problem)
     {
         var accepted = _votes.TrySetExpected(value, out problem);
@@ -49,7 +53,7 @@ public sealed partial class RingCore
     public VoteResult SetVotes(Instant now, uint nodeId, uint votes, RingOutbox outbox) =>
         Drained(now, _votes.SetVotes(nodeId == 0 ? Self.Value : nodeId, votes), outbox);
 
-    /// <summary>No node of the cluster waits any longer to see all others (<c>quorum.cancel_wait_for_all</c>).</summary>
+    /// <summary>Cancels wait_for_all on all members (<c>quorum.cancel_wait_for_all</c>).</summary>
     public void CancelWaitForAll(Instant now, RingOutbox outbox)
     {
         _votes.CancelWaitForAll();
@@ -57,8 +61,9 @@ public sealed partial class RingCore
     }
 
     /// <summary>
-    /// Registers a quorum device. Where accepted, <see cref="RingOutputKind.DeviceRegistered"/> tells the client the outcome, unless it
-    /// was registered here already: then nothing more comes, and <paramref name="isPending"/> is false.
+    /// Registers a quorum device. If the request is accepted, <see cref="RingOutputKind.DeviceRegistered"/> reports the
+    /// outcome later. If the device is already registered here, no output follows and <paramref name="isPending"/> is
+    /// false.
     /// </summary>
     public VoteResult RegisterDevice(Instant now, int client, string name, RingOutbox outbox, out bool isPending)
     {
@@ -70,18 +75,20 @@ public sealed partial class RingCore
         return Drained(now, result, outbox);
     }
 
-    /// <summary>The quorum device goes.</summary>
+    /// <summary>Unregisters the quorum device.</summary>
     public VoteResult UnregisterDevice(Instant now, string name, RingOutbox outbox) => Drained(now, _votes.Unregister(name), outbox);
 
-    /// <summary>The quorum device has another name.</summary>
+    /// <summary>Renames the quorum device.</summary>
     public VoteResult RenameDevice(Instant now, string oldName, string newName, RingOutbox outbox) =>
         Drained(now, _votes.Rename(oldName, newName), outbox);
 
-    /// <summary>The quorum device lives, and votes for this node or not.</summary>
+    /// <summary>
+    /// Handles a poll, by which the quorum device reports that it is alive and whether it votes for this node.
+    /// </summary>
     /// <param name="now">The time.</param>
     /// <param name="name">Name of the device.</param>
     /// <param name="castsVote">Whether it votes for this node.</param>
-    /// <param name="ring">The membership that it decided on: that of the last quorum change told.</param>
+    /// <param name="ring">The ring that the device decided on, as last reported to it.</param>
     /// <param name="outbox">Receives outputs.</param>
     public VoteResult PollDevice(Instant now, string name, bool castsVote, RingId ring, RingOutbox outbox) =>
         Drained(now, _votes.Poll(name, castsVote, ring == _totem.InstalledRing), outbox);
@@ -99,14 +106,14 @@ public sealed partial class RingCore
         Drain(now, outbox);
     }
 
-    /// <summary>Forms the ring anew, as after a token loss (<c>runtime.force_gather</c>).</summary>
+    /// <summary>Forms a new ring, as after a token loss (<c>runtime.force_gather</c>).</summary>
     public void ForceGather(Instant now, RingOutbox outbox)
     {
         _totem.ForceGather(now, outbox.Network);
         Drain(now, outbox);
     }
 
-    /// <summary>Ends the daemon of a member, this one too.</summary>
+    /// <summary>Terminates the daemon of a member, which may be this node.</summary>
     /// <returns>Whether the node is a member.</returns>
     public bool TryKill(Instant now, uint nodeId, string reason, RingOutbox outbox)
     {
@@ -130,7 +137,7 @@ public sealed partial class RingCore
             new RingOutput { Kind = RingOutputKind.ShutdownAsked, Client = client, Number = (uint)request.Kind });
     }
 
-    /// <summary>A client no longer wants to be asked. It has nothing against a request that is under way.</summary>
+    /// <summary>Unsubscribes a client from shutdown requests. This counts as consent to a pending request.</summary>
     public void StopWatchingShutdown(Instant now, int client, RingOutbox outbox)
     {
         _shutdownWatchers.Remove(client);
@@ -138,8 +145,8 @@ public sealed partial class RingCore
     }
 
     /// <summary>
-    /// Asks for this node to go down. Watchers are told by <see cref="RingOutputKind.ShutdownAsked"/>, the requester by
-    /// <see cref="RingOutputKind.ShutdownDecided"/>.
+    /// Requests a shutdown of this node. Watchers receive <see cref="RingOutputKind.ShutdownAsked"/>, and the requester
+    /// receives <see cref="RingOutputKind.ShutdownDecided"/>.
     /// </summary>
     /// <returns>Whether the request is taken; only one can be under way.</returns>
     public bool RequestShutdown(Instant now, int client, ShutdownKind kind, RingOutbox outbox)
@@ -157,7 +164,7 @@ public sealed partial class RingCore
         return true;
     }
 
-    /// <summary>A watcher's answer; one that nobody waits for is ignored.</summary>
+    /// <summary>Records a watcher's answer. An unexpected answer is ignored.</summary>
     public void AnswerShutdown(Instant now, int client, bool agrees, RingOutbox outbox)
     {
         _shutdown?.Answer(client, agrees);
@@ -197,7 +204,7 @@ public sealed partial class RingCore
         if (decided.Outcome != ShutdownOutcome.GoesDown) return;
         if (!IsOpen)
         {
-            // Without a ring nobody is there to be told.
+            // Without a working ring, the shutdown cannot be announced.
             Terminate(outbox, "shutdown was requested", isFailure: false);
             return;
         }
@@ -215,7 +222,7 @@ public sealed partial class RingCore
         return result;
     }
 
-    // The synchronisation waits for the device: it must know what for.
+    // Sends the new membership to the device, because synchronisation waits for its poll.
     private void AskDevice(RingOutbox outbox)
     {
         if (_deviceClient is not { } client) return;

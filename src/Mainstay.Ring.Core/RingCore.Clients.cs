@@ -28,7 +28,8 @@ public sealed partial class RingCore
         var process = new GroupProcess(Self.Value, processId);
         if ((FindClient(client) ?? OwnClient(process, name)) is { } earlier)
         {
-            // On its way out: its leave comes first in the order, and must have been seen before this join can be told from it.
+            // A pending leave must be delivered first. Until then, the new join could be confused with the old
+            // membership.
             return earlier.State is ClientState.Leaving or ClientState.Gone ? RequestResult.Busy : RequestResult.Refused;
         }
 
@@ -80,8 +81,8 @@ public sealed partial class RingCore
     }
 
     /// <summary>
-    /// Multicasts a piece of a message that is longer than <see cref="MessageSizeMax"/>, as the reference's library does; the pieces of
-    /// one client come one after the other, and are delivered as one message of up to 16 MiB.
+    /// Multicasts a fragment of a message longer than <see cref="MessageSizeMax"/>, as Corosync's client library does.
+    /// A client sends its fragments in order, and they are delivered as one message of up to 16 MiB.
     /// </summary>
     /// <param name="now">The time.</param>
     /// <param name="client">The client.</param>
@@ -129,7 +130,9 @@ public sealed partial class RingCore
         Drain(now, outbox);
     }
 
-    /// <summary>Tells the others that clients without a connection have ended; keeps what cannot be told yet.</summary>
+    /// <summary>
+    /// Sends leave messages for disconnected clients. Messages that cannot be sent yet are retried later.
+    /// </summary>
     private void FlushDepartures(Instant now, RingOutbox outbox)
     {
         var any = false;
@@ -179,7 +182,7 @@ public sealed partial class RingCore
                 AddJoinList(sender, list);
                 return true;
             case CpgFunction.Downlist:
-                // Only the own downlist decides; those of others are for logs (ring-wire 4.1).
+                // Only this node's own downlist is used. Other nodes' lists are informational (ring-wire 4.1).
                 return CpgDownlist.TryRead(bytes, order, out _);
             case CpgFunction.ObsoleteDownlist:
                 return true;
@@ -224,7 +227,7 @@ public sealed partial class RingCore
 
     private void DeliverMessage(GroupProcess sender, ReadOnlySpan<byte> group, ReadOnlySpan<byte> payload, RingOutbox outbox)
     {
-        // A node none of whose processes is in the group cannot address it (ring-wire 4.1).
+        // A node may send to a group only if it has a process in that group (ring-wire 4.1).
         if (_groups.Find(group) is not { } found || !found.HasNode(sender.NodeId)) return;
         ReadOnlyMemory<byte> kept = default;
         var isKept = false;
@@ -247,7 +250,8 @@ public sealed partial class RingCore
     /// <summary>A piece of a message that a client library split.</summary>
     private bool DeliverPart(uint sender, in CpgPartialMulticast part, RingOutbox outbox)
     {
-        // Libraries split only what a member of the group sends. Of anybody else nothing is kept: nothing would tell that it is gone.
+        // Client libraries fragment only messages of group members. Fragments from a non-member are not stored, because
+        // no leave would ever free them.
         var process = new GroupProcess(sender, part.ProcessId);
         if (_groups.Find(part.Group) is not { } found || !found.Contains(process)) return true;
         var result = _parts.Add(process, part, out var whole);

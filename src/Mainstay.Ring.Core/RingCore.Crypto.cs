@@ -7,8 +7,8 @@ namespace Mainstay.Ring.Core;
 public sealed partial class RingCore
 {
     /// <summary>
-    /// This node understands new crypto settings from now on. Its own message, delivered in the agreed order, is its sign to use them:
-    /// <see cref="RingOutputKind.CryptoPhase"/>.
+    /// Announces that this node has loaded new crypto settings. When its own message is delivered in agreed order,
+    /// <see cref="RingOutputKind.CryptoPhase"/> signals that it should send with them.
     /// </summary>
     public void AnnounceCrypto(Instant now, RingOutbox outbox)
     {

@@ -5,7 +5,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core;
 
-/// <content>What the ring delivers: configurations, synchronisation, service messages.</content>
+/// <content>Handles delivered configuration changes, synchronisation messages and service messages.</content>
 public sealed partial class RingCore
 {
     private void HandleConfiguration(Instant now, ConfigurationChange change, RingOutbox outbox)
@@ -24,7 +24,7 @@ public sealed partial class RingCore
         outbox.Log(LogPriority.Notice, $"A new membership ({change.Ring}) was formed. Members: {string.Join(' ', members)}"
             + (change.Joined.Length > 0 ? $" joined: {string.Join(' ', change.Joined)}" : string.Empty));
 
-        // What an aborted run left unsent belongs to that ring: the others would discard it.
+        // Unsent messages of an aborted synchronisation belong to the old ring, so other members would discard them.
         DropStaleSynchronisation();
         _owesBarrier = false;
         _map.PublishMembers(change.Joined.Select(n => n.Value), [], _options.Addresses);
@@ -94,7 +94,8 @@ public sealed partial class RingCore
                     _quorumChanged = true;
                     outbox.Log(LogPriority.Notice, "Completed service synchronization, ready to provide service.");
 
-                    // Published here, not at the end of the input: messages that follow belong after it.
+                    // Quorum is published now, not at the end of the input, so that clients see it before later
+                    // messages.
                     PublishQuorum(outbox);
                     break;
                 default:
@@ -172,7 +173,8 @@ public sealed partial class RingCore
         }
     }
 
-    // Only at the first synchronisation with others: a node with another version than the newest must not take part (ring-wire 4.3).
+    // Terminates this node if its config_version is set and is not the newest. The check runs only at the first
+    // synchronisation with other nodes (ring-wire 4.3).
     private void CheckConfigVersions(RingOutbox outbox)
     {
         if (_configVersionChecked || _totem.Membership.Length < 2) return;
@@ -253,7 +255,7 @@ public sealed partial class RingCore
                 _votes.HandleNodeInfo(sender, info);
                 _map.PublishQuorum(QuorumKeys);
 
-                // What was to be heard before leaving has been heard.
+                // The leave announcement has been delivered, so this node can leave now.
                 if (sender == Self.Value && info.Flags.HasFlag(VoteFlags.Leaving)) _leaveDeadline = Instant.Zero;
                 return true;
             case VotequorumFunction.Reconfigure:

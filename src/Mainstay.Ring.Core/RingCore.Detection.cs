@@ -7,9 +7,9 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Core;
 
 /// <content>
-/// Knowing who runs this implementation, and finding out early who is gone (docs/operations/ring.md, "Failure
-/// detection"). The first is agreed state: every such node joins a process group of this name, which Corosync's nodes
-/// see and do not mind.
+/// Tracks which nodes run Mainstay and detects failures early (docs/operations/ring.md, "Failure detection"). Each
+/// Mainstay node joins the process group <c>mainstay/ring</c>, so all members agree on that set. Corosync nodes see the
+/// group but are not affected by it.
 /// </content>
 public sealed partial class RingCore
 {
@@ -20,10 +20,12 @@ public sealed partial class RingCore
     private readonly IPeerContact? _contact;
     private bool _isAnnounced;
 
-    /// <summary>Whether all members are known to run this implementation: what goes beyond the reference is on.</summary>
+    /// <summary>
+    /// Whether all members are known to run Mainstay, which enables the extensions to Corosync's protocol.
+    /// </summary>
     public bool IsUniform { get; private set; }
 
-    /// <summary>The longest silence after which a member is still certain to be one.</summary>
+    /// <summary>The longest time that a node can be silent and be certain to remain a member.</summary>
     public TimeSpan ToleratedPause => IsProbing ? _options.PeerPatience : _options.Totem.Token - _options.Totem.Hold;
 
     /// <summary>The longest time from the failure of a host until the others give it up.</summary>
@@ -86,12 +88,12 @@ public sealed partial class RingCore
         }
     }
 
-    /// <summary>The membership, or the group of those who run this implementation, changed.</summary>
+    /// <summary>Updates the watched peers after the membership or the group of Mainstay nodes has changed.</summary>
     private void UpdatePeers()
     {
         if (_options.ProcessId == 0) return;
 
-        // Who went and is back may run anything now; the groups hear of it when they have synchronised.
+        // A node that left and returned may no longer run Mainstay. The group reflects that only after synchronisation.
         NodeId[] own = _groups.Find(s_ownGroup) is { } group
             ? [.. group.Members.Where(m => !_groups.LostNodes.Contains(m.NodeId)).Select(m => new NodeId(m.NodeId)).Distinct()]
             : [];

@@ -10,11 +10,13 @@ namespace Mainstay.Ring.Core;
 /// <summary>Answer to a client's request.</summary>
 public enum RequestResult : byte
 {
-    /// <summary>Taken.</summary>
+    /// <summary>The request was accepted.</summary>
     Accepted,
 
-    /// <summary>Not now (the ring is forming, its queue is full, or the process's leave is under way): ask again when
-    /// <see cref="RingCore.AcceptsRequests"/> says so, and something was delivered since.</summary>
+    /// <summary>
+    /// The ring is forming, its queue is full, or the process is still leaving. Retry after the next delivery, once
+    /// <see cref="RingCore.AcceptsRequests"/> is true.
+    /// </summary>
     Busy,
 
     /// <summary>The client is in no group, or in one already, or its process is in that group through another connection.</summary>
@@ -42,8 +44,9 @@ public enum MessagePart : byte
 /// monotonic time; outputs are appended to the caller's <see cref="RingOutbox"/>. Not thread-safe: one owner.
 /// </summary>
 /// <remarks>
-/// The caller's duties are those of <see cref="TotemRing"/>: outputs of <see cref="RingOutbox.Network"/> in their order (a ring sequence is
-/// stored before anything after it is sent), multicasts and tokens to oneself brought back as datagrams, timeouts on time.
+/// The caller has the same duties as for <see cref="TotemRing"/>. It processes <see cref="RingOutbox.Network"/> in
+/// order, storing a ring sequence before it sends any later output. It loops back multicasts and tokens addressed to
+/// this node, and handles timeouts on time.
 /// </remarks>
 public sealed partial class RingCore
 {
@@ -62,14 +65,17 @@ public sealed partial class RingCore
     private readonly List<Client> _clients = [];
     private readonly Queue<(MessageGroup Group, byte[] Bytes)> _pending = new();
 
-    /// <summary>Service messages that are no part of a synchronisation and wait for its end: what one cannot finish is forgotten.</summary>
+    /// <summary>
+    /// Service messages that wait until synchronisation ends, because an aborted synchronisation discards its unsent
+    /// messages.
+    /// </summary>
     private readonly Queue<byte[]> _requests = new();
     private readonly SortedDictionary<uint, ulong> _configVersions = [];
     private readonly NodeMap _map = new();
     private readonly ServiceTraffic _traffic = new();
     private RingNodeOptions _options;
 
-    // The message that is handled, where its memory lives as long as the outbox.
+    // The message being handled, if its memory stays valid until the outbox is cleared. Otherwise it is empty.
     private ReadOnlyMemory<byte> _lasting;
     private Instant _windowDeadline = Instant.Never;
     private Instant _deviceDeadline = Instant.Never;
@@ -83,8 +89,10 @@ public sealed partial class RingCore
     private bool _left;
 
     /// <summary>Makes a stopped node; <see cref="Start"/> brings it up.</summary>
-    /// <param name="options">What it is made of.</param>
-    /// <param name="contact">What the links hear; without it only the timeouts tell that a member is gone.</param>
+    /// <param name="options">The node's options.</param>
+    /// <param name="contact">
+    /// The transport's liveness data. Without it, only the timeouts detect a failed member.
+    /// </param>
     public RingCore(RingNodeOptions options, IPeerContact? contact = null)
     {
         _options = options;
@@ -111,10 +119,10 @@ public sealed partial class RingCore
     /// <summary>Whether the services are synchronised on the present ring.</summary>
     public bool IsSynchronised => !_totem.IsSynchronising && !_sync.IsRunning && _totem.Membership.Length > 0;
 
-    /// <summary>Membership and votes as last told to clients.</summary>
+    /// <summary>The membership and votes as last reported to clients.</summary>
     public QuorumView Quorum { get; private set; }
 
-    /// <summary>Quorum flags in the reference tool's words.</summary>
+    /// <summary>The quorum flags as corosync-quorumtool names them.</summary>
     public IReadOnlyList<string> QuorumFlags => _votes.FlagNames();
 
     /// <summary>The highest expected votes of any member.</summary>
@@ -133,10 +141,10 @@ public sealed partial class RingCore
     /// <summary>The ring below the services.</summary>
     internal TotemRing Totem => _totem;
 
-    /// <summary>Split messages of clients, begun and not ended.</summary>
+    /// <summary>The number of fragmented client messages that are still incomplete.</summary>
     internal int UnfinishedMessages => _parts.Count;
 
-    /// <summary>Counters of the layers above it.</summary>
+    /// <summary>The counters of the layers above Totem.</summary>
     public RingNodeStatistics Counters { get; } = new();
 
     /// <summary>When <see cref="HandleTimeout"/> must be called.</summary>
@@ -151,7 +159,7 @@ public sealed partial class RingCore
 
     private bool HasUnsent => _pending.Count + _requests.Count > 0;
 
-    /// <summary>The transport is up: looks for others.</summary>
+    /// <summary>Starts looking for other nodes. Call it when the transport is up.</summary>
     public void Start(Instant now, RingOutbox outbox)
     {
         _totem.Start(now, outbox.Network);
@@ -189,7 +197,7 @@ public sealed partial class RingCore
 
         if (_shutdownDeadline <= now)
         {
-            // The ring did not carry the word round: go all the same.
+            // The announcement was not delivered in time, so the node shuts down without it.
             _shutdownDeadline = Instant.Never;
             Terminate(outbox, "shutdown was requested", isFailure: false);
         }
@@ -201,8 +209,8 @@ public sealed partial class RingCore
     }
 
     /// <summary>
-    /// Leaves the ring for good; the others notice at once. With <c>allow_downscale</c> they must hear of it before:
-    /// <see cref="HasLeft"/> says when it is done, a token timeout later at most.
+    /// Leaves the ring permanently, which the other members notice at once. With <c>allow_downscale</c>, the node first
+    /// announces its departure. <see cref="HasLeft"/> becomes true within one token timeout.
     /// </summary>
     public void Leave(Instant now, RingOutbox outbox)
     {
@@ -234,7 +242,7 @@ public sealed partial class RingCore
     {
         if (options.Quorum.IsEnabled != _options.Quorum.IsEnabled)
         {
-            // Without a provider every partition is quorate: that must not follow from a slip in a file.
+            // Without a provider every partition is quorate. An editing mistake must not cause that.
             outbox.Log(LogPriority.Warning, "quorum.provider cannot be changed at run-time; all of section quorum stays until a restart");
             options = options with { Quorum = _options.Quorum };
         }
@@ -250,7 +258,7 @@ public sealed partial class RingCore
         Drain(now, outbox);
     }
 
-    /// <summary>Works off what the engine appended, and what that causes, until nothing new comes.</summary>
+    /// <summary>Processes the engine's outputs, including the outputs that this causes, until none are left.</summary>
     private void Drain(Instant now, RingOutbox outbox)
     {
         while (true)
@@ -282,7 +290,7 @@ public sealed partial class RingCore
 
     private static Instant Earlier(Instant a, Instant b) => a < b ? a : b;
 
-    // Service messages in order; whether anything was submitted (which may append outputs).
+    // Submits queued service messages in order. Returns whether any was submitted, which may have added outputs.
     private bool SubmitPending(Instant now, RingOutbox outbox)
     {
         while (_votes.Outgoing.TryDequeue(out var message)) _pending.Enqueue((MessageGroup.Services, message));

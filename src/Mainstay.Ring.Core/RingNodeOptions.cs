@@ -4,7 +4,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core;
 
-/// <summary>What a <see cref="RingCore"/> is made of.</summary>
+/// <summary>The options of a <see cref="RingCore"/>.</summary>
 public sealed record RingNodeOptions
 {
     /// <summary>Options of the protocol.</summary>
@@ -19,28 +19,30 @@ public sealed record RingNodeOptions
     /// <summary>Evaluated quorum settings.</summary>
     public required QuorumSettings Quorum { get; init; }
 
-    /// <summary><c>totem.config_version</c>, 0 where not set.</summary>
+    /// <summary><c>totem.config_version</c>, 0 if not set.</summary>
     public ulong ConfigVersion { get; init; }
 
-    /// <summary>The ring sequence last stored, 0 where none.</summary>
+    /// <summary>The ring sequence last stored, 0 if none.</summary>
     public ulong StoredRingSequence { get; init; }
 
-    /// <summary>The tracked expected votes last stored, 0 where none.</summary>
+    /// <summary>The tracked expected votes last stored, 0 if none.</summary>
     public uint StoredExpectedVotes { get; init; }
 
     /// <summary>
-    /// This process, by which others know that it runs this implementation; 0 = nobody is told, and nothing goes beyond the reference.
+    /// The process id with which this node announces that it runs Mainstay. Zero disables the announcement and the
+    /// extensions to Corosync's protocol.
     /// </summary>
     public uint ProcessId { get; init; }
 
     /// <summary>
-    /// A member that answers no probe for so long is gone, where all members run this implementation: <c>totem.token</c> as written,
-    /// without what is added for the number of nodes.
+    /// The peer timeout. If all members run Mainstay, a member that answers no probe for this long is declared failed.
+    /// It is the configured <c>totem.token</c> without the per-node coefficient.
     /// </summary>
     public TimeSpan PeerPatience { get; init; } = TimeSpan.FromMilliseconds(3000);
 
     /// <summary>
-    /// A shorter patience does not make the ring stricter with members that stall or lose packets. They are judged as with this one.
+    /// The lowest peer timeout used to judge stalls and packet loss. A shorter configured timeout does not make those
+    /// checks stricter.
     /// </summary>
     public TimeSpan LeastJudgedPatience { get; init; } = TimeSpan.FromMilliseconds(3000);
 
@@ -54,8 +56,8 @@ public sealed record RingNodeOptions
     /// <param name="configuration">The validated file.</param>
     /// <param name="storedRingSequence">From the ring id file.</param>
     /// <param name="storedExpectedVotes">From the ev_tracking file.</param>
-    /// <param name="problems">What the protocol refuses.</param>
-    /// <returns>The options, or <see langword="null"/> where there are problems.</returns>
+    /// <param name="problems">Receives the validation errors of the Totem options.</param>
+    /// <returns>The options, or <see langword="null"/> if there are problems.</returns>
     public static RingNodeOptions? FromConfiguration(
         RingConfiguration configuration, ulong storedRingSequence, uint storedExpectedVotes, out IReadOnlyList<TotemProblem> problems)
     {
@@ -125,7 +127,7 @@ public sealed record RingNodeOptions
         return keys;
     }
 
-    // Link 0 by its address, as the reference shows it; further ones as written.
+    // Lists the resolved address of link 0, as Corosync shows it, and the other links as configured.
     private static SortedDictionary<uint, IReadOnlyList<string>> AddressesOf(RingConfiguration configuration)
     {
         var addresses = new SortedDictionary<uint, IReadOnlyList<string>>();

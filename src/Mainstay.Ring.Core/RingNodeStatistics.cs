@@ -9,7 +9,7 @@ public sealed class RingNodeStatistics
     /// <summary>Messages of clients multicast by this node.</summary>
     public long GroupMessagesSent { get; internal set; }
 
-    /// <summary>Bytes of those.</summary>
+    /// <summary>The total bytes of the client messages that this node multicast.</summary>
     public long GroupBytesSent { get; internal set; }
 
     /// <summary>Messages delivered to clients of this node.</summary>

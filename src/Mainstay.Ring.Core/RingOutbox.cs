@@ -4,7 +4,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core;
 
-/// <summary>What a <see cref="RingCore"/> tells its shell beside network outputs.</summary>
+/// <summary>The kinds of output of a <see cref="RingCore"/>, other than network outputs.</summary>
 public enum RingOutputKind : byte
 {
     /// <summary>The client's own join was delivered.</summary>
@@ -42,11 +42,13 @@ public enum RingOutputKind : byte
     /// <see cref="VoteResult"/>.</summary>
     DeviceRegistered,
 
-    /// <summary>The client's quorum device must poll for the membership of <see cref="RingOutput.Quorum"/> before quorum is decided;
-    /// its votes are those of before.</summary>
+    /// <summary>
+    /// The client's quorum device must poll for the membership in <see cref="RingOutput.Quorum"/> before quorum is
+    /// decided. The votes in that view are still those of the previous ring.
+    /// </summary>
     DevicePollWanted,
 
-    /// <summary>Ask node <see cref="RingOutput.Number"/>, over all links, for a sign of life.</summary>
+    /// <summary>Probe node <see cref="RingOutput.Number"/> on all links.</summary>
     ProbePeer,
 
     /// <summary>
@@ -102,7 +104,10 @@ public readonly struct RingOutput
     /// <summary>A log line or a reason.</summary>
     public string? Text { get; init; }
 
-    /// <summary>A number to store; for <see cref="RingOutputKind.Terminate"/> 0 where the end was asked for here, else 1.</summary>
+    /// <summary>
+    /// A number whose meaning depends on the kind. For <see cref="RingOutputKind.Terminate"/>, it is 0 after a local
+    /// shutdown request and 1 otherwise.
+    /// </summary>
     public uint Number { get; init; }
 }
 
@@ -117,8 +122,8 @@ public sealed record QuorumView(
     RingId Ring, bool IsQuorate, IReadOnlyList<uint> Members, uint Votes, uint ExpectedVotes, uint Needed);
 
 /// <summary>
-/// Outputs of a <see cref="RingCore"/>: <see cref="Network"/> in its own order, then the <see cref="Outputs"/> for clients and process in
-/// theirs. Owned, drained and cleared by the caller; memory is reused.
+/// The outputs of a <see cref="RingCore"/>. The caller processes <see cref="Network"/> and then <see cref="Outputs"/>,
+/// each in order, and clears the outbox. Memory is reused.
 /// </summary>
 public sealed class RingOutbox
 {
@@ -131,12 +136,12 @@ public sealed class RingOutbox
     private int _chunkUsed;
 
     /// <summary>
-    /// What goes to the network and the disk. Of its kinds only SendToken, Multicast, StoreRingSequence, DiscardReceived and Trace are for
-    /// the shell; Deliver and ConfigurationChange were used up by the node.
+    /// The outputs for the network and the disk. The caller handles SendToken, Multicast, StoreRingSequence,
+    /// DiscardReceived and Trace. The core has already handled Deliver and ConfigurationChange.
     /// </summary>
     public Outbox Network { get; } = new();
 
-    /// <summary>What goes to clients and process.</summary>
+    /// <summary>The outputs for clients and for the daemon itself.</summary>
     public ReadOnlySpan<RingOutput> Outputs => _outputs.AsSpan(0, _count);
 
     /// <summary>Whether the process must end after these outputs.</summary>
@@ -145,7 +150,7 @@ public sealed class RingOutbox
     /// <summary>Network outputs the node has looked at already.</summary>
     internal int NetworkRead { get; set; }
 
-    /// <summary>Forgets everything.</summary>
+    /// <summary>Removes all outputs.</summary>
     public void Clear()
     {
         Network.Clear();

@@ -43,7 +43,7 @@ internal sealed partial class ConfigurationBuilder
             Refuse($"knet_pmtud_interval must be 1 to {PathMtuIntervalMax} seconds", LineOf("totem.knet_pmtud_interval"));
         }
 
-        // Whatever an earlier check has told about is not told twice.
+        // This check is skipped after an earlier error, so that no problem is reported twice.
         var isSound = !_problems.Exists(p => p.Severity == ProblemSeverity.Error);
         if (isSound && settings.FindProblem() is { } problem) Refuse(problem.Text, LineOf($"totem.{problem.Option}"));
         return new KnetSection(settings, local.Links.ToImmutableSortedDictionary(l => l.Link, l => PortOf(l.Link)));
@@ -112,7 +112,7 @@ internal sealed partial class ConfigurationBuilder
         return (interval, timeout, pongs);
     }
 
-    // A value that is set in the running map has not been through the parser.
+    // Reads and validates the model, because a value set in the map at run time bypasses the parser.
     private CompressionModel ReadCompression()
     {
         var name = Text("totem.knet_compression_model", "none");
@@ -129,7 +129,7 @@ internal sealed partial class ConfigurationBuilder
         var isKnown = CryptoSettings.TryParseCipher(Text("totem.crypto_cipher", secauth ? "aes256" : "none"), out var cipher)
             & CryptoSettings.TryParseHash(Text("totem.crypto_hash", secauth ? "sha256" : "none"), out var hash);
 
-        // The parser has told what is unknown, with its line.
+        // The parser has already reported an unknown name with its line number.
         if (!isKnown || (cipher == CryptoCipher.None && hash == CryptoHash.None)) return CryptoSettings.None;
         var line = LineOf("totem.crypto_cipher") is var l and > 0 ? l : LineOf("totem.crypto_hash");
         if (cipher != CryptoCipher.None && hash == CryptoHash.None)

@@ -1,6 +1,8 @@
 namespace Mainstay.Ring.Core.Configuration;
 
-/// <content>A file that is read again: what needs a restart stays as it is (spec/corosync-conf.md sections 2, 4 and 7).</content>
+/// <content>
+/// On a reload, settings that need a restart keep their values (spec/corosync-conf.md sections 2, 4 and 7).
+/// </content>
 internal sealed partial class ConfigurationBuilder
 {
     private static readonly string[] s_fixedKeys =
@@ -9,7 +11,7 @@ internal sealed partial class ConfigurationBuilder
         "quorum.provider",
     ];
 
-    // Before anything is made of the keys: what depends on them must be made of those that hold.
+    // Restores the running values of fixed keys. This runs first, so that derived settings use those values.
     private void KeepFixed(RingConfiguration running)
     {
         foreach (var key in s_fixedKeys)

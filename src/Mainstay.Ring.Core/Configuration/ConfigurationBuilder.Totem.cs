@@ -51,7 +51,9 @@ internal sealed partial class ConfigurationBuilder
         return settings;
     }
 
-    /// <summary>The reference starts with any size, so a file that is taken over may have one that no packet can.</summary>
+    /// <summary>
+    /// Clamps netmtu to a valid size. Corosync starts with any value, so an existing file may have an invalid size.
+    /// </summary>
     private uint ReadNetMtu(RingTransport transport)
     {
         var given = NonZero("netmtu", transport == RingTransport.Knet ? NetMtuMax : 1500u);
@@ -107,7 +109,7 @@ internal sealed partial class ConfigurationBuilder
         if (value >= minimum) return;
         var message = $"The {name} parameter ({value} ms) may not be less than ({minimum} ms).";
 
-        // A timer that the file does not set is computed from one that it does.
+        // If the timer is derived, the error names the configured key that it comes from.
         string[] sources = [key, key == "hold" ? "token_retransmit" : key, "token", "token_retransmits_before_loss_const"];
         var source = sources.FirstOrDefault(one => Number($"totem.{one}", 0) > 0) ?? key;
         Refuse(source == key ? message : $"{message} It follows from {source}: {Text($"totem.{source}", "")}.", LineOf($"totem.{source}"));
@@ -159,7 +161,9 @@ internal sealed partial class ConfigurationBuilder
         }
     }
 
-    /// <summary>Adds what the reference publishes beside the file's own keys (cases/corosync-conf, *.keys).</summary>
+    /// <summary>
+    /// Adds the computed keys that Corosync publishes besides the file's keys (cases/corosync-conf, *.keys).
+    /// </summary>
     private void PublishKeys(TotemSection totem, ConfiguredNode local, MulticastSection? multicast)
     {
         void Publish(string name, uint value) => _keys[$"runtime.config.totem.{name}"] = CmapValue.Of(value);

@@ -26,7 +26,7 @@ internal sealed partial class ConfigurationBuilder
 
     public IReadOnlyList<ConfigurationProblem> Problems => _problems;
 
-    /// <summary>Adds the <c>uidgid</c> sections of another file; what else is in it does not count.</summary>
+    /// <summary>Adds the <c>uidgid</c> sections of another file. Other keys are ignored with a warning.</summary>
     public void AddIdentities(string file, CorosyncConfDocument document)
     {
         _problems.AddRange(document.Problems);
@@ -147,7 +147,7 @@ internal sealed partial class ConfigurationBuilder
             Refuse($"Nodeid {group.Key} appears twice in corosync.conf", LineOf($"nodelist.node.{group.Last().Position}.nodeid"));
         }
 
-        // The reference writes beyond its table from the 385th on, and names some other reason, or none.
+        // Corosync overruns its table from the 385th node on, and reports an unrelated error or none.
         if (nodes.Count > Limits.NodeCountMax)
         {
             Refuse(
@@ -159,7 +159,10 @@ internal sealed partial class ConfigurationBuilder
         return nodes;
     }
 
-    /// <summary>Files of Corosync 1 and 2 name members, or only a network, in the interface.</summary>
+    /// <summary>
+    /// Explains how to add a nodelist. Files for Corosync 1 and 2 list members, or just a network, in the interface
+    /// section.
+    /// </summary>
     private string NodelistAdvice()
     {
         var address = _keys.ContainsKey("totem.interface.member.memberaddr") ? "its memberaddr"
@@ -168,7 +171,9 @@ internal sealed partial class ConfigurationBuilder
         return $"; add a section nodelist, and in it for each host a section node with name, nodeid and {address} as ring0_addr";
     }
 
-    /// <summary>Debian gives a host's own name the address 127.0.1.1: each node would listen where no other reaches it.</summary>
+    /// <summary>
+    /// Warns about a loopback address that other nodes cannot reach. Debian maps a host's own name to 127.0.1.1.
+    /// </summary>
     private void CheckLoopback(List<ConfiguredNode> nodes, ConfiguredNode local)
     {
         foreach (var (link, text, address) in local.Links.Where(link => IPAddress.IsLoopback(link.Address)))
@@ -219,7 +224,7 @@ internal sealed partial class ConfigurationBuilder
             return 0;
         }
 
-        // Without a nodeid it is the IPv4 address as a number, its first octet highest.
+        // The default node id is the IPv4 address, read as a big-endian number.
         Span<byte> bytes = stackalloc byte[16];
         if (address is null || !address.TryWriteBytes(bytes, out var size) || size != 4)
         {
@@ -294,7 +299,8 @@ internal sealed partial class ConfigurationBuilder
         address is { IsIPv6LinkLocal: true, ScopeId: 0 }
         && _environment.LocalAddresses.Any(own => own.GetAddressBytes().SequenceEqual(address.GetAddressBytes()));
 
-    // Exact, then stripped of domain parts from the right, then by short names (spec/corosync-conf.md section 3).
+    // Tries the exact host name, then removes domain parts from the right, then compares short names
+    // (spec/corosync-conf.md section 3).
     private static ConfiguredNode? FindByHostName(List<ConfiguredNode> nodes, string host)
     {
         for (var name = host; name.Length > 0; name = name.LastIndexOf('.') is var dot and > 0 ? name[..dot] : string.Empty)

@@ -2,27 +2,33 @@ using System.Net;
 
 namespace Mainstay.Ring.Core.Configuration;
 
-/// <summary>What became of reading a key file.</summary>
-/// <param name="Content">Its bytes, from the first.</param>
-/// <param name="Problem">Why it cannot be used, in words that follow a colon; <see langword="null"/> where it was read.</param>
+/// <summary>The result of reading a key file.</summary>
+/// <param name="Content">The bytes read from the start of the file.</param>
+/// <param name="Problem">
+/// Why the file is unusable, worded to follow a colon, or <see langword="null"/> on success.
+/// </param>
 public readonly record struct KeyFile(ReadOnlyMemory<byte> Content, string? Problem);
 
-/// <summary>What the meaning of a file depends on besides its text; gathered by the shell, invented by tests.</summary>
+/// <summary>
+/// The facts about the host that are needed to interpret a configuration file. The daemon or a test supplies them.
+/// </summary>
 public sealed record ConfigurationEnvironment
 {
-    /// <summary>The host's name as <c>uname</c> tells it.</summary>
+    /// <summary>The host name as <c>uname</c> reports it.</summary>
     public required string HostName { get; init; }
 
     /// <summary>Addresses of the host's interfaces.</summary>
     public required IReadOnlyList<IPAddress> LocalAddresses { get; init; }
 
-    /// <summary>Addresses of a host name; empty where it does not resolve. Literal addresses are not asked for.</summary>
+    /// <summary>Resolves a host name, or returns an empty list. It is not called for literal addresses.</summary>
     public required Func<string, IReadOnlyList<IPAddress>> Resolve { get; init; }
 
-    /// <summary>Reads a key file, up to one byte more than 4096: those that do not count need not be read.</summary>
+    /// <summary>
+    /// Reads up to 4097 bytes of a key file. Only 4096 are used, and the extra byte reveals a longer file.
+    /// </summary>
     public required Func<string, KeyFile> ReadKeyFile { get; init; }
 
-    /// <summary>Number of a (<c>uid</c> or <c>gid</c>, name or number).</summary>
+    /// <summary>Returns the numeric id for a kind (<c>uid</c> or <c>gid</c>) and a name or number.</summary>
     public Func<string, string, uint?>? ResolveIdentity { get; init; }
 
     /// <summary>
@@ -31,15 +37,15 @@ public sealed record ConfigurationEnvironment
     /// </summary>
     public IReadOnlyList<KeyValuePair<string, ReadOnlyMemory<byte>>> IdentityFiles { get; init; } = [];
 
-    /// <summary>Name of the local node where the addresses do not tell (several nodes on one host).</summary>
+    /// <summary>Selects the local node by name if addresses are ambiguous, as with several nodes on one host.</summary>
     public string? NodeName { get; init; }
 
-    /// <summary>Id of the local node, likewise.</summary>
+    /// <summary>Selects the local node by id if addresses are ambiguous.</summary>
     public uint? NodeId { get; init; }
 
     /// <summary>
-    /// The configuration that is in force, where the file is read again: what cannot change at run-time keeps its value and is told
-    /// (spec/corosync-conf.md section 7).
+    /// The running configuration during a reload. A setting that cannot change at run time keeps its value, with a
+    /// warning (spec/corosync-conf.md section 7).
     /// </summary>
     public RingConfiguration? Running { get; init; }
 }

@@ -13,7 +13,7 @@ public enum ProblemSeverity
 /// <summary>One finding in <c>corosync.conf</c>.</summary>
 /// <param name="Severity">Whether it refuses the file.</param>
 /// <param name="File">The file's path as given.</param>
-/// <param name="Line">1-based line, 0 where the finding belongs to no line.</param>
+/// <param name="Line">1-based line, 0 if the finding belongs to no line.</param>
 /// <param name="Message">What is wrong and what is accepted.</param>
 /// <param name="ExitStatus">Exit status of a daemon that stops on it: 8 file, totem or node list; 7 logging; 20 a service
 /// (cases/corosync-conf).</param>
@@ -28,7 +28,9 @@ public sealed record ConfigurationProblem(ProblemSeverity Severity, string File,
     /// <summary>Exit status for a service that refuses its settings (votequorum).</summary>
     public const int ServiceExitStatus = 20;
 
-    /// <summary>The file may be right: the host is not ready, as with a name that cannot be resolved yet.</summary>
+    /// <summary>
+    /// Whether the problem may be temporary because the host is not ready, for example if a name does not resolve yet.
+    /// </summary>
     public bool MayPass { get; init; }
 
     /// <inheritdoc/>

@@ -40,8 +40,10 @@ public sealed class CorosyncConfParser
     /// <summary>Parses a file's bytes.</summary>
     /// <param name="file">Its path, for messages.</param>
     /// <param name="content">The bytes.</param>
-    /// <param name="resolveIdentity">Number of a (<c>uid</c> or <c>gid</c>, name or number); <see langword="null"/> knows numbers
-    /// only.</param>
+    /// <param name="resolveIdentity">
+    /// Returns the numeric id for a kind (<c>uid</c> or <c>gid</c>) and a name or number. If it is
+    /// <see langword="null"/>, only numbers are accepted.
+    /// </param>
     public static CorosyncConfDocument Parse(string file, ReadOnlySpan<byte> content, Func<string, string, uint?>? resolveIdentity = null)
     {
         var parser = new CorosyncConfParser(file, resolveIdentity);
@@ -80,7 +82,7 @@ public sealed class CorosyncConfParser
             path = parent;
         }
 
-        // Every list begins with node 0, as in the reference: what a second one says of a node takes the place of what the first one said.
+        // Each nodelist starts at node 0, as in Corosync. A second list therefore overwrites the keys of the first.
         if (path == "nodelist") _nextNode = 0;
         _open.Push(new Section(path, _line, path == "nodelist.node" ? _nextNode++ : 0));
         _nodeCount = Math.Max(_nodeCount, _nextNode);
@@ -224,7 +226,7 @@ public sealed class CorosyncConfParser
         return true;
     }
 
-    // Words the reference checks while reading, so that the message has a line.
+    // Validates the keywords that Corosync checks while parsing, so that the error has a line number.
     private static string? CheckWord(string path, string text) => path switch
     {
         "totem.crypto_cipher" when text is not ("none" or "aes256" or "aes192" or "aes128")

@@ -3,7 +3,7 @@ using System.Text.Unicode;
 
 namespace Mainstay.Ring.Core.Configuration;
 
-/// <summary>What a line of <c>corosync.conf</c> says.</summary>
+/// <summary>The kind of a line in <c>corosync.conf</c>.</summary>
 public enum ConfLineKind
 {
     /// <summary>A section begins.</summary>
@@ -15,16 +15,16 @@ public enum ConfLineKind
     /// <summary>The innermost section ends.</summary>
     Close,
 
-    /// <summary>Something is read, perhaps otherwise than it was meant, or than Corosync would.</summary>
+    /// <summary>The line is accepted, but its author or Corosync may interpret it differently.</summary>
     Warning,
 
-    /// <summary>Something cannot be read.</summary>
+    /// <summary>The line cannot be parsed.</summary>
     Error,
 }
 
 /// <summary>A statement of the file, or a finding about a line.</summary>
 /// <param name="Number">The line, from 1.</param>
-/// <param name="Kind">What it is.</param>
+/// <param name="Kind">The kind of statement or finding.</param>
 /// <param name="Text">Name of the section or key, or the finding.</param>
 /// <param name="Value">The key's value.</param>
 public readonly record struct ConfLine(int Number, ConfLineKind Kind, string Text = "", string Value = "")
@@ -34,8 +34,9 @@ public readonly record struct ConfLine(int Number, ConfLineKind Kind, string Tex
 }
 
 /// <summary>
-/// The one reading of the lines of <c>corosync.conf</c>, for daemon and tools (spec/corosync-conf.md section 1). What editors and web pages
-/// do to a file is undone, with a warning: a Corosync in the same ring would refuse its copy.
+/// The line parser for <c>corosync.conf</c>, shared by the daemon and the tools (spec/corosync-conf.md section 1). It
+/// accepts the encodings and invisible characters that editors and web pages introduce. It warns about them, because
+/// Corosync on another node would reject the same file.
 /// </summary>
 public static class CorosyncConfSyntax
 {
@@ -121,7 +122,7 @@ public static class CorosyncConfSyntax
         }
         else if (line.Contains('}', StringComparison.Ordinal))
         {
-            // Closed all the same, so that one mistake is one finding.
+            // The section is still closed, so that one mistake causes only one error.
             if (line.Length != 1) Add(ConfLineKind.Error, "Extra characters before or after closing bracket '}'" + seen);
             Add(ConfLineKind.Close, "");
         }

@@ -31,7 +31,7 @@ public enum LogPriority
 /// <summary>Section <c>logging</c> (spec/corosync-conf.md section 5).</summary>
 /// <param name="ToStderr"><c>to_stderr</c>, default yes.</param>
 /// <param name="ToSyslog"><c>to_syslog</c>, default yes.</param>
-/// <param name="LogFile"><c>logfile</c> where <c>to_logfile</c> is yes, else <see langword="null"/>.</param>
+/// <param name="LogFile"><c>logfile</c> if <c>to_logfile</c> is yes, else <see langword="null"/>.</param>
 /// <param name="Facility"><c>syslog_facility</c>, default daemon; the syslog facility number.</param>
 /// <param name="SyslogPriority"><c>syslog_priority</c>, default info.</param>
 /// <param name="FilePriority"><c>logfile_priority</c>, default info.</param>
@@ -47,7 +47,7 @@ public sealed record LoggingSettings(
     bool Debug,
     string Timestamp)
 {
-    /// <summary>What holds before a configuration was read.</summary>
+    /// <summary>The settings used before a configuration has been read.</summary>
     public static LoggingSettings Default { get; } = new(true, false, null, 3, LogPriority.Info, LogPriority.Info, false, "hires");
 
     private static readonly string[] Facilities =

@@ -2,12 +2,16 @@ using System.Net;
 
 namespace Mainstay.Ring.Core.Configuration;
 
-/// <summary>A node at a loopback address beside nodes on other hosts: it forms a ring of one.</summary>
+/// <summary>
+/// Detects a node that has a loopback address while its peers are on other hosts. Such a node forms a ring alone.
+/// </summary>
 public static class LoopbackAddress
 {
-    /// <summary>What is wrong and which address to use; <see langword="null"/> where all is well.</summary>
+    /// <summary>
+    /// Describes the problem and suggests an address, or returns <see langword="null"/> if there is no problem.
+    /// </summary>
     /// <param name="name">The node's address as it is written.</param>
-    /// <param name="address">What that resolves to.</param>
+    /// <param name="address">The resolved address.</param>
     /// <param name="nodes">The addresses of all nodes on that link.</param>
     /// <param name="own">The addresses of this host's interfaces.</param>
     public static string? Problem(string name, IPAddress address, IEnumerable<IPAddress> nodes, IEnumerable<IPAddress> own)

@@ -3,7 +3,9 @@ using Mainstay.Ring.Core.Map;
 
 namespace Mainstay.Ring.Core.Configuration;
 
-/// <summary>The configuration that the keys of the map amount to, after a client changed some (spec/corosync-conf.md section 7).</summary>
+/// <summary>
+/// Rebuilds the configuration from the map after a client has changed keys (spec/corosync-conf.md section 7).
+/// </summary>
 public static class MapConfiguration
 {
     private static readonly string[] s_prefixes = ["totem.", "nodelist.", "quorum.", "logging.", "uidgid.config.", "system."];
@@ -19,7 +21,7 @@ public static class MapConfiguration
     /// <param name="running">The running configuration.</param>
     /// <param name="keys">All keys of the map.</param>
     /// <param name="environment">The host; the local node is that of the running configuration.</param>
-    /// <param name="problems">All findings; there is no configuration where any is an error.</param>
+    /// <param name="problems">All findings; there is no configuration if any is an error.</param>
     public static RingConfiguration? Evaluate(
         RingConfiguration running,
         IEnumerable<KeyValuePair<string, MapValue>> keys,

@@ -2,8 +2,10 @@ using System.Net;
 
 namespace Mainstay.Ring.Core.Configuration;
 
-/// <summary>Where a ring of transport <c>udp</c> meets (spec/corosync-conf.md section 2, <c>interface</c>).</summary>
-/// <param name="Group"><c>mcastaddr</c>; 255.255.255.255 where <c>broadcast</c> is set.</param>
+/// <summary>
+/// The multicast settings of transport <c>udp</c> (spec/corosync-conf.md section 2, <c>interface</c>).
+/// </summary>
+/// <param name="Group"><c>mcastaddr</c>; 255.255.255.255 if <c>broadcast</c> is set.</param>
 /// <param name="TimeToLive"><c>ttl</c>: how many routers a multicast passes, 0 to 255; 0 stays on the host.</param>
 public sealed record MulticastSection(IPAddress Group, int TimeToLive)
 {

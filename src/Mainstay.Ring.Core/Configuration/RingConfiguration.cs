@@ -15,7 +15,7 @@ public sealed record RingConfiguration
     /// <summary>The node this host is.</summary>
     public required ConfiguredNode LocalNode { get; init; }
 
-    /// <summary>What the knet layer is made of; <see langword="null"/> with another transport.</summary>
+    /// <summary>The knet configuration, or <see langword="null"/> with another transport.</summary>
     public KnetSection? Knet { get; init; }
 
     /// <summary>The group of transport udp; <see langword="null"/> with another transport.</summary>
@@ -27,7 +27,9 @@ public sealed record RingConfiguration
     /// <summary>Logging.</summary>
     public required LoggingSettings Logging { get; init; }
 
-    /// <summary>Every key as the reference's <c>cmap</c> shows it, with computed <c>runtime.config.totem.*</c>, ascending.</summary>
+    /// <summary>
+    /// All keys as Corosync's <c>cmap</c> shows them, including the computed <c>runtime.config.totem.*</c>, ascending.
+    /// </summary>
     public required IReadOnlyDictionary<string, CmapValue> Keys { get; init; }
 
     /// <summary>Reads a file.</summary>

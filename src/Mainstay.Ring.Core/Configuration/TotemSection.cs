@@ -21,7 +21,7 @@ public sealed record TotemSection
     /// <summary><c>transport</c>, default knet.</summary>
     public required RingTransport Transport { get; init; }
 
-    /// <summary><c>cluster_name</c>; empty where not set.</summary>
+    /// <summary><c>cluster_name</c>; empty if not set.</summary>
     public required string ClusterName { get; init; }
 
     /// <summary><c>config_version</c>; 0 is "not set".</summary>
@@ -99,7 +99,7 @@ public sealed record TotemSection
 /// <summary>One end of a link.</summary>
 /// <param name="Link">Link id: N of <c>ringN_addr</c>.</param>
 /// <param name="Text">Address or host name as written.</param>
-/// <param name="Address">What it resolved to.</param>
+/// <param name="Address">The resolved address.</param>
 public sealed record NodeLink(int Link, string Text, System.Net.IPAddress Address);
 
 /// <summary>A node of the <c>nodelist</c>.</summary>

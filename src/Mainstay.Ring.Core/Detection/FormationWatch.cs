@@ -4,16 +4,16 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Core.Detection;
 
 /// <summary>
-/// Finds out who keeps a ring from being formed (docs/internals/totem.md, "Failure detection"). A node that loses
-/// packets is good enough to agree with and too bad to recover with: token after token comes round with it, late, and
-/// no ring is installed. When the same nodes have tried in vain for as long as losing one of them would have cost, the
-/// one of them that answers too few pings is named. Nothing happens while a ring is installed.
+/// Finds the node that keeps a ring from forming (docs/internals/totem.md, "Failure detection"). A node that loses
+/// packets can reach consensus but fail to finish recovery. Tokens then keep arriving late, and no ring is installed.
+/// If the same nodes have tried for as long as the token and consensus timeouts together, this class reports the node
+/// that answers too few pings. It is inactive while the ring is operational.
 /// </summary>
 internal sealed class FormationWatch
 {
     /// <summary>
-    /// Who has given no sign of life for so many periods may have crashed: that is for <see cref="PeerWatch"/> to say. In less than that
-    /// nobody loses enough answers to be taken for lossy.
+    /// A node that is silent for more periods than this may have crashed, which <see cref="PeerWatch"/> decides. A
+    /// shorter silence does not lose enough replies to make a node look lossy.
     /// </summary>
     private const int QuietPeriodsMax = 3;
 
@@ -25,9 +25,11 @@ internal sealed class FormationWatch
     private TimeSpan _period;
     private TimeSpan _limit;
 
-    /// <summary>Times of a configuration.</summary>
-    /// <param name="patience">As that of <see cref="PeerWatch"/>: nodes are probed ten times as often.</param>
-    /// <param name="limit">The same nodes may try for so long.</param>
+    /// <summary>Applies the configured times.</summary>
+    /// <param name="patience">
+    /// The peer timeout of <see cref="PeerWatch"/>. Nodes are probed ten times within it.
+    /// </param>
+    /// <param name="limit">How long the same nodes may try to form a ring.</param>
     public void Apply(TimeSpan patience, TimeSpan limit)
     {
         _period = patience / PeerWatch.UnansweredMax;
@@ -37,9 +39,9 @@ internal sealed class FormationWatch
     /// <summary>When <see cref="HandleTimeout"/> must be called; at once when a ring begins to be formed.</summary>
     public Instant NextDeadline(bool isForming) => isForming ? _next : Instant.Never;
 
-    /// <summary>Probes all that try to form a ring, and names the one that keeps them from it.</summary>
+    /// <summary>Probes all nodes that are forming a ring, and returns the node that blocks the formation.</summary>
     /// <param name="now">The time.</param>
-    /// <param name="attendants">The other nodes that try, ascending.</param>
+    /// <param name="attendants">The other participants, ascending.</param>
     /// <param name="installed">The ring that was installed last.</param>
     /// <param name="contact">The links.</param>
     /// <returns>The node, or none.</returns>
@@ -49,7 +51,8 @@ internal sealed class FormationWatch
         _next = now + _period;
         if (installed != _installed || !attendants.SequenceEqual(_attendants))
         {
-            // What was lost while others took part says nothing about these: one of them may just have started.
+            // Counting restarts when the participants change. Earlier losses may come from a node that has only just
+            // started.
             _installed = installed;
             _attendants = attendants;
             Begin(now, contact);
@@ -73,8 +76,8 @@ internal sealed class FormationWatch
     }
 
     /// <summary>
-    /// The one node that answers too little while all others answer. Where several do not, it is this node that loses packets, and the
-    /// others will find that out.
+    /// Returns the node that answers too few pings while all others answer. If several nodes miss pings, this node is
+    /// losing packets, and the others will detect that.
     /// </summary>
     private NodeId FindLossy(Instant now, IPeerContact contact)
     {

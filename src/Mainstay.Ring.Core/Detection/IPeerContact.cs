@@ -2,22 +2,22 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core.Detection;
 
-/// <summary>What the links know of the other nodes. Asked only while something is wrong.</summary>
+/// <summary>The transport's liveness data about other nodes. It is queried only while a fault is suspected.</summary>
 public interface IPeerContact
 {
     /// <summary>
-    /// When anything came from a node last: a packet of the ring, an answer to a probe. <see cref="Instant.Zero"/> where nothing ever did.
+    /// When the last ring packet or probe reply arrived from a node, or <see cref="Instant.Zero"/> if none has.
     /// </summary>
     Instant LastHeard(NodeId node);
 
-    /// <summary>From now on answers are counted anew; links that do not count them do nothing.</summary>
+    /// <summary>Restarts the count of replies. It does nothing on a transport that does not count them.</summary>
     void CountAnswers()
     {
     }
 
     /// <summary>
-    /// Of all pings and probes to a node since <see cref="CountAnswers"/>, how many were answered, in thousandths, on its best link; -1
-    /// where too few were sent to tell.
+    /// The share of pings and probes that a node has answered on its best link since <see cref="CountAnswers"/>, in
+    /// thousandths. It is -1 if too few were sent.
     /// </summary>
     int AnsweredPermille(NodeId node) => -1;
 }

@@ -3,29 +3,35 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Core.Detection;
 
 /// <summary>
-/// Finds out which members are gone, before the ring's timeouts do (docs/operations/ring.md, "Failure detection").
-/// Nothing happens while the token goes round. When it is late, all members are probed ten times in the time that
-/// <c>totem.token</c> names. Any packet of a member clears it.
+/// Detects failed members before the ring's timeouts do (docs/operations/ring.md, "Failure detection"). It is inactive
+/// while the token circulates. If the token is late, it probes each member ten times within the peer timeout, which is
+/// <c>totem.token</c>. Any packet from a member resets its count.
 /// </summary>
 /// <remarks>Only silence counts. An ICMP error does not, because a firewall that reloads sends the same one as a dead daemon.</remarks>
 internal sealed class PeerWatch
 {
-    /// <summary>Probes without an answer that make a member gone; counted as probes, so that a pause of this process is not its
-    /// silence.</summary>
+    /// <summary>
+    /// A member has failed after this many unanswered probes. Probes are counted instead of time, so that a pause of
+    /// this process is not mistaken for the member's silence.
+    /// </summary>
     public const int UnansweredMax = 10;
 
-    /// <summary>Probes in a row, the last of which may still be answered, of a member that the ring waits for.</summary>
+    /// <summary>
+    /// A member counts as paused after this many unanswered probes in a row. The last reply may still be pending.
+    /// </summary>
     public const int StallMin = 4;
 
-    /// <summary>So often the token may be late within <see cref="CountPatiences"/> times the patience.</summary>
+    /// <summary>How often the token may be late within <see cref="CountPatiences"/> peer timeouts.</summary>
     public const int LateMax = 8;
 
     private const int CountPatiences = 20;
 
-    /// <summary>Who answers so many pings, in thousandths, is sound: the last answer may be on its way.</summary>
+    /// <summary>
+    /// A member that answers this share of pings, in thousandths, is healthy. The margin allows for a reply in flight.
+    /// </summary>
     public const int SoundPermille = 900;
 
-    /// <summary>Who answers no more than this loses packets.</summary>
+    /// <summary>A member that answers at most this share of pings, in thousandths, is losing packets.</summary>
     public const int LossyPermille = 800;
 
     /// <summary>A member's pauses count as one stall when they add up to so many periods: a quarter of the counting time.</summary>
@@ -43,7 +49,7 @@ internal sealed class PeerWatch
     private Instant _countSince;
     private int _lateCount;
 
-    /// <summary>The factor on all that a member must do before it counts as stalling or lossy.</summary>
+    /// <summary>The multiplier for the thresholds at which a member counts as stalling or lossy.</summary>
     private int _leniency = 1;
     private TimeSpan _lateAfter;
     private TimeSpan _overdueAfter;
@@ -54,16 +60,16 @@ internal sealed class PeerWatch
     private Instant _nextRound;
     private bool _isLate;
 
-    /// <summary>Whether anybody is watched.</summary>
+    /// <summary>Whether any member is watched.</summary>
     public bool IsOn => _peers.Length > 0;
 
     private TimeSpan CountingTime => _period * UnansweredMax * CountPatiences * _leniency;
 
-    /// <summary>Times of a configuration.</summary>
-    /// <param name="lateAfter">Since the last token: it is late then, and probing begins.</param>
-    /// <param name="patience">A member that does not answer for so long is gone.</param>
+    /// <summary>Applies the configured times.</summary>
+    /// <param name="lateAfter">The time since the last token after which probing begins.</param>
+    /// <param name="patience">The peer timeout, after which a silent member has failed.</param>
     /// <param name="leastJudged">See <see cref="RingNodeOptions.LeastJudgedPatience"/>.</param>
-    /// <param name="overdueAfter">Since the last token: its absence then counts as a sign of lost packets.</param>
+    /// <param name="overdueAfter">The time since the last token after which the delay suggests packet loss.</param>
     public void Apply(TimeSpan lateAfter, TimeSpan patience, TimeSpan leastJudged = default, TimeSpan overdueAfter = default)
     {
         _overdueAfter = overdueAfter > lateAfter ? overdueAfter : lateAfter;
@@ -72,12 +78,12 @@ internal sealed class PeerWatch
         _period = patience / UnansweredMax;
     }
 
-    /// <summary>Who is watched: the other members, or nobody. What is known of those that stay is kept.</summary>
+    /// <summary>Sets the members to watch, which may be none. Members that remain keep their state.</summary>
     public void SetPeers(IEnumerable<NodeId> peers)
     {
         Peer[] next = [.. peers.Order().Select(node => Array.Find(_peers, p => p.Node == node) ?? new Peer(node))];
 
-        // What was lost before this ring stood is not held against its members.
+        // Late tokens of an earlier membership do not count against the new members.
         if (!next.SequenceEqual(_peers)) _lateCount = 0;
         _peers = next;
     }
@@ -97,11 +103,13 @@ internal sealed class PeerWatch
         return next;
     }
 
-    /// <summary>Probes whoever is to be probed, and gives up whoever has not answered for long enough.</summary>
+    /// <summary>Sends the probes that are due, and reports members that have been silent for too long.</summary>
     /// <param name="now">The time.</param>
     /// <param name="lastToken">When the token came last.</param>
     /// <param name="contact">The links.</param>
-    /// <param name="isForming">Whether a ring is being formed: who delays that is for <see cref="FormationWatch"/> to find out.</param>
+    /// <param name="isForming">
+    /// Whether a ring is forming. <see cref="FormationWatch"/> handles delays during that time.
+    /// </param>
     public void HandleTimeout(Instant now, Instant lastToken, IPeerContact contact, bool isForming)
     {
         if (NextDeadline(lastToken) > now) return;
@@ -135,17 +143,17 @@ internal sealed class PeerWatch
     public bool TryTakeProbe(out NodeId node) => _probes.TryDequeue(out node);
 
     /// <summary>
-    /// The next member that the ring had to wait for: the token was late and of all members this one gave no sign of life, or it is late
-    /// time after time and this one alone leaves pings unanswered.
+    /// Takes the next member that stalled the ring. Either it was the only silent member while the token was late, or
+    /// the token is often late and only this member misses pings.
     /// </summary>
     public bool TryTakeStalled(out NodeId node) => _stalled.TryDequeue(out node);
 
-    /// <summary>The next member that is gone; repeated as long as nothing is heard of it.</summary>
+    /// <summary>Takes the next failed member. A member is reported repeatedly while it stays silent.</summary>
     public bool TryTakeGone(out NodeId gone) => _gone.TryDequeue(out gone);
 
     /// <summary>
-    /// The token came after all. Where several were silent it is this node, or its network, that was cut off, even if one of them was heard
-    /// before the token came.
+    /// Attributes a late token to the only silent member. If several members were silent, this node or its network was
+    /// cut off. That holds even if some of them replied before the token arrived.
     /// </summary>
     private void NoteStall(Instant now)
     {
@@ -164,7 +172,10 @@ internal sealed class PeerWatch
         CountPause(now, silent);
     }
 
-    /// <summary>Pauses below the patience are tolerated, unless the ring spends much of its time waiting for one member.</summary>
+    /// <summary>
+    /// Pauses shorter than the peer timeout are tolerated, unless the ring spends much of its time waiting for one
+    /// member.
+    /// </summary>
     private void CountPause(Instant now, Peer peer)
     {
         if (peer.PausedPeriods == 0 || now - peer.PausesSince > CountingTime)
@@ -181,8 +192,8 @@ internal sealed class PeerWatch
     }
 
     /// <summary>
-    /// The token is late once more. When that happens often, tokens get lost, and are sent again, with somebody: with the one member that
-    /// leaves pings unanswered while all others answer them.
+    /// Counts an overdue token. Frequent delays mean that tokens are being lost and retransmitted. A member is blamed
+    /// if it misses pings while all other members answer them.
     /// </summary>
     private void NoteLateness(Instant now, IPeerContact contact)
     {
@@ -240,7 +251,7 @@ internal sealed class PeerWatch
         /// <summary>Probes in a row, since <see cref="ProbedSince"/>, that were not answered before the next one.</summary>
         public int Unanswered { get; set; }
 
-        /// <summary>The most of <see cref="Unanswered"/> since the token is late.</summary>
+        /// <summary>The maximum of <see cref="Unanswered"/> since the token became late.</summary>
         public int MostUnanswered { get; set; }
 
         public Instant ProbedSince { get; set; }

@@ -23,7 +23,7 @@ internal static class ConfigurationMapRules
     private static readonly string[] s_interfaceKeys =
         [".bindnetaddr", ".mcastaddr", ".broadcast", ".mcastport", ".ttl", ".knet_transport"];
 
-    // What a reload deletes from the map where the file has it no longer (section 7).
+    // The prefixes of keys that a reload deletes if the file no longer has them (section 7).
     private static readonly string[] s_reloaded = ["logging.", "nodelist.", "nozzle.", "quorum.", "runtime.config.", "totem.",
         "uidgid.config.", "mainstay.failover_goal", "mainstay.two_node_delay"];
 

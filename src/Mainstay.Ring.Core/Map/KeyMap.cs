@@ -1,8 +1,8 @@
 namespace Mainstay.Ring.Core.Map;
 
 /// <summary>
-/// A map of typed keys in ordinal order, with read-only keys and trackers (spec/corosync-conf.md section 8). Its owner publishes what
-/// it likes; clients may change what is not read-only. Changes collect as notifications for the trackers.
+/// A map of typed keys in ordinal order (spec/corosync-conf.md section 8). The owner may set any key, and clients may
+/// change keys that are not read-only. Changes are queued as notifications for trackers.
 /// </summary>
 public sealed class KeyMap
 {
@@ -15,17 +15,19 @@ public sealed class KeyMap
     /// <summary>Longest text or binary, in bytes.</summary>
     public const int ValueSizeMax = 64 * 1024;
 
-    /// <summary>Most keys that clients may fill a map up to.</summary>
+    /// <summary>The number of keys at which clients can add no more.</summary>
     public const int KeyCountMax = 16 * 1024;
 
-    /// <summary>Most bytes of keys and values that clients may fill a map up to.</summary>
+    /// <summary>The total size of keys and values, in bytes, that clients may not exceed.</summary>
     public const int SizeMax = 8 * 1024 * 1024;
 
-    /// <summary>Most trackers of all clients.</summary>
+    /// <summary>The maximum number of trackers across all clients.</summary>
     public const int TrackCountMax = 1024;
 
-    /// <summary>Most notifications that wait to be taken; a client for which there is no room has missed something and must be told
-    /// so.</summary>
+    /// <summary>
+    /// The maximum number of queued notifications. A client whose notification does not fit must be informed of the
+    /// loss.
+    /// </summary>
     public const int NotificationCountMax = 64 * 1024;
 
     private readonly SortedDictionary<string, MapValue> _values = new(StringComparer.Ordinal);
@@ -42,7 +44,7 @@ public sealed class KeyMap
     /// <summary>Number of keys.</summary>
     public int Count => _values.Count;
 
-    /// <summary>Whether anyone tracks anything.</summary>
+    /// <summary>Whether the map has any tracker.</summary>
     public bool IsTracked => _trackers.Count > 0;
 
     /// <summary>Whether a text can be a key.</summary>
@@ -88,7 +90,7 @@ public sealed class KeyMap
         return MapResult.Done;
     }
 
-    /// <summary>The owner sets a key; trackers hear of it where the value is another one.</summary>
+    /// <summary>Sets a key for the owner. Trackers are notified if the value changes.</summary>
     public void Publish(string key, MapValue value)
     {
         var isThere = _values.TryGetValue(key, out var old);
@@ -106,7 +108,7 @@ public sealed class KeyMap
         Notify(MapChangeKinds.Delete, key, default, old);
     }
 
-    /// <summary>Publishes these keys and removes the others that a predicate claims.</summary>
+    /// <summary>Publishes the given keys and removes all other keys that match the predicate.</summary>
     public void Replace(IReadOnlyDictionary<string, MapValue> current, Func<string, bool> claims)
     {
         List<string> gone = [.. _values.Keys.Where(key => claims(key) && !current.ContainsKey(key))];
@@ -114,12 +116,12 @@ public sealed class KeyMap
         foreach (var (key, value) in current) Publish(key, value);
     }
 
-    /// <summary>A client wants to hear of changes.</summary>
+    /// <summary>Subscribes a client to changes.</summary>
     /// <param name="client">The client.</param>
     /// <param name="track">Its number for the track; another track of the same number is replaced.</param>
     /// <param name="key">The key, or the prefix: an empty one means all.</param>
     /// <param name="isPrefix">Whether it is a prefix.</param>
-    /// <param name="kinds">Of which changes.</param>
+    /// <param name="kinds">The kinds of change to report.</param>
     public MapResult Track(int client, uint track, string key, bool isPrefix, MapChangeKinds kinds)
     {
         Untrack(client, track);
@@ -132,7 +134,7 @@ public sealed class KeyMap
     public MapResult Untrack(int client, uint track) =>
         _trackers.RemoveAll(t => t.Client == client && t.Number == track) > 0 ? MapResult.Done : MapResult.NotFound;
 
-    /// <summary>The client is gone.</summary>
+    /// <summary>Removes the trackers of a disconnected client.</summary>
     public void Forget(int client) => _trackers.RemoveAll(t => t.Client == client);
 
     /// <summary>The oldest notification that has not been taken.</summary>

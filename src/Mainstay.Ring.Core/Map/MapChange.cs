@@ -1,6 +1,6 @@
 namespace Mainstay.Ring.Core.Map;
 
-/// <summary>What happened to a key; as flags, what a tracker wants to hear of.</summary>
+/// <summary>The kind of change to a key. As flags, it selects the changes that a tracker receives.</summary>
 [Flags]
 public enum MapChangeKinds : byte
 {
@@ -20,7 +20,7 @@ public enum MapChangeKinds : byte
     All = Delete | Modify | Add,
 }
 
-/// <summary>A change told to a tracker.</summary>
+/// <summary>A change reported to a tracker.</summary>
 /// <param name="Client">The tracker's client, as the shell numbers them.</param>
 /// <param name="Track">The client's number of the track.</param>
 /// <param name="Kind">What happened.</param>
@@ -44,6 +44,6 @@ public enum MapResult : byte
     /// <summary>There is no such key.</summary>
     NotFound,
 
-    /// <summary>The map has as many keys or trackers as it may.</summary>
+    /// <summary>The map has reached its limit of keys, bytes or trackers.</summary>
     Full,
 }

@@ -5,14 +5,17 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core.Map;
 
-/// <summary>The configuration map of a node: what its file says, and what the node itself publishes (spec/corosync-conf.md section
-/// 8).</summary>
+/// <summary>
+/// A node's configuration map, with the keys of its file and its runtime keys (spec/corosync-conf.md section 8).
+/// </summary>
 internal sealed class NodeMap
 {
     private const string MembersPrefix = "runtime.members.";
     private const string HeldOutCause = "held_out_cause";
 
-    /// <summary>Services of this implementation that the reference's map names, with their number of functions on the wire.</summary>
+    /// <summary>
+    /// The services that Mainstay shares with Corosync's map, each with its number of wire functions.
+    /// </summary>
     private static readonly (ServiceId Id, string Name, int Functions)[] s_services =
     [
         (ServiceId.Cmap, "cmap", 1),
@@ -40,7 +43,7 @@ internal sealed class NodeMap
 
     public KeyMap Keys { get; } = new(ConfigurationMapRules.IsReadOnly);
 
-    /// <summary>The file's keys; those of an earlier file that it has no longer go away.</summary>
+    /// <summary>Publishes the file's keys and removes reloadable keys that the file no longer has.</summary>
     public void PublishConfiguration(IReadOnlyDictionary<string, CmapValue> configuration)
     {
         var current = new SortedDictionary<string, MapValue>(StringComparer.Ordinal);
@@ -48,7 +51,7 @@ internal sealed class NodeMap
         Keys.Replace(current, ConfigurationMapRules.IsReloaded);
     }
 
-    /// <summary>A regular configuration: who came, who went.</summary>
+    /// <summary>Publishes the status of nodes that joined or left.</summary>
     public void PublishMembers(IEnumerable<uint> joined, IEnumerable<uint> left, IReadOnlyDictionary<uint, IReadOnlyList<string>> addresses)
     {
         foreach (var node in left) Keys.Publish(MemberKey(node, "status"), MapValue.Of("left"));
@@ -63,21 +66,21 @@ internal sealed class NodeMap
         }
     }
 
-    /// <summary>A node is held out from now on; the key stays until it is a member again.</summary>
+    /// <summary>Publishes why a node is held out. The key stays until the node is a member again.</summary>
     public void PublishHeldOut(uint node, HoldOutCause cause) =>
         Keys.Publish(MemberKey(node, HeldOutCause), MapValue.Of(cause.ToString().ToLowerInvariant()));
 
-    /// <summary>A member told its <c>config_version</c>.</summary>
+    /// <summary>Publishes the <c>config_version</c> that a member sent.</summary>
     public void PublishConfigVersion(uint node, ulong version) =>
         Keys.Publish(MemberKey(node, "config_version"), MapValue.Of(version));
 
-    /// <summary>What votequorum has to say.</summary>
+    /// <summary>Publishes the keys of votequorum.</summary>
     public void PublishQuorum(IEnumerable<KeyValuePair<string, CmapValue>> keys)
     {
         foreach (var (key, value) in keys) Keys.Publish(key, MapValue.Of(value));
     }
 
-    /// <summary>Messages of the services so far.</summary>
+    /// <summary>Publishes the message counters of the services.</summary>
     public void PublishTraffic(ServiceTraffic traffic)
     {
         foreach (var (id, name, functions) in s_services)

@@ -2,7 +2,9 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core.Map;
 
-/// <summary>The protocol's counters under the names of the reference's statistics map (spec/corosync-conf.md section 8).</summary>
+/// <summary>
+/// The protocol's counters under the names of Corosync's statistics map (spec/corosync-conf.md section 8).
+/// </summary>
 public static class RingStatisticsKeys
 {
     private const int FirewallGathers = 3;

@@ -16,7 +16,7 @@ internal sealed class ServiceTraffic
 
     public void CountReceived(ServiceHeader header) => Count(_received, header);
 
-    /// <summary>Counts a service message of this node's own making.</summary>
+    /// <summary>Counts a service message that this node created.</summary>
     public void CountSent(ReadOnlySpan<byte> message)
     {
         if (ServiceHeader.TryRead(message, WireOrder.Little, out var header)) Count(_sent, header);

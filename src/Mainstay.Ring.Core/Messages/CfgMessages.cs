@@ -40,7 +40,7 @@ internal static class CfgFunction
         return phase is CryptoActivate or CryptoCleanUp;
     }
 
-    /// <summary>The node that goes down by request tells the others.</summary>
+    /// <summary>Writes the message by which a node announces its requested shutdown.</summary>
     public static void WriteShutdown(Span<byte> target) => new ServiceHeader(ServiceId.Cfg, Shutdown).Write(target, ShutdownSize);
 }
 
@@ -58,7 +58,7 @@ internal readonly record struct CfgKillNode(uint NodeId, string Reason)
         var length = order.ReadUInt16(source, NameOffset);
         if (length > 256) return false;
 
-        // The reference swaps the length only: a foreign sender's node id arrives in its own order all the same.
+        // Corosync byte-swaps only the length, although the node id also arrives in the sender's byte order.
         message = new CfgKillNode(order.ReadUInt32(source, 16), System.Text.Encoding.UTF8.GetString(source.Slice(NameOffset + 8, length)));
         return true;
     }

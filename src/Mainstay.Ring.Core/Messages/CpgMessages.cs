@@ -12,7 +12,7 @@ internal static class CpgFunction
     public const ushort PartialMulticast = 6;
 }
 
-/// <summary>A group name in its 136-byte field: length, hole, 128 bytes.</summary>
+/// <summary>A group name in its 136-byte field: length, padding, 128 bytes.</summary>
 internal static class GroupNameField
 {
     public const int Size = 136;

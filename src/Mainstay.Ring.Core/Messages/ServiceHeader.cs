@@ -11,7 +11,9 @@ internal enum ServiceId : ushort
     Votequorum = 5,
 }
 
-/// <summary>The 16-byte header of every service message: id and size, each followed by a hole (spec/ring-wire.md section 4).</summary>
+/// <summary>
+/// The 16-byte header of every service message: id and size, each followed by padding (spec/ring-wire.md section 4).
+/// </summary>
 /// <param name="Service">The service.</param>
 /// <param name="Function">The function of that service.</param>
 internal readonly record struct ServiceHeader(ServiceId Service, ushort Function)
@@ -20,7 +22,7 @@ internal readonly record struct ServiceHeader(ServiceId Service, ushort Function
 
     private const int SizeOffset = 8;
 
-    /// <summary>Reads id and size; the size must be the message's, except where a service leaves it in the reader's own order.</summary>
+    /// <summary>Reads the header. It fails if the size field differs from the message's length.</summary>
     public static bool TryRead(ReadOnlySpan<byte> message, WireOrder order, out ServiceHeader header)
     {
         header = default;

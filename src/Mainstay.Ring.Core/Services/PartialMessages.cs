@@ -3,7 +3,7 @@ using Mainstay.Ring.Core.Messages;
 
 namespace Mainstay.Ring.Core.Services;
 
-/// <summary>What a piece of a split message led to.</summary>
+/// <summary>The result of adding a fragment of a client message.</summary>
 internal enum PartialResult
 {
     /// <summary>More is to come, or the beginning was sent before this node could hear it.</summary>
@@ -12,7 +12,7 @@ internal enum PartialResult
     /// <summary>The message is whole.</summary>
     Complete,
 
-    /// <summary>The pieces contradict their lengths: all of the message is dropped.</summary>
+    /// <summary>The fragments have invalid lengths, so the whole message is dropped.</summary>
     Dropped,
 }
 
@@ -27,11 +27,11 @@ internal sealed class PartialMessages
 
     private readonly List<Unfinished> _unfinished = [];
 
-    /// <summary>Messages begun and not ended.</summary>
+    /// <summary>The number of incomplete messages.</summary>
     public int Count => _unfinished.Count;
 
     /// <summary>Takes a piece.</summary>
-    /// <param name="sender">Who sent it.</param>
+    /// <param name="sender">The sending process.</param>
     /// <param name="part">The piece.</param>
     /// <param name="whole">The message once it is complete, valid until the next call.</param>
     public PartialResult Add(GroupProcess sender, in CpgPartialMulticast part, out ReadOnlySpan<byte> whole)
@@ -40,7 +40,7 @@ internal sealed class PartialMessages
         var found = Find(sender, part.Group);
         if (part.Kind == CpgPartialKind.First)
         {
-            // An unfinished one before it will not go on.
+            // A new first fragment abandons the sender's incomplete message.
             if (found is not null) _unfinished.Remove(found);
             if (part.TotalLength > TotalSizeMax) return PartialResult.Dropped;
             found = new Unfinished(sender, part.Group.ToArray(), part.TotalLength);

@@ -45,14 +45,14 @@ public readonly record struct GroupProcess(uint NodeId, uint ProcessId) : ICompa
 }
 
 /// <summary>One arrival or departure.</summary>
-/// <param name="Process">Who.</param>
-/// <param name="Reason">Why.</param>
+/// <param name="Process">The process that joined or left.</param>
+/// <param name="Reason">The reason for the change.</param>
 public readonly record struct GroupProcessChange(GroupProcess Process, ProcessReason Reason);
 
 /// <summary>A change of a group's membership.</summary>
 /// <param name="Members">All members after it, ascending.</param>
-/// <param name="Left">Who went.</param>
-/// <param name="Joined">Who came.</param>
+/// <param name="Left">The processes that left.</param>
+/// <param name="Joined">The processes that joined.</param>
 public sealed record GroupChange(
     IReadOnlyList<GroupProcess> Members, IReadOnlyList<GroupProcessChange> Left, IReadOnlyList<GroupProcessChange> Joined);
 
@@ -111,7 +111,10 @@ internal sealed class ProcessGroups(uint self)
     /// <summary>Members of the ring before the configuration that is being synchronised.</summary>
     public int OldMemberCount { get; private set; }
 
-    /// <summary>Nodes that went since the last finished synchronisation; one that returned counts as gone and come.</summary>
+    /// <summary>
+    /// The nodes that left since the last finished synchronisation. A node that returned counts as having left and
+    /// joined.
+    /// </summary>
     public IReadOnlyCollection<uint> LostNodes => _lostNodes;
 
     public ProcessGroup? Find(ReadOnlySpan<byte> name)
@@ -120,12 +123,12 @@ internal sealed class ProcessGroups(uint self)
         return index >= 0 ? _groups[index] : null;
     }
 
-    /// <summary>A process joined; <see langword="null"/> where it was there already.</summary>
+    /// <summary>Adds a process to a group. Returns <see langword="null"/> if it was already a member.</summary>
     public GroupChange? Join(ReadOnlySpan<byte> name, GroupProcess process) => Add(name, process) is { } group
         ? new GroupChange([.. group.Members], [], [new(process, ProcessReason.Join)])
         : null;
 
-    /// <summary>A process left; <see langword="null"/> where it was not there.</summary>
+    /// <summary>Removes a process from a group. Returns <see langword="null"/> if it was not a member.</summary>
     public GroupChange? Leave(ReadOnlySpan<byte> name, GroupProcess process, ProcessReason reason)
     {
         var index = IndexOf(name);
@@ -135,7 +138,7 @@ internal sealed class ProcessGroups(uint self)
         return change;
     }
 
-    /// <summary>A regular configuration: what the downlist will say.</summary>
+    /// <summary>Starts synchronising a regular configuration and records the lost nodes for the downlist.</summary>
     public void BeginSynchronisation(IReadOnlyCollection<uint> members, IReadOnlyCollection<uint> transitional)
     {
         OldMemberCount = _members.Length;
@@ -167,8 +170,8 @@ internal sealed class ProcessGroups(uint self)
     }
 
     /// <summary>
-    /// All members exchanged their lists: nodes gone, nodes come, processes that ended meanwhile; one change per group and kind, in
-    /// this order.
+    /// Applies the lists that the members exchanged. Returns one change per group and reason, in this order: nodes that
+    /// left, nodes that joined, processes that ended meanwhile.
     /// </summary>
     public List<(byte[] Group, GroupChange Change)> Activate()
     {

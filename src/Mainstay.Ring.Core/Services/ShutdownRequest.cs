@@ -2,20 +2,22 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core.Services;
 
-/// <summary>How a shutdown is asked for (the values of the reference's interface).</summary>
+/// <summary>How a shutdown is asked for (the values of Corosync's interface).</summary>
 public enum ShutdownKind : byte
 {
-    /// <summary>Clients that watch for shutdowns are asked; one that refuses, or does not answer in time, forbids it.</summary>
+    /// <summary>
+    /// Clients that watch for shutdowns are asked. A refusal or a missing answer prevents the shutdown.
+    /// </summary>
     Request = 0,
 
-    /// <summary>They are told, and their answers waited for, but nothing can forbid it.</summary>
+    /// <summary>The node waits for the watchers' answers, but they cannot prevent the shutdown.</summary>
     Regardless = 1,
 
-    /// <summary>At once; they are told only.</summary>
+    /// <summary>The node notifies the watchers and shuts down at once.</summary>
     Immediate = 2,
 }
 
-/// <summary>How it came out.</summary>
+/// <summary>The outcome of a shutdown request.</summary>
 public enum ShutdownOutcome : byte
 {
     /// <summary>Still waiting for answers.</summary>
@@ -28,7 +30,7 @@ public enum ShutdownOutcome : byte
     Refused,
 }
 
-/// <summary>One shutdown under consideration: who was asked and has not answered.</summary>
+/// <summary>A pending shutdown request, with the clients that have not answered yet.</summary>
 internal sealed class ShutdownRequest(int requester, ShutdownKind kind, IEnumerable<int> asked, Instant deadline)
 {
     private readonly SortedSet<int> _waiting = [.. asked];
@@ -40,7 +42,7 @@ internal sealed class ShutdownRequest(int requester, ShutdownKind kind, IEnumera
     /// <summary>How it was asked for.</summary>
     public ShutdownKind Kind { get; } = kind;
 
-    /// <summary>When those who have not answered count as having refused.</summary>
+    /// <summary>The time at which missing answers count as refusals.</summary>
     public Instant Deadline { get; } = deadline;
 
     public ShutdownOutcome Outcome
@@ -59,7 +61,7 @@ internal sealed class ShutdownRequest(int requester, ShutdownKind kind, IEnumera
         if (_waiting.Remove(client) && !agrees) _isRefused = true;
     }
 
-    /// <summary>A client that is gone has nothing against it.</summary>
+    /// <summary>Removes a disconnected client, which counts as consent.</summary>
     public void Forget(int client)
     {
         _waiting.Remove(client);

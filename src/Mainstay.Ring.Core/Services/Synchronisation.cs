@@ -3,7 +3,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core.Services;
 
-/// <summary>What the synchronisation wants done next.</summary>
+/// <summary>The next action that the synchronisation requires.</summary>
 internal enum SyncStep
 {
     /// <summary>Nothing until another message arrives.</summary>
@@ -12,7 +12,10 @@ internal enum SyncStep
     /// <summary>Send the messages of <see cref="Synchronisation.CurrentService"/>, then a barrier.</summary>
     Process,
 
-    /// <summary>All members sent theirs: apply what was exchanged for <see cref="Synchronisation.CurrentService"/>.</summary>
+    /// <summary>
+    /// All members have sent their barriers. Apply the state exchanged for
+    /// <see cref="Synchronisation.CurrentService"/>.
+    /// </summary>
     Activate,
 
     /// <summary>All services are synchronised.</summary>
@@ -51,10 +54,12 @@ internal sealed class Synchronisation
     /// <summary>The service of a <see cref="SyncStep.Process"/> or <see cref="SyncStep.Activate"/>.</summary>
     public int CurrentService => _services[_index];
 
-    /// <summary>Whether a run is on.</summary>
+    /// <summary>Whether a synchronisation is in progress.</summary>
     public bool IsRunning => _phase != Phase.Idle;
 
-    /// <summary>Begins a run; an unfinished one is given up. The caller sends the own service list.</summary>
+    /// <summary>
+    /// Starts a synchronisation and abandons any unfinished run. The caller sends this node's service list.
+    /// </summary>
     public void Begin(RingId ring, IEnumerable<uint> members)
     {
         Ring = ring;
@@ -66,7 +71,9 @@ internal sealed class Synchronisation
         ExpectAll();
     }
 
-    /// <summary>Takes a message; then ask <see cref="Next"/> until it says <see cref="SyncStep.Wait"/>.</summary>
+    /// <summary>
+    /// Handles a message. Afterwards, call <see cref="Next"/> until it returns <see cref="SyncStep.Wait"/>.
+    /// </summary>
     public void Handle(uint sender, in SyncMessage message)
     {
         if (message.Ring != Ring) return;

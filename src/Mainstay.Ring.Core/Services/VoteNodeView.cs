@@ -1,6 +1,6 @@
 namespace Mainstay.Ring.Core.Services;
 
-/// <summary>Flags of a node in the reference's interface (spec/quorum.md section 6).</summary>
+/// <summary>Flags of a node in Corosync's interface (spec/quorum.md section 6).</summary>
 [Flags]
 public enum VoteViewFlags : uint
 {
@@ -28,17 +28,17 @@ public enum VoteViewFlags : uint
     /// <summary>A quorum device is registered on the node.</summary>
     DeviceRegistered = 64,
 
-    /// <summary>It polls in time.</summary>
+    /// <summary>The device polls in time.</summary>
     DeviceAlive = 128,
 
-    /// <summary>It casts its votes for the node.</summary>
+    /// <summary>The device casts its votes for the node.</summary>
     DeviceCastsVote = 256,
 
-    /// <summary>Its votes alone make the node quorate.</summary>
+    /// <summary>The device's votes alone make the node quorate.</summary>
     DeviceMasterWins = 512,
 }
 
-/// <summary>State of a node as votequorum tells it.</summary>
+/// <summary>The state of a node as votequorum reports it.</summary>
 public enum VoteViewState : byte
 {
     /// <summary>In the ring.</summary>
@@ -47,7 +47,7 @@ public enum VoteViewState : byte
     /// <summary>Gone.</summary>
     Dead = 2,
 
-    /// <summary>It said that it leaves.</summary>
+    /// <summary>The node has announced that it is leaving.</summary>
     Leaving = 3,
 }
 
@@ -57,11 +57,11 @@ public enum VoteViewState : byte
 /// <param name="Votes">Its votes.</param>
 /// <param name="ExpectedVotes">The votes it expects.</param>
 /// <param name="HighestExpected">The highest expected votes of any member.</param>
-/// <param name="TotalVotes">Votes present, those of the device too where it casts them for this node.</param>
+/// <param name="TotalVotes">Votes present, those of the device too if it casts them for this node.</param>
 /// <param name="Quorum">Votes needed.</param>
 /// <param name="Flags">Flags.</param>
 /// <param name="DeviceVotes">Votes of the quorum device.</param>
-/// <param name="DeviceName">Its name; empty where none is registered.</param>
+/// <param name="DeviceName">Its name; empty if none is registered.</param>
 public sealed record VoteNodeView(
     uint NodeId,
     VoteViewState State,

@@ -11,24 +11,30 @@ internal sealed partial class Votequorum
     private string? _registering;
 
     /// <summary>
-    /// Whether the vote of a device alone is enough here. A device sets it, and it outlasts the device, as with the reference
-    /// (spec/quorum.md section 1).
+    /// Whether a device's vote alone makes this node quorate. The device sets this, and it stays set after the device
+    /// unregisters, as in Corosync (spec/quorum.md section 1).
     /// </summary>
     private bool _masterWins;
 
-    /// <summary>The device's timer is to be set to so many milliseconds, or off where 0; reset by the owner.</summary>
+    /// <summary>
+    /// A request to set the device timer, in milliseconds, or 0 to stop it. The owner resets this property.
+    /// </summary>
     public uint? DeviceTimer { get; set; }
 
-    /// <summary>The process phase of the synchronisation waits for the device to say what it thinks of the new membership.</summary>
+    /// <summary>
+    /// Whether the process phase of synchronisation is waiting for the device's poll for the new membership.
+    /// </summary>
     public bool HoldsSynchronisation { get; private set; }
 
-    /// <summary>How a registration of this node came out; reset by the owner.</summary>
+    /// <summary>The result of this node's device registration. The owner resets this property.</summary>
     public VoteResult? Registration { get; set; }
 
     /// <summary>Whether a device may be used.</summary>
     public bool DeviceCanOperate => _settings.HasDevice;
 
-    /// <summary>Registers the device under a name; <see cref="Registration"/> tells the outcome once all nodes know.</summary>
+    /// <summary>
+    /// Registers the device under a name. <see cref="Registration"/> holds the result once the message is delivered.
+    /// </summary>
     public VoteResult Register(string name)
     {
         if (!DeviceCanOperate || !IsDeviceName(name)) return VoteResult.InvalidParameter;
@@ -36,7 +42,8 @@ internal sealed partial class Votequorum
         {
             if (name != DeviceName) return VoteResult.Exists;
 
-            // A device that was restarted does not know of its earlier vote, and may tell the arbiter so before a poll of it is taken.
+            // A restarted device has forgotten its vote, and may report that to the arbiter before its first poll is
+            // accepted here.
             SetDeviceFlags(_self.Flags & ~VoteFlags.DeviceCastsVote);
             return VoteResult.Accepted;
         }
@@ -47,7 +54,7 @@ internal sealed partial class Votequorum
         return VoteResult.Accepted;
     }
 
-    /// <summary>The device goes; its votes no longer count for this node.</summary>
+    /// <summary>Unregisters the device, so that its votes no longer count for this node.</summary>
     public VoteResult Unregister(string name)
     {
         if (_self.Flags.HasFlag(VoteFlags.DeviceRegistered) && name != DeviceName) return VoteResult.InvalidParameter;
@@ -59,7 +66,7 @@ internal sealed partial class Votequorum
         return VoteResult.Accepted;
     }
 
-    /// <summary>The device has another name from now on, on all nodes.</summary>
+    /// <summary>Renames the device on all nodes.</summary>
     public VoteResult Rename(string oldName, string newName)
     {
         if (oldName != DeviceName || oldName.Length == 0 || !IsDeviceName(newName)) return VoteResult.InvalidParameter;
@@ -69,7 +76,9 @@ internal sealed partial class Votequorum
         return VoteResult.Accepted;
     }
 
-    /// <summary>The device lives, and casts its vote for this node or not.</summary>
+    /// <summary>
+    /// Handles a poll, by which the device reports that it is alive and whether it votes for this node.
+    /// </summary>
     /// <param name="name">Its name.</param>
     /// <param name="castsVote">Whether it votes for this node.</param>
     /// <param name="isPresentRing">Whether it has decided on the present membership.</param>
@@ -85,7 +94,8 @@ internal sealed partial class Votequorum
     }
 
     /// <summary>
-    /// Whether the vote of a device for a member that says the same makes this node quorate. Each node decides that for itself.
+    /// Sets master_wins for this node. If set, this node is quorate while the device votes for a member that has also
+    /// set it.
     /// </summary>
     public VoteResult SetMasterWins(string name, bool allows)
     {
@@ -103,7 +113,7 @@ internal sealed partial class Votequorum
         DropDevice(VoteFlags.DeviceAlive | VoteFlags.DeviceCastsVote);
     }
 
-    /// <summary>A quorum device registered or went, on this node or another.</summary>
+    /// <summary>Handles the registration or unregistration of a quorum device on any node.</summary>
     public void HandleDeviceRegister(uint sender, VoteDeviceRegister message)
     {
         if (!message.IsRegister)
@@ -128,13 +138,14 @@ internal sealed partial class Votequorum
         Registration = VoteResult.Accepted;
     }
 
-    /// <summary>The quorum device has another name now.</summary>
+    /// <summary>Applies a delivered rename of the quorum device.</summary>
     public void HandleDeviceRename(VoteDeviceRename message)
     {
         if (DeviceName == message.OldName) DeviceName = message.NewName;
     }
 
-    // A device that decides must see the new membership before quorum is told (spec/quorum.md section 7).
+    // Makes synchronisation wait for a live device, which must see the new membership before quorum is reported
+    // (spec/quorum.md section 7).
     private void HoldForDevice()
     {
         HoldsSynchronisation = _self.Flags.HasFlag(VoteFlags.DeviceRegistered | VoteFlags.DeviceAlive);

@@ -5,7 +5,10 @@ namespace Mainstay.Ring.Core.Services;
 /// <content>Requests of administrators (spec/quorum.md section 6).</content>
 internal sealed partial class Votequorum
 {
-    /// <summary>Sets expected votes for all members; refused where the result would make no sense.</summary>
+    /// <summary>
+    /// Sets the expected votes on all members. A value is refused if it is 0, is below the votes present, or would end
+    /// quorum.
+    /// </summary>
     public bool TrySetExpected(uint value, out string problem)
     {
         problem = string.Empty;
@@ -20,7 +23,10 @@ internal sealed partial class Votequorum
         return true;
     }
 
-    /// <summary>Sets the votes of a node on all members; refused where quorum could not be reached, or by less than half.</summary>
+    /// <summary>
+    /// Sets a node's votes on all members. The change is refused if quorum would exceed the total votes or be less than
+    /// half of them.
+    /// </summary>
     public VoteResult SetVotes(uint nodeId, uint votes)
     {
         if (!_nodes.TryGetValue(nodeId, out var node)) return VoteResult.UnknownNode;
@@ -33,10 +39,10 @@ internal sealed partial class Votequorum
         return VoteResult.Accepted;
     }
 
-    /// <summary>No node of the cluster waits any longer to see all others.</summary>
+    /// <summary>Cancels wait_for_all on all members.</summary>
     public void CancelWaitForAll() => Reconfigure(VoteParameter.CancelWaitForAll, 0, 0);
 
-    /// <summary>What is known of a node; 0 is this one.</summary>
+    /// <summary>Returns the state of a node. Id 0 means this node.</summary>
     public VoteNodeView? View(uint nodeId)
     {
         if (!_nodes.TryGetValue(nodeId == 0 ? _self.Id : nodeId, out var node)) return null;

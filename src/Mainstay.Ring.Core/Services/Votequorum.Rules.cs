@@ -25,7 +25,7 @@ internal sealed partial class Votequorum
         var allowDecrease = false;
         var byNodes = false;
 
-        // Our own message may be older than the device's last word, and must not bring back a vote that is gone.
+        // This node's own message may be older than the device's last poll, and must not restore a withdrawn vote.
         node.Flags = node == _self ? (info.Flags & ~DeviceFlags) | (node.Flags & DeviceFlags) : info.Flags;
         node.Votes = info.Votes;
         node.State = VoteNodeState.Member;

@@ -3,7 +3,7 @@ using Mainstay.Ring.Core.Messages;
 
 namespace Mainstay.Ring.Core.Services;
 
-/// <summary>What is known of a node's vote.</summary>
+/// <summary>The membership state of a voting node.</summary>
 internal enum VoteNodeState
 {
     Member = 1,
@@ -26,8 +26,9 @@ internal sealed class VoteNode(uint id)
 }
 
 /// <summary>
-/// Vote quorum (spec/quorum.md): who has how many votes, what is expected, whether this partition may act. Changed by delivered
-/// messages and synchronisation only. Messages to send collect in <see cref="Outgoing"/>.
+/// Vote quorum (spec/quorum.md). It tracks each node's votes and the expected votes, and decides whether this partition
+/// may act. Other nodes' votes arrive through delivered messages and synchronisation. Messages to send are queued in
+/// <see cref="Outgoing"/>.
 /// </summary>
 internal sealed partial class Votequorum
 {
@@ -50,7 +51,7 @@ internal sealed partial class Votequorum
     /// <summary>Starts alone and inquorate.</summary>
     /// <param name="self">This node.</param>
     /// <param name="settings">Evaluated settings.</param>
-    /// <param name="storedTrackingBarrier">Highest expected votes on disk (expected_votes_tracking), 0 where none.</param>
+    /// <param name="storedTrackingBarrier">Highest expected votes on disk (expected_votes_tracking), 0 if none.</param>
     public Votequorum(uint self, QuorumSettings settings, uint storedTrackingBarrier)
     {
         _settings = settings;
@@ -75,7 +76,9 @@ internal sealed partial class Votequorum
     /// <summary>Messages to multicast, oldest first, in a synchronisation too; drained by the owner.</summary>
     public Queue<byte[]> Outgoing { get; } = new();
 
-    /// <summary>Messages that somebody asked for, to be multicast when no synchronisation runs; drained by the owner.</summary>
+    /// <summary>
+    /// Messages for requested changes, which are multicast outside synchronisation. The owner drains the queue.
+    /// </summary>
     public Queue<byte[]> Requests { get; } = new();
 
     /// <summary>Lines for the log; drained by the owner.</summary>
@@ -99,7 +102,7 @@ internal sealed partial class Votequorum
     /// <summary>Votes present.</summary>
     public uint TotalVotes { get; private set; }
 
-    /// <summary>Votes of the quorum device as last told.</summary>
+    /// <summary>The votes of the quorum device as last announced.</summary>
     public uint DeviceVotes { get; private set; }
 
     /// <summary>Expected votes as this node sees them.</summary>
@@ -114,7 +117,7 @@ internal sealed partial class Votequorum
     /// <summary>Whether the node still waits to see all nodes once.</summary>
     public bool WaitsForAll => _settings.WaitForAll && _waitsForAll;
 
-    /// <summary>Name of the registered quorum device; empty where none is known.</summary>
+    /// <summary>Name of the registered quorum device; empty if none is known.</summary>
     public string DeviceName { get; private set; } = string.Empty;
 
     /// <summary>Whether the last-man-standing window is to be (re)started; reset by the owner.</summary>
@@ -123,7 +126,7 @@ internal sealed partial class Votequorum
     /// <summary>Length of that window in milliseconds.</summary>
     public uint WindowMs => _settings.LastManStandingWindow;
 
-    /// <summary>Flags in the reference tool's words.</summary>
+    /// <summary>Returns the flags as corosync-quorumtool names them.</summary>
     public List<string> FlagNames()
     {
         var names = new List<string>();
@@ -182,7 +185,7 @@ internal sealed partial class Votequorum
         if ((members.Count >= Quorum && left) || tieBreak) StartsWindow = true;
     }
 
-    /// <summary>Sends what the others must know: own votes, the device's votes, its name.</summary>
+    /// <summary>Sends this node's votes and the device's votes and name during synchronisation.</summary>
     public void Process()
     {
         SendNodeInfo();
@@ -193,7 +196,7 @@ internal sealed partial class Votequorum
         Outgoing.Enqueue(buffer);
     }
 
-    /// <summary>All members sent theirs.</summary>
+    /// <summary>Recalculates quorum after all members have sent their votes.</summary>
     public void Activate()
     {
         Recalculate(false, false);
@@ -207,8 +210,8 @@ internal sealed partial class Votequorum
     }
 
     /// <summary>
-    /// New settings after a reload: sends what changed. What decides ties stays as it was at the start, and so does <c>wait_for_all</c>
-    /// where it is written (spec/quorum.md section 2; Corosync 3.1.7 does so).
+    /// Applies reloaded settings and sends the changes. The tie breaker keeps its setting from startup, and an explicit
+    /// <c>wait_for_all</c> is not reloaded, as in Corosync 3.1.7 (spec/quorum.md section 2).
     /// </summary>
     public void Apply(QuorumSettings settings)
     {
@@ -237,7 +240,7 @@ internal sealed partial class Votequorum
         if (hadDevice || settings.HasDevice) SendDeviceInfo();
     }
 
-    /// <summary>Tells the others that this node goes for good (allow_downscale).</summary>
+    /// <summary>Announces that this node is leaving permanently (allow_downscale).</summary>
     public void AnnounceLeaving()
     {
         if (!_settings.AllowDownscale) return;
