@@ -2,7 +2,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Knet;
 
-/// <summary>What an operator may want to know.</summary>
+/// <summary>The kinds of event that are reported to the operator.</summary>
 public enum KnetEventKind
 {
     /// <summary>A link came up.</summary>
@@ -11,19 +11,23 @@ public enum KnetEventKind
     /// <summary>A link went down.</summary>
     LinkDown = 1,
 
-    /// <summary>The first usable link of a host.</summary>
+    /// <summary>A host now has a usable link.</summary>
     HostReachable = 2,
 
     /// <summary>The last usable link of a host is gone.</summary>
     HostUnreachable = 3,
 
-    /// <summary>The path MTU of a link: <see cref="KnetEvent.Value"/> bytes on the wire; 0 where it is too small to be used.</summary>
+    /// <summary>
+    /// The path MTU of a link: <see cref="KnetEvent.Value"/> bytes on the wire; 0 if it is too small to be used.
+    /// </summary>
     LinkMtu = 4,
 
     /// <summary>Data per fragment for all hosts: <see cref="KnetEvent.Value"/> bytes.</summary>
     DataMtu = 5,
 
-    /// <summary>A packet that no key opens: another cluster, another key, an attacker.</summary>
+    /// <summary>
+    /// A packet failed authentication. The cause may be another cluster, a different key or an attacker.
+    /// </summary>
     NotAuthentic = 6,
 
     /// <summary>A packet from an address that is not configured for its host and link.</summary>
@@ -50,7 +54,7 @@ public enum KnetEventKind
 
 /// <summary>One event.</summary>
 /// <param name="Kind">What happened.</param>
-/// <param name="Node">The host, where it is known.</param>
+/// <param name="Node">The host, if it is known.</param>
 /// <param name="Link">The link.</param>
 /// <param name="Value">A number; what it means depends on the kind.</param>
 /// <param name="Source">Where the packet came from, for refused packets.</param>

@@ -21,7 +21,7 @@ public static class KnetLimits
     /// <summary>Sequence numbers that the duplicate filter remembers; divides 65536.</summary>
     public const int DuplicateWindow = 4096;
 
-    /// <summary>After so many data packets an untimed ping tells the sequence number on all links.</summary>
+    /// <summary>After this many data packets, an untimed ping announces the sequence number on all links.</summary>
     public const int PacketsPerForcedPing = 8191;
 
     /// <summary>Probes of one path MTU search.</summary>
@@ -33,9 +33,9 @@ public static class KnetLimits
     /// <summary>The longest key, in bytes.</summary>
     public const int KeySizeMax = 4096;
 
-    /// <summary>Compression threshold where 0 is configured, in bytes.</summary>
+    /// <summary>Compression threshold if 0 is configured, in bytes.</summary>
     public const int CompressionThresholdDefault = 100;
 
-    /// <summary>Room that one packet takes more when protected: salt, padding and the longest hash, in bytes.</summary>
+    /// <summary>The most bytes that crypto adds to a packet: salt, padding and the longest hash.</summary>
     public const int ProtectionSizeMax = 16 + 16 + 64;
 }

@@ -3,7 +3,7 @@ using Mainstay.Totem;
 
 namespace Mainstay.Knet;
 
-/// <summary>What the knet layer wants done.</summary>
+/// <summary>The action that the knet layer requests from its caller.</summary>
 public enum KnetOutputKind
 {
     /// <summary>Send <see cref="KnetOutput.Bytes"/> to host <see cref="KnetOutput.Node"/> on link <see cref="KnetOutput.Link"/>.</summary>
@@ -32,7 +32,7 @@ public readonly struct KnetOutput
     public ReadOnlyMemory<byte> Bytes { get; init; }
 
     /// <summary>
-    /// Whether the datagram is a path MTU probe: where the kernel refuses its size, tell
+    /// Whether the datagram is a path MTU probe. If the kernel rejects its size, call
     /// <see cref="KnetTransport.HandleProbeRefused"/>.
     /// </summary>
     public bool IsProbe { get; init; }
@@ -81,7 +81,7 @@ public sealed class KnetOutbox
     /// <summary>An array of at least <paramref name="size"/> bytes that lives until <see cref="Clear"/>.</summary>
     internal byte[] Reserve(int size)
     {
-        // Datagrams that fit an Ethernet frame are by far the most; the few larger ones have a list of their own.
+        // Most datagrams fit an Ethernet frame. Larger datagrams use a separate list of buffers.
         const int Small = 2048;
         const int Large = KnetLimits.PacketSizeMax + KnetLimits.ProtectionSizeMax;
         return size <= Small ? Take(_datagrams, ref _datagramCount, Small) : Take(_packets, ref _packetCount, Large);

@@ -4,17 +4,17 @@ using Mainstay.Totem;
 
 namespace Mainstay.Knet;
 
-/// <summary>One other host and where its links end.</summary>
+/// <summary>A remote host and its link addresses.</summary>
 /// <param name="Node">Its id, 1..65535.</param>
 /// <param name="Addresses">Address by link id; every link of the settings needs one.</param>
 public sealed record KnetHostSettings(NodeId Node, ImmutableSortedDictionary<int, LinkAddress> Addresses);
 
-/// <summary>What is wrong with the settings.</summary>
-/// <param name="Text">In words.</param>
-/// <param name="Option">The key of section <c>totem</c> that says so, where it is a single one.</param>
+/// <summary>A validation error in the settings.</summary>
+/// <param name="Text">The error message.</param>
+/// <param name="Option">The key in section <c>totem</c> that causes the error, if a single key does.</param>
 public sealed record KnetSettingsProblem(string Text, string? Option = null);
 
-/// <summary>Everything the knet layer is made of (spec/knet-wire.md section 7).</summary>
+/// <summary>The settings of the knet layer (spec/knet-wire.md section 7).</summary>
 public sealed record KnetSettings
 {
     /// <summary>This node, 1..65535.</summary>
@@ -26,7 +26,9 @@ public sealed record KnetSettings
     /// <summary>The links, the same set for every host; 1 to 8.</summary>
     public required ImmutableArray<KnetLinkSettings> Links { get; init; }
 
-    /// <summary>How packets are protected when the layer starts; later changes go through the three steps.</summary>
+    /// <summary>
+    /// The initial crypto settings. Later changes use <c>LoadCrypto</c>, <c>ActivateCrypto</c> and <c>FinishCrypto</c>.
+    /// </summary>
     public CryptoSettings Crypto { get; init; } = CryptoSettings.None;
 
     /// <summary><c>link_mode</c>.</summary>
@@ -35,7 +37,7 @@ public sealed record KnetSettings
     /// <summary><c>knet_pmtud_interval</c>.</summary>
     public TimeSpan PathMtuInterval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary><c>knet_mtu</c>: size of packets on the wire, in bytes; 0 has it discovered.</summary>
+    /// <summary><c>knet_mtu</c>: the packet size on the wire, in bytes; 0 enables path MTU discovery.</summary>
     public int FixedMtu { get; init; }
 
     /// <summary><c>knet_compression_model</c>.</summary>

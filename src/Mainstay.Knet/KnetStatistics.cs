@@ -9,16 +9,16 @@ public enum KnetDropReason
     /// <summary>Another protocol version.</summary>
     OtherVersion = 1,
 
-    /// <summary>No key opens it.</summary>
+    /// <summary>The datagram failed authentication with every loaded key.</summary>
     NotAuthentic = 2,
 
     /// <summary>From an address that is not configured for its host and link.</summary>
     UnlistedSource = 3,
 
-    /// <summary>Of a host that is not configured.</summary>
+    /// <summary>The sender is not a configured host.</summary>
     UnknownHost = 4,
 
-    /// <summary>Of another host that has this node's id.</summary>
+    /// <summary>The sender is another host with this node's id.</summary>
     OwnNodeId = 5,
 
     /// <summary>For another link id than the one it came on.</summary>
@@ -39,7 +39,7 @@ public enum KnetDropReason
     /// <summary>Data that does not decompress to a packet of acceptable size.</summary>
     BadCompression = 11,
 
-    /// <summary>Data of a channel that nobody uses here.</summary>
+    /// <summary>The data is for a channel other than 0.</summary>
     OtherChannel = 12,
 
     /// <summary>A fragment so far behind that its packet was given up.</summary>

@@ -9,7 +9,10 @@ namespace Mainstay.Knet;
 /// <content>Received datagrams (spec/knet-wire.md section 4).</content>
 public sealed partial class KnetTransport
 {
-    /// <summary>A datagram arrived. Nothing but counters changes for one that is not authentic or not from where its host is.</summary>
+    /// <summary>
+    /// Handles a received datagram. If it fails authentication or has the wrong source address, it is only counted and
+    /// reported.
+    /// </summary>
     /// <param name="now">The time.</param>
     /// <param name="link">The link whose socket received it.</param>
     /// <param name="source">The address it came from.</param>
@@ -56,8 +59,9 @@ public sealed partial class KnetTransport
 
         if (FindSource(now, header, link, source, outbox) is not { } host || host.Find(link) is not { } found) return;
 
-        // Who sends with the new settings has had the sign that all nodes know them. A node that was slow to load them must not wait for
-        // its own sign: the others may have forgotten the old settings by now and hear nothing of it any more.
+        // A peer that sends with the new settings has already received its activation message. A node that loaded them
+        // late must not wait for its own message, because the other nodes may have dropped the old settings and would
+        // reject its packets.
         if (isAhead) ActivateCrypto(now, outbox);
         host.LastHeard = now;
         Dispatch(now, header, host, found, packet, datagram.Length, outbox);
@@ -98,7 +102,10 @@ public sealed partial class KnetTransport
         }
     }
 
-    /// <summary>Static links take nothing from addresses that are not configured for them (spec/knet-wire.md section 4).</summary>
+    /// <summary>
+    /// Whether an address is configured for the link. Static links accept no other source (spec/knet-wire.md section
+    /// 4).
+    /// </summary>
     private bool IsListed(int link, LinkAddress source)
     {
         foreach (var host in _hosts)
@@ -109,7 +116,7 @@ public sealed partial class KnetTransport
         return false;
     }
 
-    /// <summary>The host of a packet, if the packet came from where that host is.</summary>
+    /// <summary>Returns the sending host if the packet came from that host's configured address.</summary>
     private KnetHost? FindSource(Instant now, KnetHeader header, int link, LinkAddress source, KnetOutbox outbox)
     {
         var node = new NodeId(header.Node);
@@ -220,7 +227,7 @@ public sealed partial class KnetTransport
             return;
         }
 
-        // Not copied: the memory goes with the output and comes back when that is carried out.
+        // To avoid a copy, the outbox takes the buffer and returns it to the pool when cleared.
         var buffer = whole.End();
         outbox.Adopt(buffer, _pool);
         Deliver(host, buffer, size, outbox);

@@ -11,7 +11,7 @@ public sealed partial class KnetTransport
     internal Compression.PacketCodec Codec { get; } = new();
 
     /// <summary>Sends a packet to every reachable host.</summary>
-    /// <returns>Whether there was one, and the packet was of acceptable length.</returns>
+    /// <returns>Whether any host was reachable and the packet had a valid length.</returns>
     public bool SendToAll(Instant now, ReadOnlySpan<byte> packet, KnetOutbox outbox)
     {
         ArgumentNullException.ThrowIfNull(outbox);
@@ -31,7 +31,7 @@ public sealed partial class KnetTransport
 
     private bool Send(Instant now, KnetHost? only, ReadOnlySpan<byte> packet, KnetOutbox outbox)
     {
-        // Nobody to send to: no number is used up.
+        // No sequence number is consumed if no destination is reachable.
         if (_isStopped || !(only?.IsReachable ?? IsAnyReachable()))
         {
             Statistics.SentToNobody++;
@@ -133,7 +133,7 @@ public sealed partial class KnetTransport
         outbox.Add(new KnetOutput { Kind = KnetOutputKind.Send, Node = link.Node, Link = link.Id, Bytes = datagram });
     }
 
-    /// <summary>Tells the sequence number, so that a host that missed much finds the place again.</summary>
+    /// <summary>Announces the sequence number, so that a host that missed many packets can resynchronise.</summary>
     private void SendForcedPings(Instant now, KnetOutbox outbox)
     {
         foreach (var host in _hosts)

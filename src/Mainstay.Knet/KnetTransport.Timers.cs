@@ -5,10 +5,10 @@ using Mainstay.Totem;
 
 namespace Mainstay.Knet;
 
-/// <content>Pings, silence and path MTU by time (spec/knet-wire.md sections 5 and 6).</content>
+/// <content>Timers for pings, link timeouts and path MTU discovery (spec/knet-wire.md sections 5 and 6).</content>
 public sealed partial class KnetTransport
 {
-    /// <summary>Does everything whose time has come.</summary>
+    /// <summary>Handles all expired timers.</summary>
     public void HandleTimeout(Instant now, KnetOutbox outbox)
     {
         ArgumentNullException.ThrowIfNull(outbox);
@@ -24,7 +24,7 @@ public sealed partial class KnetTransport
         }
     }
 
-    /// <summary>Pings a host on all its links now, besides the pings that are due: it is in doubt whether it is there.</summary>
+    /// <summary>Sends an extra ping on every link to a host that may have failed.</summary>
     public void Probe(Instant now, NodeId node, KnetOutbox outbox)
     {
         ArgumentNullException.ThrowIfNull(outbox);
@@ -33,8 +33,8 @@ public sealed partial class KnetTransport
     }
 
     /// <summary>
-    /// This host's interface of a link can carry nothing any more: the link is down to every host, without waiting for pongs that cannot
-    /// come. It comes up again as after silence.
+    /// Marks a link down for every host at once, because its local interface has failed. The link comes up again in the
+    /// same way as after a ping timeout.
     /// </summary>
     public void HandleInterfaceDown(Instant now, int link, KnetOutbox outbox)
     {
@@ -46,11 +46,11 @@ public sealed partial class KnetTransport
         }
     }
 
-    /// <summary>The kernel refused a path MTU probe because it is larger than the interface takes.</summary>
+    /// <summary>Handles a path MTU probe that the kernel rejected for exceeding the interface MTU.</summary>
     /// <param name="now">The time.</param>
     /// <param name="node">The host it was for.</param>
     /// <param name="link">Link id.</param>
-    /// <param name="interfaceMtu">What the interface takes, in bytes on the wire; 0 where unknown.</param>
+    /// <param name="interfaceMtu">The interface MTU in bytes, or 0 if it is unknown.</param>
     /// <param name="outbox">Receives the next probe.</param>
     public void HandleProbeRefused(Instant now, NodeId node, int link, int interfaceMtu, KnetOutbox outbox)
     {
@@ -151,7 +151,7 @@ public sealed partial class KnetTransport
         return new ReadOnlyMemory<byte>(target, 0, Protect(target, size));
     }
 
-    /// <summary>Protects a packet where it lies; returns the size of the datagram.</summary>
+    /// <summary>Protects a packet in place and returns the size of the datagram.</summary>
     private int Protect(byte[] datagram, int size)
     {
         var length = _crypto.Protect(datagram, size);
@@ -184,12 +184,13 @@ public sealed partial class KnetTransport
         {
             SendProbe(link, outbox);
 
-            // Data must not keep to a size that has just failed until the search has found another.
+            // Data must stop using a failed size now, without waiting for the search to finish.
             if (link.ForgetOnWireMtu(link.Search.Bad)) MtuChanged(host, link, outbox);
         }
         else if (!link.Search.IsRunning)
         {
-            // A path that carries not even the least size is tried again soon: data must not wait for the next regular search.
+            // If even the minimum size failed, the search is repeated soon, so that data need not wait for the regular
+            // interval.
             link.NextSearch = now + (link.Search.Found == 0 ? link.Settings.PingTimeout : _settings.PathMtuInterval);
             if (link.SetOnWireMtu(link.Search.Found)) MtuChanged(host, link, outbox);
         }

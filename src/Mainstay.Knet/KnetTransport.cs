@@ -14,8 +14,9 @@ namespace Mainstay.Knet;
 /// <see cref="KnetOutbox"/>. Not thread-safe: one owner.
 /// </summary>
 /// <remarks>
-/// The caller's duties: send what is to be sent on the socket of its link, unfragmented by IP (the "don't fragment" bit is set); call
-/// <see cref="HandleTimeout"/> when <see cref="NextDeadline"/> has come; bring packets to this node itself back without this layer.
+/// The caller must send each datagram on its link's socket with the "don't fragment" bit set. It must call
+/// <see cref="HandleTimeout"/> at <see cref="NextDeadline"/>. It must loop back packets for this node without using
+/// this layer.
 /// </remarks>
 public sealed partial class KnetTransport : IDisposable
 {
@@ -33,9 +34,9 @@ public sealed partial class KnetTransport : IDisposable
     private bool _isStarted;
     private bool _isStopped;
 
-    /// <summary>Makes a silent layer; <see cref="Start"/> brings it up.</summary>
+    /// <summary>Creates an inactive transport. <see cref="Start"/> activates it.</summary>
     /// <param name="settings">Settings without a <see cref="KnetSettings.Problem"/>.</param>
-    /// <param name="saltSeed">32 random bytes that are used for nothing else: what initialisation vectors are made from.</param>
+    /// <param name="saltSeed">32 random bytes, used only to generate initialisation vectors.</param>
     public KnetTransport(KnetSettings settings, ReadOnlySpan<byte> saltSeed)
     {
         ArgumentNullException.ThrowIfNull(settings);
@@ -49,13 +50,13 @@ public sealed partial class KnetTransport : IDisposable
     /// <summary>When <see cref="HandleTimeout"/> must be called; <see cref="Instant.Never"/> before the start.</summary>
     public Instant NextDeadline => _isStarted && !_isStopped ? _deadline : Instant.Never;
 
-    /// <summary>Data bytes of a fragment now: the least of all links that are up.</summary>
+    /// <summary>The current data bytes per fragment, which is the minimum over all usable links.</summary>
     public int DataMtu { get; private set; }
 
     /// <summary>The settings in force.</summary>
     public KnetSettings Settings => _settings;
 
-    /// <summary>How packets are protected that are sent now.</summary>
+    /// <summary>The crypto settings currently used for sending.</summary>
     public CryptoSettings Crypto => _crypto.Settings;
 
     /// <summary>Counters of the whole layer.</summary>
@@ -74,12 +75,12 @@ public sealed partial class KnetTransport : IDisposable
     }
 
     /// <summary>
-    /// Other hosts, links, timings, compression or mode. Hosts and links that stay keep their state. Crypto does not change here: it has
-    /// its own three steps.
+    /// Applies new hosts, links, timings, compression and link mode. Hosts and links that remain keep their state.
+    /// Crypto is changed separately, starting with <c>LoadCrypto</c>.
     /// </summary>
     /// <param name="now">The time.</param>
     /// <param name="settings">Settings without a <see cref="KnetSettings.Problem"/>, of the same node.</param>
-    /// <param name="outbox">Receives what follows from it.</param>
+    /// <param name="outbox">Receives outputs.</param>
     public void Reconfigure(Instant now, KnetSettings settings, KnetOutbox outbox)
     {
         ArgumentNullException.ThrowIfNull(settings);
@@ -94,10 +95,13 @@ public sealed partial class KnetTransport : IDisposable
         HandleTimeout(now, outbox);
     }
 
-    /// <summary>Sends nothing and takes nothing any more.</summary>
+    /// <summary>Stops sending and receiving.</summary>
     public void Stop() => _isStopped = true;
 
-    /// <summary>First step of a change of crypto: packets of the new settings are understood (spec/knet-wire.md section 2.1).</summary>
+    /// <summary>
+    /// Starts accepting packets with new crypto settings. This is the first step of a change (spec/knet-wire.md section
+    /// 2.1).
+    /// </summary>
     public void LoadCrypto(CryptoSettings settings)
     {
         ArgumentNullException.ThrowIfNull(settings);
@@ -106,8 +110,8 @@ public sealed partial class KnetTransport : IDisposable
     }
 
     /// <summary>
-    /// Second step, when every node has done the first: packets are sent with the new settings. A packet of another node that has done it
-    /// does it here, too.
+    /// Starts sending with the new settings. This second step follows once every node has loaded them. Receiving a
+    /// packet with the new settings also triggers it.
     /// </summary>
     public void ActivateCrypto(Instant now, KnetOutbox outbox)
     {
@@ -118,10 +122,10 @@ public sealed partial class KnetTransport : IDisposable
         HandleTimeout(now, outbox);
     }
 
-    /// <summary>Last step, when every node has done the second: the old settings are forgotten.</summary>
+    /// <summary>Removes the old settings. This last step follows once every node sends with the new settings.</summary>
     public void FinishCrypto() => _crypto.Finish();
 
-    /// <summary>State of a link, or <see langword="null"/> where it is not configured.</summary>
+    /// <summary>State of a link, or <see langword="null"/> if it is not configured.</summary>
     public KnetLinkStatus? StatusOf(NodeId node, int link) => FindHost(node.Value)?.Find(link) is { } found
         ? new KnetLinkStatus(
             found.Address,
@@ -137,7 +141,9 @@ public sealed partial class KnetTransport : IDisposable
     /// <summary>Whether data reaches a host.</summary>
     public bool IsReachable(NodeId node) => FindHost(node.Value) is { IsReachable: true };
 
-    /// <summary>When an authentic packet of a host came last, on whatever link; <see cref="Instant.Zero"/> where none ever did.</summary>
+    /// <summary>
+    /// When the last authentic packet from a host arrived on any link, or <see cref="Instant.Zero"/> if none has.
+    /// </summary>
     public Instant LastHeard(NodeId node) => FindHost(node.Value)?.LastHeard ?? Instant.Zero;
 
     /// <summary>Begins to count, on every link, how many pings are answered.</summary>
@@ -150,8 +156,8 @@ public sealed partial class KnetTransport : IDisposable
     }
 
     /// <summary>
-    /// How many pings a host has answered since <see cref="CountAnswers"/>, in thousandths, on the best of its links; -1 where too few were
-    /// sent to tell.
+    /// The share of pings that a host has answered on its best link since <see cref="CountAnswers"/>, in thousandths.
+    /// It is -1 if too few were sent.
     /// </summary>
     public int AnsweredPermille(NodeId node)
     {
@@ -216,7 +222,9 @@ public sealed partial class KnetTransport : IDisposable
     private void Report(KnetOutbox outbox, KnetEventKind kind, NodeId node, int link, int value) =>
         outbox.Add(new KnetOutput { Kind = KnetOutputKind.Report, Event = new KnetEvent(kind, node, link, value, default) });
 
-    /// <summary>Counts a refused packet; the first of a kind is told, and then one a minute at most.</summary>
+    /// <summary>
+    /// Counts a rejected packet. Each kind is reported the first time and then at most once a minute.
+    /// </summary>
     private void Refuse(Instant now, KnetOutbox outbox, KnetDropReason reason, KnetEvent what)
     {
         Statistics.CountDrop(reason);
@@ -229,9 +237,9 @@ public sealed partial class KnetTransport : IDisposable
 
 /// <summary>State of one link to one host.</summary>
 /// <param name="Address">The other end.</param>
-/// <param name="IsConnected">Whether pongs come.</param>
+/// <param name="IsConnected">Whether the link is up.</param>
 /// <param name="IsComingUp">Whether the first pongs have come, but too few to bring the link up.</param>
-/// <param name="HasValidMtu">Whether the path carries packets of the least size.</param>
+/// <param name="HasValidMtu">Whether the path carries packets of the minimum size.</param>
 /// <param name="OnWireMtu">Path MTU, bytes; 0 while it is not known.</param>
 /// <param name="DataMtu">Data bytes per fragment on this link.</param>
 /// <param name="CarriesData">Whether data takes this link now.</param>

@@ -7,7 +7,7 @@ namespace Mainstay.Knet;
 /// </summary>
 public static class UdpFraming
 {
-    /// <summary>Port of link 0 where the configuration names none.</summary>
+    /// <summary>Port of link 0 if the configuration names none.</summary>
     public const int DefaultPort = 5405;
 
     /// <summary>Largest datagram that is read: what a UDP payload can hold.</summary>
@@ -19,7 +19,7 @@ public static class UdpFraming
     /// <summary>Largest process-group packet for a <c>netmtu</c>: 1410 for 1500, 65446 for 65536.</summary>
     public static int PacketSizeMax(uint netMtu) => (int)Math.Clamp(netMtu, 256, 65536) - HeaderReserve;
 
-    /// <summary>The multicast group of the <c>udp</c> transport where none is configured.</summary>
+    /// <summary>The multicast group of the <c>udp</c> transport if none is configured.</summary>
     /// <param name="clusterName"><c>totem.cluster_name</c>.</param>
     /// <param name="link">Link number.</param>
     /// <param name="isIpv6">Family of the nodes' addresses.</param>

@@ -3,8 +3,8 @@ using System.Net;
 namespace Mainstay.Knet;
 
 /// <summary>
-/// The configured members of a <c>udpu</c> ring: who gets a multicast, where a token goes, and whose datagrams are taken
-/// (spec/ring-wire.md section 1). Immutable; a reload makes a new one.
+/// The configured members of a <c>udpu</c> ring, used to address multicasts and tokens and to filter sources
+/// (spec/ring-wire.md section 1). The table is immutable, and a reload replaces it.
 /// </summary>
 public sealed class UnicastMembers
 {
@@ -34,7 +34,7 @@ public sealed class UnicastMembers
     /// <summary>Node id by index, ascending.</summary>
     public uint NodeIdAt(int index) => _nodeIds[index];
 
-    /// <summary>Index of a node; negative where it is not configured.</summary>
+    /// <summary>Index of a node; negative if it is not configured.</summary>
     public int IndexOf(uint nodeId) => Array.BinarySearch(_nodeIds, nodeId);
 
     private static IPAddress Canonical(IPAddress address) => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;

@@ -5,17 +5,20 @@ namespace Mainstay.Knet.Compression;
 /// <summary>Compression of one packet by any model (spec/knet-wire.md section 3). A size that is not positive means failure.</summary>
 internal sealed class PacketCodec
 {
-    // LZO does not look at the room it has: this is what its manual says the worst input can grow to, and the size of its dictionary.
+    // LZO does not check the size of its output buffer, so this is the worst-case size from its manual. The next
+    // constant is the size of its dictionary.
     private const int LzoRoom = KnetLimits.PacketSizeMax + (KnetLimits.PacketSizeMax / 16) + 67;
     private const int LzoWorkSize = 128 << 10;
 
-    // The header of a stream says how much memory to take; the highest level asks for 65 MiB.
+    // Limits the memory that a stream's header may request. The highest compression level needs 65 MiB.
     private const ulong LzmaMemoryMax = 80 << 20;
 
     private readonly byte[] _packed = new byte[LzoRoom];
     private byte[]? _lzoWork;
 
-    /// <summary>By model; null until a packet asks, because looking for a library is slow.</summary>
+    /// <summary>
+    /// Caches whether each model is available. An entry is null until first needed, because a library search is slow.
+    /// </summary>
     public bool?[] IsReadable { get; } = new bool?[(int)CompressionModel.Zstd + 1];
 
     /// <summary>The library that a model needs and this host lacks, or null.</summary>
@@ -29,11 +32,13 @@ internal sealed class PacketCodec
         _ => null,
     } is { } library && !NativeLibrary.TryLoad(library, out _) ? library : null;
 
-    /// <summary>Whether the model, a number from the wire, is known and its library there.</summary>
+    /// <summary>Whether a model number from the wire is known and its library is installed.</summary>
     public bool CanRead(CompressionModel model) =>
         model <= CompressionModel.Zstd && (IsReadable[(int)model] ??= MissingLibrary(model) is null);
 
-    /// <summary>The packet compressed, valid until the next call; empty where that would not make it smaller.</summary>
+    /// <summary>
+    /// Returns the compressed packet, valid until the next call. The result is empty if it would not be smaller.
+    /// </summary>
     public ReadOnlySpan<byte> Compress(CompressionModel model, int level, ReadOnlySpan<byte> packet)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(packet.Length, KnetLimits.PacketSizeMax, nameof(packet));
@@ -55,7 +60,7 @@ internal sealed class PacketCodec
         return size > 0 && size < packet.Length ? _packed.AsSpan(0, size) : [];
     }
 
-    /// <summary>Decompresses into <paramref name="target"/>; what does not fit there is refused.</summary>
+    /// <summary>Decompresses into <paramref name="target"/>, and fails if the result does not fit.</summary>
     public int Decompress(CompressionModel model, ReadOnlySpan<byte> data, byte[] target)
     {
         var (size, room, length) = (target.Length, (nuint)target.Length, (nuint)data.Length);

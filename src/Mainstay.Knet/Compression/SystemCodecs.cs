@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace Mainstay.Knet.Compression;
 
 /// <summary>
-/// The host's compression libraries, each by its functions from one buffer into another. They are loaded on first use, so a host needs
-/// only the one that its cluster compresses with, and their security updates come with the host's.
+/// Bindings for the buffer-to-buffer functions of the host's compression libraries. Each library is loaded on first
+/// use, so only the configured library must be installed. Security updates come from the host's packages.
 /// </summary>
 internal static partial class SystemCodecs
 {
@@ -46,7 +46,7 @@ internal static partial class SystemCodecs
     public static partial int Bzip2Decompress(
         Span<byte> target, ref int room, ReadOnlySpan<byte> source, int size, int small, int verbosity);
 
-    // The error codes of both are small negative numbers.
+    // Both zstd functions return errors as small negative numbers.
     [LibraryImport(Zstd, EntryPoint = "ZSTD_compress")]
     public static partial nint ZstdCompress(Span<byte> target, nuint room, ReadOnlySpan<byte> source, nuint size, int level);
 

@@ -11,7 +11,7 @@ internal static class ZlibCodec
     private const int DefaultLevel = 6;
     private const int LevelMax = 9;
 
-    /// <summary>Compresses where that makes the packet smaller.</summary>
+    /// <summary>Compresses a packet if that makes it smaller.</summary>
     /// <param name="packet">The packet.</param>
     /// <param name="level"><c>knet_compression_level</c>: 1 to 9; everything else is the default.</param>
     /// <param name="target">Receives the result; at least as long as the packet.</param>
@@ -29,7 +29,7 @@ internal static class ZlibCodec
         }
         catch (NotSupportedException)
         {
-            // The target is as long as the packet: what does not fit is not smaller.
+            // The output stream is limited to the packet's length, so an overflow means that compression saves nothing.
             return false;
         }
 
@@ -40,7 +40,7 @@ internal static class ZlibCodec
     /// <summary>Decompresses a packet.</summary>
     /// <param name="packet">The compressed bytes: the first <paramref name="packetSize"/> of the array.</param>
     /// <param name="packetSize">How many bytes.</param>
-    /// <param name="target">Receives the result; what does not fit is refused.</param>
+    /// <param name="target">Receives the result. Decompression fails if it does not fit.</param>
     /// <param name="size">Size of the result.</param>
     /// <returns>Whether the packet was a sound stream of acceptable size.</returns>
     public static bool TryDecompress(byte[] packet, int packetSize, byte[] target, out int size)
@@ -61,7 +61,7 @@ internal static class ZlibCodec
         }
         catch (Exception failure) when (failure is InvalidDataException or IOException)
         {
-            // Not a stream of zlib, or one that asks for a dictionary: the framework has an IOException of its own for that.
+            // The data is not a zlib stream, or it needs a preset dictionary, for which .NET throws an IOException.
             return false;
         }
     }

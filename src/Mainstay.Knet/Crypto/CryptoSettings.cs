@@ -16,7 +16,7 @@ public enum CryptoCipher
     Aes256 = 32,
 }
 
-/// <summary><c>crypto_hash</c>; the reference knows no other (sha224 is refused by it, too).</summary>
+/// <summary>The values of <c>crypto_hash</c>. Corosync accepts the same set and also rejects sha224.</summary>
 public enum CryptoHash
 {
     /// <summary>Not authenticated.</summary>
@@ -39,9 +39,9 @@ public enum CryptoHash
 }
 
 /// <summary>How packets are protected (spec/knet-wire.md section 2). The model (nss, openssl) makes no difference on the wire.</summary>
-/// <param name="Cipher">The cipher; one requires a hash.</param>
+/// <param name="Cipher">The cipher. Encryption also requires a hash.</param>
 /// <param name="Hash">The hash.</param>
-/// <param name="Key">The shared key, 128 to 4096 bytes; empty where nothing is protected.</param>
+/// <param name="Key">The shared key, 128 to 4096 bytes; empty if nothing is protected.</param>
 public sealed record CryptoSettings(CryptoCipher Cipher, CryptoHash Hash, ReadOnlyMemory<byte> Key)
 {
     /// <summary>Clear packets.</summary>
@@ -100,6 +100,6 @@ public sealed record CryptoSettings(CryptoCipher Cipher, CryptoHash Hash, ReadOn
     public bool IsSameAs(CryptoSettings other) =>
         Cipher == other.Cipher && Hash == other.Hash && (!IsOn || Key.Span.SequenceEqual(other.Key.Span));
 
-    /// <summary>Names only: a key is not for logs.</summary>
+    /// <summary>Returns only the algorithm names, to keep the key out of logs.</summary>
     public override string ToString() => $"{Cipher}/{Hash}".ToLowerInvariant();
 }

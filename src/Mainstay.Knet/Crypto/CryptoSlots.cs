@@ -3,8 +3,8 @@ using Mainstay.Knet.Links;
 namespace Mainstay.Knet.Crypto;
 
 /// <summary>
-/// The crypto configurations of this node, indices 1 and 2, and which one is in use (spec/knet-wire.md section 2.1): a change loads the
-/// idle one, later sends with it, and at last forgets the old one; in between both are understood.
+/// Holds this node's two crypto configurations, with indices 1 and 2 (spec/knet-wire.md section 2.1). A change loads
+/// the idle slot, then sends with it, and finally clears the old slot. Packets of both are accepted in between.
 /// </summary>
 internal sealed class CryptoSlots : IDisposable
 {
@@ -23,24 +23,24 @@ internal sealed class CryptoSlots : IDisposable
         _inUse = 1;
     }
 
-    /// <summary>Whether packets without protection are taken.</summary>
+    /// <summary>Whether unprotected packets are accepted.</summary>
     public bool AdmitsClear { get; private set; }
 
-    /// <summary>Whether nothing is protected, neither what is sent nor what may be received: packets need not be touched.</summary>
+    /// <summary>Whether crypto is off for both sending and receiving, so that packets need no processing.</summary>
     public bool IsClear => _inUse == 0 && AdmitsClear && _suites[0] is null && _suites[1] is null && !_isLoaded;
 
     /// <summary>Index of the configuration that sends: 1 or 2, 0 for none.</summary>
     public int InUse => _inUse;
 
-    /// <summary>What sends.</summary>
+    /// <summary>The settings used for sending.</summary>
     public CryptoSettings Settings => Sending?.Settings ?? CryptoSettings.None;
 
-    /// <summary>What protection adds to a packet sent now.</summary>
+    /// <summary>The overhead that the current settings add to a packet.</summary>
     public ProtectionOverhead Overhead => Sending?.Overhead ?? default;
 
     private CryptoSuite? Sending => _inUse == 0 ? null : _suites[_inUse - 1];
 
-    /// <summary>First step: the new configuration is understood from now on.</summary>
+    /// <summary>Starts accepting packets of the new configuration. This is the first step of a change.</summary>
     public void Load(CryptoSettings settings)
     {
         _isLoaded = true;
@@ -55,7 +55,9 @@ internal sealed class CryptoSlots : IDisposable
         Replace(_loaded, new CryptoSuite(settings));
     }
 
-    /// <summary>Second step: the new configuration sends. Whether there was one.</summary>
+    /// <summary>
+    /// Starts sending with the loaded configuration, as the second step. Returns false if none is loaded.
+    /// </summary>
     public bool Activate()
     {
         if (!_isLoaded) return false;
@@ -64,7 +66,9 @@ internal sealed class CryptoSlots : IDisposable
         return true;
     }
 
-    /// <summary>Last step: the other configuration is forgotten; where crypto is on, clear packets are no longer taken.</summary>
+    /// <summary>
+    /// Removes the old configuration, as the last step. If crypto is on, clear packets are now rejected.
+    /// </summary>
     public void Finish()
     {
         // A change that began in the meantime has its own last step.
@@ -77,10 +81,12 @@ internal sealed class CryptoSlots : IDisposable
         AdmitsClear = _inUse == 0;
     }
 
-    /// <summary>Where in a datagram's buffer the packet is to be written that <see cref="Protect"/> is to protect.</summary>
+    /// <summary>The buffer offset at which <see cref="Protect"/> expects the packet.</summary>
     public int PacketOffset => Sending?.PacketOffset ?? 0;
 
-    /// <summary>As <see cref="CryptoSuite.Protect"/>, with a new salt; leaves the packet alone where nothing is protected.</summary>
+    /// <summary>
+    /// As <see cref="CryptoSuite.Protect"/>, with a new salt; leaves the packet alone if nothing is protected.
+    /// </summary>
     public int Protect(byte[] datagram, int size)
     {
         if (Sending is not { } suite) return size;
@@ -88,7 +94,10 @@ internal sealed class CryptoSlots : IDisposable
         return suite.Protect(datagram, size);
     }
 
-    /// <summary>Opens a datagram: by the configuration in use, then by the other, then as a clear one where those are taken.</summary>
+    /// <summary>
+    /// Authenticates and decrypts a datagram. It tries the active configuration, then the other slot, then clear text
+    /// if that is allowed.
+    /// </summary>
     /// <param name="datagram">As received.</param>
     /// <param name="packet">Receives the packet.</param>
     /// <param name="size">Size of the packet.</param>

@@ -4,8 +4,8 @@ using Mainstay.Knet.Links;
 namespace Mainstay.Knet.Crypto;
 
 /// <summary>
-/// One crypto configuration at work (spec/knet-wire.md section 2): salt, AES-CBC of the padded packet, authentication code over both. No
-/// allocation per packet.
+/// Implements one crypto configuration (spec/knet-wire.md section 2). A datagram holds the salt, the padded packet
+/// encrypted with AES-CBC, and an HMAC over both. Nothing is allocated per packet.
 /// </summary>
 internal sealed class CryptoSuite : IDisposable
 {
@@ -26,13 +26,13 @@ internal sealed class CryptoSuite : IDisposable
 
     public ProtectionOverhead Overhead { get; }
 
-    /// <summary>Where in a datagram the packet lies that <see cref="Protect"/> is to protect: behind the salt, if there is one.</summary>
+    /// <summary>The buffer offset at which <see cref="Protect"/> expects the packet, after any salt.</summary>
     public int PacketOffset => _cipher is null ? 0 : ProtectionOverhead.SaltSize;
 
-    /// <summary>Protects a packet where it lies.</summary>
+    /// <summary>Encrypts a packet in place, if there is a cipher, and appends its HMAC.</summary>
     /// <param name="datagram">
-    /// Where there is a cipher, the salt, 16 bytes that nobody can foretell, then at <see cref="PacketOffset"/> the packet; it has room for
-    /// <see cref="KnetLimits.ProtectionSizeMax"/> bytes more than the packet, and is the datagram afterwards.
+    /// Holds the packet at <see cref="PacketOffset"/> and receives the datagram. With a cipher, it must start with 16
+    /// unpredictable salt bytes. It must be <see cref="KnetLimits.ProtectionSizeMax"/> bytes longer than the packet.
     /// </param>
     /// <param name="size">Size of the packet.</param>
     /// <returns>Size of the datagram.</returns>
@@ -51,7 +51,7 @@ internal sealed class CryptoSuite : IDisposable
         return length + _hash.GetHashAndReset(datagram.AsSpan(length));
     }
 
-    /// <summary>Opens a datagram.</summary>
+    /// <summary>Authenticates and decrypts a datagram.</summary>
     /// <param name="datagram">As received; unchanged.</param>
     /// <param name="packet">Receives the packet; as long as the largest datagram.</param>
     /// <param name="size">Size of the packet.</param>

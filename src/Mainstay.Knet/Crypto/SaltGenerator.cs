@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 namespace Mainstay.Knet.Crypto;
 
 /// <summary>
-/// Initialisation vectors that nobody can foretell, from one random seed: a counter encrypted under a key that is used for nothing else.
-/// The seed is an input, so the core stays deterministic and needs no system call per packet.
+/// Generates unpredictable initialisation vectors by encrypting a counter with a random seed as a dedicated key. The
+/// seed is an input, so the core stays deterministic and needs no system call per packet.
 /// </summary>
 internal sealed class SaltGenerator : IDisposable
 {

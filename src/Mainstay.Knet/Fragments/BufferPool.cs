@@ -1,8 +1,8 @@
 namespace Mainstay.Knet.Fragments;
 
 /// <summary>
-/// Memory for packets that are put together, all of the largest size; grows to the highest need, which the number of hosts bounds, and is
-/// then reused.
+/// A pool of reassembly buffers of the maximum packet size. It grows to the peak demand, which the number of hosts
+/// limits.
 /// </summary>
 internal sealed class BufferPool
 {

@@ -3,8 +3,8 @@ using Mainstay.Knet.Wire;
 namespace Mainstay.Knet.Fragments;
 
 /// <summary>
-/// Which packets of one host were delivered, within a window behind the highest number seen (spec/knet-wire.md section 4). Copies come by
-/// design where a host sends on several links.
+/// Records which of a host's packets were delivered, in a window below the highest sequence number (spec/knet-wire.md
+/// section 4). Duplicates are normal if a host sends on several links.
 /// </summary>
 internal sealed class DuplicateFilter
 {
@@ -14,17 +14,20 @@ internal sealed class DuplicateFilter
     /// <summary>The highest number seen; none after a reset.</summary>
     public PacketSequence Highest => _highest;
 
-    /// <summary>Forgets everything: the next packet sets the reference.</summary>
+    /// <summary>Clears the filter. The next packet sets the window's position.</summary>
     public void Reset() => Reset(default);
 
-    /// <summary>Forgets everything and takes <paramref name="reference"/> for the highest number seen, not delivered.</summary>
+    /// <summary>
+    /// Clears the filter and sets <paramref name="reference"/> as the highest number seen, without marking it
+    /// delivered.
+    /// </summary>
     public void Reset(PacketSequence reference)
     {
         Array.Clear(_delivered);
         _highest = reference;
     }
 
-    /// <summary>Notes a number. Whether its packet still has to be delivered.</summary>
+    /// <summary>Records a sequence number and returns whether its packet is still undelivered.</summary>
     public bool IsNew(PacketSequence sequence)
     {
         if (_highest.IsNone)
@@ -49,7 +52,7 @@ internal sealed class DuplicateFilter
         return !IsDelivered(sequence);
     }
 
-    /// <summary>The packet went to the layer above.</summary>
+    /// <summary>Marks a packet as delivered to the layer above.</summary>
     public void MarkDelivered(PacketSequence sequence) =>
         _delivered[Index(sequence.Value) / 64] |= 1UL << (Index(sequence.Value) % 64);
 

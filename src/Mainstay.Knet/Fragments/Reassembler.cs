@@ -3,8 +3,9 @@ using Mainstay.Knet.Wire;
 namespace Mainstay.Knet.Fragments;
 
 /// <summary>
-/// The incomplete packets of one host, at most <see cref="KnetLimits.ReassembliesMax"/> (spec/knet-wire.md section 4). What falls too far
-/// behind, or is oldest when all places are taken, is given up: the layer above asks again for what it misses.
+/// Holds up to <see cref="KnetLimits.ReassembliesMax"/> incomplete packets of one host (spec/knet-wire.md section 4). A
+/// packet is dropped if it falls too far behind, or if it is the oldest and all slots are full. The layer above
+/// requests missing data again.
 /// </summary>
 internal sealed class Reassembler(BufferPool pool)
 {

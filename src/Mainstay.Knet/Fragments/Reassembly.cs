@@ -2,7 +2,7 @@ using Mainstay.Knet.Wire;
 
 namespace Mainstay.Knet.Fragments;
 
-/// <summary>What a fragment led to.</summary>
+/// <summary>The result of adding a fragment.</summary>
 internal enum ReassemblyResult
 {
     /// <summary>More are missing.</summary>
@@ -11,10 +11,10 @@ internal enum ReassemblyResult
     /// <summary>The packet is whole.</summary>
     Complete = 1,
 
-    /// <summary>It was there already.</summary>
+    /// <summary>The fragment is a duplicate.</summary>
     Repeated = 2,
 
-    /// <summary>It contradicts the others.</summary>
+    /// <summary>The fragment contradicts the packet's other fragments.</summary>
     Inconsistent = 3,
 
     /// <summary>Its packet is too far behind to be put together.</summary>
@@ -73,7 +73,8 @@ internal sealed class Reassembly
 
     private bool IsPresent(byte number) => (_present[number / 64] >> (number % 64) & 1) != 0;
 
-    // All but the last have the same size. Until one of those has come, the last waits at the buffer's end, where it is in nobody's way.
+    // Copies a fragment into the buffer. All fragments but the last have the same size. Until that size is known, the
+    // last fragment is kept at the end of the buffer.
     private bool TryPlace(in DataHeader header, ReadOnlySpan<byte> data)
     {
         var isLast = header.FragmentNumber == _first.FragmentCount;

@@ -6,7 +6,8 @@ using Mainstay.Totem;
 namespace Mainstay.Knet.Hosts;
 
 /// <summary>
-/// Another host: its links, what was received of it, and which links carry data to it (spec/knet-wire.md sections 3 and 4).
+/// A remote host with its links, its receive state and the choice of links that carry data (spec/knet-wire.md sections
+/// 3 and 4).
 /// </summary>
 internal sealed class KnetHost(NodeId node, BufferPool pool)
 {
@@ -19,15 +20,19 @@ internal sealed class KnetHost(NodeId node, BufferPool pool)
     private PacketSequence? _lastUntimedPing;
     private bool _hasDataSinceUntimedPing;
 
-    /// <summary>A bit for each link on which a timed ping said that nothing was sent yet although data had come.</summary>
+    /// <summary>
+    /// One bit per link on which a timed ping had sequence 0 ("nothing sent yet") although data had arrived.
+    /// </summary>
     private uint _denials;
 
-    /// <summary>The highest number seen when a timed ping came, and since when it has been that.</summary>
+    /// <summary>
+    /// The highest received sequence at the last timed ping, and the time since which it has not changed.
+    /// </summary>
     private (PacketSequence Highest, Instant Since) _standing;
 
     public NodeId Node { get; } = node;
 
-    /// <summary>When an authentic packet of it came last.</summary>
+    /// <summary>When the last authentic packet from this host arrived.</summary>
     public Instant LastHeard { get; set; }
 
     public DuplicateFilter Duplicates { get; } = new();
@@ -51,7 +56,7 @@ internal sealed class KnetHost(NodeId node, BufferPool pool)
         foreach (var link in links) _byId[link.Id] = link;
     }
 
-    /// <summary>Chooses the carriers anew.</summary>
+    /// <summary>Selects the links that carry data.</summary>
     public void ChooseCarriers(LinkMode mode)
     {
         _carrierCount = 0;
@@ -70,7 +75,7 @@ internal sealed class KnetHost(NodeId node, BufferPool pool)
         _carrierCount = 1;
     }
 
-    /// <summary>The link whose turn it is; only of a reachable host.</summary>
+    /// <summary>Returns the next link in round-robin order. The host must be reachable.</summary>
     public KnetLink NextInTurn()
     {
         _turn = (_turn + 1) % _carrierCount;
@@ -80,11 +85,12 @@ internal sealed class KnetHost(NodeId node, BufferPool pool)
     public void NoteData() => _hasDataSinceUntimedPing = true;
 
     /// <summary>
-    /// Learns from the sequence number in a ping whether the host has begun anew (spec/knet-wire.md section 4). Beyond the reference, a
-    /// host that says twice on a link that it has sent nothing yet, and from which data came, has begun anew too: its first life may have
-    /// ended before a ping told of its data, and its second may begin before its links are missed. Once is not enough: data may overtake
-    /// the last ping before it. And so has one that names a number behind what came from it longer ago than a ping can be on its way: this
-    /// host stood still meanwhile, or the other one sent to others first.
+    /// Detects a restart of the host from a ping's sequence number (spec/knet-wire.md section 4). Mainstay adds two
+    /// cases to kronosnet's rule. In the first, data has arrived but two pings on one link report that nothing was
+    /// sent. The old process may have ended before a ping reported its data, and the new process may have started
+    /// before the links timed out. A single ping is not enough, because data can overtake it. In the second case, a
+    /// ping's number is behind data that arrived more than a ping timeout ago. This happens if the local host was
+    /// paused, or if the restarted host first sent to other hosts.
     /// </summary>
     public void NotePing(Instant now, in PingPacket ping, TimeSpan timeout)
     {
@@ -120,7 +126,7 @@ internal sealed class KnetHost(NodeId node, BufferPool pool)
         return isSecond;
     }
 
-    /// <summary>Forgets what was received: a number may be one of a new life of the host.</summary>
+    /// <summary>Clears the receive state, because a restarted host reuses sequence numbers.</summary>
     public void ForgetReceived()
     {
         Duplicates.Reset();

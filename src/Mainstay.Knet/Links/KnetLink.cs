@@ -4,8 +4,8 @@ using Mainstay.Totem;
 namespace Mainstay.Knet.Links;
 
 /// <summary>
-/// One link to one host: whether it works, how long a round trip takes, what its path carries (spec/knet-wire.md sections 5 and 6).
-/// Decides; sends nothing itself.
+/// Tracks the state, latency and path MTU of one link to one host (spec/knet-wire.md sections 5 and 6). This class
+/// sends no packets.
 /// </summary>
 internal sealed class KnetLink
 {
@@ -44,7 +44,7 @@ internal sealed class KnetLink
 
     public KnetLinkStatistics Statistics { get; } = new();
 
-    /// <summary>Whether pongs come.</summary>
+    /// <summary>Whether the link is up.</summary>
     public bool IsConnected { get; private set; }
 
     /// <summary>
@@ -53,20 +53,24 @@ internal sealed class KnetLink
     /// </summary>
     public bool IsComingUp => !IsConnected && _pongsReceived > 0 && !_hasRelapsed;
 
-    /// <summary>Whether the path carries packets of the least size; taken for true until a search says otherwise.</summary>
+    /// <summary>
+    /// Whether the path carries packets of the minimum size. This is assumed until a search disproves it.
+    /// </summary>
     public bool HasValidMtu { get; private set; } = true;
 
     /// <summary>Whether another link to the same host carries data as well.</summary>
     public bool HasAlternative { get; set; }
 
-    /// <summary>Begins to count answers anew.</summary>
+    /// <summary>Restarts the count of answered pings.</summary>
     public void CountAnswers()
     {
         _pingsBefore = Statistics.SentPings.Packets;
         _pongsBefore = Statistics.ReceivedPongs.Packets;
     }
 
-    /// <summary>How many pings were answered since then, in thousandths; -1 = too few to tell.</summary>
+    /// <summary>
+    /// The share of pings answered since the count restarted, in thousandths, or -1 if too few were sent.
+    /// </summary>
     public int AnsweredPermille
     {
         get
@@ -91,24 +95,28 @@ internal sealed class KnetLink
     /// <summary>When the path is to be searched again; never while the link is down.</summary>
     public Instant NextSearch { get; set; } = Instant.Never;
 
-    /// <summary>Whether any pong came since the link was down last: then data proves as much as another pong.</summary>
+    /// <summary>
+    /// Whether a pong has arrived since the link last went down. If so, received data also brings the link up.
+    /// </summary>
     public bool HasPong => _hasPong;
 
-    /// <summary>Begins to count: pings are due at once.</summary>
+    /// <summary>Starts the timers. The first ping is due at once.</summary>
     public void Start(Instant now)
     {
         NextPing = now;
         _backoffFrom = now;
     }
 
-    /// <summary>The ping that was due is sent. The next one waits for longer once it is answered.</summary>
+    /// <summary>Schedules the next ping. On a connected link, a reply postpones it to the normal interval.</summary>
     public void PingSent(Instant now)
     {
         _lastPing = now;
         NextPing = now + (IsConnected ? Settings.PingRepeatInterval : Settings.PingInterval);
     }
 
-    /// <summary>When silence will bring the link down, as far as can be said now; the backoff shrinks each second.</summary>
+    /// <summary>
+    /// When to check for a link timeout next. The backoff shrinks each second, which can shorten the timeout.
+    /// </summary>
     public Instant SilenceDeadline(Instant now)
     {
         if (!_hasPong) return Instant.Never;
@@ -121,7 +129,7 @@ internal sealed class KnetLink
     /// <summary>Whether silence has lasted too long.</summary>
     public bool IsSilent(Instant now) => _hasPong && now - _lastPong >= Patience(now);
 
-    /// <summary>Takes the echo of a ping. Whether it brings the link up.</summary>
+    /// <summary>Handles a pong and returns whether the link should come up.</summary>
     public bool HandlePong(Instant now, in PingPacket pong)
     {
         if (!TryGetRoundTrip(now, pong, out var roundTrip)) return false;
@@ -171,7 +179,7 @@ internal sealed class KnetLink
         NextSearch = Instant.Never;
     }
 
-    /// <summary>A size that was found before does not get through any more. Whether that concerns the MTU in use.</summary>
+    /// <summary>Clears the known MTU if it is at least the size that failed. Returns whether it was cleared.</summary>
     public bool ForgetOnWireMtu(int bad)
     {
         if (OnWireMtu < bad) return false;
@@ -179,7 +187,7 @@ internal sealed class KnetLink
         return true;
     }
 
-    /// <summary>A search ended, or the MTU is given. Whether that changes anything.</summary>
+    /// <summary>Sets the discovered or configured MTU and returns whether it changed.</summary>
     public bool SetOnWireMtu(int onWire)
     {
         var isValid = onWire >= MtuRules.OnWireMin(Address.IsIpv6);
@@ -196,13 +204,13 @@ internal sealed class KnetLink
         if (pong.Seconds >= SecondsMax || pong.Nanoseconds >= NanosecondsPerSecond) return false;
         var sent = new Instant(((long)pong.Seconds * NanosecondsPerSecond) + (long)pong.Nanoseconds);
 
-        // A pong of before a restart of this host's clock, or one that took longer than a link may be silent.
+        // A pong is ignored if it predates a restart of this host's clock or took longer than the ping timeout.
         if (sent > now) return false;
         roundTrip = now - sent;
         return roundTrip <= Settings.PingTimeout;
     }
 
-    // Kept in nanoseconds: rounding down at every sample would otherwise pull the mean away.
+    // Updates the latency. The mean is kept in nanoseconds, because rounding down at every sample would bias it.
     private void Measure(long nanoseconds)
     {
         const long PerMicrosecond = 1000;
@@ -220,8 +228,9 @@ internal sealed class KnetLink
         new((Settings.PingTimeout.Ticks * Backoff(now)) + (2 * Statistics.LatencyAverage * TimeSpan.TicksPerMicrosecond));
 
     /// <summary>
-    /// Patience with a link that was down not long ago keeps the only link from flapping. Where another one is up it is out of place (a
-    /// departure from the reference): a link that flaps would swallow data for up to ten timeouts, and tokens with it.
+    /// The timeout multiplier after a recent outage, which keeps a host's only link from flapping. Unlike kronosnet,
+    /// Mainstay skips it if another link is up. A flapping link would otherwise lose data, including tokens, for up to
+    /// ten timeouts.
     /// </summary>
     private int Backoff(Instant now) => HasAlternative ? 1 : (int)Math.Max(1, BackoffMax - SecondsSinceBackoff(now));
 

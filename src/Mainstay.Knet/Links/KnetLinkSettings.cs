@@ -29,8 +29,8 @@ public sealed record KnetLinkSettings
     public required TimeSpan PingTimeout { get; init; }
 
     /// <summary>
-    /// How often a link that is up and answers is pinged: the interval rounded up to the reference's tick of 200 ms, as what the reference
-    /// sends, but at most 4/5 of the timeout, so that time is left to ask again before silence brings the link down.
+    /// The ping interval of a healthy link. It is rounded up to kronosnet's 200 ms tick to match kronosnet's ping rate.
+    /// Rounding stops at 4/5 of the timeout, which leaves time for a retry before the link goes down.
     /// </summary>
     public TimeSpan CalmPingInterval
     {
@@ -43,8 +43,8 @@ public sealed record KnetLinkSettings
     }
 
     /// <summary>
-    /// How soon a link that is up is pinged again when it does not answer, so that a lost ping takes no link down (a departure from the
-    /// reference, which waits for its next tick).
+    /// How soon an unanswered ping is repeated on a connected link, so that one lost ping does not take the link down.
+    /// In contrast, kronosnet waits for its next tick.
     /// </summary>
     public TimeSpan PingRepeatInterval => PingInterval / 4;
 

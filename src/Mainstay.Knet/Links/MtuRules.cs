@@ -1,6 +1,6 @@
 namespace Mainstay.Knet.Links;
 
-/// <summary>What protection adds to a packet.</summary>
+/// <summary>The overhead that crypto adds to a packet.</summary>
 /// <param name="HasCipher">Whether packets are encrypted: salt and padding.</param>
 /// <param name="HashSize">Bytes of the authentication code, 0 for none.</param>
 internal readonly record struct ProtectionOverhead(bool HasCipher, int HashSize)
@@ -8,7 +8,9 @@ internal readonly record struct ProtectionOverhead(bool HasCipher, int HashSize)
     public const int SaltSize = 16;
     public const int BlockSize = 16;
 
-    /// <summary>The longest packet whose protected form is at most so many bytes; not positive where there is none.</summary>
+    /// <summary>
+    /// The longest packet whose protected form is at most so many bytes; not positive if there is none.
+    /// </summary>
     public int PacketSizeMax(int datagramSize)
     {
         if (!HasCipher) return datagramSize - HashSize;
@@ -22,23 +24,25 @@ internal readonly record struct ProtectionOverhead(bool HasCipher, int HashSize)
 /// <summary>How much data fits a packet of a given size on the wire (spec/knet-wire.md section 5).</summary>
 internal static class MtuRules
 {
-    /// <summary>The least packet that every IPv4 path carries whole.</summary>
+    /// <summary>The packet size that every IPv4 path is assumed to carry unfragmented.</summary>
     public const int Ipv4OnWireMin = 576;
 
-    /// <summary>The least packet that every IPv6 path carries whole.</summary>
+    /// <summary>The packet size that every IPv6 path carries unfragmented.</summary>
     public const int Ipv6OnWireMin = 1280;
 
     /// <summary>The largest IP packet tried.</summary>
     public const int OnWireMax = 65535;
 
-    /// <summary>Taken off for the header, whatever the packet type: the largest one there is.</summary>
+    /// <summary>The bytes reserved for the knet header. The largest header is assumed for every packet type.</summary>
     private const int HeaderReserve = 26;
 
     private const int UdpHeaderSize = 8;
     private const int Ipv4HeaderSize = 20;
     private const int Ipv6HeaderSize = 40;
 
-    /// <summary>What holds before anything was discovered: 576 bytes over IPv6 and a transport with 28 bytes of headers.</summary>
+    /// <summary>
+    /// The datagram size before discovery: 576 bytes minus an IPv6 header and 28 bytes of transport headers.
+    /// </summary>
     private const int UndiscoveredDatagramSize = 576 - 40 - 28;
 
     public static int OnWireMin(bool isIpv6) => isIpv6 ? Ipv6OnWireMin : Ipv4OnWireMin;

@@ -3,11 +3,11 @@ using Mainstay.Totem;
 namespace Mainstay.Knet.Links;
 
 /// <summary>
-/// The search for the largest packet that one path carries (spec/knet-wire.md section 5): the kernel refuses what is larger than the
-/// interface, a reply proves a size, silence is taken for "too large" and the space between is halved. Knows no packets.
+/// A binary search for a path's MTU (spec/knet-wire.md section 5). A reply confirms a size. A size is too large if the
+/// kernel rejects it or no reply arrives. The caller builds and sends the probes.
 /// </summary>
 /// <remarks>
-/// One departure from the reference: a size is tried twice before silence counts, so that a lost probe is not taken for a small path.
+/// Unlike kronosnet, the search tries each size twice, so that a lost probe is not mistaken for a small MTU.
 /// </remarks>
 internal sealed class PathMtuSearch
 {
@@ -34,7 +34,7 @@ internal sealed class PathMtuSearch
 
     public bool IsRunning => Current > 0;
 
-    /// <summary>What a finished search found: 0 where not even the minimum gets through.</summary>
+    /// <summary>The MTU that a finished search found, or 0 if even the minimum size failed.</summary>
     public int Found => _good;
 
     /// <summary>Begins a search; the caller sends a probe of <see cref="Current"/>.</summary>
@@ -57,9 +57,11 @@ internal sealed class PathMtuSearch
         Deadline = Instant.Never;
     }
 
-    /// <summary>The kernel did not take a probe. Whether another size is to be probed; otherwise the search has ended.</summary>
+    /// <summary>
+    /// Handles a probe that the kernel rejected. Returns true to probe another size, or false if the search has ended.
+    /// </summary>
     /// <param name="now">The time.</param>
-    /// <param name="interfaceMtu">What the kernel would take, 0 where unknown.</param>
+    /// <param name="interfaceMtu">The interface MTU, or 0 if it is unknown.</param>
     public bool HandleRefused(Instant now, int interfaceMtu)
     {
         if (!IsRunning) return false;
@@ -68,7 +70,9 @@ internal sealed class PathMtuSearch
         return Next(now, isHint ? interfaceMtu : 0);
     }
 
-    /// <summary>A reply came. Whether another size is to be probed; otherwise the search has ended or the reply was an old one.</summary>
+    /// <summary>
+    /// Handles a reply. Returns true to probe another size, or false if the search has ended or the reply is stale.
+    /// </summary>
     public bool HandleReply(Instant now, int size)
     {
         if (!IsRunning || size != Current) return false;
@@ -76,7 +80,9 @@ internal sealed class PathMtuSearch
         return Next(now, 0);
     }
 
-    /// <summary>The deadline passed. Whether to probe <see cref="Current"/>; otherwise the search has ended.</summary>
+    /// <summary>
+    /// Handles a missing reply. Returns true to probe <see cref="Current"/>, or false if the search has ended.
+    /// </summary>
     public bool HandleTimeout(Instant now)
     {
         if (!IsRunning) return false;

@@ -9,7 +9,7 @@ namespace Mainstay.Knet.Wire;
 /// <param name="IsBroadcast">Whether it went to all hosts.</param>
 /// <param name="FragmentCount">1 is unfragmented.</param>
 /// <param name="FragmentNumber">1 to <paramref name="FragmentCount"/>; 0 in an unfragmented packet.</param>
-/// <param name="Channel">0; others are of tunnels that share the library.</param>
+/// <param name="Channel">0 for ring traffic. Other channels belong to tunnels that share kronosnet.</param>
 internal readonly record struct DataHeader(
     ushort Node,
     PacketSequence Sequence,

@@ -11,7 +11,7 @@ internal enum KnetPacketType : byte
     /// <summary>Asks whether a link works.</summary>
     Ping = 0x81,
 
-    /// <summary>Says that it does.</summary>
+    /// <summary>Answers a ping.</summary>
     Pong = 0x82,
 
     /// <summary>A packet as long as the path MTU that is tried.</summary>

@@ -10,7 +10,7 @@ internal readonly record struct PacketSequence(ushort Value)
     /// <summary>The number after this one; never 0.</summary>
     public PacketSequence Next => Value == ushort.MaxValue ? new(1) : new((ushort)(Value + 1));
 
-    /// <summary>Steps from <paramref name="earlier"/> to this number: negative where this one is behind.</summary>
+    /// <summary>Steps from <paramref name="earlier"/> to this number: negative if this one is behind.</summary>
     public int DistanceFrom(PacketSequence earlier) => (short)(ushort)(Value - earlier.Value);
 
     /// <inheritdoc/>

@@ -6,7 +6,7 @@ namespace Mainstay.Knet.Wire;
 /// A path MTU probe, filled with zeros up to the size that is tried, or the reply to one (spec/knet-wire.md section 1.3).
 /// </summary>
 /// <param name="IsReply">Whether it is the reply: link and size are those of the probe.</param>
-/// <param name="Node">Who sends it.</param>
+/// <param name="Node">The sending host.</param>
 /// <param name="Link">Link id, the same on both sides.</param>
 /// <param name="OnWire">The size tried: of the whole IP packet, in bytes; in the byte order of the probing host.</param>
 internal readonly record struct PathMtuPacket(bool IsReply, ushort Node, byte Link, ushort OnWire)

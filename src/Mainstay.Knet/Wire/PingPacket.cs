@@ -4,7 +4,7 @@ namespace Mainstay.Knet.Wire;
 
 /// <summary>A ping or its echo (spec/knet-wire.md section 1.2).</summary>
 /// <param name="IsPong">Whether it is the echo: everything but the node is as it was in the ping.</param>
-/// <param name="Node">Who sends it.</param>
+/// <param name="Node">The sending host.</param>
 /// <param name="Link">Link id, the same on both sides.</param>
 /// <param name="Seconds">Monotonic time of the pinging host; in its own byte order, so it means nothing to the other.</param>
 /// <param name="Nanoseconds">Its fraction, likewise.</param>
