@@ -1,6 +1,6 @@
 namespace Mainstay.Agents;
 
-/// <summary>The time of an action that waits for something inside this process. It counts from the creation.</summary>
+/// <summary>Tracks the timeout of an action that waits inside this process. The time starts at construction.</summary>
 internal sealed class ActionTime(TimeProvider time, TimeSpan timeout, CancellationToken cancellationToken)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
@@ -13,6 +13,6 @@ internal sealed class ActionTime(TimeProvider time, TimeSpan timeout, Cancellati
     /// <summary>Whether the action has to answer now. After its timeout, its own result and reason would not count.</summary>
     public bool IsNearlyOver => Elapsed >= timeout * 3 / 4 && Elapsed >= timeout - ReserveMax;
 
-    /// <summary>Waits until the next look is due.</summary>
+    /// <summary>Waits for one polling interval.</summary>
     public Task PauseAsync() => Task.Delay(Poll, time, cancellationToken);
 }

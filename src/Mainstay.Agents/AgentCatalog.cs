@@ -38,7 +38,9 @@ public sealed class AgentCatalog
             .Where(static name => !name.StartsWith('.')).Append(BuiltInAgents.Provider)
             .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 
-    /// <summary>Agent types of a class (and provider, for OCF), sorted. Empty where the class or provider is not there.</summary>
+    /// <summary>
+    /// Agent types of a class (and provider, for OCF), sorted. Empty if the class or provider is not there.
+    /// </summary>
     public async Task<IReadOnlyList<string>> ListAgentsAsync(AgentStandard standard, string provider, CancellationToken cancellationToken)
     {
         IEnumerable<string> types = standard switch
@@ -58,16 +60,16 @@ public sealed class AgentCatalog
     }
 
     /// <summary>
-    /// The agent's meta-data, from the cache or by running it; null where the agent is missing or its answer cannot be read
-    /// (never throws for that).
-    /// A cached answer is dropped when the agent's file changes; a failure is remembered for 10 s, doubling up to 160 s.
+    /// Gets the agent's meta-data from the cache or by running the agent. Returns null if the agent is missing or its
+    /// output is unreadable. A cached result is dropped when the agent's file changes. A failure is cached for 10 s,
+    /// doubling up to 160 s.
     /// </summary>
     /// <param name="agent">The agent.</param>
     /// <param name="refresh">Ask the agent even if the answer is cached.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     public async Task<AgentMetadata?> GetMetadataAsync(AgentId agent, bool refresh, CancellationToken cancellationToken)
     {
-        // Callers take turns, so that all who ask while the agent runs get its answer from the cache.
+        // Calls for one agent are serialised, so that concurrent callers get the result from the cache.
         var turn = _turns.GetOrAdd(agent, static _ => new SemaphoreSlim(1));
         await turn.WaitAsync(cancellationToken);
         try

@@ -5,7 +5,7 @@ namespace Mainstay.Agents;
 /// <summary>The environment agents run in (spec/agents.md section 3).</summary>
 internal sealed class AgentEnvironment
 {
-    /// <summary>Feature set told to agents that were given none; agents compare it with 3.10.0.</summary>
+    /// <summary>The default feature set that is passed to agents. Agents compare it with 3.10.0.</summary>
     public const string FeatureSet = "3.20.5";
 
     private const string CheckLevel = "OCF_CHECK_LEVEL";
@@ -13,7 +13,10 @@ internal sealed class AgentEnvironment
     /// <summary>The result that the plan expects of a monitor. Pacemaker keeps it from the agent.</summary>
     private const string ExpectedResult = "CRM_meta_op_target_rc";
 
-    /// <summary>Belongs to this process's own relation with the service manager; an agent that used it would speak in our name.</summary>
+    /// <summary>
+    /// The variables that connect this process to the service manager. An agent that used them would act in the name of
+    /// this process.
+    /// </summary>
     private static readonly string[] Withheld =
         ["NOTIFY_SOCKET", "WATCHDOG_USEC", "WATCHDOG_PID", "LISTEN_FDS", "LISTEN_PID", "LISTEN_FDNAMES", "INVOCATION_ID", "JOURNAL_STREAM"];
 
@@ -30,7 +33,7 @@ internal sealed class AgentEnvironment
         };
     }
 
-    /// <summary>What every child inherits: LSB scripts get nothing else.</summary>
+    /// <summary>The variables that every child inherits. LSB scripts get no OCF variables in addition.</summary>
     public IReadOnlyDictionary<string, string> Base => _base;
 
     /// <summary>

@@ -37,7 +37,7 @@ public sealed record AgentId(AgentStandard Standard, string Provider, string Typ
     public static AgentId FromAttributes(string @class, string? provider, string type) =>
         new(ParseStandard(@class), provider ?? string.Empty, type);
 
-    /// <summary>Reads <c>class[:provider]:type</c>. False where a part is missing or empty.</summary>
+    /// <summary>Reads <c>class[:provider]:type</c>. False if a part is missing or empty.</summary>
     /// <param name="text">For example <c>ocf:heartbeat:IPaddr2</c> or <c>systemd:getty@tty1</c>.</param>
     /// <param name="agent">The agent, when true is returned.</param>
     public static bool TryParse(string text, [NotNullWhen(true)] out AgentId? agent)

@@ -1,6 +1,6 @@
 namespace Mainstay.Agents;
 
-/// <summary>What an agent says of itself (spec/agents.md section 11, spec/fencing.md section 1.4).</summary>
+/// <summary>An agent's meta-data (spec/agents.md section 11, spec/fencing.md section 1.4).</summary>
 public sealed record AgentMetadata
 {
     /// <summary>The agent's name as in its meta-data.</summary>
@@ -31,7 +31,8 @@ public sealed record AgentMetadata
     public bool IsOcf11OrLater => Version.TryParse(OcfVersion, out var version) && version >= new Version(1, 1);
 
     /// <summary>
-    /// The action that re-reads parameters (<c>reload-agent</c>, or the legacy <c>reload</c>), or null where there is none.
+    /// The action that re-reads parameters (<c>reload-agent</c>, or the legacy <c>reload</c>), or null if there is
+    /// none.
     /// </summary>
     public string? ReloadAction
     {
@@ -77,7 +78,7 @@ public sealed record AgentParameter
     /// <summary>Marked as a secret.</summary>
     public bool IsPrivate { get; init; }
 
-    /// <summary>Marked as one that few need.</summary>
+    /// <summary>Whether the parameter is marked as advanced.</summary>
     public bool IsAdvanced { get; init; }
 
     /// <summary>Marked as deprecated.</summary>
@@ -89,7 +90,7 @@ public sealed record AgentParameter
     /// <summary>Content type: <c>string</c>, <c>boolean</c>, <c>integer</c>, <c>select</c> ...</summary>
     public string Type { get; init; } = "string";
 
-    /// <summary>Default value, or null where there is none.</summary>
+    /// <summary>Default value, or null if there is none.</summary>
     public string? Default { get; init; }
 
     /// <summary>Values of a <c>select</c>.</summary>

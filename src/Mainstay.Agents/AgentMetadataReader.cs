@@ -5,8 +5,8 @@ using System.Xml.Linq;
 namespace Mainstay.Agents;
 
 /// <summary>
-/// Reads the meta-data documents of resource and fence agents. Total: anything unusable gives false, anything unknown is
-/// skipped.
+/// Reads the meta-data of resource and fence agents. It returns false for an unusable document, and skips unknown
+/// content.
 /// </summary>
 public static class AgentMetadataReader
 {

@@ -18,12 +18,12 @@ public sealed record AgentOptions
     /// <summary>Folders of fence agents, first hit wins.</summary>
     public IReadOnlyList<string> FenceDirectories { get; init; } = ["/usr/sbin", "/usr/libexec/mainstay/fence"];
 
-    /// <summary>Working directory of agents; the root where it does not exist.</summary>
+    /// <summary>The working directory of agents. They run in the root directory if it cannot be used.</summary>
     public string WorkingDirectory { get; init; } = "/var/lib/mainstay/cores";
 
     /// <summary>
-    /// How long an agent that overran its timeout may take to end after SIGTERM before its process group gets SIGKILL. Zero: SIGKILL at
-    /// once, as the reference does. Fence agents and cancelled monitors are always killed at once.
+    /// The time between SIGTERM and SIGKILL for the process group of an agent that has timed out. With zero, SIGKILL is
+    /// sent at once, as in Pacemaker. Fence agents and cancelled monitors are always killed at once.
     /// </summary>
     public TimeSpan KillGrace { get; init; } = TimeSpan.FromSeconds(1);
 
@@ -31,22 +31,21 @@ public sealed record AgentOptions
     public int OutputLimit { get; init; } = 10 * 1024 * 1024;
 
     /// <summary>
-    /// File that remembers the parameters running resources were started with, so that they are stopped with the same ones.
-    /// Belongs into the
-    /// run directory (gone after a host's reboot). Null: remembered in memory only.
+    /// The file that stores the start parameters of running resources, so that a stop uses the same values. It belongs
+    /// in the run directory, which a reboot clears. If it is null, the parameters are kept only in memory.
     /// </summary>
     public string? ParameterFile { get; init; }
 
     /// <summary>
-    /// Folder that tells which agents run, so that those outlive this process and the next one goes on with them. One process at a time
-    /// uses it. Belongs into the run directory. Null: they are this process's own affair, and forgotten with it.
+    /// The folder that records running agents, so that the next manager can adopt them. Only one process may use it at
+    /// a time. It belongs in the run directory. If it is null, running agents are not recorded.
     /// </summary>
     public string? AdoptionDirectory { get; init; }
 
     /// <summary>
-    /// File that tells which services agents have left running. With it this process becomes the parent of such services (child subreaper),
-    /// and monitors a resource at once when one of its processes ends. Belongs into the run directory. Null: services go to the host's init
-    /// process, and their end is seen by the next monitor.
+    /// The file that lists the services which agents have left running. It belongs in the run directory. If it is set,
+    /// this process becomes their parent (child subreaper), and monitors a resource early when one of its processes
+    /// ends. If it is null, init becomes their parent, and only the next regular monitor detects an exit.
     /// </summary>
     public string? ServiceFile { get; init; }
 
@@ -64,8 +63,8 @@ public sealed record AgentOptions
     public IReadOnlyDictionary<string, string> ExtraEnvironment { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>
-    /// Shell-style files of variables every agent inherits; later files win. The reference's own are read too, since administrators put
-    /// proxies and tracing switches for agents there.
+    /// Shell-style files with variables that every agent inherits. Later files take precedence. Pacemaker's files are
+    /// read too, because administrators put proxies and tracing switches for agents there.
     /// </summary>
     public IReadOnlyList<string> EnvironmentFiles { get; init; } =
     [
@@ -75,13 +74,13 @@ public sealed record AgentOptions
     ];
 
     /// <summary>
-    /// The <c>mainstay</c> executable (and leading arguments) that built-in agents start their service processes with. Null:
-    /// looked for beside
-    /// the running executable, then in <c>PATH</c>; the environment's <c>MAINSTAY_COMMAND</c> names another one.
+    /// The <c>mainstay</c> executable and leading arguments with which built-in agents start their services. If it is
+    /// null, the variable <c>MAINSTAY_COMMAND</c> is used, or else the executable is searched beside this program and
+    /// then in <c>PATH</c>.
     /// </summary>
     public IReadOnlyList<string>? MainstayCommand { get; init; }
 
-    /// <summary>Takes what the library has to say to the log, from any thread; must not block or throw.</summary>
+    /// <summary>Receives log entries from any thread. It must not block or throw.</summary>
     public Action<AgentLogEntry> Log { get; init; } = static _ => { };
 
     /// <summary>The clock for timeouts, intervals and waits.</summary>

@@ -34,7 +34,7 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
             case AgentStandard.Service:
                 return BeginService(begin);
             case AgentStandard.Stonith:
-                // The fencer puts secrets in itself, whenever it runs the device.
+                // The fencer resolves secrets itself each time it runs the device.
                 return new TaskRun(token => _stonith.RunAsync(action, begin.Parameters, begin.Timeout, token));
             default:
                 return Ended(RunOutcome.Failed(
@@ -42,7 +42,7 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
         }
     }
 
-    /// <summary>Goes on with an agent that an earlier manager has started.</summary>
+    /// <summary>Adopts an agent that an earlier manager has started.</summary>
     public IAgentRun Adopt(LeftRun left)
     {
         var action = left.Record.Action;

@@ -67,7 +67,7 @@ internal sealed class TaskRun : IAgentRun
         }
         catch (Exception e)
         {
-            // The outer edge of an action: whatever an agent in this process does wrong is its failure, and its resource's queue goes on.
+            // Any exception of an in-process agent fails only this action, so that the resource's queue continues.
             return RunOutcome.Failed(OcfExitCode.Generic, ExecutionStatus.Error, e.Message);
         }
         finally

@@ -6,14 +6,17 @@ using Mainstay.Agents.Systemd;
 namespace Mainstay.Agents;
 
 /// <summary>
-/// What running agents takes on one node: child processes, the connection to systemd, the meta-data cache. One per process; shared by
-/// <see cref="Executor"/> and <see cref="Fencing.LocalFencer"/>. Safe for use from any thread.
+/// The services needed to run agents: child processes, the connection to systemd and the meta-data cache. Each process
+/// has one instance, shared by <see cref="Executor"/> and <see cref="Fencing.LocalFencer"/>. It is thread-safe.
 /// </summary>
 public sealed class AgentRuntime : IAsyncDisposable
 {
     private const int LoggedLinesMax = 100;
 
-    /// <summary>A short failover goal makes the ring impatient, but it makes no restart of a service or a network card faster.</summary>
+    /// <summary>
+    /// The minimum tolerated pause. A short failover goal shortens the ring's timeouts, but a service or a network card
+    /// still takes as long to restart.
+    /// </summary>
     private static readonly TimeSpan ToleratedPauseMin = TimeSpan.FromSeconds(3);
 
     private readonly SystemdManager _systemd;
@@ -48,10 +51,10 @@ public sealed class AgentRuntime : IAsyncDisposable
 
     internal SystemdManager Systemd => _systemd;
 
-    /// <summary>Notices the end of services; null where nobody watches them.</summary>
+    /// <summary>Detects that a service has exited. It is null if services are not watched.</summary>
     internal ServiceWatch? Services { get; set; }
 
-    /// <summary>Notices the loss of addresses; null where nobody watches them.</summary>
+    /// <summary>Detects that an address was lost. It is null if addresses are not watched.</summary>
     internal AddressWatch? Addresses { get; set; }
 
     /// <summary>Lifts the bans of addresses; null outside a manager.</summary>
@@ -96,7 +99,8 @@ public sealed class AgentRuntime : IAsyncDisposable
     internal TimeSpan Elapsed() => Time.GetElapsedTime(0);
 
     /// <summary>
-    /// The <c>mainstay</c> executable and its leading arguments, for service processes of built-in agents; null: none found.
+    /// Finds the <c>mainstay</c> executable and its leading arguments for the services of built-in agents. Returns null
+    /// if it is not found.
     /// </summary>
     internal IReadOnlyList<string>? FindMainstayCommand()
     {

@@ -20,7 +20,7 @@ internal static class EnvironmentFile
         }
     }
 
-    /// <summary>The assignments of a file; none where it cannot be read.</summary>
+    /// <summary>The assignments of a file; none if it cannot be read.</summary>
     public static IEnumerable<KeyValuePair<string, string>> Read(string path)
     {
         try

@@ -13,14 +13,14 @@ namespace Mainstay.Agents;
 /// (spec/agents.md section 6). Methods may be called from any thread and never block on an agent.
 /// </summary>
 /// <remarks>
-/// The rules are in <see cref="ActionQueue"/>; this class gives it time, starts and signals agents, and passes results on. One task owns
-/// the queue; everything else reaches it through a channel, so requests are taken in the order of the calls. With
-/// <see cref="AgentOptions.AdoptionDirectory"/> agents belong to the node rather than to this process: what an earlier executor has begun
-/// is taken over before anything else is done (<see cref="RunJournal"/>).
+/// <see cref="ActionQueue"/> holds the rules. This class supplies the time, starts and signals agents, and forwards
+/// results. One task owns the queue and reads requests from a channel, in the order of the calls. If
+/// <see cref="AgentOptions.AdoptionDirectory"/> is set, the executor first adopts the agents of an earlier executor
+/// (<see cref="RunJournal"/>).
 /// </remarks>
 public sealed class Executor : IAsyncDisposable
 {
-    /// <summary>How long a short action's result waits for meta-data that was asked for beside it.</summary>
+    /// <summary>How long a result waits for the meta-data that is fetched in parallel with the action.</summary>
     private static readonly TimeSpan MetadataPatience = TimeSpan.FromSeconds(1);
 
     private readonly Channel<Action<Moment, List<QueueEffect>>> _inputs =
@@ -76,7 +76,8 @@ public sealed class Executor : IAsyncDisposable
     public ChannelReader<ActionResult> Results => _results.Reader;
 
     /// <summary>
-    /// The actions that an earlier executor began and this one will answer. Monitors are not among them: whoever wants to know asks anew.
+    /// The actions of an earlier executor for which this executor will report results. Monitors are not included, and
+    /// must be submitted again.
     /// </summary>
     public Task<IReadOnlyList<ResourceAction>> Adopted => _adopted.Task;
 
@@ -129,10 +130,13 @@ public sealed class Executor : IAsyncDisposable
         _results.Writer.TryComplete();
     }
 
-    /// <summary>Something has happened to a resource: monitors it ahead of time.</summary>
+    /// <summary>Runs a resource's monitors early, because its state may have changed.</summary>
     private void LookAt(string resource) => _inputs.Writer.TryWrite((now, effects) => _queue.LookAt(now, resource, effects));
 
-    /// <summary>A monitor in the middle of a restart would fail, although one at its usual time would hardly ever notice.</summary>
+    /// <summary>
+    /// Schedules a monitor after a service has exited. The monitor is delayed if the service may be restarting, because
+    /// it would report a failure that a regular monitor would rarely see.
+    /// </summary>
     private void HandleEnd(ServiceProcess service)
     {
         var delay = service.MayComeBack ? Runtime.ToleratedPause : TimeSpan.Zero;
@@ -161,7 +165,7 @@ public sealed class Executor : IAsyncDisposable
         }
         catch (Exception problem)
         {
-            // Whoever waits for results must hear of it: a node that never answers is worse than one that has failed.
+            // Pass the exception to the readers of results. A node that never answers is worse than a failed node.
             _inputs.Writer.TryComplete();
             _adopted.TrySetException(problem);
             _results.Writer.TryComplete(problem);
@@ -185,7 +189,7 @@ public sealed class Executor : IAsyncDisposable
 
     private void AdoptRuns(Moment now, List<QueueEffect> effects)
     {
-        // What still runs comes first: it is later than anything of its resource that has ended.
+        // Running agents come first, because they are newer than any finished run of the same resource.
         foreach (var left in _journal.Load().OrderBy(static left => left.Process is null))
         {
             var action = left.Record.Action;

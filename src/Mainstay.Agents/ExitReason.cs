@@ -1,11 +1,11 @@
 namespace Mainstay.Agents;
 
-/// <summary>Finds an agent's own words in its standard error (spec/agents.md section 5).</summary>
+/// <summary>Extracts an agent's exit reason from its standard error (spec/agents.md section 5).</summary>
 internal static class ExitReason
 {
     public const string Prefix = "ocf-exit-reason:";
 
-    /// <summary>The rest of the line after the last prefix; empty where there is none.</summary>
+    /// <summary>The rest of the line after the last prefix; empty if there is none.</summary>
     public static string Find(string standardError)
     {
         var at = standardError.LastIndexOf(Prefix, StringComparison.Ordinal);

@@ -6,7 +6,7 @@ internal static class LsbExitCode
     private const int NotInstalled = 150;
     private const int InsufficientPrivileges = 151;
 
-    /// <summary>Of <c>status</c>.</summary>
+    /// <summary>Maps an exit code of <c>status</c>.</summary>
     public static int FromStatus(int code) => code switch
     {
         0 => OcfExitCode.Success,
@@ -16,6 +16,6 @@ internal static class LsbExitCode
         _ => OcfExitCode.Generic,
     };
 
-    /// <summary>Of any other action.</summary>
+    /// <summary>Maps an exit code of any other action.</summary>
     public static int FromAction(int code) => code is >= 0 and <= 7 ? code : OcfExitCode.Generic;
 }

@@ -18,7 +18,10 @@ public sealed record ResourceAction
     /// <summary>0 for a one-shot action, else milliseconds from the end of one run to the start of the next.</summary>
     public int IntervalMs { get; init; }
 
-    /// <summary>Milliseconds one run may take. 0 or less: the interval is used instead; both 0: no limit.</summary>
+    /// <summary>
+    /// The timeout of one run in milliseconds. If it is 0 or less, the interval is used. If both are 0, there is no
+    /// limit.
+    /// </summary>
     public int TimeoutMs { get; init; }
 
     /// <summary>Milliseconds the action waits at the head of its resource's queue before its first run.</summary>
@@ -44,6 +47,6 @@ public sealed record ResourceAction
     /// <summary>Whether the action repeats.</summary>
     public bool IsRecurring => IntervalMs > 0;
 
-    /// <summary>The reference's key of an operation: <c>RSC_ACTION_INTERVAL</c>.</summary>
+    /// <summary>The operation key in Pacemaker's format, <c>RSC_ACTION_INTERVAL</c>.</summary>
     public string Key => $"{ResourceId}_{Name}_{IntervalMs}";
 }

@@ -11,10 +11,10 @@ namespace Mainstay.Agents;
 /// <param name="directory">The folder of all resources.</param>
 public sealed class SecretFiles(string directory)
 {
-    /// <summary>What the configuration has in place of a secret.</summary>
+    /// <summary>The placeholder for a secret in the configuration.</summary>
     public const string Marker = "lrm://";
 
-    /// <summary>Where the files are, also those that Pacemaker has left.</summary>
+    /// <summary>The default folder of the secrets. It also holds secrets left by Pacemaker.</summary>
     public const string DefaultDirectory = SecretsFolder.Usual;
 
     private const string SignatureSuffix = ".sign";
@@ -22,7 +22,7 @@ public sealed class SecretFiles(string directory)
     private const UnixFileMode OwnerFile = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private const UnixFileMode OwnerFolder = OwnerFile | UnixFileMode.UserExecute;
 
-    /// <summary>The folder of a manager. One with a state directory of its own has its own secrets.</summary>
+    /// <summary>The secrets folder of a manager. A manager with its own state directory has its own secrets.</summary>
     public static string DirectoryFor(string stateDirectory) => SecretsFolder.Of(stateDirectory);
 
     /// <summary>Whether a resource id or a parameter can name a file here.</summary>
@@ -44,9 +44,9 @@ public sealed class SecretFiles(string directory)
         return Convert.ToHexStringLower(digest);
     }
 
-    /// <summary>A secret as it is on the disk; null: there is none.</summary>
+    /// <summary>Reads a secret from disk. Returns null if it does not exist.</summary>
     /// <exception cref="IOException">It cannot be read.</exception>
-    /// <exception cref="UnauthorizedAccessException">It is not for this user.</exception>
+    /// <exception cref="UnauthorizedAccessException">This user may not read the secret.</exception>
     public Secret? Find(string resource, string parameter)
     {
         if (!IsName(resource) || !IsName(parameter)) return null;
@@ -66,7 +66,7 @@ public sealed class SecretFiles(string directory)
 
     /// <summary>All secrets, in ordinal order.</summary>
     /// <exception cref="IOException">They cannot be read.</exception>
-    /// <exception cref="UnauthorizedAccessException">They are not for this user.</exception>
+    /// <exception cref="UnauthorizedAccessException">This user may not read the secrets.</exception>
     public IReadOnlyList<Secret> List()
     {
         if (!Directory.Exists(directory)) return [];
@@ -81,15 +81,17 @@ public sealed class SecretFiles(string directory)
     }
 
     /// <summary>Writes a secret with its hash.</summary>
-    /// <exception cref="IOException">The disk refuses; an agent finds the old value, or one that does not match its hash.</exception>
-    /// <exception cref="UnauthorizedAccessException">This user may not.</exception>
+    /// <exception cref="IOException">
+    /// The write failed. An agent finds the old value, or a value that does not match its hash.
+    /// </exception>
+    /// <exception cref="UnauthorizedAccessException">This user may not write the secret.</exception>
     public void Write(string resource, string parameter, string value, long time)
     {
         ArgumentNullException.ThrowIfNull(value);
         if (!IsName(resource) || !IsName(parameter)) throw new IOException($"'{resource}/{parameter}' cannot name a file");
         var folder = Path.Combine(directory, resource);
 
-        // Only these two folders are nobody else's: others use what is above them.
+        // Only these two folders are private, because other users need their parent folders.
         DurableFile.CreateDirectory(directory, OwnerFolder);
         DurableFile.CreateDirectory(folder, OwnerFolder);
         var path = Path.Combine(folder, parameter);
@@ -99,8 +101,8 @@ public sealed class SecretFiles(string directory)
     }
 
     /// <summary>Deletes a secret, and its resource's folder with the last one.</summary>
-    /// <exception cref="IOException">The disk refuses.</exception>
-    /// <exception cref="UnauthorizedAccessException">This user may not.</exception>
+    /// <exception cref="IOException">The files cannot be deleted.</exception>
+    /// <exception cref="UnauthorizedAccessException">This user may not delete the secret.</exception>
     public void Delete(string resource, string parameter)
     {
         var folder = Path.Combine(directory, resource);
@@ -129,7 +131,8 @@ public sealed class SecretFiles(string directory)
     }
 
     /// <summary>
-    /// The parameters with secrets in place of <see cref="Marker"/>. False where one is missing or does not match its hash.
+    /// The parameters with secrets in place of <see cref="Marker"/>. False if one is missing or does not match its
+    /// hash.
     /// </summary>
     /// <exception cref="IOException">A <see cref="Shortage"/> keeps a secret from being read.</exception>
     internal bool TryResolve(
@@ -163,7 +166,7 @@ public sealed class SecretFiles(string directory)
 /// <param name="Parameter">Parameter name.</param>
 /// <param name="Value">The value. Never for a log or an error text.</param>
 /// <param name="Time">When it was set (seconds since 1970).</param>
-/// <param name="IsIntact">Whether the value matches the hash beside it; agents get no other.</param>
+/// <param name="IsIntact">Whether the value matches its stored hash. Agents get only intact secrets.</param>
 public sealed record Secret(string Resource, string Parameter, string Value, long Time, bool IsIntact)
 {
     /// <summary>The secret without its value.</summary>

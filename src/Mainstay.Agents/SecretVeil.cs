@@ -3,19 +3,21 @@ using Mainstay.Agents.Queueing;
 
 namespace Mainstay.Agents;
 
-/// <summary>Takes secrets out of what an agent says: its words go to logs, to the status and into error texts.</summary>
+/// <summary>Masks secrets in an agent's output, which ends up in logs, the status and error messages.</summary>
 internal sealed class SecretVeil
 {
     private const string Cover = "***";
 
-    /// <summary>Shorter ones are in every other word.</summary>
+    /// <summary>Shorter secrets are not masked, because they would match parts of ordinary words.</summary>
     private const int LengthMin = 4;
 
     private readonly List<string> _secrets;
 
     private SecretVeil(List<string> secrets) => _secrets = secrets;
 
-    /// <summary>For an agent that was given the parameters as <see cref="SecretFiles"/> has resolved them.</summary>
+    /// <summary>
+    /// Creates a mask for the secrets that <see cref="SecretFiles"/> has resolved in these parameters.
+    /// </summary>
     public static SecretVeil Of(IReadOnlyDictionary<string, string> configured, IReadOnlyDictionary<string, string> resolved) => new(
     [
         .. configured

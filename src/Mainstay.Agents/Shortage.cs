@@ -3,7 +3,10 @@ using System.Net.Sockets;
 
 namespace Mainstay.Agents;
 
-/// <summary>A lack of descriptors, processes or memory. It passes, and it says nothing about a resource, so an action waits.</summary>
+/// <summary>
+/// Detects a lack of descriptors, processes or memory. Such a shortage is temporary and not a fault of the resource, so
+/// an action waits for it to end.
+/// </summary>
 internal static class Shortage
 {
     /// <summary>The time between two attempts.</summary>

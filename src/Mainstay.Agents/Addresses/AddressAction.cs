@@ -82,7 +82,8 @@ internal sealed class AddressAction(BuiltInCall call, AddressSettings settings, 
                 return isMissing && !call.IsRecurring ? GiveUp(outcome) : Success;
             }
 
-            // Whoever deletes just this address may be moving it to another host by hand, so only an accident is undone.
+            // An administrator who deletes only this address may be moving it to another host. The address is therefore
+            // restored only if it was lost as a side effect.
             if (isMissing && call.IsRecurring && held.WasSweptAwayAfter(since - settings.ToleratedLoss)) Restore(held);
             await time.PauseAsync();
         }

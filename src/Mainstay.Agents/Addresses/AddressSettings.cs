@@ -84,7 +84,7 @@ internal sealed record AddressSettings(IPAddress Address)
         };
     }
 
-    /// <summary>.NET would also take "10.1" and "010.0.0.1", and make addresses of them that nobody has meant.</summary>
+    /// <summary>Parses strictly, because .NET would turn "10.1" and "010.0.0.1" into unintended addresses.</summary>
     private static IPAddress? ParseAddress(string text)
     {
         if (text.AsSpan().ContainsAny("%[/") || !IPAddress.TryParse(text, out var address)) return null;

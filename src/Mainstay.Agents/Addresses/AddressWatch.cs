@@ -6,10 +6,10 @@ using System.Net.Sockets;
 
 namespace Mainstay.Agents.Addresses;
 
-/// <summary>Hears from the kernel when a watched address is deleted, or when its interface loses the carrier.</summary>
+/// <summary>Listens for kernel events that report a deleted address or a lost carrier.</summary>
 /// <param name="readClock">Reads the monotonic clock.</param>
-/// <param name="changed">Gets the resource, whose monitor then decides.</param>
-/// <param name="warn">Takes what the log should say.</param>
+/// <param name="changed">Called with the affected resource, so that its monitor can check it.</param>
+/// <param name="warn">Logs a warning.</param>
 internal sealed class AddressWatch(Func<TimeSpan> readClock, Action<string> changed, Action<string> warn) : IDisposable
 {
     // These are RTMGRP_LINK, RTMGRP_IPV4_IFADDR and RTMGRP_IPV6_IFADDR.

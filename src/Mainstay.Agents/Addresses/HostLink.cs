@@ -39,7 +39,9 @@ internal sealed record HostLink(int Index, string Name, uint Flags, byte[]? Ethe
             usesArp && hardware.Length == 6 ? hardware.ToArray() : null);
     }
 
-    /// <summary>The body of a request that sets <c>promote_secondaries</c>. It also works where /proc/sys is read-only.</summary>
+    /// <summary>
+    /// The body of a request that sets <c>promote_secondaries</c>. It also works if /proc/sys is read-only.
+    /// </summary>
     public static byte[] PromotionOfSecondaries(int index)
     {
         var setting = NetlinkMessage.Attribute(PromoteSecondariesSetting, BitConverter.GetBytes(1));

@@ -6,14 +6,15 @@ using Microsoft.Win32.SafeHandles;
 namespace Mainstay.Agents.Adoption;
 
 /// <summary>
-/// A file that tells of one run at a time: the record on its first line, then pid and time. What follows is of earlier runs.
+/// A reusable file that records one agent run. The first line holds the record, and the second holds the pid and the
+/// time. Any further content is left over from earlier runs.
 /// </summary>
 internal sealed class RunFile(string path)
 {
     private byte[] _line = [];
     private SafeFileHandle? _handle;
 
-    /// <summary>The run it tells of.</summary>
+    /// <summary>The id of the recorded run.</summary>
     public string Run { get; private set; } = string.Empty;
 
     /// <summary>Notes a run before its agent is started.</summary>
@@ -24,7 +25,7 @@ internal sealed class RunFile(string path)
         RandomAccess.Write(Open(), _line, 0);
     }
 
-    /// <summary>Adds that the agent runs, and that it had this pid at this time; called by the thread that started it.</summary>
+    /// <summary>Records the agent's pid and the current time. The thread that started the agent calls this.</summary>
     public void Started(int pid)
     {
         try
@@ -33,7 +34,7 @@ internal sealed class RunFile(string path)
         }
         catch (IOException)
         {
-            // The disk is full. Where the pid is missing the agent is found by its environment.
+            // The disk is full. Without the pid, the next manager finds the agent by its environment.
         }
     }
 

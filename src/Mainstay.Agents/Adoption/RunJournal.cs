@@ -6,17 +6,20 @@ using Mainstay.Agents.Queueing;
 namespace Mainstay.Agents.Adoption;
 
 /// <summary>
-/// The agents that run, one file each in the run directory, so that a manager that is killed leaves no agent behind that the next one does
-/// not know of.
+/// Records each running agent in a file in the run directory. If the manager is killed, the next manager finds the
+/// agents through these files.
 /// </summary>
 /// <remarks>
-/// The first line is written before the agent is started, the second (its pid) right after. An agent whose manager was killed between the
-/// two is found by <see cref="Variable"/> in its environment. A first line cut short means that nothing was started. Files are used again:
-/// three small writes a run, some microseconds beside the milliseconds of the fastest agent.
+/// The first line is written before the agent starts, and the second line (its pid) right after. If the manager is
+/// killed in between, the agent is found by <see cref="Variable"/> in its environment. A truncated first line means
+/// that no agent was started. Files are reused, so a run costs three small writes. They take microseconds, while the
+/// fastest agent takes milliseconds.
 /// </remarks>
 internal sealed class RunJournal(string? folder, Action<string> warn)
 {
-    /// <summary>Environment variable of agents: <c>RUN ACTION RESOURCE</c>. What they start inherits it.</summary>
+    /// <summary>
+    /// The environment variable that holds <c>RUN ACTION RESOURCE</c>. An agent's children inherit it.
+    /// </summary>
     public const string Variable = "MAINSTAY_ACTION";
 
     /// <summary>
@@ -32,12 +35,12 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
     private readonly Stack<RunFile> _closed = [];
     private readonly string _boot = File.Exists(BootIdFile) ? File.ReadAllText(BootIdFile).Trim() : string.Empty;
 
-    // No two managers of a boot have the same: the monotonic clock goes on.
+    // The monotonic clock makes this id unique among the managers of one boot.
     private readonly string _manager = System.Diagnostics.Stopwatch.GetTimestamp().ToString("x", CultureInfo.InvariantCulture);
 
     private int _lastFile;
 
-    /// <summary>Notes a run about to begin. Null where nothing is noted.</summary>
+    /// <summary>Records a run that is about to begin. Returns null if the run is not recorded.</summary>
     public RunFile? Begin(BeginRun begin, string program, string argument)
     {
         if (folder is null) return null;
@@ -142,17 +145,20 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
     {
         if (lines.Length < 2 || !ProcessIdentity.TryParse(lines[1], out var noted)) return Search(record);
 
-        // The agent had that pid at that time. Whoever has it now is the agent, unless it was started later.
+        // The agent had this pid at the recorded time. A process that started later has only reused the pid.
         return ProcessTable.Identify(noted.Pid) is { } found && found.StartTime <= noted.StartTime ? found : null;
     }
 
-    /// <summary>The agent itself is the one whose command line ends with program and argument; what it started is younger.</summary>
+    /// <summary>
+    /// Finds the agent, which is the oldest process of the run whose command line ends with the program and its
+    /// argument.
+    /// </summary>
     private static ProcessIdentity? Search(RunRecord record) => FindAll(record)
         .Where(pid => ProcessTable.CommandLine(pid).TakeLast(2).SequenceEqual(record.Command, StringComparer.Ordinal))
         .Select(ProcessTable.Identify).OfType<ProcessIdentity>()
         .OrderBy(static process => process.StartTime).Select(static process => (ProcessIdentity?)process).FirstOrDefault();
 
-    /// <summary>The agent and what it has started, by their environment.</summary>
+    /// <summary>Finds the agent and its descendants by their environment.</summary>
     private static IEnumerable<int> FindAll(RunRecord record)
     {
         var mark = $"{Variable}={record.Run} ";
@@ -164,5 +170,5 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
 /// <summary>A run whose end no manager saw.</summary>
 /// <param name="Record">What was run.</param>
 /// <param name="File">Its file, still there.</param>
-/// <param name="Process">The agent's process; null: it has ended.</param>
+/// <param name="Process">The agent's process, or null if it has exited.</param>
 internal sealed record LeftRun(RunRecord Record, RunFile File, ProcessIdentity? Process);

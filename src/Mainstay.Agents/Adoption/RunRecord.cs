@@ -3,13 +3,13 @@ using Mainstay.Agents.Queueing;
 
 namespace Mainstay.Agents.Adoption;
 
-/// <summary>What the next manager must know of an agent that runs.</summary>
+/// <summary>The data that the next manager needs to adopt a running agent.</summary>
 internal sealed record RunRecord
 {
-    /// <summary>The boot it belongs to (<c>/proc/sys/kernel/random/boot_id</c>); after another one nothing of it is left.</summary>
+    /// <summary>The boot id (<c>/proc/sys/kernel/random/boot_id</c>). Records of other boots are discarded.</summary>
     public required string Boot { get; init; }
 
-    /// <summary>Its own name in the environment of the agent and of what that starts.</summary>
+    /// <summary>The run's id, as it appears in the environment of the agent and its descendants.</summary>
     public required string Run { get; init; }
 
     /// <summary>The agent's program and its argument: the end of its command line.</summary>
@@ -32,7 +32,7 @@ internal sealed record RunRecord
 
     public string Tag { get; init; } = string.Empty;
 
-    /// <summary>What the agent was given; secrets by reference only.</summary>
+    /// <summary>The agent's parameters. Secrets appear only as references.</summary>
     public required Dictionary<string, string> Parameters { get; init; }
 
     /// <summary>When it began, on the monotonic clock, which all processes of a boot share.</summary>

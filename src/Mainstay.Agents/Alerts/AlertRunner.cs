@@ -12,26 +12,27 @@ public sealed record AlertCall
     /// <summary>The agent, by its full path.</summary>
     public required string Path { get; init; }
 
-    /// <summary>What it is told, on top of the variables that every agent inherits.</summary>
+    /// <summary>The environment variables of this call, in addition to those that every agent inherits.</summary>
     public required IReadOnlyDictionary<string, string> Variables { get; init; }
 
-    /// <summary>How long it may take; it is killed then, with what it has started.</summary>
+    /// <summary>The time after which the agent and its process group are killed.</summary>
     public required TimeSpan Timeout { get; init; }
 }
 
-/// <summary>Whom alert agents run as.</summary>
+/// <summary>The user that alert agents run as.</summary>
 /// <param name="Name">Name.</param>
 /// <param name="Id">Number.</param>
 /// <param name="Group">Number of the primary group.</param>
 public sealed record AlertUser(string Name, uint Id, uint Group);
 
 /// <summary>
-/// Runs alert agents (spec/manager.md section 19): without arguments, as an unprivileged user where there is one. Safe for use from any
-/// thread.
+/// Runs alert agents without arguments, as an unprivileged user if such a user exists (spec/manager.md section 19).
+/// This class is thread-safe.
 /// </summary>
 /// <param name="runtime">Where processes are run.</param>
 /// <param name="findUser">
-/// The user, or null for this process's own. Throws <see cref="IOException"/> where that is not known now: then nothing is run.
+/// Returns the user, or null for the user of this process. It throws <see cref="IOException"/> if the lookup fails, and
+/// the agent is then not run.
 /// </param>
 /// <param name="time">Measures the agents' time limits.</param>
 public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser, TimeProvider time)
@@ -40,11 +41,11 @@ public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser,
     private const int Kill = 9;
     private const int NoSuchFile = 2;
 
-    /// <summary>How long a killed agent may take to vanish before it is not waited for any more.</summary>
+    /// <summary>How long to wait for a killed agent to exit.</summary>
     private static readonly TimeSpan KillPatience = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs an agent.</summary>
-    /// <returns>What went wrong; null where the agent ended well.</returns>
+    /// <returns>A description of the failure, or null if the agent succeeded.</returns>
     public async Task<string?> RunAsync(AlertCall call)
     {
         var variables = new Dictionary<string, string>(runtime.Environment.Base, StringComparer.Ordinal);
@@ -80,7 +81,9 @@ public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser,
         return exit.ExitStatus is 0 ? null : $"{path} ended with exit status {exit.ExitStatus}";
     }
 
-    /// <summary>The agent as it is, or by way of <c>setpriv</c>, which becomes the user and then the agent.</summary>
+    /// <summary>
+    /// Builds the command line. If a user is set, <c>setpriv</c> switches to it and executes the agent.
+    /// </summary>
     private bool TryCommand(string path, out string[] command, out string problem)
     {
         command = [path];

@@ -40,7 +40,7 @@ internal interface IBuiltInFenceAgent
 
     string Metadata { get; }
 
-    /// <summary>Does what the lines say (spec/fencing.md section 1.1).</summary>
+    /// <summary>Runs the action that the input lines specify (spec/fencing.md section 1.1).</summary>
     Task<FenceAgentAnswer> RunAsync(IReadOnlyDictionary<string, string> lines, CancellationToken cancellationToken);
 }
 

@@ -2,7 +2,7 @@ using Mainstay.Agents.Queueing;
 
 namespace Mainstay.Agents.BuiltIn;
 
-/// <summary><c>ocf:mainstay:Dummy</c>: a resource that is a file. Does nothing, and does it anywhere.</summary>
+/// <summary><c>ocf:mainstay:Dummy</c>, which only keeps a state file and can run on any node.</summary>
 internal sealed class DummyAgent : IBuiltInAgent
 {
     public string Type => "Dummy";

@@ -60,7 +60,7 @@ public static class HttpService
         return 0;
     }
 
-    /// <summary>Asks a server which node it runs on. Empty where it gives no proper answer.</summary>
+    /// <summary>Asks a server which node it runs on. Empty if it gives no proper answer.</summary>
     /// <exception cref="SocketException">It cannot be reached.</exception>
     public static async Task<string> AskAsync(IPEndPoint address, CancellationToken cancellationToken)
     {

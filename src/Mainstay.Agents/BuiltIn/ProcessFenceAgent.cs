@@ -100,7 +100,7 @@ internal sealed class ProcessFenceAgent : IBuiltInFenceAgent
             .OfType<ProcessIdentity>(),
     ];
 
-    /// <summary>Kills until a whole look around finds none: a process may have made another one just before it died.</summary>
+    /// <summary>Kills processes until a full scan finds none, because a process may fork just before it dies.</summary>
     private static async Task<int> KillAsync(string marker, CancellationToken cancellationToken)
     {
         var killed = new HashSet<ProcessIdentity>();

@@ -5,7 +5,7 @@ namespace Mainstay.Agents.Fencing;
 /// <summary>Built-in fence agents for callers outside a manager: the executable of the same name.</summary>
 public static class BuiltInFenceAgents
 {
-    /// <summary>Runs one with the lines it would get on standard input.</summary>
+    /// <summary>Runs a built-in fence agent with the lines that it would read from standard input.</summary>
     /// <param name="type">Agent type, for example <c>fence_mainstay_process</c>.</param>
     /// <param name="lines">Names and values.</param>
     /// <param name="cancellationToken">Gives up.</param>

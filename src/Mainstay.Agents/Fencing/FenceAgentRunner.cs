@@ -11,7 +11,8 @@ namespace Mainstay.Agents.Fencing;
 internal sealed class FenceAgentRunner(AgentRuntime runtime)
 {
     /// <summary>
-    /// Stands in the configuration for the nodes' own watchdogs (spec/fencing.md section 6): there is nothing to run, and nothing to fail.
+    /// The agent name that represents the nodes' own watchdogs in the configuration (spec/fencing.md section 6). Its
+    /// checks run no program and always succeed.
     /// </summary>
     public const string Watchdog = "fence_watchdog";
 
@@ -20,7 +21,7 @@ internal sealed class FenceAgentRunner(AgentRuntime runtime)
     /// <param name="action">The action asked for.</param>
     /// <param name="lines">What it gets on its standard input.</param>
     /// <param name="remaining">What is left of the request's time.</param>
-    /// <param name="timeout">The request's whole time, for the words of a timeout.</param>
+    /// <param name="timeout">The request's total timeout, for the error message.</param>
     /// <param name="cancellationToken">Kills the agent.</param>
     public async Task<FenceResult> RunAsync(
         string agent,
@@ -129,7 +130,7 @@ internal sealed class FenceAgentRunner(AgentRuntime runtime)
         foreach (var (name, value) in lines) given[name] = value;
         try
         {
-            // Off the caller's thread: looking through all processes is synchronous work.
+            // Scanning all processes is synchronous, so it must not run on the caller's thread.
             var answer = await Task.Run(() => agent.RunAsync(given, limit), limit);
             return Judge(action, answer.ExitStatus, answer.StandardOutput, answer.StandardError);
         }

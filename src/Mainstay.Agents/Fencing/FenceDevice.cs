@@ -34,10 +34,13 @@ public sealed record FenceDevice
     /// <summary>Nodes of <c>pcmk_host_list</c>, and the keys and values of the map.</summary>
     public IReadOnlyList<string> StaticTargets { get; private init; } = [];
 
-    /// <summary><c>pcmk_host_check</c>, or the default that the host list or map implies; null: depends on what the agent can do.</summary>
+    /// <summary>
+    /// <c>pcmk_host_check</c>, or the default that the host list or map implies. If it is null, the agent's supported
+    /// actions decide.
+    /// </summary>
     public FenceTargetCheck? ConfiguredCheck { get; private init; }
 
-    /// <summary><c>pcmk_host_argument</c>; null: depends on the agent's meta-data.</summary>
+    /// <summary><c>pcmk_host_argument</c>. If it is null, the agent's meta-data decides.</summary>
     public string? HostArgument { get; private init; }
 
     /// <summary><c>pcmk_action_limit</c>: agent runs at once; <see cref="int.MaxValue"/> for unlimited.</summary>
@@ -93,8 +96,8 @@ public sealed record FenceDevice
             : DefaultAttempts;
 
     /// <summary>
-    /// The bounds of the delay before an off or reboot of a node (<c>pcmk_delay_base</c>, <c>pcmk_delay_max</c>); equal bounds:
-    /// fixed.
+    /// The bounds of the delay before an off or reboot of a node (<c>pcmk_delay_base</c>, <c>pcmk_delay_max</c>). Equal
+    /// bounds mean a fixed delay.
     /// </summary>
     public (TimeSpan Base, TimeSpan Max) DelayFor(string target)
     {
@@ -112,7 +115,7 @@ public sealed record FenceDevice
     /// list or a map, else
     /// the agent's list, else its status, else none.
     /// </summary>
-    /// <param name="metadata">The agent's meta-data; null: unknown.</param>
+    /// <param name="metadata">The agent's meta-data, or null if it is unknown.</param>
     public FenceTargetCheck CheckWith(AgentMetadata? metadata)
     {
         if (ConfiguredCheck is { } configured) return configured;

@@ -3,7 +3,7 @@ namespace Mainstay.Agents.Fencing;
 /// <summary>What a fence agent's end means (spec/fencing.md section 1.2).</summary>
 internal static class FenceOutcome
 {
-    /// <summary>Judges an exit status and what was said on standard error.</summary>
+    /// <summary>Derives the status and the reason from the exit status and standard error.</summary>
     public static (ExecutionStatus Status, string Reason) Judge(int exitStatus, string standardError)
     {
         if (exitStatus == 0) return (ExecutionStatus.Done, string.Empty);

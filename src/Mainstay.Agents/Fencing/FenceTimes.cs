@@ -41,7 +41,7 @@ public sealed class FenceTimes(string stateDirectory)
 
     /// <summary>Stores a run of a device, with the durations of the last ones before it.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
-    /// <exception cref="UnauthorizedAccessException">Likewise.</exception>
+    /// <exception cref="UnauthorizedAccessException">This user may not write the file.</exception>
     public void Record(string device, FenceRun run)
     {
         lock (_writing)

@@ -1,10 +1,13 @@
 namespace Mainstay.Agents.Fencing;
 
-/// <summary>Who put a device into the table (spec/fencing.md section 3.1). It stays while either holds it.</summary>
+/// <summary>
+/// The source of a device's registration (spec/fencing.md section 3.1). A device stays registered while it has at least
+/// one source.
+/// </summary>
 [Flags]
 public enum FenceDeviceOrigin
 {
-    /// <summary>Nobody.</summary>
+    /// <summary>The device is not registered.</summary>
     None = 0,
 
     /// <summary>The configuration: every device this node may use.</summary>
@@ -48,7 +51,9 @@ public sealed record DeviceCall
     /// <summary>Milliseconds to wait before acting, added to the device's own delay; -1 switches that off as well.</summary>
     public int DelayMs { get; init; }
 
-    /// <summary>Says, after the delay and the wait for the device, whether the order still stands. By default it does.</summary>
+    /// <summary>
+    /// Checks whether the call is still needed after the delay and the wait for the device. Null means yes.
+    /// </summary>
     public Func<Task<bool>>? IsStillWanted { get; init; }
 }
 
@@ -58,7 +63,9 @@ public sealed record FenceResult
     /// <summary>How the execution went. A failed agent is <see cref="ExecutionStatus.Error"/>.</summary>
     public required ExecutionStatus Status { get; init; }
 
-    /// <summary>The agent's exit status as it was (0 success; <c>status</c>: 0 on, 2 off); 1 where it did not end by itself.</summary>
+    /// <summary>
+    /// The agent's exit status as it was (0 success; <c>status</c>: 0 on, 2 off); 1 if it did not end by itself.
+    /// </summary>
     public required int ExitStatus { get; init; }
 
     /// <summary>Why it failed; empty on success.</summary>

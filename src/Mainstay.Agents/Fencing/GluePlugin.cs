@@ -10,9 +10,9 @@ internal static class GluePlugin
     public const string Program = "stonith";
 
     /// <summary>
-    /// What the fencer can ask of every plug-in; its own meta-data list the actions of a resource instead. There is no
-    /// <c>status</c>, because a plug-in says only whether its device works. There is no host argument either: a
-    /// parameter named <c>port</c> is a network port here.
+    /// The actions that the fencer can use with every plug-in. A plug-in's own meta-data lists resource actions
+    /// instead. <c>status</c> is omitted, because a plug-in only reports whether its device works. There is no host
+    /// argument, because a plug-in's <c>port</c> parameter is a network port.
     /// </summary>
     public static AgentMetadata Abilities { get; } = new()
     {
@@ -26,7 +26,7 @@ internal static class GluePlugin
         ],
     };
 
-    /// <summary>The arguments of <c>stonith</c>; null where it has no such action.</summary>
+    /// <summary>The arguments of <c>stonith</c>, or null if it has no such action.</summary>
     /// <param name="plugin">The plug-in's name.</param>
     /// <param name="lines">What a fence agent would get on its standard input.</param>
     public static string[]? Arguments(string plugin, IReadOnlyList<KeyValuePair<string, string>> lines)
@@ -60,8 +60,8 @@ internal static class GluePlugin
     }
 
     /// <summary>
-    /// What the end of <c>stonith</c> means. Every exit status but 0 is a failure: its 2 does not mean "off", as that
-    /// of a fence agent does.
+    /// Interprets the exit status of <c>stonith</c>. Every status except 0 is a failure. Unlike with a fence agent, 2
+    /// does not mean "off".
     /// </summary>
     public static FenceResult Judge(string plugin, int exitStatus, string output, string error)
     {

@@ -3,9 +3,9 @@ using System.Security.Cryptography;
 namespace Mainstay.Agents.Fencing;
 
 /// <summary>
-/// This node's fence devices: the table, who can be fenced, and running the agents (spec/fencing.md sections 1 to 3 and 5.3).
-/// Which node and
-/// device a request goes to (topology, peers, de-duplication) is decided above, in the manager. Safe for use from any thread.
+/// Registers this node's fence devices, finds their targets and runs their agents (spec/fencing.md sections 1 to 3 and
+/// 5.3). The manager chooses the node and the device for a request (topology, peers, de-duplication). This class is
+/// thread-safe.
 /// </summary>
 public sealed class LocalFencer
 {
@@ -49,11 +49,14 @@ public sealed class LocalFencer
         }
     }
 
-    /// <summary>Puts a device into the table, or replaces it if agent or parameters differ. Equal: only the origin is added.</summary>
+    /// <summary>
+    /// Registers a device, or replaces it if its agent or parameters differ. For an unchanged device, only the origin
+    /// is added.
+    /// </summary>
     /// <param name="id">Device (resource) id.</param>
     /// <param name="agent">Fence agent type, for example <c>fence_ipmilan</c>.</param>
     /// <param name="parameters">Instance attributes.</param>
-    /// <param name="origin">Who registers it.</param>
+    /// <param name="origin">The source of the registration.</param>
     /// <returns>Warnings about the parameters; the device is registered nevertheless.</returns>
     public IReadOnlyList<string> Register(
         string id, string agent, IReadOnlyDictionary<string, string> parameters, FenceDeviceOrigin origin)
@@ -84,9 +87,9 @@ public sealed class LocalFencer
         return warnings;
     }
 
-    /// <summary>Takes one origin away; the device goes with the last one.</summary>
+    /// <summary>Removes an origin from a device. A device without origins is removed.</summary>
     /// <param name="id">Device id.</param>
-    /// <param name="origin">Who lets go of it.</param>
+    /// <param name="origin">The origin to remove.</param>
     /// <returns>Whether the device was held by that origin.</returns>
     public bool Unregister(string id, FenceDeviceOrigin origin)
     {
@@ -103,7 +106,7 @@ public sealed class LocalFencer
 
     /// <summary>
     /// Which devices can do <paramref name="action"/> on <paramref name="target"/> from this node. Runs <c>list</c> and
-    /// <c>status</c> where needed.
+    /// <c>status</c> if needed.
     /// </summary>
     /// <param name="target">Node to act on.</param>
     /// <param name="action"><c>off</c>, <c>reboot</c> or <c>on</c>.</param>
@@ -121,7 +124,8 @@ public sealed class LocalFencer
     }
 
     /// <summary>
-    /// Runs a device: delay, agent, retries within the timeout. A reboot is done as <c>off</c> where the agent has no reboot.
+    /// Waits for the device's delay, runs its agent and retries within the timeout. A reboot is done as <c>off</c> if
+    /// the agent has no reboot.
     /// </summary>
     /// <param name="request">What to do.</param>
     /// <param name="cancellationToken">Kills the agent; the result says so.</param>
@@ -164,7 +168,9 @@ public sealed class LocalFencer
         }
     }
 
-    /// <summary>Asks a new device what it can do, and then whom it can fence, so that neither costs time when a node has failed.</summary>
+    /// <summary>
+    /// Fetches a new device's meta-data and target list in advance, so that neither delays a fencing.
+    /// </summary>
     private async Task WarmUpAsync(FenceDevice device)
     {
         var metadata = await MetadataAsync(device, CancellationToken.None);
@@ -265,7 +271,8 @@ public sealed class LocalFencer
         {
             var isOnTarget = metadata?.Actions.Any(a => a.Name == candidate && a.IsOnTarget) == true;
 
-            // The second half of a reboot is not for a node that has just switched itself off, nor for a device whose reboot is an off.
+            // The "on" step of a reboot cannot be run by a node that has just switched itself off. It is also omitted
+            // if the device maps reboot to off.
             var isSecondHalf = candidate == "on" && action == "reboot";
             var isAllowed = isOnTarget ? isSelf : !isSelf || (allowSelf && !isSecondHalf);
             var isSupported = candidate switch
@@ -338,9 +345,8 @@ public sealed class LocalFencer
         || targets.Contains(target, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>
-    /// The agent's list, at most a minute old; the previous one where it fails; null where it never worked. Whoever asks while
-    /// the agent runs gets
-    /// that run's answer.
+    /// Returns the agent's target list, which is cached for a minute. If the agent fails, the result is the previous
+    /// list, or null if there is none. Concurrent callers share one run of the agent.
     /// </summary>
     private Task<IReadOnlyList<string>?> ListTargetsAsync(RegisteredDevice entry, int timeoutMs)
     {
@@ -358,7 +364,7 @@ public sealed class LocalFencer
 
     private async Task<IReadOnlyList<string>?> FetchTargetsAsync(RegisteredDevice entry, int timeoutMs)
     {
-        // The caller holds the table's lock: nothing of this runs under it.
+        // The caller holds the table's lock. Yield, so that the rest runs outside it.
         await Task.Yield();
         var result = await RunAsync(
             new DeviceCall { DeviceId = entry.Device.Id, Action = "list", TimeoutMs = timeoutMs }, CancellationToken.None);

@@ -9,10 +9,10 @@ internal sealed class RegisteredDevice(FenceDevice device)
 
     public FenceDeviceOrigin Origin { get; set; }
 
-    /// <summary>It worked on this node.</summary>
+    /// <summary>Whether the device has worked on this node.</summary>
     public volatile bool IsVerified;
 
-    /// <summary>Its <c>list</c> failed and was only the default: <c>status</c> is used from now on.</summary>
+    /// <summary>Whether <c>list</c> failed while no check was configured. <c>status</c> is then used instead.</summary>
     public volatile bool HasListFailed;
 
     private volatile TargetList? _targets;
@@ -20,7 +20,7 @@ internal sealed class RegisteredDevice(FenceDevice device)
     /// <summary>The last good <c>list</c>.</summary>
     public IReadOnlyList<string>? Targets => _targets?.Names;
 
-    /// <summary>When it was taken.</summary>
+    /// <summary>When the target list was read.</summary>
     public TimeSpan TargetsAt => _targets?.TakenAt ?? TimeSpan.Zero;
 
     /// <summary>The <c>list</c> in progress, or the last one.</summary>

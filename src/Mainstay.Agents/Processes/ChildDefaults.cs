@@ -15,7 +15,9 @@ internal static class ChildDefaults
     /// <returns>What <paramref name="spawn"/> returns.</returns>
     public static (int Pid, int Error) With(Func<(int Pid, int Error)> spawn) => ChildLimits.Spawn(Files, spawn, child => child.Pid);
 
-    /// <summary>The soft limit of open files in the text of a <c>/proc/PID/limits</c>; null where there is none.</summary>
+    /// <summary>
+    /// The soft limit of open files in the text of a <c>/proc/PID/limits</c>, or null if there is none.
+    /// </summary>
     public static long? ReadFileLimit(string limits)
     {
         const string name = "Max open files";
@@ -25,8 +27,9 @@ internal static class ChildDefaults
     }
 
     /// <summary>
-    /// The limit this process was started with: systemd's setting of its unit (systemd's own limit says nothing), else its parent's.
-    /// Unlike a native binary, the JIT runtime raises the limit before any code of the program runs.
+    /// The limit that this process was started with. Under systemd it is the unit's setting, because systemd's own
+    /// limit is unrelated. Otherwise it is the parent's limit. Unlike a native binary, the JIT runtime raises the limit
+    /// before any code of the program runs.
     /// </summary>
     private static long OriginalFileLimit()
     {

@@ -13,10 +13,10 @@ internal sealed class ChildProcess(ProcessHost host, ProcessSpec spec)
 
     public ProcessSpec Spec { get; } = spec;
 
-    /// <summary>Who it is, if an earlier manager has started it: then somebody else is its parent.</summary>
+    /// <summary>The process's identity if an earlier manager started it. This process is then not its parent.</summary>
     internal ProcessIdentity? Adopted { get; init; }
 
-    /// <summary>0: not started, or reaped.</summary>
+    /// <summary>The process id. It is 0 before the start and after the process was reaped.</summary>
     internal int Pid { get; set; }
 
     internal int PidFd { get; set; } = -1;
@@ -34,7 +34,7 @@ internal sealed class ChildProcess(ProcessHost host, ProcessSpec spec)
 
     internal void SetSpawnError(int errno) => _exited.TrySetResult(new ProcessExit(errno, null, 0, string.Empty, string.Empty, 0));
 
-    /// <summary>Tells the end, with <c>waitpid</c>'s status; null: nobody knows it.</summary>
+    /// <summary>Reports the exit with the status from <c>waitpid</c>, or with null if the status is unknown.</summary>
     internal void SetEnded(int? waitStatus)
     {
         var signal = waitStatus & 0x7f;
@@ -48,5 +48,5 @@ internal sealed class ChildProcess(ProcessHost host, ProcessSpec spec)
     }
 }
 
-/// <summary>Something for the host's thread: start or adopt (signal 0) or signal a child.</summary>
+/// <summary>A command for the host's thread. It signals a child, or starts or adopts it if the signal is 0.</summary>
 internal readonly record struct HostCommand(ChildProcess Child, int Signal, bool IsAgentOnly);

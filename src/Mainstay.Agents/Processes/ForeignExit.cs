@@ -2,7 +2,7 @@ using static Mainstay.Agents.Processes.NativeMethods;
 
 namespace Mainstay.Agents.Processes;
 
-/// <summary>How a process ended that is not this one's child.</summary>
+/// <summary>Reads the exit status of a process that is not a child of this process.</summary>
 internal static unsafe class ForeignExit
 {
     // linux/pidfd.h: PIDFD_GET_INFO = _IOWR(0xFF, 11, struct pidfd_info), PIDFD_INFO_EXIT, and the structure's first version.
@@ -15,10 +15,10 @@ internal static unsafe class ForeignExit
     /// <param name="identity">The process.</param>
     /// <param name="pidFd">A descriptor of it, or -1.</param>
     /// <param name="waitStatus">
-    /// Its status as <c>waitpid</c> would tell it: before its parent has reaped it from <c>/proc</c>, later from the descriptor (Linux 6.15
-    /// and later); null: nobody knows it any more.
+    /// The status in the format of <c>waitpid</c>, or null if it is lost. It is read from <c>/proc</c> until the parent
+    /// reaps the process, and afterwards from the descriptor (Linux 6.15 and later).
     /// </param>
-    /// <returns>False: it still runs, or a shortage keeps this process from finding out.</returns>
+    /// <returns>False if the process still runs, or if a shortage prevents the check.</returns>
     public static bool TryRead(ProcessIdentity identity, int pidFd, out int? waitStatus)
     {
         waitStatus = null;

@@ -8,13 +8,13 @@ namespace Mainstay.Agents.Processes;
 /// One output stream of a program: a pipe, and the first bytes that came through it.
 /// </summary>
 /// <remarks>
-/// <para>An agent that must outlive this process gets its end of the pipe open for reading as well as for writing. So the pipe has a reader
-/// as long as the agent lives: a manager that dies does not kill the agent by SIGPIPE half way through a start. What is written
-/// meanwhile stays in the kernel's 64 KiB (beyond that the agent waits), and the next manager reads it there, through the agent's own
-/// descriptor (<see cref="Adopt"/>). A service that inherited the descriptor cannot fill anything either: when the agent has ended its end
-/// becomes non-blocking (<see cref="Close"/>), so what does not fit is refused, and nobody waits.</para>
-/// <para>That costs two system calls more than a plain pipe. A file or memfd would lose what was written when an agent opens
-/// <c>/dev/stderr</c> anew, and has no limit that only drops; a small program in between would cost another process for each call.</para>
+/// <para>An agent that must outlive this process gets its end of the pipe open for both reading and writing. The pipe
+/// then always has a reader, so the manager's death cannot kill the agent with SIGPIPE during a start. The kernel
+/// buffers 64 KiB of output, after which the agent blocks. The next manager reads that output through the agent's
+/// descriptor (<see cref="Adopt"/>). When the agent exits, its descriptor becomes non-blocking (<see cref="Close"/>). A
+/// service that inherited it then gets an error from a full pipe instead of blocking.</para> <para>This costs two more
+/// system calls than a plain pipe. A file or memfd would lose its content when an agent reopens <c>/dev/stderr</c>, and
+/// has no size limit that only drops the excess. A relay program would cost another process for each call.</para>
 /// </remarks>
 internal sealed unsafe class OutputPipe(int limit)
 {
@@ -23,10 +23,10 @@ internal sealed unsafe class OutputPipe(int limit)
     private readonly ArrayBufferWriter<byte> _kept = new();
     private int _agentFd = -1;
 
-    /// <summary>This process's end, non-blocking; -1: closed.</summary>
+    /// <summary>This process's non-blocking end of the pipe, or -1 if it is closed.</summary>
     public int Fd { get; private set; } = -1;
 
-    /// <summary>The program's end, to be handed over; -1: none.</summary>
+    /// <summary>The end of the pipe to pass to the program, or -1 if it is closed.</summary>
     public int AgentFd => _agentFd;
 
     /// <summary>Bytes that came after the limit.</summary>
@@ -52,7 +52,9 @@ internal sealed unsafe class OutputPipe(int limit)
         return 0;
     }
 
-    /// <summary>Closes the program's end after it has been handed over, unless it is needed at the program's end.</summary>
+    /// <summary>
+    /// Closes this process's copy of the program's descriptor, unless it is needed when the program exits.
+    /// </summary>
     public void HandedOver(bool mustOutliveReader)
     {
         if (!mustOutliveReader) CloseAgentEnd();
@@ -89,7 +91,7 @@ internal sealed unsafe class OutputPipe(int limit)
         }
     }
 
-    /// <summary>Lets go of the pipe; whoever still holds the program's end is never made to wait.</summary>
+    /// <summary>Closes the pipe, and ensures that a process which still writes to it never blocks.</summary>
     public void Close()
     {
         if (_agentFd >= 0)
@@ -101,7 +103,7 @@ internal sealed unsafe class OutputPipe(int limit)
         Leave();
     }
 
-    /// <summary>Lets go of the pipe of a program that still runs, for the next manager.</summary>
+    /// <summary>Closes this process's descriptors, but leaves the pipe intact for the next manager.</summary>
     public void Leave()
     {
         CloseAgentEnd();
@@ -126,7 +128,9 @@ internal sealed unsafe class OutputPipe(int limit)
     /// <summary>The text kept, invalid UTF-8 replaced.</summary>
     public override string ToString() => Encoding.UTF8.GetString(_kept.WrittenSpan);
 
-    /// <summary>Nothing but <see cref="Open"/> makes nameless pipes that are open for both.</summary>
+    /// <summary>
+    /// Whether the descriptor is an anonymous pipe in read-write mode. Only <see cref="Open"/> creates such pipes.
+    /// </summary>
     private static bool IsOurs(int fd)
     {
         var name = stackalloc byte[8];
@@ -135,7 +139,7 @@ internal sealed unsafe class OutputPipe(int limit)
                && new ReadOnlySpan<byte>(name, 5).SequenceEqual("pipe:"u8);
     }
 
-    /// <summary>Who waits for room already looks at the pipe's flags again when there is some.</summary>
+    /// <summary>Frees space in the pipe, so that blocked writers wake up and see the non-blocking flag.</summary>
     private void WakeWriters()
     {
         const int size = 64 * 1024;

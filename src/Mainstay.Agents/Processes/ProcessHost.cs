@@ -10,8 +10,8 @@ namespace Mainstay.Agents.Processes;
 /// process groups and waits for end-of-file, which a daemon started by an agent never sends.
 /// </summary>
 /// <remarks>
-/// Children are waited for by their pid only, so the runtime's and this class's children never reap each other's. Where SIGCHLD was
-/// inherited as ignored, the kernel would reap by itself; the default action is restored first.
+/// Children are waited for only by their pid, so this class and the runtime never reap each other's children. If
+/// SIGCHLD was inherited as ignored, the kernel would reap them itself, so the default action is restored first.
 /// </remarks>
 internal sealed unsafe class ProcessHost : IDisposable
 {
@@ -65,8 +65,8 @@ internal sealed unsafe class ProcessHost : IDisposable
     }
 
     /// <summary>
-    /// Takes over a program that an earlier manager has started: its output from here on, its end and, where the kernel tells a process
-    /// that is not the parent (from Linux 6.15 on, or by luck), its exit status.
+    /// Adopts a program that an earlier manager started, reads its further output and detects its exit. The exit status
+    /// is reliably available from Linux 6.15 on. On older kernels it depends on timing.
     /// </summary>
     public ChildProcess Adopt(ProcessIdentity identity, ProcessSpec spec)
     {
@@ -205,7 +205,7 @@ internal sealed unsafe class ProcessHost : IDisposable
     {
         var child = command.Child;
 
-        // Not reaped, so the pid is still this program's; the group may have gone before its members' leader is reaped.
+        // The program is not reaped yet, so the pid is still its own. Its process group may already be gone.
         if (child.Pid > 0 && (child.Adopted is not { } adopted || ProcessTable.IsAlive(adopted)))
         {
             _ = kill(command.IsAgentOnly ? child.Pid : -child.Pid, command.Signal);
@@ -237,7 +237,7 @@ internal sealed unsafe class ProcessHost : IDisposable
 
     private void TakeOver(ChildProcess child, ProcessIdentity identity)
     {
-        // First the descriptor, then the question who it belongs to: it cannot come to mean another process.
+        // Open the pidfd before checking the identity, because a pidfd cannot later refer to another process.
         child.PidFd = (int)syscall(SYS_pidfd_open, identity.Pid, 0, 0, 0);
         if (ProcessTable.Read(identity.Pid)?.Identity != identity)
         {

@@ -12,16 +12,15 @@ internal sealed record ProcessSpec
     /// <summary>The whole environment; names and values with NUL or names with <c>=</c> are left out.</summary>
     public required IReadOnlyDictionary<string, string> Environment { get; init; }
 
-    /// <summary>Bytes for standard input, then end of file; null: <c>/dev/null</c>.</summary>
+    /// <summary>The complete standard input. If it is null, the program reads <c>/dev/null</c>.</summary>
     public byte[]? StandardInput { get; init; }
 
     /// <summary>Bytes kept of each output stream; what is beyond is read and dropped.</summary>
     public int OutputLimit { get; init; } = 10 * 1024 * 1024;
 
     /// <summary>
-    /// A service that outlives this process: own session, output to <c>/dev/null</c>. <see cref="ChildProcess.Exited"/> still
-    /// tells its end while this
-    /// process lives.
+    /// Whether the program is a service that outlives this process. It gets its own session, and its output goes to
+    /// <c>/dev/null</c>. <see cref="ChildProcess.Exited"/> still reports its exit while this process runs.
     /// </summary>
     public bool IsService { get; init; }
 
@@ -43,7 +42,9 @@ internal sealed record ProcessSpec
 /// <summary>How a program ended.</summary>
 /// <param name="SpawnError">errno when it could not be started; 0 otherwise.</param>
 /// <param name="ExitStatus">0 to 255 when it ended by itself; null otherwise.</param>
-/// <param name="Signal">Number of the signal that ended it; 0 if none. Without either nobody knows how it ended.</param>
+/// <param name="Signal">
+/// The signal that ended the program, or 0. Without a signal or an exit status, the outcome is unknown.
+/// </param>
 /// <param name="StandardOutput">Captured output.</param>
 /// <param name="StandardError">Captured errors.</param>
 /// <param name="DroppedBytes">Output beyond the limit.</param>

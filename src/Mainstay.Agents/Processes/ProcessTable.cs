@@ -27,15 +27,15 @@ internal readonly record struct ProcessIdentity(int Pid, long StartTime)
     public override string ToString() => $"{Pid} {StartTime}";
 }
 
-/// <summary>What <c>/proc/PID/stat</c> says of a process.</summary>
+/// <summary>The state of a process in <c>/proc/PID/stat</c>.</summary>
 /// <param name="Identity">The process.</param>
 /// <param name="IsZombie">It has ended and waits for its parent to notice.</param>
 /// <param name="Parent">Its parent's pid.</param>
 /// <param name="Group">Its process group.</param>
-/// <param name="WaitStatus">How it ended, as <c>waitpid</c> tells it; meaningful for a zombie only.</param>
+/// <param name="WaitStatus">The status in the format of <c>waitpid</c>. It is valid only for a zombie.</param>
 internal readonly record struct ProcessStatus(ProcessIdentity Identity, bool IsZombie, int Parent, int Group, int WaitStatus);
 
-/// <summary>What <c>/proc</c> says of processes.</summary>
+/// <summary>Reads information about processes from <c>/proc</c>.</summary>
 /// <remarks>A <see cref="Shortage"/> is thrown, because a process that cannot be read for that reason may well be running.</remarks>
 internal static class ProcessTable
 {
@@ -49,7 +49,9 @@ internal static class ProcessTable
     /// <summary>The unit of start times.</summary>
     public const int TicksPerSecond = 100;
 
-    /// <summary>The present time as start times of processes are told; never earlier than that of a process that runs.</summary>
+    /// <summary>
+    /// The current time on the clock of process start times. No running process has a later start time.
+    /// </summary>
     public static long Now()
     {
         NativeMethods.TimeSpec time;
@@ -67,7 +69,7 @@ internal static class ProcessTable
         .Where(static pid => pid > 0)
         .Order()];
 
-    /// <summary>The state of a process, zombies included; null where it is gone.</summary>
+    /// <summary>The state of a process, zombies included, or null if it is gone.</summary>
     public static ProcessStatus? Read(int pid)
     {
         var stat = ReadText($"/proc/{pid}/stat");
@@ -83,7 +85,7 @@ internal static class ProcessTable
         int Number(int field) => int.TryParse(fields[field], NumberStyles.AllowLeadingSign, null, out var value) ? value : 0;
     }
 
-    /// <summary>The identity of a process; null where it is gone or a zombie, which runs nothing any more.</summary>
+    /// <summary>The identity of a process, or null if it is gone or a zombie, which runs nothing any more.</summary>
     public static ProcessIdentity? Identify(int pid) => Read(pid) is { IsZombie: false } status ? status.Identity : null;
 
     /// <summary>Whether that very process still runs.</summary>
@@ -92,18 +94,18 @@ internal static class ProcessTable
     /// <summary>Sends a signal if that very process still runs. (A pid cannot be reused within the microseconds between the two.)</summary>
     public static bool Signal(ProcessIdentity identity, int signal) => IsAlive(identity) && NativeMethods.kill(identity.Pid, signal) == 0;
 
-    /// <summary>The command line, one item per argument; empty where it cannot be read.</summary>
+    /// <summary>The command line, one item per argument; empty if it cannot be read.</summary>
     public static string[] CommandLine(int pid) => Split(ReadText($"/proc/{pid}/cmdline"));
 
     /// <summary>
-    /// The environment a process was started with, as <c>NAME=value</c>; empty where it cannot be read, or where the program has written
-    /// its title over it, as many daemons do.
+    /// The environment a process was started with, as <c>NAME=value</c>; empty if it cannot be read, or if the program
+    /// has written its title over it, as many daemons do.
     /// </summary>
     public static string[] StartEnvironment(int pid) => Split(ReadText($"/proc/{pid}/environ"));
 
     /// <summary>
-    /// The children of this process's main thread; null where the kernel does not tell. Those that the kernel gave it after their own
-    /// parent's end are among them, programs started by its other threads are not.
+    /// The children of this process's main thread, or null if the kernel does not list them. They include reparented
+    /// orphans, but not programs that other threads have started.
     /// </summary>
     public static IReadOnlyList<int>? ChildrenOfMainThread()
     {

@@ -15,7 +15,9 @@ internal sealed partial class ActionQueue
 
     private static bool IsProbe(QueueEntry entry) => entry.Action is { Name: "monitor", IntervalMs: 0 };
 
-    /// <summary>The cluster takes such an action for running, so a cleanup must not cancel it.</summary>
+    /// <summary>
+    /// Whether a waiting action survives a cleanup. The cluster already considers such an action running.
+    /// </summary>
     private static bool OutlivesCleanup(QueueEntry entry) => entry.Action is { TurnMs: > 0, IsRecurring: false } && !IsProbe(entry);
 
     /// <summary>Returns whether the first action of a resource waits in a line.</summary>

@@ -1,6 +1,8 @@
 namespace Mainstay.Agents.Queueing;
 
-/// <summary>Runs that an earlier manager began. Every one that changes something is answered, under its own tag.</summary>
+/// <summary>
+/// Adopts the runs of an earlier manager. Each action that changes state gets a result with its original tag.
+/// </summary>
 internal sealed partial class ActionQueue
 {
     /// <summary>Actions that an earlier manager began and that will be answered.</summary>
@@ -8,10 +10,10 @@ internal sealed partial class ActionQueue
         _runs.Values.Where(e => e is { IsAdopted: true, IsCancelled: false }).Select(e => e.Action);
 
     /// <summary>
-    /// Takes over a run that goes on: nothing else runs for its resource until it has ended, and it has what is left of its time. A monitor
-    /// belonged to the manager that is gone; it is killed at once, and told to nobody.
+    /// Adopts a running action with the remainder of its timeout. No other action of the resource runs until it ends.
+    /// An adopted monitor is killed at once and not reported, because the manager that requested it is gone.
     /// </summary>
-    /// <returns>The run, to be answered by <see cref="Complete"/>; null where the resource has another one already.</returns>
+    /// <returns>The run, to be finished by <see cref="Complete"/>, or null if the resource already has a run.</returns>
     public BeginRun? Adopt(Moment now, ResourceAction action, Moment startedAt, List<QueueEffect> effects)
     {
         var lane = LaneOf(action.ResourceId);
@@ -22,7 +24,9 @@ internal sealed partial class ActionQueue
         return begin;
     }
 
-    /// <summary>Takes over a run that has ended while no manager ran. False where nobody needs its result.</summary>
+    /// <summary>
+    /// Adopts a run that ended while no manager was running. Returns false if its result is not needed.
+    /// </summary>
     public bool Miss(Moment now, ResourceAction action, Moment startedAt, List<QueueEffect> effects)
     {
         var lane = LaneOf(action.ResourceId);
@@ -31,13 +35,15 @@ internal sealed partial class ActionQueue
         return true;
     }
 
-    /// <summary>Whether the next manager has to know of an action: after a monitor it simply looks again.</summary>
+    /// <summary>Whether the next manager needs the action's result. A monitor can simply be repeated.</summary>
     private static bool HasLastingEffect(ResourceAction action) => !action.IsRecurring && action.Name is not ("monitor" or "status");
 
-    /// <summary>Nobody knows how an adopted run has ended: a monitor tells what came of it, before anything else is done.</summary>
+    /// <summary>
+    /// Runs a monitor before any other action, to find the outcome of an adopted run whose exit status is lost.
+    /// </summary>
     private void LookWhatCameOfIt(Moment now, ResourceLane lane, QueueEntry entry, List<QueueEffect> effects)
     {
-        // A start may have worked: then its parameters are those to stop with.
+        // A start may have succeeded, so a later stop must use its parameters.
         memory.Presume(entry.Action);
         entry.Look = entry.Action with { Name = "monitor", OnFailBlock = false };
         var startedAt = entry.StartedAt;
@@ -45,7 +51,7 @@ internal sealed partial class ActionQueue
         entry.StartedAt = startedAt;
     }
 
-    /// <summary>What the monitor's result says of the action itself.</summary>
+    /// <summary>Derives the result of the adopted action from the monitor's result.</summary>
     private static RunOutcome Conclude(ResourceAction action, RunOutcome seen)
     {
         const string lost = "The result was lost with the manager that began the action";

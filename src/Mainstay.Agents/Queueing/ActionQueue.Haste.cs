@@ -1,22 +1,21 @@
 namespace Mainstay.Agents.Queueing;
 
-/// <summary>Monitors ahead of their time.</summary>
+/// <summary>Runs monitors before their interval has elapsed.</summary>
 internal sealed partial class ActionQueue
 {
     /// <summary>
-    /// The least time between two monitors that are ahead of theirs: a service whose helpers come and go is no reason for a storm.
+    /// The minimum time between two early monitors. It keeps short-lived helper processes of a service from causing a
+    /// flood of monitors.
     /// </summary>
     public static readonly TimeSpan HastePause = TimeSpan.FromSeconds(1);
 
-    /// <summary>
-    /// Something has happened to a resource (a process of it has ended): its monitors look at once, not after their interval.
-    /// </summary>
+    /// <summary>Runs a resource's monitors early, for example because one of its processes has exited.</summary>
     public void LookAt(Moment now, string resourceId, List<QueueEffect> effects)
     {
         if (!_lanes.TryGetValue(resourceId, out var lane)) return;
         foreach (var entry in RecurringOf(lane).Where(static e => e.Action.Name == "monitor"))
         {
-            // One that runs may have looked before it happened.
+            // A running monitor may have checked before the event, so it must run again.
             if (entry.State == EntryState.Running) entry.IsHasty = true;
             else if (entry.State == EntryState.Idle) Hasten(now, entry);
         }

@@ -16,7 +16,7 @@ internal sealed partial class ActionQueue
     /// </summary>
     public static readonly TimeSpan ProbeTurn = TimeSpan.FromSeconds(1);
 
-    /// <summary>The probes that count, oldest first.</summary>
+    /// <summary>The running probes that count towards the limit, oldest first.</summary>
     private readonly List<QueueEntry> _youngProbes = [];
 
     /// <summary>Probes that could begin if there were room, in order of arrival. One that was cancelled stays until its turn.</summary>

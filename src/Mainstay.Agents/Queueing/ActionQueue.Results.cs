@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Mainstay.Agents.Queueing;
 
-/// <summary>How runs end: timeouts, what a result means, what is reported.</summary>
+/// <summary>Handles timeouts, and evaluates and reports the results of runs.</summary>
 internal sealed partial class ActionQueue
 {
-    /// <summary>The limit of one run; null: none (spec/agents.md section 6.2).</summary>
+    /// <summary>The timeout of one run, or null if it has none (spec/agents.md section 6.2).</summary>
     internal static TimeSpan? EffectiveTimeout(ResourceAction action, IReadOnlyDictionary<string, string> parameters)
     {
         var milliseconds = action.TimeoutMs;
@@ -20,7 +20,7 @@ internal sealed partial class ActionQueue
         return milliseconds > 0 ? TimeSpan.FromMilliseconds(milliseconds) : null;
     }
 
-    /// <summary>A duration in the reference's words: <c>20s</c>, <c>1m30s</c>, <c>250ms</c>, <c>1.500s</c>.</summary>
+    /// <summary>Formats a duration as Pacemaker does: <c>20s</c>, <c>1m30s</c>, <c>250ms</c>, <c>1.500s</c>.</summary>
     internal static string Readable(TimeSpan duration)
     {
         var milliseconds = (long)duration.TotalMilliseconds;
@@ -78,7 +78,9 @@ internal sealed partial class ActionQueue
         SetDeadline(entry, now.Elapsed + UnkillableWarning);
     }
 
-    /// <summary>Turns the end of a run into a result, reports it where it is news, and plans the next run.</summary>
+    /// <summary>
+    /// Builds the result of a run, reports it if it is new or has changed, and schedules the next run.
+    /// </summary>
     private void Judge(Moment now, ResourceLane lane, QueueEntry entry, RunOutcome outcome, List<QueueEffect> effects)
     {
         var action = entry.Action;

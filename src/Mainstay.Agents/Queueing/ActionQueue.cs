@@ -12,7 +12,7 @@ namespace Mainstay.Agents.Queueing;
 /// </remarks>
 internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killGrace, HostLoad? load = null)
 {
-    /// <summary>How long after SIGKILL a process may take to vanish before the log hears of it.</summary>
+    /// <summary>How long a process may survive SIGKILL before a warning is logged.</summary>
     public static readonly TimeSpan UnkillableWarning = TimeSpan.FromSeconds(5);
 
     private readonly SortedDictionary<string, ResourceLane> _lanes = new(StringComparer.Ordinal);
@@ -22,7 +22,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
     private int _lastRunId;
     private bool _isClosed;
 
-    /// <summary>When <see cref="HandleTimeout"/> is due; null: nothing is.</summary>
+    /// <summary>When <see cref="HandleTimeout"/> is next due, or null if there is no deadline.</summary>
     public TimeSpan? NextDeadline => Earlier(NextEntryDeadline, Earlier(NextProbeTurn, NextAdmission));
 
     /// <summary>Recurring actions that were not cancelled, by resource id, then in order of arrival.</summary>
@@ -88,7 +88,9 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
         Advance(now, resourceId, effects);
     }
 
-    /// <summary>Cancels everything that can be, and refuses what comes later. One-shot agents that run are left to end.</summary>
+    /// <summary>
+    /// Cancels waiting and recurring actions, and refuses new actions. Running one-shot agents may finish.
+    /// </summary>
     public void Close(Moment now, List<QueueEffect> effects)
     {
         _isClosed = true;
@@ -168,14 +170,14 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
         lane.Waiting.Add(entry);
     }
 
-    /// <summary>The very request (not one like it) is in the queue or runs, and its answer is still to come.</summary>
+    /// <summary>Whether the same request, with the same tag, is queued or running and has no result yet.</summary>
     private static bool IsUnderWay(ResourceLane lane, ResourceAction action) =>
         lane.Waiting.Concat(lane.Idle).Append(lane.Running).Any(e =>
             e is { MustReport: true, IsCancelled: false } && e.Action.Tag == action.Tag && e.Matches(action.Name, action.IntervalMs));
 
     /// <summary>
-    /// A recurring action that is already known takes the new request's identity instead of running twice. Who made the request before and
-    /// has no answer yet is told that it was cancelled.
+    /// Merges a request into a matching recurring action, so that the action does not run twice. If the earlier request
+    /// has no result yet, it is reported as cancelled.
     /// </summary>
     private bool TryMerge(Moment now, ResourceLane lane, ResourceAction action, List<QueueEffect> effects)
     {
@@ -215,7 +217,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
         return CancelOutcome.Cancelled;
     }
 
-    /// <summary>Starts what may start now that something has happened to a resource.</summary>
+    /// <summary>Starts the actions that can run after a change to a resource's queue.</summary>
     private void Advance(Moment now, string resourceId, List<QueueEffect> effects)
     {
         AdvanceLane(now, resourceId, effects);
@@ -223,7 +225,7 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
         BeginProbes(now, effects);
     }
 
-    /// <summary>Starts what is at the head of a free resource's queue, unless its start delay still runs.</summary>
+    /// <summary>Starts the first queued action of an idle resource, unless its start delay has not elapsed.</summary>
     private void AdvanceLane(Moment now, string resourceId, List<QueueEffect> effects)
     {
         if (!_lanes.TryGetValue(resourceId, out var lane)) return;

@@ -69,8 +69,9 @@ internal sealed class AdmissionLine(HostLoad host)
     }
 
     /// <summary>
-    /// Until when a running action may have waited for the others; null if it is not in this line. Agents that queue for one lock
-    /// or server sleep too, so all of them are begun. The last would time out if that wait counted.
+    /// The time until which a running action may have waited for other actions, or null if it is not in this line.
+    /// Agents that wait for the same lock or server appear idle, so all of them are started. The last agent would time
+    /// out if that wait counted towards its timeout.
     /// </summary>
     public TimeSpan? WaitedUntil(QueueEntry entry)
     {

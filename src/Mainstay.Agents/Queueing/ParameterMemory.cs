@@ -23,7 +23,7 @@ internal sealed class ParameterMemory
         _byResource[resourceId] = new SortedDictionary<string, string>(
             parameters.ToDictionary(StringComparer.Ordinal), StringComparer.Ordinal);
 
-    /// <summary>Learns from a run's end.</summary>
+    /// <summary>Updates the stored parameters from the result of a run.</summary>
     public void Observe(ResourceAction action, IReadOnlyDictionary<string, string> parameters, int exitCode, ExecutionStatus status)
     {
         if (status != ExecutionStatus.Done) return;
@@ -36,17 +36,19 @@ internal sealed class ParameterMemory
                 Remember(action.ResourceId, parameters);
                 break;
             case "monitor" when IsRunning(exitCode) && !_byResource.ContainsKey(action.ResourceId):
-                // A monitor may carry attributes of its own operation, so it only stands in where no start was seen.
+                // A monitor may carry attributes of its own operation, so it is used only if no start was seen.
                 Remember(action.ResourceId, parameters);
                 break;
             case "monitor" when exitCode == OcfExitCode.NotRunning && !action.IsRecurring:
-                // A probe: nothing runs that would have to be stopped, so what was presumed of a lost start is void.
+                // A probe found the resource stopped, so the parameters assumed for a lost start are obsolete.
                 Forget(action.ResourceId);
                 break;
         }
     }
 
-    /// <summary>Learns of a run whose result nobody saw. A start may have worked, so its parameters are those to stop with.</summary>
+    /// <summary>
+    /// Handles a run whose result is lost. A start may have succeeded, so its parameters are stored for the stop.
+    /// </summary>
     public void Presume(ResourceAction action)
     {
         if (action.Name is "start" or "reload" or "reload-agent") Remember(action.ResourceId, action.Parameters);
@@ -58,7 +60,9 @@ internal sealed class ParameterMemory
         if (_byResource.Remove(resourceId)) Revision++;
     }
 
-    /// <summary>The parameters a run gets: for a stop the remembered ones under the request's meta variables.</summary>
+    /// <summary>
+    /// The parameters for a run. A stop gets the stored parameters plus the request's meta variables.
+    /// </summary>
     public IReadOnlyDictionary<string, string> For(ResourceAction action)
     {
         if (action.Name != "stop" || !_byResource.TryGetValue(action.ResourceId, out var remembered)) return action.Parameters;

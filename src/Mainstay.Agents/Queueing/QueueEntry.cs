@@ -12,11 +12,11 @@ internal enum EntryState
     /// <summary>Recurring, between two runs.</summary>
     Idle,
 
-    /// <summary>Gone; only a stale deadline may still name it.</summary>
+    /// <summary>The action is finished or cancelled. Only a stale deadline may still refer to it.</summary>
     Retired,
 }
 
-/// <summary>How far the end of an overdue or unwanted run has been enforced.</summary>
+/// <summary>The last step taken to kill a run that has timed out or was cancelled.</summary>
 internal enum KillStage
 {
     None,
@@ -33,7 +33,7 @@ internal sealed class QueueEntry(ResourceAction action)
 
     public EntryState State { get; set; } = EntryState.Waiting;
 
-    /// <summary>The one deadline that matters in the present state; null: none.</summary>
+    /// <summary>The deadline of the current state, or null if there is none.</summary>
     public TimeSpan? Deadline { get; set; }
 
     /// <summary>When it entered the queue for its next run.</summary>
@@ -42,7 +42,7 @@ internal sealed class QueueEntry(ResourceAction action)
     /// <summary>The start delay has run out, or there is none.</summary>
     public bool IsDelayOver { get; set; } = action.StartDelayMs <= 0;
 
-    /// <summary>It has been put among those that wait for their turn.</summary>
+    /// <summary>Whether the action has been added to an admission line or to the probe queue.</summary>
     public bool IsPaced { get; set; }
 
     /// <summary>Until when the coordinator allows it to wait for the actions ahead of it.</summary>
@@ -58,10 +58,10 @@ internal sealed class QueueEntry(ResourceAction action)
 
     public KillStage Kill { get; set; }
 
-    /// <summary>An earlier manager began it; whoever submitted it is gone with that one.</summary>
+    /// <summary>Whether an earlier manager began the action. Its submitter then no longer exists.</summary>
     public bool IsAdopted { get; init; }
 
-    /// <summary>The monitor that tells what came of an adopted action whose exit status is lost.</summary>
+    /// <summary>The monitor that determines the outcome of an adopted action whose exit status is lost.</summary>
     public ResourceAction? Look { get; set; }
 
     public bool IsTimedOut { get; set; }
@@ -81,7 +81,7 @@ internal sealed class QueueEntry(ResourceAction action)
     /// <summary>Its next run is to follow at once.</summary>
     public bool IsHasty { get; set; }
 
-    /// <summary>When it last ran ahead of its time.</summary>
+    /// <summary>The time for which the last early run was scheduled.</summary>
     public TimeSpan? HastenedTo { get; set; }
 
     public bool Matches(string name, int intervalMs) =>

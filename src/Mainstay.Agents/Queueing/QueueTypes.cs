@@ -28,9 +28,9 @@ internal abstract record QueueEffect;
 /// <summary>Start the agent. Every begun run is answered by exactly one call of <see cref="ActionQueue.Complete"/>.</summary>
 /// <param name="RunId">Identity of the run; never reused.</param>
 /// <param name="Action">What to run.</param>
-/// <param name="Parameters">With these parameters.</param>
-/// <param name="Timeout">The limit the queue enforces; for information (agents are told). Null: none.</param>
-/// <param name="StartedAt">From when on the limit counts.</param>
+/// <param name="Parameters">The parameters that the agent gets.</param>
+/// <param name="Timeout">The timeout that the queue enforces, or null for none. Agents get it for information.</param>
+/// <param name="StartedAt">The time from which the timeout counts.</param>
 internal sealed record BeginRun(
     int RunId, ResourceAction Action, IReadOnlyDictionary<string, string> Parameters, TimeSpan? Timeout, Moment StartedAt) : QueueEffect
 {
@@ -44,8 +44,8 @@ internal sealed record BeginRun(
 /// <param name="IsAgentOnly">To the agent's own process; else to its process group.</param>
 internal sealed record SignalRun(int RunId, bool IsKill, bool IsAgentOnly) : QueueEffect;
 
-/// <summary>Hand a result to whoever submitted the action.</summary>
+/// <summary>Reports a result to the action's submitter.</summary>
 internal sealed record ReportResult(ActionResult Result) : QueueEffect;
 
-/// <summary>Tell the log.</summary>
+/// <summary>Logs a warning.</summary>
 internal sealed record Warn(string Subject, string Message) : QueueEffect;

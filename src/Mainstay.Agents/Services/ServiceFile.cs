@@ -7,7 +7,7 @@ internal sealed class ServiceFile(string path, Action<string> warn)
 {
     private string _saved = string.Empty;
 
-    /// <summary>What an earlier manager watched.</summary>
+    /// <summary>Reads the services that an earlier manager watched.</summary>
     public IReadOnlyList<(ProcessIdentity Identity, string Resource)> Load()
     {
         try
@@ -28,7 +28,7 @@ internal sealed class ServiceFile(string path, Action<string> warn)
         ];
     }
 
-    /// <summary>Writes what has changed.</summary>
+    /// <summary>Writes the file if the list has changed.</summary>
     public void Save(IEnumerable<ServiceProcess> services)
     {
         var text = string.Concat(services.SelectMany(static s => s.Resources.Select(resource => $"{s.Identity} {resource}\n")));
@@ -36,7 +36,7 @@ internal sealed class ServiceFile(string path, Action<string> warn)
         _saved = text;
         try
         {
-            // A file cut short by a crash only costs the next manager its early notice.
+            // If a crash truncates the file, the next manager only detects the exit of a service later.
             File.WriteAllText(path, text);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -3,7 +3,7 @@ using Mainstay.Agents.Processes;
 
 namespace Mainstay.Agents.Services;
 
-/// <summary>A process that outlived the agent which started it: a service, or something that went with one.</summary>
+/// <summary>A process that outlived the agent which started it, such as a service or its helper.</summary>
 /// <param name="identity">The process.</param>
 /// <param name="isOurs">This process is its parent by now, and has to reap it.</param>
 internal sealed class ServiceProcess(ProcessIdentity identity, bool isOurs)
@@ -17,10 +17,12 @@ internal sealed class ServiceProcess(ProcessIdentity identity, bool isOurs)
 
     public bool IsOurs { get; } = isOurs;
 
-    /// <summary>Readable when it has ended; -1: none.</summary>
+    /// <summary>A pidfd that becomes readable when the process exits, or -1.</summary>
     public int PidFd { get; init; } = -1;
 
-    /// <summary>The resources it may belong to: one where its environment says so.</summary>
+    /// <summary>
+    /// The resources that the process may belong to. If its environment names a resource, that is the owner.
+    /// </summary>
     public SortedSet<string> Resources { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Its environment has named the resource.</summary>
@@ -28,7 +30,7 @@ internal sealed class ServiceProcess(ProcessIdentity identity, bool isOurs)
 
     public bool HasEnded { get; set; }
 
-    /// <summary>How it ended, as <c>waitpid</c> tells it; null if that is not known.</summary>
+    /// <summary>The status in the format of <c>waitpid</c>, or null if it is unknown.</summary>
     public int? WaitStatus { get; set; }
 
     /// <summary>It is the service of a built-in agent, which nothing but the cluster starts.</summary>
@@ -37,7 +39,7 @@ internal sealed class ServiceProcess(ProcessIdentity identity, bool isOurs)
     /// <summary>Whether its end may be the first half of a restart, as by logrotate. A crash is not.</summary>
     public bool MayComeBack => !IsBuiltIn && (WaitStatus & SignalMask) is null or 0 or SIGHUP or SIGINT or SIGQUIT or NativeMethods.SIGTERM;
 
-    /// <summary>Reads the resource that its agent ran for, which stands in the environment of whatever an agent starts.</summary>
+    /// <summary>Reads the resource id from the environment that the process inherited from its agent.</summary>
     public void ReadResource()
     {
         const string mark = RunJournal.Variable + "=";

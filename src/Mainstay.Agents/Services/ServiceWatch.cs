@@ -6,13 +6,14 @@ using static Mainstay.Agents.Processes.NativeMethods;
 namespace Mainstay.Agents.Services;
 
 /// <summary>
-/// Notices at once when a service dies that an agent has started. This process takes the place of its parent (child subreaper): the kernel
-/// gives it what agents leave behind, tells it the end, and lets it reap.
+/// Detects at once that a service started by an agent has died. This process is a child subreaper, so it becomes the
+/// parent of the processes that agents leave behind, and reaps them.
 /// </summary>
 /// <remarks>
-/// One thread. Orphans are children of this process's main thread, which starts no programs itself, so nobody else's children are reaped.
-/// Which resource one belongs to stands in its environment. Some daemons write their title over that: they count for every agent that ran
-/// when they began; a monitor too many harms nobody. The file lets the next manager go on watching.
+/// The watch uses one thread. Orphans become children of the main thread, which starts no programs, so no other
+/// children are reaped. An orphan's environment names its resource. Some daemons overwrite the environment with their
+/// title. Such a daemon is assigned to every agent that was running when it started, because an extra monitor is
+/// harmless. A file lets the next manager continue watching.
 /// </remarks>
 internal sealed unsafe class ServiceWatch : IDisposable
 {
@@ -31,7 +32,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
     /// <summary>Begins to watch.</summary>
     /// <param name="path">File that remembers what is watched.</param>
     /// <param name="ended">Gets a process that has ended, on the watch's thread.</param>
-    /// <param name="warn">Takes what the log should say.</param>
+    /// <param name="warn">Logs a warning.</param>
     public ServiceWatch(string path, Action<ServiceProcess> ended, Action<string> warn)
     {
         _file = new ServiceFile(path, warn);
@@ -46,7 +47,9 @@ internal sealed unsafe class ServiceWatch : IDisposable
         _thread = Shortage.StartThreadAsync("services", Run);
     }
 
-    /// <summary>An agent has run for a resource: what began meanwhile and does not say whose it is may be the resource's.</summary>
+    /// <summary>
+    /// Assigns to a resource the processes without a known owner that started while its agent was running.
+    /// </summary>
     /// <param name="resource">The resource.</param>
     /// <param name="period">The time in which the agent has run.</param>
     public void Claim(string resource, RunPeriod period)
@@ -122,7 +125,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
         }
     }
 
-    /// <summary>Takes in what the kernel has given this process since the last look.</summary>
+    /// <summary>Adds the orphans that were reparented to this process since the last scan.</summary>
     private void Find()
     {
         foreach (var pid in ProcessTable.ChildrenOfMainThread() ?? [])
@@ -154,7 +157,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
         new(identity, isOurs) { PidFd = (int)syscall(SYS_pidfd_open, identity.Pid, 0, 0, 0) };
 
     /// <summary>
-    /// Tells of the dead. Not before they are reaped: to the agent's <c>kill -0</c> a zombie is alive.
+    /// Reports exited services once they are reaped. An agent's <c>kill -0</c> would find a zombie alive.
     /// </summary>
     private void Bury()
     {

@@ -2,12 +2,14 @@ using static Mainstay.Agents.Systemd.SdBusNative;
 
 namespace Mainstay.Agents.Systemd;
 
-/// <summary>What systemd says of the unit this process belongs to.</summary>
+/// <summary>Queries systemd about the unit of this process.</summary>
 internal static unsafe class OwnUnit
 {
     private const ulong PatienceMicroseconds = 1_000_000;
 
-    /// <summary>The unit's soft <c>LimitNOFILE</c>; null where systemd does not say. Waits for the answer, for a second at most.</summary>
+    /// <summary>
+    /// The unit's soft <c>LimitNOFILE</c>, or null if systemd does not report it. The call's timeout is one second.
+    /// </summary>
     public static long? ReadFileLimit()
     {
         nint bus = 0;

@@ -72,7 +72,7 @@ internal sealed unsafe class SdBusConnection : IDisposable
 
     public bool IsClosed => Volatile.Read(ref _isClosed);
 
-    /// <summary>Connects. Null and a reason where there is no bus.</summary>
+    /// <summary>Connects to systemd. Returns null and a reason if that fails.</summary>
     /// <param name="jobRemoved">Called on the bus thread with job path and result.</param>
     /// <param name="unitChanged">Called on the bus thread with the path of a unit whose properties have changed.</param>
     /// <param name="lost">Called on the bus thread when the other side has ended the connection.</param>
@@ -291,7 +291,7 @@ internal sealed unsafe class SdBusConnection : IDisposable
             _ = sd_bus_message_exit_container(message);
         }
 
-        // systemd forgets which one it was when it reads its units again.
+        // systemd forgets which condition failed when it reloads its units.
         return failed.Count > 0 ? failed : untested;
     }
 

@@ -21,8 +21,8 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
     private ProcessIdentity? _mainProcess;
 
     /// <summary>
-    /// Carries an action out. Where systemd or the bus goes away meanwhile (an update restarts them) the same is asked again: no action
-    /// does anything twice, and a service is not ill because nobody can be asked about it.
+    /// Runs the action, and retries it if systemd or the bus disconnects, as during an update. The actions are
+    /// idempotent, and a lost connection does not mean that the service has failed.
     /// </summary>
     public async Task<RunOutcome> RunAsync()
     {
@@ -120,7 +120,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         var started = Judge(action, _unit, await _systemd.RunJobAsync("StartUnit", _unit, cancellationToken));
         if (started.ExitCode != OcfExitCode.Success) return started;
 
-        // To systemd a start is done also if a condition is not met, or the program has ended already.
+        // systemd also reports a start as done if a condition is not met, or the program has already exited.
         var startedAt = runtime.Elapsed();
         while (true)
         {
@@ -139,7 +139,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         var wasMet = await _systemd.GetPropertyAsync(unitPath, "ConditionResult", cancellationToken, ReplyShape.VariantBoolean);
         var failed = await _systemd.GetPropertyAsync(unitPath, "Conditions", cancellationToken, ReplyShape.FailedConditions);
 
-        // systemd forgets a unit that is not active: then it has met no condition, and failed none.
+        // systemd unloads an inactive unit. Its condition result is then false, but no failed condition is listed.
         if (wasMet.Values is ["false"] && failed.Values is [_, ..])
         {
             var conditions = string.Join(", ", failed.Values);
@@ -193,11 +193,15 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         return RunOutcome.Done(OcfExitCode.Success);
     }
 
-    /// <summary>A shortage is waited out here, because systemd would not name the process to a repeated stop.</summary>
+    /// <summary>
+    /// Retries here during a shortage, because systemd would no longer report the pid if the whole stop were repeated.
+    /// </summary>
     private Task<bool> IsAliveAsync(ProcessIdentity process) =>
         Shortage.RetryAsync(() => Task.FromResult(ProcessTable.IsAlive(process)), cancellationToken);
 
-    /// <summary>Waits for a unit that is changing its state, and gives one that was stopped the tolerated pause to come back.</summary>
+    /// <summary>
+    /// Checks the unit, and waits while its state is changing. A stopped unit may return within the tolerated pause.
+    /// </summary>
     private async Task<RunOutcome> MonitorAsync(string unitPath)
     {
         if (action.IsRecurring) _systemd.Watch(unitPath, action.ResourceId);
@@ -251,7 +255,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         IsPassing(reply) ? ExecutionStatus.NotConnected : ExecutionStatus.Error,
         $"No DBus connection: {reply.ErrorMessage}");
 
-    /// <summary>The bus or systemd is away, and may come back.</summary>
+    /// <summary>Whether the error means that the bus or systemd is temporarily unavailable.</summary>
     private static bool IsPassing(BusReply reply) => reply.ErrorName is SdBusConnection.Disconnected
         or "org.freedesktop.DBus.Error.NoReply" or "org.freedesktop.DBus.Error.Disconnected" or "org.freedesktop.DBus.Error.ServiceUnknown"
         or "org.freedesktop.DBus.Error.NameHasNoOwner" or "org.freedesktop.DBus.Error.NoServer" or "org.freedesktop.DBus.Error.Timeout";

@@ -10,7 +10,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
 {
     public const string ManagerInterface = "org.freedesktop.systemd1.Manager";
 
-    /// <summary>Units made at run time. The folder is there exactly where systemd runs the host.</summary>
+    /// <summary>The folder of units created at run time. It exists if and only if systemd runs the host.</summary>
     public const string RuntimeFolder = "/run/systemd/system";
 
     private const string Service = "org.freedesktop.systemd1";
@@ -21,7 +21,9 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
     private const string PropertiesInterface = "org.freedesktop.DBus.Properties";
     private const int RememberedJobsMax = 256;
 
-    /// <summary>How often a job is asked about whose end has not been told: systemd is mute while it executes itself anew.</summary>
+    /// <summary>
+    /// The interval for polling an unfinished job. systemd sends no signals while it re-executes itself.
+    /// </summary>
     private static readonly TimeSpan JobCheckPeriod = TimeSpan.FromSeconds(2);
 
     private static readonly string[] Suffixes = [".service", ".socket", ".mount", ".timer", ".path"];
@@ -42,7 +44,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
     /// <summary>Folder of units made at run time.</summary>
     public static string DropInFolder(string unit) => Path.Combine(RuntimeFolder, unit + ".d");
 
-    /// <summary>The unit of an agent type: <c>.service</c> is appended where no known suffix is given.</summary>
+    /// <summary>The unit of an agent type: <c>.service</c> is appended if no known suffix is given.</summary>
     public static string UnitName(string type) =>
         Array.Exists(Suffixes, s => type.EndsWith(s, StringComparison.Ordinal)) ? type : type + ".service";
 
@@ -73,7 +75,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
         string unitPath, string property, ReplyShape shape, CancellationToken cancellationToken) =>
         CallAsync(new BusCall(Service, unitPath, PropertiesInterface, "Get", [ServiceInterface, property], shape), cancellationToken);
 
-    /// <summary>Has changes of a resource's unit told to <see cref="UnitChanged"/>, as long as the connection lasts.</summary>
+    /// <summary>Reports changes of a resource's unit to <see cref="UnitChanged"/> while the connection lasts.</summary>
     public void Watch(string unitPath, string resource)
     {
         lock (_gate)
@@ -117,7 +119,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
         return !state.IsError && state.Values[0] is "loaded" or "masked";
     }
 
-    /// <summary>A unit's description; null where there is none of that name.</summary>
+    /// <summary>A unit's description, or null if there is none of that name.</summary>
     public async Task<string?> DescribeAsync(string type, CancellationToken cancellationToken)
     {
         if (!await ExistsAsync(type, cancellationToken)) return null;
@@ -176,7 +178,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
                 var question = new BusCall(Service, job, PropertiesInterface, "Get", [JobInterface, "State"], ReplyShape.VariantString);
                 var state = await CallAsync(question, cancellationToken);
 
-                // Gone without a word, unless the word is on its way.
+                // The job is gone. Its result is unknown, unless the signal has arrived in the meantime.
                 if (state.IsError) return end.IsCompleted ? await end : string.Empty;
             }
         }
@@ -236,7 +238,10 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
         }
     }
 
-    /// <summary>A unit may change unheard until the next connection. Its monitor finds that out, and watches it again.</summary>
+    /// <summary>
+    /// Triggers the monitors of all watched units, because changes are missed until the next connection. Each monitor
+    /// then renews its watch.
+    /// </summary>
     private void EndWatches()
     {
         foreach (var resource in _watched.Values.SelectMany(resources => resources)) UnitChanged?.Invoke(resource);
@@ -253,7 +258,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
                 return;
             }
 
-            // The signal may overtake the reply that tells the job's name.
+            // The signal may arrive before the reply that contains the job's name.
             _removedJobs.Enqueue((job, result));
             if (_removedJobs.Count > RememberedJobsMax) _removedJobs.Dequeue();
         }
